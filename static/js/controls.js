@@ -52,7 +52,7 @@ export function bind(page, play, inspector, zoom, room) {
     ['[data-big-button]', big],
     ['[data-catch-up]', () => play.catchUp()],
     ['dialog [data-done]', (button) => button.closest('dialog').close()],
-    ['[data-inspect]', (link) => link.closest('#picture') || open(link.dataset.inspect, link.closest('#menu')?.firstElementChild ?? link)],
+    ['[data-inspect]', (link) => link.closest('#picture, #application-graph') || open(link.dataset.inspect, link.closest('#menu')?.firstElementChild ?? link)],
   ];
   document.addEventListener('click', (event) => {
     const link = event.target.closest('a[href^="?at="]'); // a moment, and what to look at then: no need for another page

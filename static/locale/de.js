@@ -95,6 +95,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Budget spent": "Verbraucht",
 "Copy": "Kopieren",
 "line {line}: {message}": "Zeile {line}: {message}",
+"stand-in": "Platzhalter",
 "{count} Pod": [
 "{count} Pod",
 "{count} Pods"
@@ -151,6 +152,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{name} has an incident": "Vorfall bei {name}",
 "The server is not responding. Retrying…": "Der Server antwortet nicht. Neuer Versuch läuft …",
 "the objects of this incident": "die Objekte dieses Vorfalls",
+"node port {port}": "Node-Port {port}",
 "a button\u0004Kill": "Beenden",
 "a button\u0004Resume": "Fortsetzen",
 "Nothing was changed because this page has expired. Reload it and try again.": "Es wurde nichts geändert, weil diese Seite abgelaufen ist. Lade sie neu und versuche es noch einmal.",
@@ -377,7 +379,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "API: Ready for {time} more": "API: noch {time} Ready",
 "Show fewer": "Weniger zeigen",
 "mirror Pod": "Mirror-Pod",
-"stand-in": "Platzhalter",
 "static Pod": "statischer Pod",
 "Service {service}": "Service {service}",
 "still sends to {count} dead Pod": [

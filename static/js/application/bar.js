@@ -2,22 +2,26 @@
 // The line above the Application view: what is shown, and the links that change it.
 /** @import {Card, Document} from './types.js' */
 import { setText } from '../dom.js';
-import { chooseLevel } from '../top-bar/view-switch.js';
-import { level } from '../level.js';
 import { soleGroup } from './layout.js';
 
-/** @typedef {{focus?: string[], namespace?: string, request?: string}} Scope The part of the cluster to show. */
+/** @typedef {{focus?: string[], namespace?: string, request?: string, workload?: string}} Scope The part of the cluster to show. */
 
 export class Bar {
   root = /** @type {HTMLElement} */ (document.getElementById('application-bar'));
   select = /** @type {HTMLSelectElement} */ (this.root.querySelector('select'));
+  back = /** @type {HTMLElement} */ (document.getElementById('application-back'));
   levels = [...this.root.querySelectorAll('button')].filter(({ value }) => value);
 
   /** @param {(scope: Scope | null) => void} choose Null returns to the focus of the lab step or demo scene. */
   constructor(choose) {
     this.choose = choose;
-    for (const button of this.levels) button.addEventListener('click', () => chooseLevel(button.value));
     this.select.addEventListener('change', () => choose({ namespace: this.select.value }));
+  }
+
+  /** @type {(level: string, canGoBack: boolean) => void} */
+  setDistance(level, canGoBack) {
+    for (const button of this.levels) button.setAttribute('aria-pressed', String(button.value === level));
+    this.back.hidden = !canGoBack;
   }
 
   /** @param {string} text */
@@ -26,12 +30,11 @@ export class Bar {
   }
 
   /** @type {(content: Document, scope: Scope, selected: Pick<Card, "subject" | "request"> | undefined, canReturn: boolean) => void} */
-  draw(content, { focus = [], namespace = '', request }, selected, canReturn) {
+  draw(content, { focus = [], namespace = '', request, workload }, selected, canReturn) {
     this.setNotes([soleGroup(content)?.label, ...content.notes].filter(Boolean).join(' · '));
-    for (const button of this.levels) button.setAttribute('aria-pressed', String(button.value === level()));
     const subject = selected?.subject ?? '';
     const isRequest = request || focus.some((each) => each.startsWith('packet/'));
-    this.offer('all', isRequest || (focus.length && content.omitted), {});
+    this.offer('all', isRequest || (focus.length && content.omitted && !workload), {});
     this.offer('focus', subject && String(focus) !== subject, { focus: [subject] });
     this.offer('request', selected?.request && selected.request !== request, { request: selected?.request });
     this.offer('step', canReturn, null);

@@ -13,7 +13,7 @@ import { FRAME, cardSize, portOffset, wrap } from './measure.js';
  * @typedef {Map<string, Point>} Grid The column (x) and the order (y) of each card. Odd columns are for labels.
  */
 
-const GAP = { cards: 16, lines: 5, columns: 44, label: 14, steep: 36 };
+const GAP = { cards: 16, workloads: 10, lines: 5, columns: 44, label: 14, steep: 36, tight: 22 };
 const [LABEL_MAX, LOOP, SWEEPS, CELL] = [150, 16, 8, 100];
 const CALL_LABEL = 64; // has room for the share of failures, so that a failure moves nothing
 
@@ -233,13 +233,14 @@ function levelPosition(slot, direction) {
 function spread(column) {
   /** @type {number[][]} */
   const runs = [];
+  const cardGap = column.some(({ card }) => card?.badges) ? GAP.workloads : GAP.cards;
   let offset = 0;
   for (const [index, slot] of column.entries()) {
     let run = [slot.y - offset];
     while (runs.length && mean(runs[runs.length - 1]) > mean(run)) run = [...(runs.pop() ?? []), ...run];
     runs.push(run);
     slot.y = offset;
-    const gap = slot.card || column[index + 1]?.card ? GAP.cards : GAP.lines;
+    const gap = slot.card || column[index + 1]?.card ? cardGap : GAP.lines;
     offset += slot.height + gap;
   }
   const shifts = runs.flatMap((run) => run.map(() => mean(run)));
@@ -286,7 +287,8 @@ function placeHorizontally(slots) {
     const isBeforeLabel = links.some(([, other]) => other.slot.column % 2);
     const gap = column[0].column % 2 ? GAP.label : isBeforeLabel ? 2 * GAP.label : GAP.columns;
     const leavesFrame = links.some(([own, other]) => own.slot.group !== other.slot.group);
-    x += width + gap + Math.min(GAP.steep, Math.round(rise / 4)) + (leavesFrame ? FRAME.side : 0);
+    const isTight = column.some(({ card }) => card?.isFolded && card.badges);
+    x += width + (isTight ? GAP.tight : gap) + Math.min(GAP.steep, Math.round(rise / (isTight ? 8 : 4))) + (leavesFrame ? FRAME.side : 0);
   }
 }
 

@@ -28,6 +28,7 @@ import {
   textHeight,
   valueOffset,
 } from './measure.js';
+import { drawWorkload } from './workload-card.js';
 
 const RADIUS = 10;
 const [ARROW, NAME_MIDDLE] = [9, 31.5];
@@ -78,12 +79,13 @@ export function draw(svg, layout, scale, isSelected = () => false) {
 }
 
 /** @param {CardBox} box */
-function drawIncident({ card, x, y, width, height }) {
+function drawIncident({ card, x: left, y, width, height }) {
+  const x = card.badges ? left + width : left; // a workload has its port on the left
   return element(
     'g',
     { class: 'app-incident', role: 'img', 'data-tone': card.incident },
     element('title', {}, tr('{name} has an incident', { name: card.name })),
-    element('rect', { x, y, width, height, rx: RADIUS }),
+    card.badges ? '' : element('rect', { x, y, width, height, rx: RADIUS }),
     element('circle', { cx: x, cy: y, r: 11 }),
     painted((pen) => drawIcon(pen, 'incident', { x: x - 7, y: y - 1, size: 14 }, '')),
   );
@@ -123,6 +125,8 @@ function drawCard({ card, x, y, width, height }, isSelected) {
     'data-card': card.id,
     'data-tone': card.tone,
   };
+  const box = { card, x, y, width, height };
+  if (card.badges) return element('g', attributes, ...painted((pen) => drawWorkload(pen, box)).children);
   return element(
     'g',
     attributes,

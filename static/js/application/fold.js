@@ -15,8 +15,6 @@ export const FOLD = {
   subjectMarks: 7,
 };
 
-const JOINED_MAX = 26; // characters of a card's problems that share one row
-
 /** @type {(edge: Edge) => boolean} */
 export const isQuiet = ({ state }) => state === 'met' || state === 'unknown';
 
@@ -26,16 +24,13 @@ export function fold(graph, step) {
   const cards = graph.cards.map((card) => {
     const [some, all] = card.is_subject ? [FOLD.unlinkedSubjectRows, FOLD.subjectRows] : [FOLD.unlinkedRows, FOLD.rows];
     if (step < some || card.is_open || card.isEdited) return card;
-    if (card.figures?.length) return step < FOLD.labels ? card : withFigures(card, card.figures);
     return foldCard(card, step < all ? graph.edges : unmet, step);
   });
   const rows = new Map(cards.map((card) => [card.id, card.rows.map(({ id }) => id)]));
-  const hasFigures = new Set(cards.filter(({ figures }) => figures?.length).map(({ id }) => id));
   const edges = graph.edges.map((edge) => ({
     ...edge,
     source_row: rows.get(edge.source)?.includes(edge.source_row) ? edge.source_row : '',
     target_row: rows.get(edge.target)?.includes(edge.target_row) ? edge.target_row : '',
-    ...(step >= FOLD.labels && hasFigures.has(edge.target) && { label: '' }),
     ...(step >= FOLD.labels && isQuiet(edge) && { label: '', message: edge.message || edge.label }),
   }));
   const visible = edges.filter(
@@ -45,21 +40,6 @@ export function fold(graph, step) {
     JSON.stringify(isQuiet(edge) ? { ...edge, message: '', rate: 0, failed: 0 } : edge),
   );
   return { ...graph, cards, edges: equal.map((same) => same.find(({ rate }) => rate) ?? same[0]) };
-}
-
-/** @type {(card: Card, figures: string[]) => Card} */
-function withFigures(card, [kind, ...problems]) {
-  const joined = problems.join(' · ');
-  const rows = (joined && joined.length <= JOINED_MAX ? [joined] : problems).map((key) => ({
-    id: key,
-    key,
-    value: '',
-    note: '',
-    tone: card.tone,
-    is_heading: true,
-    path: [],
-  }));
-  return { ...card, kind, rows: [...rows, ...card.rows] };
 }
 
 /** @type {(card: Card, edges: Edge[], step: number) => Card} */

@@ -1,12 +1,14 @@
 // @ts-check
 // Fits a graph into a pane: lays out its connected components, packs them, and folds rows until the text is readable. Pure.
-/** @import {Box, Fitted, Graph, Layout, Point, Size} from './types.js' */
+/** @import {Box, Card, Fitted, Graph, Layout, Point, Size} from './types.js' */
 import { width as textWidth } from '../draw/letters.js';
 import { clamp } from '../words.js';
 import { boundsOf, compareNames, frameAround, groupBy, layOutConnected } from './columns.js';
 import { FOLD, fold } from './fold.js';
+import { layOutGrid } from './grid.js';
 import { FRAME, wrap } from './measure.js';
 import { withPairs } from './pairs.js';
+import { sized } from './workload-card.js';
 
 /** @typedef {Size & {scaleMax?: number}} Pane */
 
@@ -15,6 +17,8 @@ const MESSAGE = { count: 3, width: 460, widthMin: 240, gap: 6 };
 const SHELF_WIDTHS = [1, 0.8, 0.6]; // as parts of the pane's width
 const KEEPS_SUBJECTS = 0.85; // if this much is in sight, the pane scrolls and the subjects keep their rows
 const WORTH_FOLDING = 1.1; // if the pane scrolls anyway, a step must bring this many times as much into sight
+const CARD_WIDTHS = [240, 200, 160, 136]; // the limits that the far distance tries
+const RATES_MAX = 8; // with more calls, their rates appear only on hover
 
 /**
  * Returns the most detailed layout that fits, and its scale. The scale is never below 1: the pane scrolls instead.
@@ -22,6 +26,7 @@ const WORTH_FOLDING = 1.1; // if the pane scrolls anyway, a step must bring this
  * @type {(graph: Graph, pane: Pane, before?: Fitted | null) => Fitted}
  */
 export function layOut(graph, pane, before) {
+  if (isFar(graph)) return farLayout(graph, pane, before);
   const fresh = leastFolded(graph, pane);
   const widths = new Map(before?.cards.map(({ card, width }) => [card.id, width]));
   const hasSameCards = widths.size === graph.cards.length && graph.cards.every(({ id }) => widths.has(id));
@@ -29,6 +34,37 @@ export function layOut(graph, pane, before) {
   const cards = graph.cards.map((card) => ({ ...card, widthMin: widths.get(card.id) }));
   const steady = fitted({ ...graph, cards }, pane, fresh.folding, before);
   return steady.fits ? steady : fresh;
+}
+
+/** @param {Graph} graph */
+export const isFar = ({ cards }) => cards.some(({ badges }) => badges);
+
+/**
+ * Moves the figures from the lines to the cards, then narrows the cards, and at last gives up the columns.
+ * @type {(graph: Graph, pane: Pane, before?: Fitted | null) => Fitted}
+ */
+function farLayout(graph, pane, before) {
+  const steady = before?.cards.length === graph.cards.length ? before : undefined;
+  const labeled = { ...graph, cards: graph.cards.map((card) => sized(card, CARD_WIDTHS[0], [])) };
+  let layout = fitted(labeled, pane, FOLD.nothing, steady);
+  const isSmall = graph.edges.filter(({ label }) => label).length <= RATES_MAX;
+  if (layout.fits && isSmall) return layout;
+  const edges = graph.edges.map((edge) => ({ ...edge, label: '', message: edge.label }));
+  const figuresOf = (/** @type {Card} */ { figures = [] }) => (isSmall ? figures : ['', ...figures.slice(1)]);
+  const candidates = CARD_WIDTHS.map((width, step) => {
+    const cards = graph.cards.map((card) => sized({ ...card, isFolded: step > 0 }, width, figuresOf(card)));
+    return { ...graph, cards, edges };
+  });
+  for (const candidate of candidates) {
+    layout = fitted(candidate, pane, FOLD.nothing, steady);
+    if (layout.fits) return layout;
+  }
+  const columns = layout;
+  for (const { cards } of candidates) {
+    layout = inPane(layOutGrid(columns, cards, pane.width - 2 * MARGIN), pane, FOLD.nothing, steady);
+    if (layout.fits) break;
+  }
+  return layout;
 }
 
 /** @type {(graph: Graph, pane: Pane) => Fitted} */
@@ -52,13 +88,18 @@ function fitted(graph, pane, folding, before) {
   const parts = componentsOf(graph).map((component) => {
     const group = soleGroup({ ...component, groups });
     const folded = fold({ ...component, groups: group ? [] : groups }, folding);
+    if (isFar(graph)) return { group, layout: layOutWithin(folded, Infinity) };
     return { group, layout: withMessages(layOutWithin(folded, space.width)) };
   });
   const blocks = groupBy(parts, ({ group }) => group).flatMap((members) => {
     const layouts = members.map(({ layout }) => layout);
     return members[0].group ? [framed(layouts, members[0].group.label, space)] : layouts;
   });
-  const layout = pack(blocks, space);
+  return inPane(pack(blocks, space), pane, folding, before);
+}
+
+/** @type {(layout: Layout, pane: Pane, folding: number, before?: Fitted) => Fitted} */
+function inPane(layout, pane, folding, before) {
   const size = { width: layout.width + 2 * MARGIN, height: layout.height + 2 * MARGIN };
   const scale = clamp(Math.floor(scaleOf(size, pane, pane.scaleMax) * 20) / 20, 1, before?.scale ?? Infinity);
   const free = { x: Math.max(0, pane.width - size.width * scale), y: Math.max(0, pane.height - size.height * scale) };

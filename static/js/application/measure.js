@@ -72,6 +72,7 @@ export const rowTop = ({ marks, rows }, index) =>
 
 /** @type {(card: Card) => Size} */
 export function cardSize({ below, ...card }) {
+  if (card.size) return card.size;
   if (below) {
     const [upper, lower] = [card, below].map(cardSize);
     return { width: Math.max(upper.width, lower.width), height: upper.height + PAIR_GAP + lower.height };
@@ -82,7 +83,7 @@ export function cardSize({ below, ...card }) {
       : valueOffset(card, row) + width(row.value, 'mono small');
   const marks = [...(card.marks ?? []), ...card.rows.flatMap((row) => row.mark ?? [])];
   const widest = Math.max(
-    (card.kind === card.figures?.[0] ? steadyWidth(card.kind) : width(card.kind, 'small')) +
+    width(card.kind, 'small') +
       noteWidth(card.status, card.tone),
     ...marks.map((mark) => blockSize(mark).width),
     nameOffset(card) + width(nameParts(card).join(''), 'strong') + (hasToggle(card) ? TOGGLE : 0),

@@ -1,6 +1,6 @@
 // @ts-check
 // The document of the Application view, which core/web/dashboard/application/model.py describes, and its layout.
-/** @import {Mark, Replica} from '../marks/types.js' */
+/** @import {Mark, Replica, Slots} from '../marks/types.js' */
 
 /**
  * @typedef {(string | number)[]} Path
@@ -9,11 +9,13 @@
  * @typedef {{id: string, kind: string, name: string, subject: string, subjects: string[], object: string, group: string,
  *   status: string, tone: string, count: number, can_open: boolean, is_open: boolean, is_missing: boolean, rows: Row[],
  *   icon?: string, workload?: string, suffix?: string, pods?: Replica[], marks?: Mark[], incident?: string,
+ *   badges?: Badge[], slots?: Slots | null, is_affected?: boolean, size?: Size, note?: string, lines?: string[],
  *   request?: string, figures?: string[], is_subject?: boolean, widthMin?: number, isFolded?: boolean, isEdited?: boolean, below?: Card}} Card
+ * @typedef {{kind: string, title: string, subject: string, tone: string, node_ports: number[]}} Badge
  * @typedef {{source: string, target: string, source_row: string, target_row: string, state: string, label: string,
  *   message: string, rate?: number | null, subject?: string, failed?: number}} Edge
  * @typedef {{cards: Card[], edges: Edge[], groups: {id: string, label: string}[]}} Graph
- * @typedef {Graph & {notes: string[], omitted: number, namespaces: string[], is_changing?: boolean}} Document
+ * @typedef {Graph & {notes: string[], omitted: number, namespaces: string[], is_changing?: boolean, workloads?: number}} Document
  *
  * @typedef {{x: number, y: number}} Point
  * @typedef {{width: number, height: number}} Size

@@ -12,17 +12,21 @@ import { typeFor } from '../layout/scale.js';
 import { level } from '../level.js';
 import { presented } from '../presentation.js';
 import { follow } from '../spotlight.js';
+import { chooseLevel } from '../top-bar/view-switch.js';
 import { Bar } from './bar.js';
+import { Distance } from './distance.js';
 import { draw } from './draw.js';
 import { rowsAt } from './fields.js';
 import { withoutFields } from './fold.js';
 import { firstProblem, layOut } from './layout.js';
+import { PanZoom } from './pan-zoom.js';
 import { Schedule } from './schedule.js';
 import { loadDocument } from './source.js';
 
 const ALL_NAMESPACES = '*';
 const OBJECT_SUBJECT = /^(object|pod|service|claim|volume)\//;
-const SCALE_MAX = document.body.classList.contains('showing') ? 1.6 : undefined; // a demo's cards can match its caption
+const IS_DEMO = document.body.classList.contains('showing');
+const SCALE_MAX = IS_DEMO ? 1.6 : undefined; // a demo's cards can match its caption
 
 /** @type {(type: string, handler: (detail: any) => unknown) => void} */
 const on = (type, handler) =>
@@ -34,11 +38,18 @@ export class ApplicationView {
   scroller = /** @type {HTMLElement} */ (this.svg.parentElement);
   schedule = new Schedule();
   bar = new Bar((scope) => {
+    if ((this.detail || this.distance.overflow) && (scope?.focus || scope?.request)) return this.show(scope);
+    this.distance.overflow = null;
     this.chosen = scope;
     keepAsked('namespace', scope && !scope.focus && !scope.request ? scope.namespace || ALL_NAMESPACES : null);
-    this.problem = '';
-    this.scroller.scrollTo(0, 0);
+    return this.show(null);
   });
+  distance = new Distance();
+  /** @type {PanZoom} */
+  panZoom = new PanZoom(this);
+  /** @type {import('./bar.js').Scope | null} What the user has opened from the far distance. */
+  detail = null;
+  isNearChosen = false;
   /** @type {import('./bar.js').Scope | null} What the user has chosen. It outlasts steps and scenes. */
   chosen = asked('namespace') ? { namespace: asked('namespace')?.replace(ALL_NAMESPACES, '') } : null;
   /** @type {Set<string>} The ids of the cards that the user has opened. */
@@ -61,6 +72,10 @@ export class ApplicationView {
     this.inspector = inspector;
     listenInPicture(this.svg, (/** @type {string} */ _, /** @type {SVGElement} */ hit) => this.activate(hit));
     this.scroller.addEventListener('scroll', () => follow());
+    this.bar.back.addEventListener('click', () => this.show(null));
+    this.root.addEventListener('keydown', ({ key }) => key === 'Escape' && !inspector.subject && this.show(null));
+    for (const button of this.bar.levels) button.addEventListener('click', () => this.chooseDistance(button.value));
+    on('levelchange', () => this.show(null));
     on('feed:batch', (batch) => inspector.at === null && this.schedule.onBatch(batch));
     for (const type of ['feed:snapshot', 'step:changed', 'step:standing'])
       on(type, () => this.schedule.invalidate('change'));
@@ -69,6 +84,44 @@ export class ApplicationView {
     on('editor:cursor', (cursor) => this.setCursor(cursor));
     on('pane:closed', ({ name }) => name === 'editor' && this.setCursor(null));
     new ResizeObserver(() => requestAnimationFrame(() => this.fit())).observe(this.scroller, { box: 'border-box' });
+  }
+
+  /** @param {string} name */
+  chooseDistance(name) {
+    this.isNearChosen = name === 'application';
+    chooseLevel(name);
+    this.show(null);
+  }
+
+  /** @param {import('./bar.js').Scope | null} detail */
+  show(detail) {
+    if (document.activeElement === this.bar.back) this.openerOf(null).focus();
+    this.detail = detail;
+    this.problem = '';
+    this.panZoom.scale = null;
+    this.scroller.scrollTo(0, 0);
+    this.draw();
+  }
+
+  /** Whether neither the user nor a lesson has chosen the distance. */
+  get isAutomatic() {
+    const { focus, request } = this.chosen ?? { focus: presented.focus };
+    return !(this.isNearChosen || this.detail || focus?.length || request || presented.hidesFields || IS_DEMO);
+  }
+
+  get level() {
+    if (this.detail) return 'application';
+    return this.isAutomatic && this.distance.overflow ? 'traffic' : level();
+  }
+
+  /** @type {(content: Document, fits: boolean) => boolean} The distance stays while the user works with a card. */
+  movesAway(content, fits) {
+    const isInUse = this.selectedCard || this.cursor?.object || this.opened.size || this.panZoom.scale;
+    if (!this.isAutomatic || (isInUse && this.layout)) return false;
+    const area = this.root.offsetWidth * this.root.offsetHeight;
+    const hasIncident = this.incidentSubjects.length > 0;
+    if (!content.workloads) this.distance.reconsider(content, area, hasIncident);
+    return this.distance.rejects(content, fits, area, hasIncident);
   }
 
   get incidentSubjects() {
@@ -84,11 +137,12 @@ export class ApplicationView {
 
   /** @returns {import('./bar.js').Scope} */
   get scope() {
-    const isZoomedOut = level() === 'traffic';
+    if (this.detail) return this.detail;
+    const isZoomedOut = this.level === 'traffic';
     const edited = this.cursor?.object ? [`object/${this.cursor.object}`] : [];
     const focus = this.incidentSubjects.length ? [...new Set([...this.incidentSubjects, ...edited])] : presented.focus;
     const scope = this.chosen ?? { focus: isZoomedOut && presented.level !== 'traffic' ? [] : focus };
-    return isZoomedOut ? { focus: scope.focus } : scope;
+    return isZoomedOut ? { focus: scope.focus, namespace: scope.namespace } : scope;
   }
 
   /** The id of the edited object's card. Without a focus, that card must open to have a row for the cursor. */
@@ -100,7 +154,7 @@ export class ApplicationView {
 
   get query() {
     const open = [...this.opened, this.editedCardId];
-    const fields = Object.entries({ ...this.scope, level: level(), open, at: this.inspector.at });
+    const fields = Object.entries({ ...this.scope, level: this.level, open, at: this.inspector.at });
     const pairs = fields.flatMap(([name, values]) => [values ?? []].flat().map((value) => [name, String(value)]));
     return new URLSearchParams(pairs.filter(([, value]) => value));
   }
@@ -144,16 +198,17 @@ export class ApplicationView {
       this.content.cards.map((card) => [card.is_open, card.is_subject]),
       ...this.opened,
     ]);
-    this.layout = layOut(
+    const layout = layOut(
       { ...content, cards },
       { width: width / zoom, height: height / zoom, scaleMax: SCALE_MAX },
       setting === this.setting ? before : null,
     );
+    if (this.movesAway(this.content, layout.fits)) return;
+    this.layout = layout;
     this.setting = setting;
-    this.svg.style.margin = `${Math.floor(this.layout.offset.y * zoom)}px 0 0 ${Math.floor(this.layout.offset.x * zoom)}px`;
     this.scale = this.layout.scale * zoom;
     this.draw();
-    const problem = this.layout.fits ? undefined : firstProblem(this.layout);
+    const problem = this.layout.fits || this.panZoom.scale ? undefined : firstProblem(this.layout);
     if (problem && problem.id !== this.problem) {
       this.scroller.scrollTo(problem.x * this.scale - width / 2, problem.y * this.scale - height / 2);
     }
@@ -166,7 +221,10 @@ export class ApplicationView {
     const tabStop = this.svg.querySelector('[tabindex="0"]');
     const refocus = this.svg.contains(document.activeElement) ? this.openerOf(document.activeElement) : null;
     const selected = this.selectedCard?.id;
-    draw(this.svg, this.layout, this.scale, (card, row) =>
+    const { offset, scale } = this.layout;
+    const [top, left] = [offset.y, offset.x].map((length) => Math.floor((length * this.scale) / scale));
+    this.svg.style.margin = this.panZoom.scale ? '' : `${top}px 0 0 ${left}px`;
+    draw(this.svg, this.layout, this.panZoom.scale ?? this.scale, (card, row) =>
       row ? this.rowsAtCursor(card).includes(row) : card.id === selected,
     );
     tabStop?.setAttribute('tabindex', '0');
@@ -195,9 +253,11 @@ export class ApplicationView {
     const selected = this.selectedCard ?? (OBJECT_SUBJECT.test(subject) ? { subject } : undefined);
     if (!this.content) return;
     const hasIncident = this.incidentSubjects.length > 0;
-    const notes = [hasIncident && !this.chosen ? tr('the objects of this incident') : '', ...this.content.notes];
+    const isFar = this.level === 'traffic';
+    this.bar.setDistance(this.level, Boolean(this.detail));
+    const notes = [hasIncident && !(this.chosen || this.detail || isFar) ? tr('the objects of this incident') : '', ...this.content.notes];
     this.bar.draw({ ...this.content, notes }, this.scope, selected, Boolean(this.chosen && presented.focus.length));
-    this.bar.offer('incident', hasIncident && this.chosen, null);
+    this.bar.offer('incident', hasIncident && (this.chosen || isFar), isFar ? { focus: this.incidentSubjects } : null);
   }
 
   get selectedCard() {
@@ -239,7 +299,8 @@ export class ApplicationView {
     const row = card.rows.find(({ id }) => id === hit.dataset.row);
     const [object, path] = [row?.object || card.object, row?.path];
     const editor = this.inspector.at === null && document.getElementById('manifest-editor');
-    if (hit.matches('.app-toggle')) {
+    if (card.badges && card.subjects.length) this.show({ workload: card.id, focus: [card.subject] });
+    else if (hit.matches('.app-toggle')) {
       if (!this.opened.delete(card.id)) this.opened.add(card.id);
       this.fit();
     } else if (editor && object && path?.length) {

@@ -61,7 +61,7 @@ export function withFailures(content) {
   const pattern = new RegExp(failureText('\\d+'));
   let { cards, edges } = content;
   for (const service of content.cards) {
-    const failures = failuresOf(service.subject ?? '');
+    const failures = (service.badges ?? [service]).map(({ subject }) => failuresOf(subject)).find(Boolean);
     const old = failures && JSON.stringify(service).match(pattern)?.[0];
     if (!failures || !old) continue;
     const update = (text = '', from = new RegExp(`\\b${old}`)) => text.replace(from, failureText(failures.percent));

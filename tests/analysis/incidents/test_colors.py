@@ -57,8 +57,8 @@ def test_red_is_what_the_incidents_call_broken(failure):
     subjects = {problem["subject"] for incident in agreed_incidents(world) for problem in incident["problems"]}
     assert all(subject.startswith("pod/") for subject in broken - subjects)
     assert set(shown["diagram"]) == broken
-    on_map = [card.subject for card in traffic_map(view).cards if card.tone == "bad"]
-    assert {each for each in on_map if each.startswith(DRAWN)} == {each for each in broken if "service/" in each}
+    for card in traffic_map(view).cards:
+        assert (card.tone == "bad") == bool(broken.intersection(card.subjects)), card
     marked = set(report.get("failing_pods", ())) - report["tones"].keys()
     for detail in (detail_of(view, name) for name in part_names(view, 10)):
         for card in (*detail.summary, *(card for group in detail.groups for card in group.cards)):

@@ -27,7 +27,9 @@ def document_json(view: ClusterView, query: Query, *, is_traffic_map: bool = Fal
     """Return the document as JSON. The past, the registry and the path of a request are not cached."""
 
     def build() -> bytes:
-        return orjson.dumps(traffic_map(view, query.focus) if is_traffic_map else document_of(view, query))
+        return orjson.dumps(
+            traffic_map(view, query.focus, query.namespace) if is_traffic_map else document_of(view, query)
+        )
 
     objects = (view.unfiltered or view).objects
     if not isinstance(objects, WatchCache) or any(each.startswith(("packet/", REGISTRY)) for each in query.focus):

@@ -11,6 +11,7 @@ from core.analysis.references.model import Address, Kind, Reference, State
 from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.kube.pods import container_statuses, containers_of, workload_of
 from core.lib.kube.resources import WORKLOADS
+from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import tr, trn
 from core.web.dashboard.application.fields import shortened, values_at
 from core.web.dashboard.application.model import Card, Row
@@ -158,6 +159,8 @@ class Cards:
         self.by_address.update(dict.fromkeys(pods, card))
         card.icon, card.pods = "Pod", [replica_of(self.view, self.objects[pod]) for pod in pods]
         card.workload, card.suffix = name_of(self.objects[pods[0]])
+        if not card.tone and unknown_containers(self.objects[pods[0]]):
+            card.status = tr("stand-in")
         if len(pods) > SHAPES_MAX:
             card.marks, card.pods = [Slots(card.pods, len(pods))], []
         kind, _, name = workload_of(self.objects[pods[0]]).split("/", 2)

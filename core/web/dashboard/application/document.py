@@ -9,6 +9,7 @@ from core.analysis.references.model import Address, Kind, Reference
 from core.analysis.references.ports import STARTING
 from core.analysis.references.table import TABLE
 from core.lib.kube.grouping import group_by
+from core.lib.kube.pods import workload_of
 from core.lib.language import tr, trn
 from core.web.dashboard.application.backends import add_backend_flows, requests_by_pod, served_rows
 from core.web.dashboard.application.card_marks import add_marks
@@ -17,12 +18,11 @@ from core.web.dashboard.application.drawing import Graph
 from core.web.dashboard.application.focus import focused
 from core.web.dashboard.application.links import Link, links_of
 from core.web.dashboard.application.model import Document
-from core.web.dashboard.application.objects import is_system, matching, objects_of, path_patterns
+from core.web.dashboard.application.objects import is_in_feed, is_system, matching, objects_of, path_patterns
 from core.web.dashboard.application.registry import REGISTRY, add_registry
 from core.web.dashboard.application.request_path import request_document
 from core.web.dashboard.application.traffic import add_traffic, flows_of
-from core.web.dashboard.feed.compact import COMPACT
-from core.web.dashboard.feed.custom import is_custom
+from core.web.dashboard.application.workloads import RUNNING, Workloads
 from core.web.dashboard.inspect.disclosure import disclosed_references
 
 CARDS_MAX, SUBJECTS_MAX = 120, 40
@@ -38,6 +38,7 @@ class Query:
     opened: Collection[str] = ()
     namespace: str = ""
     is_recording: bool = False
+    workload: str = ""  # the id of a card of the far distance, whose objects are the subjects
 
 
 def document_of(view: ClusterView, query: Query) -> Document:
@@ -48,9 +49,11 @@ def document_of(view: ClusterView, query: Query) -> Document:
     references = disclosed_references(view, *TABLE, is_recording=query.is_recording)  # `add_traffic` draws the calls
     patterns = list(path_patterns(query.focus))
     subjects = [address for pattern in patterns for address in matching(objects, pattern) or _absent(view, pattern)]
+    members = Workloads(view).subjects(query.workload) if query.workload else []
+    subjects += members
     own = [address for address, obj in objects.items() if not is_system(address, obj, query.namespace)]
     if EXPLANATIONS in view.hidden:  # the card of a NetworkPolicy, a quota or a webhook would point to the cause
-        own = [address for address in own if _is_in_feed(address)]
+        own = [address for address in own if is_in_feed(address)]
 
     cards = Cards(view, objects, query.opened)
     served, failed = requests_by_pod(view)
@@ -62,7 +65,8 @@ def document_of(view: ClusterView, query: Query) -> Document:
         card.rows += served_rows(cards, card, served, failed)
 
     subject_ids = {cards.of(address).id for address in subjects}
-    visible = _visible(graph, {cards.of(address).id for address in own} | subject_ids, query)
+    others = [address for address in own if not members or address[0] not in ("services", *RUNNING.values())]
+    visible = _visible(graph, {cards.of(address).id for address in others} | subject_ids, query)
     wanted = subject_ids or _in_namespace(graph, visible, query.namespace)
     first = _failing_first(graph, wanted)[: SUBJECTS_MAX if subjects else CARDS_MAX]
     document = focused(graph, first, visible) if subjects else graph.draw(first)
@@ -72,6 +76,7 @@ def document_of(view: ClusterView, query: Query) -> Document:
     document.is_changing = not view.cluster.paused and any(each.reason == STARTING for each in references)
     add_marks(document, cards, is_recording=query.is_recording)
     document.namespaces = [name for resource, _, name in objects if resource == "namespaces"]
+    document.workloads = len({workload_of(objects[address]) for address in own if address[0] == "pods"})
     if rest := len(wanted - shown):
         document.notes.append(trn("{count} more object is not shown.", "{count} more objects are not shown.", rest))
     if REGISTRY in query.focus and not query.is_recording:
@@ -124,12 +129,8 @@ def _visible(graph: Graph, own: set[str], query: Query) -> set[str]:
     visible = own | (graph.cards.keys() - addresses.keys())
     visible |= {link.ends[1] for link in graph.links if link.is_unmet and link.ends[0] in own}
     if query.is_recording:
-        visible -= {each for each, address in addresses.items() if not _is_in_feed(address)}
+        visible -= {each for each, address in addresses.items() if not is_in_feed(address)}
     return visible
-
-
-def _is_in_feed(address: Address) -> bool:
-    return address[0] in COMPACT or is_custom(address[0])
 
 
 def _in_namespace(graph: Graph, visible: set[str], namespace: str) -> set[str]:

@@ -35,6 +35,8 @@ class Graph:
         detailed = {each for each in shown if self.has_fields and (each in subjects or self.cards[each].is_open)}
         revisions = {each for each in shown if self.cards[each].object.startswith("replicasets.apps/")}
         rows = {each: dict(self._fields(each)) if each in detailed | revisions else {} for each in shown}
+        for each in () if subjects or self.source.view.hidden else [one for one in shown if one.startswith("service/")]:
+            rows[each] |= {key: row for key, row in self._fields(each).items() if key.endswith(".nodePort")}
         links = [link for link in self.links if link.edge.source in rows and link.edge.target in rows]
         edges: list[Edge] = []
         linked: dict[str, set[str]] = defaultdict(set)
@@ -50,7 +52,7 @@ class Graph:
         broken = (edge for edge in edges if edge.state == "broken" and edge.message)
         inner = (edge for edge in broken if edge.source == edge.target and edge.source not in self.source.named_fields)
         notes = sorted({f"{self.cards[edge.source].name}: {edge.message}" for edge in inner})[:NOTES_MAX]
-        return _grouped(Document(cards, _merged(edges, cards), notes=notes))
+        return grouped(Document(cards, _merged(edges, cards), notes=notes))
 
     def _fields(self, card_id: str, *, is_open: bool = False) -> dict[str, Row]:
         address = self.source.addresses.get(card_id)
@@ -120,7 +122,7 @@ def _merged(edges: list[Edge], cards: list[Card]) -> list[Edge]:
     return [merged[key] for key in sorted(merged) if key[0] != key[1]]
 
 
-def _grouped(document: Document) -> Document:
+def grouped(document: Document) -> Document:
     """Frame each namespace, unless everything is in `default`."""
     namespaces = sorted({card.group for card in document.cards} - {""})
     if namespaces == ["default"]:

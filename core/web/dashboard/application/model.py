@@ -1,9 +1,10 @@
 """The document of the Application view. All its text is translated and short, and none of it is markup."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
-from core.web.dashboard.marks.model import Mark, Replica
+from core.web.dashboard.marks.model import Mark, Replica, Slots
 
 Tone = Literal["", "wait", "bad", "gone", "active"]
 """Healthy, waiting or out of date, broken, finished or terminating, and on the path of a request."""
@@ -44,7 +45,7 @@ class Card:
     can_open  whether `?open=ID` shows more
     is_open   whether the card is one that `?open=` asked for; to close it, remove its id
     request   the value for `?request=` that the card offers
-    figures   the lines that the card shows if the labels of its calls do not fit; the first replaces its kind
+    figures   the rate and latency of the calls that it gets, and then their problems
     is_subject  whether the focus names it
     icon      its key in `static/js/icons.js`, if that is not `kind`
     workload  the name that decides its color; a Pod is named by this and its `suffix`
@@ -74,6 +75,26 @@ class Card:
     suffix: str = ""
     pods: list[Replica] = field(default_factory=list)
     marks: list[Mark] = field(default_factory=list)
+
+
+@dataclass(frozen=True, slots=True)
+class Badge:
+    """An icon on a workload's card. That of a Service is the card's port."""
+
+    kind: str
+    title: str
+    subject: str = ""
+    tone: Tone = ""
+    node_ports: Sequence[int] = ()
+
+
+@dataclass(slots=True)
+class WorkloadCard(Card):
+    """A card of the far distance. It `is_affected` if its own objects are healthy, and its calls fail too."""
+
+    slots: Slots | None = None
+    badges: list[Badge] = field(default_factory=list)
+    is_affected: bool = False
 
 
 @dataclass(slots=True)
@@ -113,6 +134,7 @@ class Document:
     """What the view draws. The focus leaves out `omitted` objects, and `namespaces` are the values for `?namespace=`.
 
     is_changing  whether it can change without a feed message, so that the browser has to ask again
+    workloads    how many have Pods, whatever the focus
     """
 
     cards: list[Card] = field(default_factory=list)
@@ -122,3 +144,4 @@ class Document:
     omitted: int = 0
     is_changing: bool = False
     namespaces: list[str] = field(default_factory=list)
+    workloads: int = 0

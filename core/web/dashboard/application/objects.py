@@ -9,6 +9,8 @@ from core.analysis.why.subjects import PANELS, address_of
 from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.lib.kube.objects import Key, Obj, key_of, labels_of
+from core.web.dashboard.feed.compact import COMPACT
+from core.web.dashboard.feed.custom import is_custom
 
 SYSTEM_NAMESPACES = ("kube-system", "kube-public", "kube-node-lease")
 SYSTEM_PREFIXES = ("system:", "kubeadm:", "system-")  # of cluster-scoped objects
@@ -51,6 +53,11 @@ def is_system(address: Address, obj: Obj, shown_namespace: str = "") -> bool:
     if namespace:
         return namespace in SYSTEM_NAMESPACES and namespace != shown_namespace
     return name.startswith(SYSTEM_PREFIXES) or name.endswith(".k8s.io") or BOOTSTRAPPING.keys() <= labels_of(obj).keys()
+
+
+def is_in_feed(address: Address) -> bool:
+    """Return whether the feed has objects of this kind."""
+    return address[0] in COMPACT or is_custom(address[0])
 
 
 def release_status(obj: Obj) -> str:

@@ -1,31 +1,25 @@
-"""The Application view zoomed out: who calls whom. A Service and its Pods are one card, and no references are read."""
+"""The far distance of the Application view: one card for each workload, and who calls whom."""
 
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from fnmatch import fnmatchcase
 from itertools import pairwise
-from math import log10
 
 from core.analysis.incidents.detection import failing
 from core.analysis.incidents.tones import tones_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS
-from core.analysis.references.calls import pods_in
-from core.analysis.references.model import State
+from core.analysis.references.model import Kind, State
 from core.journal.events import EdgeCount
 from core.journal.traffic import LATE_MAX, is_failing, is_troubled
 from core.journal.traffic_text import latency_text
-from core.lib.kube.objects import key_of
-from core.lib.kube.pods import is_ready
-from core.lib.kube.resources import REGISTRY, WORKLOADS
 from core.lib.language import tr, trn
 from core.linux.network.objects import POLICIES
-from core.web.dashboard.application.fields import shortened
-from core.web.dashboard.application.model import Card, Document, Edge
-from core.web.dashboard.application.objects import subject_of
-from core.web.dashboard.application.status import NAME_MAX
+from core.web.dashboard.application.drawing import grouped
+from core.web.dashboard.application.links import TONES
+from core.web.dashboard.application.model import Document, Edge, WorkloadCard
+from core.web.dashboard.application.objects import is_system, subject_of
 from core.web.dashboard.application.traffic import (
-    RESOURCES,
     Flow,
     call_edge,
     call_problems,
@@ -34,53 +28,49 @@ from core.web.dashboard.application.traffic import (
     rate_text,
     total_of,
 )
+from core.web.dashboard.application.workloads import SEVERITY, Workloads, address_of_group
 
-CARDS_MAX, EDGES_MAX = 30, 50
+CARDS_MAX, EDGES_MAX = 60, 100
 IDLE_SHOWN = 120  # virtual seconds for which a call that a failure has stopped stays on the map
 USERS, CLUSTER_DNS = "users", "Service/kube-system/kube-dns"
-PEERS = "/peers"  # ends the id of a second card for a group whose Pods call each other
 
 Call = tuple[str, str]
-"""The ids of the caller's and the target's card."""
+"""The caller and the target: the ids of two cards, or two of the journal's groups."""
 
 
-def traffic_map(view: ClusterView, focus: Sequence[str] = ()) -> Document:
-    """Return the recent calls. If `focus` names some of their ends, only what leads to those, and what they call."""
-    calls = _calls(view)
-    cards = {group: _card(view, group) for group in sorted({end for call in calls for end in call})}
-    shared = _shared_pods(cards, calls)
+def traffic_map(
+    view: ClusterView, focus: Sequence[str] = (), namespace: str = "", *, is_recording: bool = False
+) -> Document:
+    """Return the workloads and their calls. If `focus` names some, only what leads to those, and what they call."""
+    workloads = Workloads(view, is_recording=is_recording)
+    flows = _calls(view)
+    homes = {group: workloads.home(address_of_group(group)) for call in flows for group in call if group != USERS}
+    own = [home for home in workloads.members if not is_system(home, workloads.objects[home], namespace)]
+    cards = {subject_of(home): workloads.card(home) for home in sorted({*own, *homes.values()})}
+    ends = {group: cards[subject_of(home)] for group, home in homes.items()}
+    if any(source == USERS for source, _ in flows):
+        cards[USERS] = ends[USERS] = WorkloadCard(USERS, tr("Outside"), tr("Users"), "services/", icon="users")
+    edges = _named_calls(workloads) | _add_calls(view, ends, flows)
+    edges = {call: edge for call, edge in edges.items() if call[0] != call[1] and cards.keys() >= set(call)}
+
     patterns = [each.partition("#")[0] for each in focus]
     subjects = [
         each for each in cards if any(fnmatchcase(own, one) for own in cards[each].subjects for one in patterns)
     ]
-    distances = _distances([*calls, *shared], subjects) if subjects else dict.fromkeys(calls, 0)
-    relevant = {call: flow for call, flow in calls.items() if call in distances}
-    chosen = _most_important(relevant, distances)
-    shown = {end: cards[end] for call in chosen for end in call}
+    inside = [each for each in cards if namespace in ("", cards[each].group)]
+    distances = _distances(edges, subjects or inside)
+    ranked = sorted(distances, key=lambda each: (distances[each], SEVERITY[cards[each].tone], not cards[each].figures))
+    shown = set(ranked[:CARDS_MAX])
+    lines = sorted(
+        (edges[call] for call in edges if shown.issuperset(call)), key=lambda edge: (not edge.failed, not edge.rate)
+    )
 
-    is_judged = not view.hidden and any(is_troubled(calls[call][0]) for call in chosen)
-    tones = tones_of(view, failing(view)) if is_judged else None
-    edges = [_edge(view, call, calls[call], cards[call[1]], tones) for call in chosen]
-    edges += [Edge(*ends, state=State.UNKNOWN, label=tr("same Pods")) for ends in shared if shown.keys() >= set(ends)]
-    has_namespaces = len({each.split("/")[1] for each in shown.keys() - {USERS, CLUSTER_DNS}}) > 1
-    for card in shown.values():
-        states = {edge.state for edge in edges if edge.target == card.id}
-        card.tone = "bad" if State.BROKEN in states else "wait" if State.WAITING in states else ""
-        if flows := [flow for (_, target), flow in calls.items() if target == card.id and flow[0].requests]:
-            count, rate = total_of(flows)
-            card.figures = [
-                " · ".join(_figures(count, rate)),
-                *call_problems(view, count),
-                *card.figures,
-            ]
-            card.rows += queue_rows(view, card.id, count)
-        if has_namespaces and card.id != USERS:
-            card.kind += f" · {shortened(card.id.split('/')[1])}"
-
-    document = Document(list(shown.values()), edges, notes=[_note(len(chosen), len(relevant))])
-    document.omitted = len(calls) - len(relevant)
-    document.is_changing = any(card.tone for card in shown.values()) and not view.is_past and not view.cluster.paused
-    return document
+    document = Document([cards[each] for each in sorted(shown)], lines[:EDGES_MAX], omitted=len(cards) - len(ranked))
+    document.notes = list(_notes(document, len(ranked) - len(shown), len(lines[EDGES_MAX:])))
+    document.namespaces = [name for resource, _, name in workloads.objects if resource == "namespaces"]
+    is_running = not view.is_past and not view.cluster.paused
+    document.is_changing = is_running and any(edge.state in TONES for edge in lines)
+    return grouped(document)
 
 
 def _calls(view: ClusterView) -> dict[Call, Flow]:
@@ -93,72 +83,65 @@ def _calls(view: ClusterView) -> dict[Call, Flow]:
         for source, target in pairwise(filter(None, (count.source or USERS, count.via, count.target))):
             own = count._replace(retries=0) if source == count.via else count
             own = own._replace(policy="") if target == count.via else own
-            calls[source, target + PEERS if source == target else target].append((own, rate))
+            calls[source, target].append((own, rate))
     return {call: total_of(flows) for call, flows in calls.items()}
 
 
-def _card(view: ClusterView, group: str) -> Card:
-    if group == USERS:
-        return Card(USERS, tr("Outside"), tr("Users"), "services/")
-    kind, namespace, name, *peers = group.split("/")
-    callers = {REGISTRY[resource].kind: resource for resource in ("pods", *WORKLOADS)}
-    resource = (RESOURCES | callers).get(kind)
-    subject = subject_of((resource, namespace, name)) if resource else "workloads/"
-    card = Card(group, shortened(kind), shortened(name, NAME_MAX), subject, subjects=[subject])
-    if peers:
-        card.kind = tr("its own Pods")
-    elif EXPLANATIONS not in view.hidden:
-        pods = pods_in(view, group)
-        card.subjects += [f"pod/{key_of(pod)}" for pod in pods]
-        service = view.objects.get("services", namespace, name) if kind == "Service" else None
-        if service and service["spec"].get("selector"):
-            card.kind = tr("{ready} of {total} ready", ready=sum(map(is_ready, pods)), total=len(pods))
-            card.figures = [] if pods and all(map(is_ready, pods)) else [card.kind]
-    return card
+def _named_calls(workloads: Workloads) -> dict[Call, Edge]:
+    """Return the calls that settings name, and the lines from each Service that several workloads share."""
+    edges = {}
+    for reference in workloads.references:
+        for target in workloads.targets(reference) if reference.kind in (Kind.HOST, Kind.SELECTOR) else ():
+            call = subject_of(workloads.home(reference.source.address)), subject_of(target)
+            edges[call] = Edge(*call, state=State.UNKNOWN if reference.kind == Kind.HOST else State.MET)
+    return edges
 
 
-def _shared_pods(cards: dict[str, Card], calls: Collection[Call]) -> list[Call]:
-    """A Pod's calls start at only one of its Services. Join each of the others to that one."""
-    callers = {subject: source for source, _ in calls for subject in cards[source].subjects}
-    others = (card for card in cards.values() if card.subject not in callers)
-    return sorted({(card.id, callers[pod]) for card in others for pod in card.subjects if pod in callers})
+def _add_calls(view: ClusterView, cards: dict[str, WorkloadCard], flows: dict[Call, Flow]) -> dict[Call, Edge]:
+    """Give each group's card the figures of the calls that it gets, and return their lines."""
+    is_judged = not view.hidden and any(is_troubled(count) for count, _ in flows.values())
+    tones = tones_of(view, failing(view)) if is_judged else None
+    between: dict[Call, list[Flow]] = defaultdict(list)
+    edges = {}
+    for (source, target), flow in sorted(flows.items(), key=lambda item: item[1][0].failed):
+        call = cards[source].id, cards[target].id
+        between[call].append(flow)
+        edges[call] = _edge(view, call, total_of(between[call]), subject_of(address_of_group(target)), tones)
+    for group, card in {card.id: (group, card) for group, card in cards.items()}.values():
+        if arriving := [flow for (_, target), flow in flows.items() if cards[target] is card and flow[0].requests]:
+            count, rate = total_of(arriving)
+            card.figures = [" · ".join(_figures(count, rate)), *call_problems(view, count)]
+            card.marks = [row.mark for row in queue_rows(view, group, count) if row.mark]
+        if found := [TONES[edge.state] for edge in edges.values() if edge.target == card.id and edge.state in TONES]:
+            passes_on = any(edge.source == card.id != edge.target and edge.state in TONES for edge in edges.values())
+            card.is_affected = passes_on and not card.tone
+            card.status = card.status if card.tone else ""
+            card.tone = min(card.tone, *found, key=SEVERITY.__getitem__)
+    return edges
 
 
-def _distances(calls: Sequence[Call], subjects: Collection[str]) -> dict[Call, int]:
-    """Return the calls upstream and downstream of the subjects, each with the number of calls in between."""
-    distances: dict[Call, int] = {}
+def _distances(calls: Collection[Call], subjects: Collection[str]) -> dict[str, int]:
+    """Return the subjects and the cards upstream and downstream of them, each with the number of calls in between."""
+    distances = dict.fromkeys(subjects, 0)
     for near, far in ((0, 1), (1, 0)):
-        reached = set(subjects)
-        for distance in range(CARDS_MAX):
-            for call in [each for each in calls if each[near] in reached]:
-                distances[call] = min(distance, distances.get(call, distance))
-                reached.add(call[far])
+        reached = dict.fromkeys(subjects, 0)
+        while new := {
+            call[far]: reached[call[near]] + 1 for call in calls if call[near] in reached and call[far] not in reached
+        }:
+            reached |= new
+        distances |= reached
     return distances
 
 
-def _most_important(calls: dict[Call, Flow], distances: dict[Call, int]) -> list[Call]:
-    """The nearest calls come first, then failing and busy ones. Only a rate's magnitude counts, for a stable choice."""
-
-    def rank(call: Call) -> tuple[int, bool, bool, int, Call]:
-        count, rate = calls[call]
-        return distances[call], not is_failing(count), not is_troubled(count), -round(log10(1 + rate)), call
-
-    chosen: list[Call] = []
-    for call in sorted(calls, key=rank):
-        if len(chosen) < EDGES_MAX and len(set(call).union(*chosen)) <= CARDS_MAX:
-            chosen.append(call)
-    return chosen
-
-
-def _edge(view: ClusterView, call: Call, flow: Flow, target: Card, tones: dict[str, str] | None) -> Edge:
+def _edge(view: ClusterView, call: Call, flow: Flow, target: str, tones: dict[str, str] | None) -> Edge:
     """A call is no worse than the incidents say of its Service. Other failures, as in a rollout, are amber."""
     count, rate = flow
     if not count.requests:
         return Edge(*call, state=State.UNKNOWN, label=tr("idle"), rate=0)
     edge = call_edge(view, *call, flow)
     edge.label = "\n".join([*_figures(count, rate), *call_problems(view, count)])
-    if tones is not None and target.subject.startswith("service/") and tones.get(target.subject) != "bad":
-        is_amber = is_failing(count) or (is_troubled(count) and target.subject in tones)
+    if tones is not None and target.startswith("service/") and tones.get(target) != "bad":
+        is_amber = is_failing(count) or (is_troubled(count) and target in tones)
         edge.state = State.WAITING if is_amber else State.MET
     if count.policy and EXPLANATIONS not in view.hidden:
         edge.subject = f"object/{POLICIES}/{count.policy.rpartition(',')[2]}"
@@ -172,9 +155,12 @@ def _figures(count: EdgeCount, rate: float) -> list[str]:
     return [rate_text(rate), latency_text(count.millis)]
 
 
-def _note(shown: int, total: int) -> str:
-    if not total:
-        return tr("No recent requests. Send load from the panel of a Service, or call it from a Pod.")
-    if shown == total:
-        return tr("Requests per second and mean latency")
-    return trn("{count} more connection is not shown.", "{count} more connections are not shown.", total - shown)
+def _notes(document: Document, cards: int, lines: int) -> Iterator[str]:
+    if not document.cards:
+        yield tr("There are no workloads to show yet.")
+    if any(edge.state == State.UNKNOWN and edge.rate is None for edge in document.edges):
+        yield tr("Dotted: a setting names the Service")
+    if cards:
+        yield trn("{count} more object is not shown.", "{count} more objects are not shown.", cards)
+    if lines:
+        yield trn("{count} more connection is not shown.", "{count} more connections are not shown.", lines)

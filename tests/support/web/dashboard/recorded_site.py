@@ -24,6 +24,12 @@ from tests.support.world import World
 
 Responses = dict[str, bytes]
 """URL path → body."""
+IDLE_FEED = """window.WebSocket = class {
+  constructor() { setInterval(() => this.onmessage?.({ data: '{"t": "tick"}' }), 200); }
+  send() {}
+  close() {}
+}"""
+"""An init script that replaces `Feed`, for a page that must stay connected while nothing happens."""
 
 
 @contextmanager

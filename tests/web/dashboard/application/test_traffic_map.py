@@ -35,8 +35,10 @@ def test_a_request_through_an_ingress_has_two_lines_and_a_drill_hides_its_cause(
     view = with_calls(view_of(blocked_database()), blocked)
     lines = {edge.source: edge.label.splitlines() for edge in traffic_map(view).edges}
     assert lines["users"] == ["10/s", "5.0 ms", "100 % fail", "50 % retries"]
-    assert lines["Ingress/default/site"][2:] == ["100 % fail", "dropped by deny"]
-    drill = repr(traffic_map(replace(view, hidden={EXPLANATIONS: "hidden"})))
+    assert lines["object/ingresses.networking.k8s.io/default/site"][2:] == ["100 % fail", "dropped by deny"]
+    document = traffic_map(replace(view, hidden={EXPLANATIONS: "hidden"}))
+    assert "deny" not in repr(document)
+    drill = repr([document.edges, [card for card in document.cards if card.kind != "Pod"]])
     assert "100 % fail" in drill
     assert not [text for text in ("deny", "retries", "ready", "pod/") if text in drill]
 
@@ -51,8 +53,8 @@ def test_of_200_services_the_failing_one_is_drawn_and_any_other_can_be_the_focus
     view = with_calls(view_of(blocked_database()), *(call(f"s{n}", f"s{n + 1}", n == 98) for n in range(200)))
     document = traffic_map(view)
     assert len(document.cards) == CARDS_MAX
-    assert document.notes == [f"{200 - len(document.edges)} more connections are not shown."]
-    assert [card.name for card in document.cards if card.tone] == ["s99"]
+    assert document.notes == [f"{201 + 4 - CARDS_MAX} more objects are not shown."]  # with the four Pods
+    assert [card.name for card in document.cards if card.tone in ("bad", "wait")] == ["s99"]
     assert {"s69", "s70", "s71"} <= {card.name for card in traffic_map(view, ["service/default/s70"]).cards}
 
 
@@ -62,14 +64,14 @@ def test_a_second_service_of_the_same_pods_leads_to_their_calls() -> None:
     world.run(1)
     view = with_calls(view_of(world), call("", "external"), call("api", "web"), call("web", "db"), call("db", "db"))
     document = traffic_map(view, ["service/default/external"])
-    assert sorted(card.name for card in document.cards) == ["Users", "db", "db", "external", "web"]
-    assert [edge.target for edge in document.edges if edge.label == "same Pods"] == ["Service/default/web"]
+    assert sorted(card.name for card in document.cards) == ["Users", "api", "db", "web"]
+    assert [edge.target for edge in document.edges if edge.source == "users"] == ["pod/default/web"]
 
 
 def test_a_service_without_pods_says_so() -> None:
     world = shop()
     failures.no_endpoints(world)
-    assert any("0 of 0 ready" in card.figures for card in traffic_map(view_of(world)).cards)
+    assert any((card.status, card.tone) == ("no endpoints", "bad") for card in traffic_map(view_of(world)).cards)
 
 
 def test_an_overloaded_service_shows_its_queue_unless_an_exercise_hides_the_cause() -> None:
@@ -77,8 +79,9 @@ def test_an_overloaded_service_shows_its_queue_unless_an_exercise_hides_the_caus
     assert "queue" not in repr(traffic_map(view_of(world)))
     failures.throttling(world)
     view = view_of(world)
-    for document in (traffic_map(view), document_of(view, Query())):
-        assert any(row.id == "queue" and row.mark.segments[0].value for card in document.cards for row in card.rows)
+    queues = [row.mark for card in document_of(view, Query()).cards for row in card.rows if row.id == "queue"]
+    assert queues[0].segments[0].value > 0
+    assert [mark for card in traffic_map(view).cards for mark in card.marks] == queues
     assert "queue" not in repr(traffic_map(replace(view, hidden={CAUSES: "hidden"})))
 
 
@@ -87,4 +90,4 @@ def test_calls_that_are_mostly_refused_show_no_latency(refused: int, figures: li
     view = with_calls(view_of(blocked_database()), call("", "web", 10)._replace(refused=refused))
     document = traffic_map(view)
     assert document.edges[0].label.splitlines() == [*figures, "100 % fail"]
-    assert document.cards[1].figures[0] == " · ".join(figures)
+    assert [card.figures[0] for card in document.cards if card.figures] == [" · ".join(figures)]

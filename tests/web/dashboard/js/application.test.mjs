@@ -175,8 +175,8 @@ test('a shorter status, a failing call and its message move no card in the pane'
   assert.deepEqual([places(after), after.offset, after.scale], [places(before), before.offset, before.scale]);
 });
 
-test('a small traffic map has its figures and failures on the cards, and finds where they start', () => {
-  const cards = times(6, (index) => card(`c${index}`, 0, { figures: ['10/s', '50 % fail'] }));
+test('the first problem is where a chain of failing calls ends', () => {
+  const cards = times(6, (index) => card(`c${index}`));
   const call = (index) => (index < 3 ? { label: '10/s' } : { label: '50 % fail', state: 'broken' });
   const layout = layOut(
     graph(
@@ -185,8 +185,7 @@ test('a small traffic map has its figures and failures on the cards, and finds w
     ),
     LAB,
   );
-  assert.deepEqual([layout.labels, layout.cards[5].card.rows[0].key], [[], '50 % fail']);
-  assert.deepEqual([layout.fits, layout.cards[0].card.kind, firstProblem(layout).id], [true, '10/s', 'c4 c5']);
+  assert.equal(firstProblem(layout).id, 'c4 c5');
 });
 
 test('the view sends one request at a time, and none without a change', () => {
