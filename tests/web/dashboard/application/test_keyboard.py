@@ -73,8 +73,9 @@ def view():
         page = browser.new_page(viewport=VIEWPORTS["laptop"])
         view = View(page, responses, documents)
         page.goto(f"{origin}/clusters/demo/?level=application")
-        expect(page.locator(".app-card").first).to_be_visible()
         view.feed.wait_for_connection()
+        view.show("all")
+        expect(page.locator(".app-card").first).to_be_visible()
         yield view
 
 
@@ -137,3 +138,15 @@ def test_escape_returns_to_the_view_also_if_the_card_is_gone(view):
     view.show("traffic")
     view.press("Escape")
     expect(view.page.locator("#application .hit:focus")).to_have_count(1)
+
+
+def test_each_shape_of_a_stack_opens_its_own_panel(view):
+    card = next(card for card in view.documents["all"]["cards"] if card["pods"])
+    card["pods"].append(card["pods"][0] | {"subject": POLICY, "title": "second"})
+    view.show("all")
+    shape = view.page.get_by_role("button", name="second", exact=True)
+    shape.press("Enter")
+    expect(view.focused).to_have_text("deny-all")
+    view.press("Escape")
+    expect(shape).to_be_focused()
+    assert view.page.evaluate(UNREACHABLE) == []
