@@ -228,7 +228,8 @@ function drawLine({ edge, points: fromLeft, mark, isReversed }, cards, passOn) {
   const arrow = () => element('polygon', { points: [end.x, end.y, back, end.y - 5, back, end.y + 5] });
   const isBroken = edge.state === 'broken' || (edge.state === 'met' && Boolean(edge.failed));
   const flow = { rate: edge.rate ?? 0, failed: edge.failed ?? Number(isBroken), workload: target?.workload };
-  const stop = flow.rate ? !passOn.has(edge.target) && { x: back, y: end.y } : mark;
+  const isCall = typeof edge.rate === 'number';
+  const stop = isCall ? !passOn.has(edge.target) && { x: back, y: end.y } : mark;
   return element(
     'g',
     { ...role, 'data-state': isBroken ? 'broken' : edge.state },
@@ -236,7 +237,7 @@ function drawLine({ edge, points: fromLeft, mark, isReversed }, cards, passOn) {
     flow.rate ? painted((pen) => drawFlow(pen, flow, d)) : element('path', { d }),
     edge.subject || flow.rate ? element('path', { d, class: 'app-target' }) : '',
     flow.rate ? '' : dot(start),
-    typeof edge.rate === 'number' && start.x !== end.x ? arrow() : dot(end),
+    isCall && start.x !== end.x ? arrow() : dot(end),
     isBroken && stop ? element('g', { transform: `translate(${stop.x} ${stop.y})` }, ...cross) : '',
   );
 }
