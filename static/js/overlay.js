@@ -3,7 +3,7 @@ import { onOneWire } from './flows.js';
 import { beside, boxOf, touch } from './labels.js';
 import { along, pathData, route, tailOf } from './ways.js';
 
-const TONES = { ask: 'api', store: 'etcd', raft: 'etcd', watch: 'watch', packet: 'net' }; // kind of hop → colour
+const TONES = { ask: 'etcd', store: 'etcd', raft: 'etcd', watch: 'watch', packet: 'net' }; // kind of hop → colour
 const SIZES = { watch: 3.6, packet: 6 };
 const SIZE = 4.8; // pixels of a dot's radius
 const TAIL = 0.13; // of the way
@@ -33,7 +33,7 @@ export class Overlay {
 
   readColours() {
     this.painted = null;
-    for (const tone of ['etcd', 'api', 'bad', 'watch', 'net', 'panel']) {
+    for (const tone of ['etcd', 'bad', 'watch', 'net', 'panel']) {
       this.canvas.style.color = `var(--dot-${tone})`;
       this.colours[tone] = plainColour(getComputedStyle(this.canvas).color); // a canvas knows no custom properties
     }

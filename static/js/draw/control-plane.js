@@ -22,7 +22,7 @@ export const PROCESSES = [
   { kind: 'controller-manager', place: 'controllers', name: tr('Controller manager'), short: tr('Controllers'), purpose: tr('runs the controllers') },
 ];
 
-function stateOf(state, kind) {
+export function stateOf(state, kind) {
   const acting = actingState(state, kind);
   return acting === STATES.RUNNING && kind !== 'apiserver' && failureOf(state, kind) ? 'failed' : acting;
 }

@@ -11,7 +11,7 @@ import { drawGauge } from '../marks/gauge.js';
 import { PART_NAMES, TOGGLE } from '../parts/buttons.js';
 import { drawLoops } from '../parts/controllers.js';
 import { podName, span, who, worded } from '../words.js';
-import { drawProcessIcon, writeProblem } from './control-plane.js';
+import { drawProcessIcon, stateOf, writeProblem } from './control-plane.js';
 import { fit, width } from './letters.js';
 import { drawPodRow } from './waiting-pods.js';
 
@@ -177,8 +177,7 @@ function drawLastDeed(pen, loops, room) {
 
 export function drawScheduler(pen, state, plan, now) {
   const room = plan.scheduler;
-  const running = actingState(state, 'scheduler');
-  const up = running === STATES.RUNNING && failureOf(state, 'scheduler') ? 'failed' : running;
+  const up = stateOf(state, 'scheduler');
   const waiting = unplaced(state);
   const says = tr('{state}, {count} unscheduled', { state: worded(up), count: waiting.length });
   const left = drawHead(pen, state, { kind: 'scheduler', place: 'scheduler', up, says }, room, now.time);

@@ -108,31 +108,21 @@ function waitedLeast({ waits: [winner, next] }) {
   return next ? [tr('{member} timed out after {least} s; other timeouts were {next} s or more', { member: winner[0], least: decimal(winner[1], 1), next: decimal(next[1], 1) })] : [];
 }
 
-const crossAt = ([x, y]) => cross({ x, y, r: 4 });
-
-/** Quiet lines from the leader to its followers; a cut wire is broken and says so. */
+/** Lines from the leader to its followers. A cut has a cross: in the middle, or near the member that receives nothing. */
 function drawWires(pen, state, spots) {
-  const members = state.members;
-  for (let i = 0; i < members.length; i += 1) {
-    for (let k = i + 1; k < members.length; k += 1) {
-      const [a, b] = [members[i].name, members[k].name];
-      const isCut = cutFrom(state, a).includes(b);
-      const follows = [a, b].includes(state.leader) && members[i].state === STATES.RUNNING && members[k].state === STATES.RUNNING;
-      const kind = isCut ? 'cut' : wireClass(state, a, b, follows ? 'raft' : '');
-      if (!kind) continue;
-      const from = b === state.leader && kind === 'raft' ? b : a; // a faulty link keeps its curve when the leader changes
-      const curve = from === a ? ringRoute(spots[i], spots[k]) : ringRoute(spots[k], spots[i]);
-      pen.path(`wire-${a}-${b}`, pathData(curve), `wire ${kind}`);
-      if (isCut) pen.path(`cut-${a}-${b}`, crossAt(along(curve, 0.5)), 'ballot cross');
-      else if (kind.includes('one-way')) drawBlockedEnds(pen, state, curve, from, from === a ? b : a);
+  const isUp = (name) => state.members.some((member) => member.name === name && member.state === STATES.RUNNING);
+  for (const [one, other] of spots.flatMap((spot, i) => spots.slice(i + 1).map((next) => [spot, next]))) {
+    const [a, b] = [one.name, other.name];
+    const follows = [a, b].includes(state.leader) && isUp(a) && isUp(b);
+    const kind = cutFrom(state, a).includes(b) ? 'cut' : wireClass(state, a, b, follows ? 'raft' : '');
+    if (!kind) continue;
+    const curve = b === state.leader && kind === 'raft' ? ringRoute(other, one) : ringRoute(one, other); // a faulty link keeps its curve
+    pen.path(`wire-${a}-${b}`, pathData(curve), `wire ${kind}`);
+    const crosses = kind === 'cut' ? [0.5] : [isBlocked(state, a, b) && 0.78, isBlocked(state, b, a) && 0.22];
+    for (const share of crosses.filter(Boolean)) {
+      const [x, y] = along(curve, share);
+      pen.path(`cut-${a}-${b}-${share}`, cross({ x, y, r: 4 }), 'ballot cross');
     }
-  }
-}
-
-/** A one-way cut has its cross near the member that receives nothing. */
-function drawBlockedEnds(pen, state, curve, from, to) {
-  for (const [sender, receiver, t] of [[from, to, 0.78], [to, from, 0.22]]) {
-    if (isBlocked(state, sender, receiver)) pen.path(`blocked-${sender}-${receiver}`, crossAt(along(curve, t)), 'ballot cross');
   }
 }
 

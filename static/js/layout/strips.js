@@ -2,10 +2,9 @@
 // The strips below the nodes: Services, volumes, and the Pods that have no node yet. Pure.
 import { width } from '../draw/letters.js';
 import { whereabouts } from '../draw/volumes.js';
-import { QUEUES, STATES } from '../events.gen.js';
 import { tr } from '../language.js';
-import { actingState } from '../model/components.js';
 import { storage, unplaced } from '../model/objects.js';
+import { hasStuckPods } from '../model/work.js';
 import { workloadParts } from '../parts/names.js';
 import { called, clamp, shortPodName } from '../words.js';
 import { box, inLines } from './rhythm.js';
@@ -233,7 +232,5 @@ function waitingPods(state) {
       says: tr('Pod {pod}', { pod: key }),
     };
   });
-  const areQueued = keys.every((key) => [QUEUES.ACTIVE, QUEUES.IN_FLIGHT].includes(state.tables.pods.get(key).queue));
-  const isTransient = areQueued && actingState(state, 'scheduler') === STATES.RUNNING;
-  return { kind: 'Pod', subject: 'scheduler/', label: tr('No node yet'), cards, isTransient };
+  return { kind: 'Pod', subject: 'scheduler/', label: tr('No node yet'), cards, isTransient: !hasStuckPods(state) };
 }

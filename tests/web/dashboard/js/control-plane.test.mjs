@@ -36,6 +36,7 @@ const arcOf = (find, subject) => find('mark-ring', subject).at(-1)?.['stroke-das
 
 test('each member has a power button of its own, in every pane', () => {
   for (const members of [1, 2, 3, 4, 5, 6, 7]) {
+    assert.equal(draw(cluster({ members, broken: { apiserver: 'stopped' } }))('power').length, members + 3);
     for (const width of [320, 560, 880]) {
       const find = draw(cluster({ members }), undefined, [width, 348]);
       assert.equal(find('power').filter((each) => each['aria-label'].startsWith('Kill etcd-')).length, members);
