@@ -11,6 +11,7 @@ import { drawFlow } from '../marks/flow.js';
 import { colorClass, drawPod } from '../marks/pod.js';
 import { painted } from '../scene.js';
 import { updateChildren } from '../update-dom.js';
+import { isQuiet } from './fold.js';
 import {
   FRAME,
   LINE,
@@ -63,9 +64,7 @@ export function draw(svg, layout, scale, isSelected = () => false) {
   svg.setAttribute('viewBox', `0 0 ${layout.width} ${layout.height}`);
   svg.setAttribute('width', String(Math.floor(layout.width * scale)));
   svg.setAttribute('height', String(Math.floor(layout.height * scale * 10) / 10)); // a whole pixel less would shrink the text of a single row
-  const lines = layout.lines.toSorted(
-    (one, other) => Number(one.edge.state !== 'met') - Number(other.edge.state !== 'met'),
-  );
+  const lines = layout.lines.toSorted((one, other) => Number(isQuiet(other.edge)) - Number(isQuiet(one.edge)));
   const cards = new Map(layout.cards.map(({ card }) => [card.id, card]));
   const passOn = new Set(lines.filter(({ edge }) => edge.failed && edge.rate).map(({ edge }) => edge.source));
   const layers = [

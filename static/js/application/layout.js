@@ -18,7 +18,7 @@ const SHELF_WIDTHS = [1, 0.8, 0.6]; // as parts of the pane's width
 const KEEPS_SUBJECTS = 0.85; // if this much is in sight, the pane scrolls and the subjects keep their rows
 const WORTH_FOLDING = 1.1; // if the pane scrolls anyway, a step must bring this many times as much into sight
 const CARD_WIDTHS = [240, 200, 160, 136]; // the limits that the far distance tries
-const RATES_MAX = 8; // with more calls, their rates appear only on hover
+const RATES_MAX = 12; // with more calls, their rates appear only on hover
 
 /**
  * Returns the most detailed layout that fits, and its scale. The scale is never below 1: the pane scrolls instead.
@@ -48,14 +48,15 @@ function farLayout(graph, pane, before) {
   const labeled = { ...graph, cards: graph.cards.map((card) => sized(card, CARD_WIDTHS[0], [])) };
   let layout = fitted(labeled, pane, FOLD.nothing, steady);
   const isSmall = graph.edges.filter(({ label }) => label).length <= RATES_MAX;
-  if (layout.fits && isSmall) return layout;
+  const hasColumns = graph.edges.length || graph.groups.length > 1; // in rows, a card that grows keeps its place
+  if (layout.fits && isSmall && hasColumns) return layout;
   const edges = graph.edges.map((edge) => ({ ...edge, label: '', message: edge.label }));
   const figuresOf = (/** @type {Card} */ { figures = [] }) => (isSmall ? figures : ['', ...figures.slice(1)]);
   const candidates = CARD_WIDTHS.map((width, step) => {
     const cards = graph.cards.map((card) => sized({ ...card, isFolded: step > 0 }, width, figuresOf(card)));
     return { ...graph, cards, edges };
   });
-  for (const candidate of candidates) {
+  for (const candidate of hasColumns ? candidates : []) {
     layout = fitted(candidate, pane, FOLD.nothing, steady);
     if (layout.fits) return layout;
   }

@@ -83,8 +83,7 @@ export function cardSize({ below, ...card }) {
       : valueOffset(card, row) + width(row.value, 'mono small');
   const marks = [...(card.marks ?? []), ...card.rows.flatMap((row) => row.mark ?? [])];
   const widest = Math.max(
-    width(card.kind, 'small') +
-      noteWidth(card.status, card.tone),
+    width(card.kind, 'small') + noteWidth(card.status, card.tone),
     ...marks.map((mark) => blockSize(mark).width),
     nameOffset(card) + width(nameParts(card).join(''), 'strong') + (hasToggle(card) ? TOGGLE : 0),
     ...card.rows.map((row) => textWidth(row) + noteWidth(row.note || inlineCaption(row), signedTone(row))),

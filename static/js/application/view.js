@@ -73,7 +73,10 @@ export class ApplicationView {
     listenInPicture(this.svg, (/** @type {string} */ _, /** @type {SVGElement} */ hit) => this.activate(hit));
     this.scroller.addEventListener('scroll', () => follow());
     this.bar.back.addEventListener('click', () => this.show(null));
-    this.root.addEventListener('keydown', ({ key }) => key === 'Escape' && !inspector.subject && this.show(null));
+    this.root.addEventListener(
+      'keydown',
+      ({ key }) => key === 'Escape' && !inspector.subject && this.detail && this.show(null),
+    );
     for (const button of this.bar.levels) button.addEventListener('click', () => this.chooseDistance(button.value));
     on('levelchange', () => this.show(null));
     on('feed:batch', (batch) => inspector.at === null && this.schedule.onBatch(batch));
@@ -255,7 +258,10 @@ export class ApplicationView {
     const hasIncident = this.incidentSubjects.length > 0;
     const isFar = this.level === 'traffic';
     this.bar.setDistance(this.level, Boolean(this.detail));
-    const notes = [hasIncident && !(this.chosen || this.detail || isFar) ? tr('the objects of this incident') : '', ...this.content.notes];
+    const notes = [
+      hasIncident && !(this.chosen || this.detail || isFar) ? tr('the objects of this incident') : '',
+      ...this.content.notes,
+    ];
     this.bar.draw({ ...this.content, notes }, this.scope, selected, Boolean(this.chosen && presented.focus.length));
     this.bar.offer('incident', hasIncident && (this.chosen || isFar), isFar ? { focus: this.incidentSubjects } : null);
   }

@@ -31,7 +31,9 @@ const slotsWidth = ({ slots }, room) => (slots ? clamp(room, SLOT, slotCount(slo
 
 /** @type {(text: string, room: number) => string[]} A status such as CreateContainerConfigError breaks at a capital. */
 const linesOf = (text, room) =>
-  text.includes(' ') ? wrap(text, room).lines : wrap(text.replace(/\B[A-Z]/g, ' $&'), room + 3).lines.map((line) => line.replaceAll(' ', ''));
+  text.includes(' ')
+    ? wrap(text, room).lines
+    : wrap(text.replace(/\B[A-Z]/g, ' $&'), room + 3).lines.map((line) => line.replaceAll(' ', ''));
 
 /**
  * Adds the size, the `note` beside the Pods, and the `lines` below them. No status changes the width.
@@ -40,7 +42,11 @@ const linesOf = (text, room) =>
 export function sized(card, widthMax, [rate, ...problems]) {
   if (card.icon === 'users') return { ...card, size: { width: WIDTH_USERS, height: TITLE } };
   const title = textWidth(card.name, 'strong') + Math.min(ICONS_MAX, iconsOf(card).length) * ICON;
-  const width = clamp(Math.ceil(LEFT + title + RIGHT + 4), Math.min(widthMax, WIDTH_MIN - (card.isFolded ? 2 * ICON : 0)), widthMax);
+  const width = clamp(
+    Math.ceil(LEFT + title + RIGHT + 4),
+    Math.min(widthMax, WIDTH_MIN - (card.isFolded ? 2 * ICON : 0)),
+    widthMax,
+  );
   const room = width - LEFT - RIGHT;
   const notes = [...new Set([card.tone ? card.status : '', ...problems, rate])].filter(Boolean);
   const note = notes.find((text) => wrap(text, Infinity).width + slotsWidth(card, 2 * SLOT) <= room);
@@ -52,7 +58,13 @@ export function sized(card, widthMax, [rate, ...problems]) {
 export function drawWorkload(pen, { card, width, height }) {
   const services = kindsOf(card).find(([{ kind }]) => kind === 'Service');
   const x = services ? PORT : 0;
-  const facts = [card.kind, card.group, card.status, ...(card.figures ?? []), ...(card.badges ?? []).map(({ title }) => title)];
+  const facts = [
+    card.kind,
+    card.group,
+    card.status,
+    ...(card.figures ?? []),
+    ...(card.badges ?? []).map(({ title }) => title),
+  ];
   const says = [...new Set(facts)].filter(Boolean);
   const paint = (/** @type {Pen} */ head) => {
     head.el('title', 'title', {}, [card.workload || card.name, ...says].join('\n'));
@@ -73,18 +85,19 @@ export function drawWorkload(pen, { card, width, height }) {
 function drawContent(pen, card, width) {
   const { slots, note = '', lines = [], marks = [] } = card;
   const [right, room] = [width - RIGHT, width - LEFT - RIGHT];
-  const styleOf = (/** @type {string} */ text) => statusStyle((text && text !== card.figures?.[0] && card.tone) || 'mute');
+  const styleOf = (/** @type {string} */ text) =>
+    statusStyle((text && text !== card.figures?.[0] && card.tone) || 'mute');
   const name = fit(card.name, room, 'strong');
   const noteWidth = textWidth(note, styleOf(note));
   const pods = { x: LEFT - 2, y: 24, w: slotsWidth(card, room - noteWidth), h: SLOT - 2 };
   pen.text('name', LEFT, 18, name, 'strong');
-  if (slots) pen.group('pods', {}, (inside) => drawSlots(inside, slots, pods));
+  if (slots) pen.group('pods', {}, (/** @type {Pen} */ own) => drawSlots(own, slots, pods));
   for (const [index, line] of lines.entries())
     pen.text(`line-${index}`, right, 52 + index * LINE, fit(line, room + PORT, styleOf(line)), `${styleOf(line)} end`);
   for (const mark of marks) {
     const text = blockSize(mark).width > room ? '' : mark.text;
     const place = { x: LEFT, y: TITLE + lines.length * LINE - 2, w: room };
-    pen.group('queue', {}, (inside) => drawBlock(inside, { ...mark, text }, place, 0));
+    pen.group('queue', {}, (/** @type {Pen} */ own) => drawBlock(own, { ...mark, text }, place, 0));
   }
   const above = Math.floor((room - textWidth(name, 'strong')) / ICON);
   const below = slots && !note ? Math.floor((room - pods.w) / ICON) : 0;
@@ -94,7 +107,7 @@ function drawContent(pen, card, width) {
   for (const [index, [{ kind, tone }]] of icons.slice(0, above + below).entries()) {
     const [column, y] = index < above ? [index, 14] : [index - above, 33];
     const place = { x: right - 14 - column * ICON, y, size: 14 };
-    pen.group(`icon-${index}`, {}, (inside) => drawIcon(inside, kind, place, tone || 'plain'));
+    pen.group(`icon-${index}`, {}, (/** @type {Pen} */ own) => drawIcon(own, kind, place, tone || 'plain'));
   }
 }
 

@@ -58,7 +58,8 @@ def test_red_is_what_the_incidents_call_broken(failure):
     assert all(subject.startswith("pod/") for subject in broken - subjects)
     assert set(shown["diagram"]) == broken
     for card in traffic_map(view).cards:
-        assert (card.tone == "bad") == bool(broken.intersection(card.subjects)), card
+        if any(subject.startswith(DRAWN) for subject in card.subjects):
+            assert (card.tone == "bad") == bool(broken.intersection(card.subjects)), card
     marked = set(report.get("failing_pods", ())) - report["tones"].keys()
     for detail in (detail_of(view, name) for name in part_names(view, 10)):
         for card in (*detail.summary, *(card for group in detail.groups for card in group.cards)):

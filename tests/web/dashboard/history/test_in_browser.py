@@ -85,7 +85,7 @@ def test_recording_plays_from_a_file_and_opens_no_connection(client, tmp_path):
         page.locator('#application [data-inspect="service/default/web"]').press("Enter")
         page.get_by_role("button", name="Focus on the selection").click()
         expect(page.locator('#application [data-inspect^="object/deployments"]')).to_have_count(0)
-        page.locator("#application-bar").get_by_role("button", name="Traffic").click()
+        page.locator("#application-bar").get_by_role("button", name="Workloads").click()
         expect(page.locator('[data-card="Service/default/web"]')).to_be_visible()
         page.locator('#replay [data-speed="60"]').click()
         page.get_by_label("Replay from here").click()

@@ -71,3 +71,10 @@ test('the objects get another try only if they may fit now', () => {
   assert.ok(staysFar(9, 105, true) && staysFar(12, 60, true));
   assert.ok(!staysFar(8, 100, true) && !staysFar(9, 130, true) && !staysFar(9, 100, false));
 });
+
+test('a failure does not reorder workloads without calls', () => {
+  const failing = application(12, CALLERS['no lines']);
+  const healthy = { ...failing, cards: failing.cards.map((card) => ({ ...card, tone: '' })) };
+  const columns = (graph) => layOut(graph, BESIDE_INCIDENT).cards.map(({ x }) => x);
+  assert.deepEqual(columns(failing), columns(healthy));
+});
