@@ -30,5 +30,10 @@ export function setReport(next) {
  */
 export function withTones(state) {
   if (!current || current.isUnknown || state.isDrill) return state;
-  return { ...state, tones: current.tones ?? {}, evictions: current.evictions, failingPods: new Set(current.failing_pods) };
+  return {
+    ...state,
+    tones: current.tones ?? {},
+    evictions: current.evictions,
+    failingPods: new Set(current.failing_pods),
+  };
 }
