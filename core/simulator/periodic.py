@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from math import inf
 from time import monotonic
 
-from django.db import connections
+from django.db import close_old_connections, connections
 from django.utils.module_loading import import_string
 
 from core.lib.instance.peers import peers
@@ -21,6 +21,7 @@ logger = logging.getLogger(__name__)
 
 WEB, WORKER = "web", "worker"
 RETRY_SECONDS = 1.0  # while another process runs an exclusive job
+FREQUENT_SECONDS = 10.0  # a job with at most this period keeps its connection, because SQLite parses the schema for each
 
 _running = SharedCounts("periodic-jobs")
 
@@ -105,16 +106,22 @@ class JobThread(threading.Thread):
     def _run_once(self) -> None:
         """Log an error only once while it repeats, because a job can fail every two seconds for hours."""
         try:
-            try:
-                self._function()
-            finally:
-                connections.close_all()
+            self._run_function()
         except Exception as error:
             if repr(error) != self._last_error:
                 logger.exception("the periodic job %s failed; it runs again within %g s", self.name, self._period)
             self._last_error = repr(error)
         else:
             self._last_error = ""
+
+    def _run_function(self) -> None:
+        close = connections.close_all
+        try:
+            self._function()
+            if self._period <= FREQUENT_SECONDS:
+                close = close_old_connections
+        finally:
+            close()
 
 
 _threads: dict[str, JobThread] = {}

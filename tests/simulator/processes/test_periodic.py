@@ -103,6 +103,19 @@ def test_a_failed_run_leaves_no_connection_open(register):
     assert [inherited.get(timeout=60) for _ in range(2)] == [None, None]
 
 
+@pytest.mark.django_db(transaction=True)
+def test_a_frequent_job_keeps_its_connection_to_sqlite(register):
+    is_open = SimpleQueue()
+
+    def query():
+        is_open.put(connection.connection is not None)
+        Cluster.objects.count()
+
+    register("job", query)
+    periodic.start("job")
+    assert [is_open.get(timeout=60) for _ in range(2)] == [False, connection.vendor == "sqlite"]
+
+
 @pytest.mark.django_db
 def test_the_exam_timer_runs_again_at_the_next_deadline(register, monkeypatch):
     timer = register(ending.TIMER, period=NEVER)
