@@ -14,7 +14,7 @@ from daphne.http_protocol import HTTPFactory, WebRequest  # type: ignore[import-
 from twisted.web import http
 
 from core.kubernetes.apiserver.http.serve import DISCARD_SECONDS, HEAD_MAX, HEAD_SECONDS, IDLE_SECONDS
-from core.simulator.processes.response_cache import ResponseCache, request_key
+from core.simulator.processes.response_cache import CachedResponse, Key, ResponseCache, request_key
 
 BUFFER_BYTES = 16 * 1024  # a smaller body is stored whole; of a larger one, reading pauses when this much is unread
 
@@ -62,19 +62,7 @@ class StreamingRequest(WebRequest):  # type: ignore[misc]
     """A request that can reach the application before its body has arrived."""
 
     stream: BodyStream | None = None
-    response_start: Message | None = None  # until the first part of the body
-
-    def process(self) -> None:
-        """Answer from the cache, or start the application."""
-        self.cache, self.cache_key = self.channel.factory.cache, request_key(self)
-        cached = self.cache.get(self.cache_key)
-        if cached is None or self.stream is not None:
-            super().process()
-            return
-        for name, value in cached.headers:
-            self.responseHeaders.addRawHeader(name, value)
-        self.write(cached.body)
-        self.finish()
+    cache_key: Key | None = None
 
     def start_streaming(self, command: bytes, path: bytes, version: bytes) -> None:
         """Start the application now."""
@@ -105,9 +93,8 @@ class StreamingRequest(WebRequest):  # type: ignore[misc]
         if self.stream is not None and not self.stream.is_complete and message["type"] == "http.response.start":
             self.stream.channel.persistent = False
             self.responseHeaders.setRawHeaders(b"connection", [b"close"])
-        if self.response_start is not None and self.method == b"GET":
-            self.cache.offer(self.cache_key, self.response_start, message)
-        self.response_start = message if message["type"] == "http.response.start" else None
+        if self.cache_key and self.channel and message["type"] == "http.response.body":
+            self.channel.factory.cache.offer(self.cache_key, self, message.get("body", b""))
         super().handle_reply(message)
 
     def connectionLost(self, reason: Any) -> None:
@@ -123,8 +110,10 @@ class BoundedChannel(http.HTTPChannel):
     requestFactory = StreamingRequest
     MAX_LENGTH = totalHeadersSize = HEAD_MAX
     transport: Any
+    factory: Any
     timer: Any = None
-    is_discarding = owes_continue = False
+    cache_key: Key | None = None  # of the bytes that arrived last
+    is_discarding = owes_continue = is_within_line = False
 
     def connectionMade(self) -> None:
         """The time for the first head starts with the connection."""
@@ -132,10 +121,23 @@ class BoundedChannel(http.HTTPChannel):
         self._abort_after(HEAD_SECONDS)
 
     def dataReceived(self, data: bytes) -> None:
-        """The first byte after a response starts the time for the next head."""
+        """Answer from the cache, or parse. The first byte after a response starts the time for the next head."""
+        is_idle = self.line_mode and self.persistent and not self.requests and not self.is_within_line
+        self.is_within_line = not data.endswith(b"\r\n")
+        self.cache_key = request_key(data) if is_idle and len(data) <= HEAD_MAX else None
+        if self.cache_key and (cached := self.factory.cache.get(self.cache_key)):
+            self._send_cached(cached)
+            return
         if self.line_mode and self.timer is None:
             self._abort_after(HEAD_SECONDS)
         super().dataReceived(data)
+
+    def _send_cached(self, response: CachedResponse) -> None:
+        self._cancel_timer()
+        self.resetTimeout()
+        self.transport.write(response.head + response.body)
+        if not response.is_persistent:
+            self.loseConnection()
 
     def lineLengthExceeded(self, line: bytes) -> None:
         """Twisted would close the connection without a response."""
@@ -146,6 +148,7 @@ class BoundedChannel(http.HTTPChannel):
         """From here on, only `IDLE_SECONDS` of silence end the request."""
         self._cancel_timer()
         self.owes_continue = False
+        self.requests[-1].cache_key = self.cache_key
         super().allHeadersReceived()
         if self.length is None or self.length > BUFFER_BYTES:
             self.requests[-1].start_streaming(self._command, self._path, self._version)

@@ -302,3 +302,61 @@ async def test_only_an_immutable_response_to_an_equal_request_is_reused(door, mo
     first = door.answer
     await door.hears(second)
     assert (door.answer, len(door.scopes)) == (first * 2, calls)
+
+
+@pytest.fixture
+async def warm(door: Door, monkeypatch: pytest.MonkeyPatch) -> Door:
+    """A connection whose cache has the response to `REQUEST`."""
+    monkeypatch.setitem(OK, "headers", list(IMMUTABLE.items()))
+    await door.hears(REQUEST)
+    return door
+
+
+async def test_cached_response_needs_no_request_object(warm):
+    first, warm.channel.requestFactory = warm.answer, None
+    await warm.hears(REQUEST)
+    assert warm.answer == first * 2
+
+
+@pytest.mark.parametrize(
+    ("before", "method"),
+    [(b"FOR", "FORGET"), (b"POST / HTTP/1.1\r\ncontent-length: %d\r\n\r\n" % len(REQUEST), "POST")],
+    ids=["line", "body"],
+)
+async def test_cache_does_not_answer_part_of_another_request(warm, before, method):
+    await warm.hears(before)
+    await warm.hears(REQUEST)
+    assert [scope["method"] for scope in warm.scopes] == ["GET", method]
+
+
+async def test_cached_response_does_not_overtake_an_earlier_one(warm):
+    first = warm.answer
+    warm.may_read.clear()
+    await warm.hears(REQUEST.replace(b"/a", b"/b"))
+    await warm.hears(REQUEST)
+    assert warm.answer == first
+
+
+async def test_request_with_a_body_is_not_cached(warm):
+    for _ in range(2):
+        await warm.hears(REQUEST.replace(b"cookie: a=1", b"content-length: 0"))
+    assert len(warm.scopes) == 3
+
+
+@pytest.mark.parametrize(
+    ("sent", "is_closed"),
+    [
+        (REQUEST, False),
+        (REQUEST.replace(b"1.1", b"1.0"), True),
+        (REQUEST.replace(b"cookie: a=1", b"connection: close"), True),
+    ],
+    ids=["keep-alive", "http-1.0", "close"],
+)
+async def test_cached_response_ends_the_connection_only_if_the_first_did(warm, sent, is_closed):
+    warm.line.clear()
+    await warm.hears(sent)
+    channel, line = warm.channel.factory.buildProtocol(None), Line()
+    channel.makeConnection(line)
+    channel.dataReceived(sent)
+    warm.clock.advance(HEAD_SECONDS)
+    assert (line.value(), line.is_closed) == (warm.answer, is_closed)
