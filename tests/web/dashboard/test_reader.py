@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from core.journal.tail import POLL
-from core.models import Cluster, LabRun
+from core.models import Cluster, Failure, LabRun
 from core.simulator.faults import act
 from core.web.dashboard.feed.batches import BRIEF, Position
 from core.web.dashboard.feed.reader import FeedReader
@@ -93,6 +93,25 @@ def test_poll_finds_what_a_lab_hides() -> None:
     assert not watched.reader.is_poll_due(1)
     watched.wall += POLL
     assert [row["name"] for row in watched.status()["components"] if "fog" in row] == ["scheduler"]
+
+
+def test_poll_of_an_unchanged_cluster_costs_two_queries(django_assert_num_queries: Any) -> None:
+    watched = Watched()
+    watched.wall += POLL
+    with django_assert_num_queries(2):
+        assert watched.reader.read() is None
+
+
+def test_poll_follows_a_failing_control_loop() -> None:
+    watched = Watched()
+    Failure.objects.create(cluster=watched.world.cluster, since=0, tries=0, next_try=0)
+    for tries in (1, 2):
+        Failure.objects.update(tries=tries)
+        watched.wall += POLL
+        assert [row["tries"] for row in watched.status()["failures"]] == [tries]
+    Failure.objects.all().delete()
+    watched.wall += POLL
+    assert watched.status() == {"failures": []}
 
 
 def test_first_batch_starts_where_the_first_socket_has_caught_up() -> None:

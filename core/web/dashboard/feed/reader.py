@@ -4,12 +4,16 @@ import threading
 from collections.abc import Callable
 from math import inf
 from time import monotonic
+from typing import Any
+
+from django.db.models import Exists, QuerySet
 
 from core.analysis.readmodel.hidden_components import etcd_shown
 from core.journal.events import DERIVED, JOURNALED, Committed, Decided, Dropped
 from core.journal.tail import POLL
 from core.kubernetes.apiserver.server import ApiServer
-from core.models import Cluster, State
+from core.models import ChaosExperiment, Cluster, State
+from core.models.prepared import prepared
 from core.simulator.engine.lifecycle.status import Status
 from core.web.dashboard.feed.batches import FULL, Batch, Detail, Position
 from core.web.dashboard.feed.clock import clock_of
@@ -32,6 +36,7 @@ class FeedReader:
         self._at: Position | None = None
         self._status: Status = {}
         self._topology, self._polled_at = -1, -inf
+        self._quiet_state: object = None  # when the whole status was last read
         self._nodes = NodeReader(server)
 
     def catch_up(self, since: Position) -> Batch:
@@ -79,12 +84,26 @@ class FeedReader:
         """
         topology = cluster.topology  # `status_of` reads the row again
         if topology != self._topology or self.is_poll_due(slowdown):
-            status = status_of(cluster)
-            self._topology, self._polled_at = topology, self._wall()
+            state = quiet_state(cluster)
+            is_known = state and state == self._quiet_state and is_stable(self._status) and not self._status["failures"]
+            status = {"clock": clock_of(cluster)} if is_known else status_of(cluster)
+            self._topology, self._polled_at, self._quiet_state = topology, self._wall(), state
             return status
         if is_stable(self._status) and explains_etcd(made, since):
             return {"clock": clock_of(cluster)}
         return {"clock": clock_of(cluster), "etcd": drawn(etcd_shown(cluster))}
+
+
+def quiet_state(cluster: Cluster) -> object:
+    """Return a value that changes with a stable status, or None while a control loop fails or an experiment runs."""
+    hidden = _hidden_if_quiet(cluster.pk)
+    return (cluster.topology, status_at(cluster), cluster.etcd, hidden) if hidden else None
+
+
+@prepared
+def _hidden_if_quiet(cluster_id: int) -> QuerySet[Cluster, Any]:
+    running = ChaosExperiment.objects.filter(cluster_id=cluster_id, ended=None)
+    return Cluster.objects.filter(~Exists(running), pk=cluster_id, failures=None).values_list("run__fog")
 
 
 def is_stable(status: Status) -> bool:
