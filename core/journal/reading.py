@@ -6,6 +6,7 @@ from contextlib import suppress
 from functools import lru_cache
 from math import inf
 from operator import attrgetter
+from sys import maxsize
 from typing import Any, Generic, NamedTuple, TypeVar
 
 from django.db.models import Max, Min, QuerySet, TextField
@@ -106,8 +107,10 @@ def newest(
     filters         the values that the events' fields must have, by their JSON names
     """
     names = tuple(each.kind for each in kinds)
-    if names and most and (since, before, until) == (0.0, inf, None) and all(map(_is_plain, filters, filters.values())):
-        rows = _newest_query(names, tuple(filters), most)(cluster_id, *filters.values())
+    if names and most and (since, before) == (0.0, inf) and all(map(_is_plain, filters, filters.values())):
+        rows = _newest_query(names, tuple(filters), most)(
+            cluster_id, maxsize if until is None else until, *filters.values()
+        )
         return sorted(_typed(rows), key=attrgetter("seq"), reverse=True)[:most]
     found = JournalEntry.objects.filter(cluster_id=cluster_id, kind__in=names, time__gte=since)
     found = found if before == inf else found.filter(time__lte=before)
@@ -122,11 +125,11 @@ def _is_plain(name: str, value: object) -> bool:
 
 @lru_cache(maxsize=64)
 def _newest_query(kinds: tuple[str, ...], fields: tuple[str, ...], most: int) -> Callable[..., list[Any]]:
-    """Return a prepared query, whose arguments are the cluster's ID and the text of each field."""
+    """Return a prepared query, whose arguments are the cluster's ID, the highest number and the text of each field."""
 
-    def query(cluster_id: int, *values: str) -> QuerySet[JournalEntry, Any]:
+    def query(cluster_id: int, until: int, *values: str) -> QuerySet[JournalEntry, Any]:
         texts = {f"text_{name}": Cast(KT(f"data__{name}"), TextField()) for name in fields}
-        rows = JournalEntry.objects.filter(cluster_id=cluster_id, kind__in=kinds).alias(**texts)
+        rows = JournalEntry.objects.filter(cluster_id=cluster_id, kind__in=kinds, seq__lte=until).alias(**texts)
         return rows.filter(**dict(zip(texts, values, strict=True))).order_by("-seq").values_list(*COLUMNS)[:most]
 
     return prepared(query)

@@ -3,6 +3,7 @@
 from django.db import models
 
 from core.models.classroom import AssignmentWork
+from core.models.prepared import prepared
 
 
 class ServerLoad(models.Model):
@@ -27,12 +28,17 @@ class ServerLoad(models.Model):
     @classmethod
     def read(cls) -> "ServerLoad":
         """Return the row, or an unsaved one if there is none."""
-        return cls.objects.filter(pk=cls.ID).first() or cls(pk=cls.ID)
+        return next(iter(_load()), None) or cls(pk=cls.ID)
 
     @classmethod
     def lock(cls) -> "ServerLoad":
         """Return the row, and hold it until the transaction ends."""
         return cls.objects.select_for_update().get_or_create(pk=cls.ID)[0]
+
+
+@prepared
+def _load() -> models.QuerySet[ServerLoad]:
+    return ServerLoad.objects.filter(pk=ServerLoad.ID)
 
 
 class WaitingStudent(models.Model):

@@ -10,11 +10,12 @@ import threading
 from collections import deque
 
 from django.db import DatabaseError, transaction
-from django.db.models import Max
+from django.db.models import Max, QuerySet
 
 from core.lib.instance.waits import lock_waits, loop_waits, page_waits
 from core.models import Cluster, RoleState, ServerLoad
 from core.models.cluster import CLOCK_FIELDS
+from core.models.prepared import prepared
 from core.models.turns import turn
 from core.simulator import periodic
 from core.simulator.engine import capacity
@@ -82,8 +83,9 @@ def start() -> None:
     periodic.start("load-monitor")
 
 
-def _running() -> list[Cluster]:
-    return list(Cluster.objects.filter(paused=False, asleep=None).only("speed", "paused", "asleep", *CLOCK_FIELDS))
+@prepared
+def _running() -> QuerySet[Cluster]:
+    return Cluster.objects.filter(paused=False, asleep=None).only("speed", "paused", "asleep", *CLOCK_FIELDS)
 
 
 def _is_absent(running: list[Cluster], wall: float) -> bool:

@@ -37,6 +37,7 @@ def check_work(work: AssignmentWork) -> None:
     """Judge the current task and the experiment of a student's run, unless they have passed."""
     with suppress(UnknownLab, LabRun.DoesNotExist, Cluster.DoesNotExist):
         for run in _runs(work.pk):
+            run.cluster = Cluster.read(run.cluster_id)
             for position in _open_steps(run):
                 at_step = copy(run)
                 at_step.step = position

@@ -11,6 +11,7 @@ from django.db.models import OuterRef, QuerySet, Subquery
 from core.kubernetes.apiserver.store.stored import Stored
 from core.kubernetes.apiserver.store.watchcache import Event, WatchCache, place_of
 from core.models import Cluster, Revision
+from core.models.prepared import prepared
 
 CHANGES_MAX = 128
 PORTION = 32  # changes read at once, because each can have megabytes
@@ -30,22 +31,26 @@ def fill_window(cache: WatchCache) -> None:
 def _events_until(cluster_id: int, newest: int) -> Iterator[Event]:
     """Yield the newest first, as far as the log has both versions of the object."""
     oldest = max(Cluster.read(cluster_id).compacted, newest - CHANGES_MAX)
-    log = Revision.objects.filter(cluster_id=cluster_id)
-    previous = Subquery(log.filter(revision=OuterRef("prev_revision")).values("value")[:1])
-    rows = log.filter(revision__gt=oldest, revision__lte=newest).annotate(previous=previous).order_by("-revision")
-    for row in _in_portions(rows):
-        revision = row.revision or 0
-        then = Stored(row.previous.encode(), row.prev_revision) if row.previous else None
-        origin = revision, row.actor, row.cause, row.time
-        if row.value and (then or not row.prev_revision):
-            now = Stored(row.value.encode(), revision)
-            yield Event("MODIFIED" if then else "ADDED", *place_of(row.key), now, then, *origin)
+    for key, value, previous, prev_revision, *origin in _in_portions(cluster_id, oldest, newest):
+        revision = origin[0]
+        then = Stored(previous.encode(), prev_revision) if previous else None
+        if value and (then or not prev_revision):
+            now = Stored(value.encode(), revision)
+            yield Event("MODIFIED" if then else "ADDED", *place_of(key), now, then, *origin)
         elif then:
-            yield Event("DELETED", *place_of(row.key), then.gone(revision), then, *origin)
+            yield Event("DELETED", *place_of(key), then.gone(revision), then, *origin)
         else:
             return
 
 
-def _in_portions(rows: QuerySet[Any]) -> Iterator[Any]:
-    for start in range(0, CHANGES_MAX, PORTION):
-        yield from rows[start : start + PORTION]
+def _in_portions(cluster_id: int, oldest: int, newest: int) -> Iterator[Any]:
+    for last in range(newest, oldest, -PORTION):
+        yield from _changes(cluster_id, max(oldest, last - PORTION), last)
+
+
+@prepared
+def _changes(cluster_id: int, after: int, last: int) -> QuerySet[Revision, Any]:
+    log = Revision.objects.filter(cluster_id=cluster_id)
+    previous = Subquery(log.filter(revision=OuterRef("prev_revision")).values("value")[:1])
+    rows = log.filter(revision__gt=after, revision__lte=last).annotate(previous=previous).order_by("-revision")
+    return rows.values_list("key", "value", "previous", "prev_revision", "revision", "actor", "cause", "time")

@@ -251,10 +251,7 @@ class WatchCache:
 
     def _rows(self) -> Iterator[tuple[str, Key, bytes, int]]:
         """Resource, key, text and revision of every object, as the store has it, in the order of their creation."""
-        ids = ClusterObject.objects.filter(cluster_id=self.cluster_id).values("pk")
-        rows = ClusterObject.objects.filter(pk__in=ids).order_by("pk")  # the subquery spares sorting whole rows
-        columns = ("resource", "namespace", "name", "value", "revision")
-        for resource, namespace, name, value, revision in rows.values_list(*columns):
+        for resource, namespace, name, value, revision in _objects(self.cluster_id):
             yield resource, Key(namespace, name), value.encode(), revision
 
     def _weigh(self) -> None:
@@ -270,13 +267,20 @@ class WatchCache:
         self.objects = {}
         self.window.clear()
         self.window_bytes = 0
-        revision = Cluster.objects.values_list("revision", flat=True).get(pk=self.cluster_id)
+        revision = Cluster.read(self.cluster_id).revision
         for resource, key, text, newest in self._rows():
             self.objects.setdefault(resource, {})[key] = Stored(text, newest)
             revision = max(revision, newest)
         self._weigh()
         self.versions = dict.fromkeys(self.objects.keys() | self.versions.keys(), revision)
         self.revision = self.loaded_at = self.window_start = revision
+
+
+@prepared
+def _objects(cluster_id: int) -> QuerySet[ClusterObject, tuple[str, str, str, str, int]]:
+    ids = ClusterObject.objects.filter(cluster_id=cluster_id).values("pk")
+    rows = ClusterObject.objects.filter(pk__in=ids).order_by("pk")  # the subquery spares sorting whole rows
+    return rows.values_list("resource", "namespace", "name", "value", "revision")
 
 
 @prepared

@@ -1,11 +1,14 @@
 """Reads the rows that the parts of lab pages show. The number of queries does not depend on the number of pages."""
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
+from functools import cache
+from itertools import cycle, islice
 from typing import Any, NamedTuple
 
 from django.db.models import Q, QuerySet, Sum
 
 from core.models import AssignmentWork, DemoRun, ExamTask, LabRun, OwnPoll, Vote
+from core.models.prepared import prepared
 
 Row = dict[str, Any]
 
@@ -39,16 +42,17 @@ class PageKey(NamedTuple):
 def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[str, Any]]:
     """Return a value for each part of each page, which changes when the part is out of date."""
     clusters = [key.cluster_id for key in keys]
-    runs = _by("cluster", LabRun.objects.filter(cluster__in=clusters), *RUN)
-    demos = _by("cluster", DemoRun.objects.filter(cluster__in=clusters), *SCENE)
-    flags = Sum("exam__tasks__number", filter=Q(exam__tasks__is_flagged=True))  # a page shows those of all tasks
-    tasks = _by("run__cluster", ExamTask.objects.filter(run__cluster__in=clusters).annotate(flags=flags), *TASK, *TIMER)
-    own = AssignmentWork.objects.filter(pk__in=[key.work_id for key in keys if key.work_id])
-    works = _by("pk", own, "enrollment", "classroom__course", "classroom__mirrored", *WORD, *GRADING)
+    runs = _by("cluster", clusters, LabRun.objects.all, *RUN)
+    demos = _by("cluster", clusters, DemoRun.objects.all, *SCENE)
+    tasks = _by("run__cluster", clusters, _tasks, *TASK, *TIMER)
+    own = [key.work_id for key in keys if key.work_id]
+    works = _by(
+        "pk", own, AssignmentWork.objects.all, "enrollment", "classroom__course", "classroom__mirrored", *WORD, *GRADING
+    )
     courses = {work["classroom__course"] for work in works.values()}
-    active = OwnPoll.objects.filter(course__in=courses, course__closed=None).exclude(phase=OwnPoll.Phase.CLOSED)
-    polls = _by("course", active, "pk", "phase", "question", "choices", "correct")
-    votes = _by("enrollment", Vote.objects.filter(poll__in=[poll["pk"] for poll in polls.values()]), "choice")
+    polls = _by("course", courses, _active_polls, "pk", "phase", "question", "choices", "correct")
+    voted = Vote.objects.filter(poll__in=[poll["pk"] for poll in polls.values()]) if polls else ()
+    votes = {vote.enrollment_id: vote.choice for vote in voted}
 
     versions = {}
     for key in keys:
@@ -72,8 +76,27 @@ def _timer(task: Row) -> tuple[object, ...]:
     return task["exam__ended"], task["exam__is_paused"], round(task["exam__deadline"] - stopped)
 
 
-def _by(key: str, rows: QuerySet[Any], *fields: str) -> dict[Any, Row]:
-    return {row[key]: row for row in rows.values(key, *fields)}
+def _tasks() -> QuerySet[Any]:
+    flags = Sum("exam__tasks__number", filter=Q(exam__tasks__is_flagged=True))  # a page shows those of all tasks
+    return ExamTask.objects.annotate(flags=flags)
+
+
+def _active_polls() -> QuerySet[OwnPoll]:
+    return OwnPoll.objects.filter(course__closed=None).exclude(phase=OwnPoll.Phase.CLOSED)
+
+
+def _by(key: str, ids: Collection[int], table: Callable[[], QuerySet[Any]], *fields: str) -> dict[Any, Row]:
+    """Repeat the IDs up to a power of two, because each length needs its own statement."""
+    rows = _query(key, table, fields)(*islice(cycle(ids), 1 << len(ids).bit_length())) if ids else []
+    return {row[0]: dict(zip((key, *fields), row, strict=True)) for row in rows}
+
+
+@cache
+def _query(key: str, table: Callable[[], QuerySet[Any]], fields: tuple[str, ...]) -> Callable[..., list[Any]]:
+    def query(*ids: int) -> QuerySet[Any, Any]:
+        return table().filter(**{f"{key}__in": ids}).values_list(key, *fields)
+
+    return prepared(query)
 
 
 def _only(row: Row, fields: tuple[str, ...]) -> Row:

@@ -13,6 +13,7 @@ def holds_download(cluster: Cluster) -> bool:
     work, run = AssignmentWork.owning(cluster.pk), LabRun.objects.filter(cluster=cluster).first()
     if work is None or run is None:
         return False
+    run.cluster = cluster
     try:
         lab = lab_of(run)
     except UnknownLab:

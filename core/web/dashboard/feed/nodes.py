@@ -7,12 +7,15 @@ with bars.
 import time
 from typing import Any
 
+from django.db.models import QuerySet
+
 from core.analysis.readmodel.hidden_components import hidden_in
 from core.analysis.readmodel.secrecy import INTERNALS
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.kube.objects import Obj
 from core.lib.kube.quantities import milli, whole
 from core.models import KernelTable
+from core.models.prepared import prepared
 
 EVERY = 3.0  # wall seconds
 NODES_MAX = 12
@@ -51,5 +54,10 @@ class NodeReader:
 
     def _proxies(self, nodes: dict[str, Obj]) -> dict[str, int]:
         """Node → for how many Services it has rules."""
-        tables = KernelTable.objects.filter(cluster_id=self.server.cluster_id, name=KernelTable.RULES, node__in=nodes)
-        return dict(tables.values_list("node", "data__services"))
+        return {node: services for node, services in _rules(self.server.cluster_id) if node in nodes} if nodes else {}
+
+
+@prepared
+def _rules(cluster_id: int) -> QuerySet[KernelTable, Any]:
+    tables = KernelTable.objects.filter(cluster_id=cluster_id, name=KernelTable.RULES)
+    return tables.values_list("node", "data__services")

@@ -58,7 +58,7 @@ _known: WeakKeyDictionary[WatchCache, Known] = WeakKeyDictionary()
 
 def snapshot(server: ApiServer) -> Picture:
     """The picture of now."""
-    cluster = Cluster.objects.get(pk=server.cluster_id)
+    cluster = Cluster.read(server.cluster_id)
     return picture(cluster, WallClock().now(cluster), server.cache, lambda: lineage_of(server), status_of)
 
 

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import Any
 
-from django.db.models import Count, IntegerField, Q
+from django.db.models import Count, IntegerField, Q, QuerySet
 from django.db.models.functions import Cast, Floor
 
 from core.analysis.readmodel.hidden_components import hidden_in, is_told
@@ -19,6 +19,7 @@ from core.kubernetes.client.transport import WatchEvent
 from core.lib.kube.requests import NODE
 from core.lib.kube.resources import CHATTER
 from core.models import Cluster, JournalEntry, Revision
+from core.models.prepared import prepared
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.past import earliest
 from core.web.dashboard.feed.clock import clock_of
@@ -75,10 +76,15 @@ def timeline_between(cluster: Cluster, first: float, now: float) -> dict[str, An
 
 
 def _counted(cluster: Cluster, first: float) -> Counts:
-    rows = Revision.objects.filter(cluster=cluster, revision__gt=cluster.forgotten, revision__lte=cluster.revision)
+    return [row for row in _counts(cluster.pk, cluster.forgotten, cluster.revision) if row[0] >= int(first)]
+
+
+@prepared
+def _counts(cluster_id: int, after: int, last: int) -> QuerySet[Revision, Any]:
+    rows = Revision.objects.filter(cluster_id=cluster_id, revision__gt=after, revision__lte=last)
     seconds = rows.exclude(HEARTBEAT).annotate(second=Cast(Floor("time"), IntegerField())).values("second")
     tallies = seconds.annotate(every=Count("pk"), asked=Count("pk", filter=~OF_NO_PERSON)).order_by("second")
-    return [row for row in tallies.values_list("second", "every", "asked") if row[0] >= int(first)]
+    return tallies.values_list("second", "every", "asked")
 
 
 def steps(cluster: Cluster, now: float) -> list[float | None]:
