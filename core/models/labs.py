@@ -6,6 +6,7 @@ from django.db import models
 
 from core.models.cluster import Cluster
 from core.models.fields import JSONField
+from core.models.prepared import prepared
 
 EXPLANATIONS = "explanations"
 """The key in `LabRun.fog` with which a drill closes *Why?*, packets, predictions, forks, exports and chaos experiments."""
@@ -40,6 +41,19 @@ class LabRun(models.Model):
 
     def __str__(self) -> str:
         return f"{self.lab} in {self.cluster}"
+
+    @classmethod
+    def of(cls, cluster: Cluster) -> "LabRun | None":
+        """Return the cluster's run as it is now, or None."""
+        for run in _runs(cluster.pk):
+            run.cluster = cluster
+            return run
+        return None
+
+
+@prepared
+def _runs(cluster_id: int) -> models.QuerySet[LabRun]:
+    return LabRun.objects.filter(cluster_id=cluster_id)
 
 
 class ExperimentRun(models.Model):

@@ -76,8 +76,8 @@ def keep(cluster: Cluster, why: Why, about: str = "", *, found: Checkpoint | Non
             packed=data,
         )
         stored = SavedCheckpoint.objects.filter(cluster=cluster).defer("packed").order_by("id")
-        gone = [each.pk for each in surplus(list(stored))]
-        SavedCheckpoint.objects.filter(pk__in=gone).delete()
+        if gone := [each.pk for each in surplus(list(stored))]:
+            SavedCheckpoint.objects.filter(pk__in=gone).delete()
     return saved
 
 

@@ -10,7 +10,6 @@ from functools import cache, partial
 from hashlib import sha256
 from typing import Any, NamedTuple
 
-from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.cache import get_conditional_response
@@ -21,7 +20,6 @@ from core.journal.events import KINDS
 from core.lib.instance import paths
 from core.lib.language import language, retold, tr
 from core.models import Cluster, LabRun
-from core.models.prepared import prepared
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.history.clusterfile import SUFFIX
 from core.simulator.engine.lifecycle import suspension
@@ -257,15 +255,9 @@ def _is_read_only(visitor: Visitor, cluster: Cluster) -> bool:
 
 
 def _run_of(cluster: Cluster) -> LabRun:
-    for run in _runs(cluster.pk):
-        run.cluster = cluster
+    if run := LabRun.of(cluster):
         return run
     raise Http404
-
-
-@prepared
-def _runs(cluster_id: int) -> QuerySet[LabRun]:
-    return LabRun.objects.filter(cluster_id=cluster_id)
 
 
 def column_context(session: LabSession, state: StepState | None = None) -> dict[str, Any]:

@@ -168,7 +168,7 @@ class LabActivity(Activity):
 
     def score(self, work: AssignmentWork) -> Score | None:
         """Return the points of the steps."""
-        run = LabRun.objects.filter(cluster__student=work).select_related("cluster").first()
+        run = LabRun.objects.filter(cluster__student=work).first()
         if run is None:
             return None
         lab = lab_named(run.lab, edition=run.edition)

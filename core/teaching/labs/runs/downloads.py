@@ -10,10 +10,9 @@ from core.teaching.labs.steps import Diagnose
 
 def holds_download(cluster: Cluster) -> bool:
     """Return whether the file could still help the student to earn points. A drill closes its own routes."""
-    work, run = AssignmentWork.owning(cluster.pk), LabRun.objects.filter(cluster=cluster).first()
+    work, run = AssignmentWork.owning(cluster.pk), LabRun.of(cluster)
     if work is None or run is None:
         return False
-    run.cluster = cluster
     try:
         lab = lab_of(run)
     except UnknownLab:
