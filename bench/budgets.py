@@ -145,6 +145,7 @@ OVERLOAD_BUDGETS = {
 
 # Bounds on this tree's figure divided by that of a release, by the release's commit.
 RELEASE_BUDGETS = {
+    "4cfee4b9": {"join_cpu_ms": Budget(high=0.6)},
     "2f1a4656": {
         "first_start_cpu_s": Budget(high=0.75),
         "help_cpu_s": Budget(high=0.75),
