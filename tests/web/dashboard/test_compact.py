@@ -108,7 +108,7 @@ def test_a_standby_takes_over_when_the_timer_of_the_lease_ends() -> None:
         return compact(leases, world.get(leases, "kube-system", "kube-scheduler"))
 
     for verb in ("replicate", "kill"):
-        act(world.cluster, verb, "scheduler", now=world.now)
+        act(world.cluster, verb, "scheduler", now=world.clock.now)
         world.run(5)
     world.run(lease()["renewed"] + lease()["duration"] - world.now - 0.5)
     assert lease()["leader"] == "scheduler"
