@@ -11,7 +11,7 @@ from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
 from core.lib.kube.objects import key_of, labels_of
 from core.lib.kube.pods import node_of, requests_of
 from core.models import LabRun
-from core.web.dashboard.inspect.text_view import marks
+from core.web.dashboard.marks import text_rows
 from core.web.dashboard.parts.names import parts_problem
 from core.web.dashboard.parts.rendering import detail_of, part_names
 from core.web.dashboard.parts.subjects import part_about
@@ -130,7 +130,7 @@ def test_text_view_states_the_marks_of_failing_objects_first(monkeypatch: pytest
     ):
         assert words in text
     assert "{time}" not in text
-    monkeypatch.setattr(marks, "OBJECTS_MAX", 1)
+    monkeypatch.setattr(text_rows, "OBJECTS_MAX", 1)
     text = values()
     assert text.count("#pod/") == 1
     assert re.search(r"restart \d+ in \d", text)

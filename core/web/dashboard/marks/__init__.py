@@ -4,7 +4,7 @@ model                          the types
 pods                           the name and the shape of a Pod
 slots, gauges, ticks, timers   one function for each use
 table                          which object gets which marks
-words                          their values as text
+words, text_rows               their values as text
 
 Start with: `table.py`
 """

@@ -4,13 +4,20 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from core.web.dashboard.marks.model import Caption, Replica
+from core.web.dashboard.marks.words import caption_of, details_of
 
 
 class Cell(NamedTuple):
-    """A mark or only a caption, with a note below it."""
+    """A mark or only a caption, with a note below it. A timer needs the cluster time `now`."""
 
     mark: Caption
     note: str = ""
+    now: float = 0.0
+
+    @property
+    def words(self) -> tuple[str, str]:
+        """The text above the mark, and the text that stands for its drawing."""
+        return caption_of(self.mark, self.now), details_of(self.mark)
 
 
 class Card(NamedTuple):
@@ -54,4 +61,3 @@ class Detail(NamedTuple):
     groups: Sequence[Group]
     charts: Sequence[Chart] = ()
     note: str = ""
-    now: float = 0.0

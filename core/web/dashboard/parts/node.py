@@ -64,7 +64,7 @@ def _lease(view: ClusterView, facts: nodes.Node, obj: Obj) -> Card:
     age = Caption(text=tr("heartbeat {time} ago", time=lasting(facts.beat)), tone=tone)
     note = tr("After {grace:g} s without a heartbeat, the node becomes NotReady.", grace=GRACE)
     mark = next(timers.heartbeat(view, obj), age) if obj else age
-    return Card("Lease", subject, [], [Cell(mark, note)], tone, "kubelet")
+    return Card("Lease", subject, [], [Cell(mark, note, view.now)], tone, "kubelet")
 
 
 def _pod(view: ClusterView, row: Brief, pod: Obj) -> Card:
@@ -84,7 +84,7 @@ def _steps(pod: Obj) -> Gauge:
 def _progress(view: ClusterView, pod: Obj) -> Iterator[Cell]:
     """Yield the probes and timers. A Pod that waits without a timer shows the kubelet's next step."""
     marks = [mark for mark in marks_of(view, "pods", pod, is_subject=True) if not isinstance(mark, Gauge)]
-    yield from map(Cell, marks)
+    yield from (Cell(mark, now=view.now) for mark in marks)
     if is_ready(pod) or any(isinstance(mark, Timer) for mark in marks) or (step := upcoming(view, pod)) is None:
         return
     text = retold(step.what) or tr("waiting")

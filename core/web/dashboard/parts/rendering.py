@@ -29,7 +29,7 @@ def detail_of(view: ClusterView, name: str) -> Detail:
         return Detail([], [], note=tr("The diagram has no such part."))
     kind, _, key = name.partition("/")
     try:
-        detail = READERS[kind](view, key)._replace(now=view.now)
+        detail = READERS[kind](view, key)
     except NothingThere as error:
         return Detail([], [], note=retold(str(error)))
     return detail if kind == "scheduler" else _colored(view, detail)  # there, a node's color is a filter's result

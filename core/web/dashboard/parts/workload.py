@@ -121,7 +121,7 @@ def _services(view: ClusterView, resource: str, obj: Obj) -> Iterator[Card]:
 def _replicas(view: ClusterView, resource: str, obj: Obj) -> Card:
     kind, key = obj["kind"], key_of(obj)
     lines = [obj["spec"]["schedule"]] if kind == "CronJob" else []
-    cells = [Cell(mark) for mark in marks_of(view, resource, obj, is_subject=not view.hidden)]
+    cells = [Cell(mark, now=view.now) for mark in marks_of(view, resource, obj, is_subject=not view.hidden)]
     return Card(f"{kind} {key.name}", f"object/{resource}/{key}", lines, cells, kind=kind)
 
 
@@ -150,7 +150,7 @@ def _autoscalers(view: ClusterView, resource: str, obj: Obj) -> Iterator[Card]:
                 most=facts.most,
             )
         )
-        waits = [Cell(timer) for timer in timers.stabilization(view, scaler)]
+        waits = [Cell(timer, now=view.now) for timer in timers.stabilization(view, scaler)]
         if not waits and _is_delayed(facts):
             lines.append(tr("New Pods and the scaling behavior can delay a change."))
         tone = "wait" if limited.get("reason") == "TooManyReplicas" else ""

@@ -11,15 +11,12 @@ from django.utils.text import Truncator
 
 from core.analysis.why import formatting
 from core.lib.language import durations, tr, trc
-from core.web.dashboard.marks.words import caption_of, details_of
 
 register = template.Library()
 VALUE_MAX = 80  # characters
 
 span = register.filter(durations.span)
 ago = register.filter(formatting.ago)
-register.filter(caption_of)
-register.filter(details_of)
 capitalized = formatting.capitalized
 
 

@@ -59,10 +59,10 @@ def told(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[str,
     from core.analysis.incidents.ended import likely_times
     from core.analysis.incidents.grouping import incidents
     from core.web.dashboard.incident_reports import pane_context
-    from core.web.dashboard.inspect.text_view.marks import mark_rows
     from core.web.dashboard.inspect.text_view.tables import (
         tables,  # it imports most panels, which would delay the start
     )
+    from core.web.dashboard.marks.text_rows import mark_rows
     from core.web.dashboard.outlook import outlook_fields
     from core.web.dashboard.search import search
 

@@ -10,6 +10,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.subjects import address_of
 from core.lib.kube.objects import controller_of, key_of
 from core.web.dashboard.marks.table import TABLE, marks_of
+from core.web.dashboard.marks.words import caption_of, details_of
 
 OBJECTS_MAX = 20  # of each kind
 
@@ -28,5 +29,6 @@ def mark_rows(view: ClusterView, problems: Sequence[Problem], only: frozenset[st
         for subject in subjects[:OBJECTS_MAX]:
             obj = objects[subject]
             if marks := marks_of(view, resource, obj, is_subject=not view.hidden):
-                rows.append((subject, f"{obj['kind']} {key_of(obj)}", marks))
-    return {"rows": rows, "omitted": omitted, "now": view.now}
+                values = [(caption_of(mark, view.now), details_of(mark)) for mark in marks]
+                rows.append((subject, f"{obj['kind']} {key_of(obj)}", values))
+    return {"rows": rows, "omitted": omitted}
