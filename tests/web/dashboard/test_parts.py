@@ -123,7 +123,7 @@ def test_text_view_states_the_marks_of_failing_objects_first(monkeypatch: pytest
     text = values()
     for words in (
         "4 ready, 0 not ready, 4 desired",
-        "readinessProbe: fails",
+        "readinessProbe fails",
         "% requested",
         "heartbeat due within",
         "(request 100m)",

@@ -12,7 +12,8 @@ def caption_of(mark: Caption, now: float) -> str:
         text = text.replace("{time}", span(max(0, mark.due - now)))
     elif isinstance(mark, Slots) and not text:
         text = _count(mark)
-    return f"{mark.label}: {text}" if mark.label else text
+    separator = " " if ":" in text else ": "
+    return mark.label + separator + text if mark.label else text
 
 
 def details_of(mark: Caption) -> str:

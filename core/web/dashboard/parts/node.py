@@ -87,7 +87,8 @@ def _progress(view: ClusterView, pod: Obj) -> Iterator[Cell]:
     yield from (Cell(mark, now=view.now) for mark in marks)
     if is_ready(pod) or any(isinstance(mark, Timer) for mark in marks) or (step := upcoming(view, pod)) is None:
         return
-    text = retold(step.what) or tr("waiting")
+    wait = Caption(text=retold(step.what) or tr("waiting"), tone="wait")
     if step.seconds is not None:
-        text = tr("next step in {time}", time=lasting(max(step.seconds, 0)))
-    yield Cell(Caption(text=text, tone="wait"), retold(step.why))
+        due = view.now + step.seconds  # the start is not recorded, so the ring stays empty
+        wait = Timer(due, due, text=tr("next step in {time}", time="{time}"), tone="wait")
+    yield Cell(wait, retold(step.why), view.now)
