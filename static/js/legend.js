@@ -17,6 +17,7 @@ const [CIRCLE, LINE] = [{ x: 34, y: 14, r: 12 }, 'M4 14h61'];
 const WEB = /** @type {const} */ ({ workload: 'web', state: 'ready', value: 1 });
 const DB = { ...WEB, workload: 'db' };
 const KINDS = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'Service', 'Ingress', 'ConfigMap', 'Secret'];
+const ICONS = [...KINDS, 'PersistentVolumeClaim', 'etcd', 'apiserver', 'scheduler', 'controller-manager'];
 
 /** @type {(look: Partial<import('./marks/types.js').Replica>) => Paint} */
 const pod = (look) => (pen) => drawPod(pen, 'pod', { ...WEB, ...look }, CIRCLE);
@@ -52,8 +53,7 @@ const ROWS = [
   [tr('Raft entry: committed, or not yet'), shape('cell', 'M22 6h9v16h-9z'), shape('cell waiting', 'M37 6h9v16h-9z')],
   [tr('Raft entry that the leader will overwrite'), shape('hatch', 'M29 6h10v16H29zm0 16L39 6M29 14l5-8m0 16l5-8')],
   [tr('A policy denies the call'), icon('denied', 'bad')],
-  ['PersistentVolumeClaim', icon('PersistentVolumeClaim')],
-  ...KINDS.map((kind) => /** @type {[string, Paint]} */ ([kind, icon(kind)])),
+  ...ICONS.map((kind) => /** @type {[string, Paint]} */ ([kind, icon(kind)])),
 ];
 
 for (const [text, ...layers] of ROWS) {
