@@ -27,10 +27,10 @@ FLOWS_MOVE = "document.getAnimations().some((one) => one.animationName === 'mark
 
 
 @contextmanager
-def dashboard_of(responses):
+def dashboard_of(responses, *, has_animations=False):
     """Yield the page, its feed, and a function that lets seconds pass in the browser."""
     with (
-        chromium(level="") as browser,
+        chromium(level="", full_frame_rate=has_animations) as browser,
         recorded_site(responses) as origin,
         browser.new_page(viewport=SMALL_LAPTOP) as page,
     ):
@@ -96,7 +96,7 @@ def test_the_log_and_the_timeline_are_closed_until_they_are_needed():
 def test_the_diagram_moves_only_while_the_clock_runs_and_the_tab_is_visible():
     responses = responses_of(clusters.lost_node(), "")
     snapshot = json.loads(responses[SNAPSHOT])
-    with dashboard_of(responses) as (page, feed, run):
+    with dashboard_of(responses, has_animations=True) as (page, feed, run):
 
         def set_clock(number, *, paused):
             position = {"at": snapshot["at"], "status_at": snapshot["at"], "now": snapshot["now"]}
