@@ -52,7 +52,7 @@ def test_a_named_control_appears_for_its_step_and_a_listed_one_stays(tmp_path):
     with playing(folder) as player:
         assert 'data-hidden-controls="health levels timeline panes terminal power"' in column(player)
         assert "data-opens-timeline" not in column(player)
-        assert 'data-hidden-controls="clock health levels panes terminal"' in column(player, "next")
+        assert 'data-hidden-controls="clock health levels panes terminal power"' in column(player, "next")
         assert "data-opens-timeline" in column(player)
 
 
