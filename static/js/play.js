@@ -110,7 +110,7 @@ export class Play {
     const [flying, led] = [this.director.flying(wall), this.guide?.frame(wall, (byHand) => this.director.paceOf(byHand))];
     if (isDue) this.flows = this.director.flows.shown(wall); // their numbers stand still as long as the picture
     this.picture.move(led ?? flying, led ? [] : this.flows, Boolean(led));
-    this.picture.room.toggleAttribute('data-running', !this.director.clock.paused && this.director.clock.speed > 0 && this.link.isLive());
+    this.picture.room?.toggleAttribute('data-running', !this.director.clock.paused && this.director.clock.speed > 0 && this.link.isLive());
     this.picture.showDelay(this.director);
     if (!isDue || this.picture.postponed.length || this.director.isBusy || this.guide?.isBusy) this.go();
   }
