@@ -56,11 +56,14 @@ function drawHead(pen, { x, y, w, head }, { machine, isBroken, now }) {
   pen.rect('area', x + 1, y + 1, w - 2, head.height - 2, CORNER.card - 1, 'area');
   if (head.indent > MARGIN) drawIcon(pen, kind, { x: x + MARGIN, y: y + head.middle, size: 18 }, isBroken ? 'bad' : '');
   pen.text('name', x + head.indent, y + head.middle + 4.5, head.title, 'strong');
-  for (const { key, text, style, icon, timer, expired = text, ...label } of head.labels) {
-    const [end, middle] = [x + label.x, y + label.y];
+  for (const { key, text, style, icon, timer, expired, ...label } of head.labels) {
+    const [end, middle, baseline] = [x + label.x, y + label.y, y + label.y + 4.5];
     const left = timer ? timer.due - Math.max(now, timer.start) : 0;
+    const isCounting = left > 0 && text.includes('{time}');
+    const clock = { 'data-text': `${text} `, 'data-due': timer?.due }; // incidents/figures.js keeps all countdowns equal
     pen.group(key, {}, (/** @type {Pen} */ inside) => {
-      inside.text('text', end, middle + 4.5, left > 0 ? text.replace('{time}', span(left)) : expired, `${style} end`);
+      if (isCounting) inside.text('wait', end, baseline, text.replace('{time}', span(left)), `${style} end timer`, clock);
+      else inside.text('text', end, baseline, text.includes('{time}') ? expired : text, `${style} end`);
       if (icon) drawIcon(inside, icon, { x: end + 3, y: middle, size: 16 }, 'wait');
       if (timer) drawTimer(inside, timer, { x: end + 11.5, y: middle, r: 6 }, now);
     });
