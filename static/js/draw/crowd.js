@@ -17,14 +17,14 @@ export function drawShapes(pen, circles, replicas) {
   let crosses = '';
   for (const [index, { x, y, r }] of circles.entries()) {
     const { workload, is_old: isOld, state } = replicas[index];
-    const look = `${colorClass(workload)}${isOld ? ' is-old' : ''}/${state}`;
+    const look = `${workload}/${isOld ? 'is-old' : ''}/${state}`;
     const center = { x: Math.round(x), y: Math.round(y), r };
     paths.set(look, (paths.get(look) ?? '') + hexagon(center));
     if (state === 'failed') crosses += cross({ ...center, r: 0.36 * r });
   }
   for (const [look, d] of paths) {
-    const [classes, state] = look.split('/');
-    pen.path(look, d, `pods replica replica-shape ${classes}`, { 'data-pod-state': state });
+    const [workload, age, state] = look.split('/');
+    pen.path(look, d, `pods replica replica-shape ${colorClass(workload)} ${age}`, { 'data-pod-state': state });
   }
   if (crosses) pen.path(`crosses ${[...paths.keys()]}`, crosses, 'pods replica-cross'); // a new key keeps them on top
 }

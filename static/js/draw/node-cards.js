@@ -62,7 +62,8 @@ function drawHead(pen, { x, y, w, head }, { machine, isBroken, now }) {
     const isCounting = left > 0 && text.includes('{time}');
     const clock = { 'data-text': `${text} `, 'data-due': timer?.due }; // incidents/figures.js keeps all countdowns equal
     pen.group(key, {}, (/** @type {Pen} */ inside) => {
-      if (isCounting) inside.text('wait', end, baseline, text.replace('{time}', span(left)), `${style} end timer`, clock);
+      if (isCounting)
+        inside.text('wait', end, baseline, text.replace('{time}', span(left)), `${style} end timer`, clock);
       else inside.text('text', end, baseline, text.includes('{time}') ? expired : text, `${style} end`);
       if (icon) drawIcon(inside, icon, { x: end + 3, y: middle, size: 16 }, 'wait');
       if (timer) drawTimer(inside, timer, { x: end + 11.5, y: middle, r: 6 }, now);

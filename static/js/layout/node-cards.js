@@ -6,7 +6,7 @@ import { nodeNames, unplaced } from '../model/objects.js';
 import { nodeTimer } from '../nodes/timers.js';
 import { worded } from '../words.js';
 import { STYLES, cardWidth, columnCounts, measureGrid, placeGrid } from './node-grid.js';
-import { PARTS } from './node-head.js';
+import { LINE, PARTS } from './node-head.js';
 import { FOLD, foldPods, podCard, unfoldPods } from './pod-groups.js';
 
 /** @typedef {import('./types.js').State} State */
@@ -141,7 +141,12 @@ export function layoutNodeCards(state, area, view) {
   const pods = state.tables.pods.size - unplaced(state).length;
   if (!LIMITS.some((limit) => names.length <= limit.nodes && pods <= limit.pods)) return null;
   const nodes = names.map((name) => describeNode(state, name, view));
-  const fits = (/** @type {Step} */ step) => arrange(nodes, step, area, { ...view, expanded: undefined }).fits;
+  const unfolded = nodes.flatMap((node) => node.pods).filter((pod) => !pod.isSystem).length;
+  const fits = (/** @type {Step} */ step) => {
+    const { least, r, lines, gap } = STYLES[step.style];
+    const covered = step.fold < FOLD.replicas ? unfolded * least * (2 * r + lines * LINE + gap) : 0; // saves measuring
+    return covered <= area.w * area.h && arrange(nodes, step, area, { ...view, expanded: undefined }).fits;
+  };
   const { firstStep = 0, expanded } = view;
   const bestStep = STEPS.findIndex(fits);
   const index = firstStep > bestStep && firstStep < FOLDED_STEP && fits(STEPS[firstStep]) ? firstStep : bestStep;

@@ -101,7 +101,7 @@ export function layoutHead({ name, belief, stopped, timer }, w, height) {
     const x = lines[index].right - sign;
     lines[index].right -= wide + SPACE;
     const y = height / 2 + index * LINE + (index ? 4 : 0);
-    return { ...status, text: status.texts[texts.indexOf(text)] ?? text, style, x, y };
+    return Object.assign(status, { text: status.texts[texts.indexOf(text)] ?? text, style, x, y });
   });
   return { title, indent, middle: height / 2, labels, height: Math.max(height, ...labels.map(({ y }) => y + 9)) };
 }

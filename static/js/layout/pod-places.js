@@ -71,7 +71,7 @@ function measureRow(card, { r, row, pitch = PITCH }, w) {
   const field = { x: 0, y: isBelow ? bottom : (row - pitch) / 2, w };
   const shapes = count > 1 ? smallShapes(count, pitch, field) : [{ x: r + 1, y: row / 2, r }];
   const h = isBelow ? shapes[count - 1].y + pitch / 2 : bottom;
-  return { card, w, h, shapes, lines, indent, baseline: row / 2 + 4, isTile: false };
+  return { card, x: 0, y: 0, w, h, shapes, lines, indent, baseline: row / 2 + 4, isTile: false };
 }
 
 /**
@@ -88,6 +88,6 @@ export function placeRows(cards, style, inner, columns) {
     const column = bottoms.indexOf(y);
     const row = measureRow(card, style, step - style.side);
     bottoms[column] += row.h + style.gap;
-    return { ...row, x: column * step, y };
+    return Object.assign(row, { x: column * step, y });
   });
 }
