@@ -222,7 +222,7 @@ function drawLine({ edge, points: fromLeft, mark, isReversed }, cards, passOn) {
     ? { ...button('app-line'), id: idOf('line', edge.source, edge.target), 'data-opens': edge.subject }
     : { class: 'app-line', role: 'img' };
   const [start, end] = [points[0], points[points.length - 1]];
-  const back = end.x + (end.x > start.x ? -ARROW : ARROW);
+  const back = end.x + (end.x > points[points.length - 2].x ? -ARROW : ARROW);
   const dot = (/** @type {Point} */ { x, y }) => element('circle', { cx: x, cy: y, r: 3.2 });
   const arrow = () => element('polygon', { points: [end.x, end.y, back, end.y - 5, back, end.y + 5] });
   const isBroken = edge.state === 'broken' || (edge.state === 'met' && Boolean(edge.failed));

@@ -70,8 +70,8 @@ export function drawWorkload(pen, { card, width, height }) {
     head.el('title', 'title', {}, [card.workload || card.name, ...says].join('\n'));
     head.rect('area', x, 0, width - x, height, 10, 'app-area');
     if (card.icon === 'users') {
-      drawIcon(head, 'users', { x: width / 2 - 12, y: 16, size: 24 }, '');
-      head.text('name', width / 2, 42, card.name, 'strong middle');
+      drawIcon(head, 'users', { x: width - WIDTH_USERS / 2 - 12, y: 16, size: 24 }, '');
+      head.text('name', width - WIDTH_USERS / 2, 42, card.name, 'strong middle');
     } else drawContent(head, card, width);
     if (!services && !card.icon) drawIcon(head, card.kind, { x: 8, y: TITLE / 2, size: 16 }, colorClass(card.workload));
   };
