@@ -80,7 +80,7 @@ def test_recording_plays_from_a_file_and_opens_no_connection(client, tmp_path):
             level.click()
             expect(page.locator('#stage [data-inspect="service/default/web"]:visible').first).to_be_visible()
         expect(page.locator('#application [data-inspect="service/default/web"]')).to_be_visible()
-        page.locator('#application [data-inspect^="pod/default/web-"] + .app-toggle').first.press("Enter")
+        page.locator('#application [data-inspect^="pod/default/web-"] ~ .app-toggle').first.press("Enter")
         expect(page.locator("#application .app-row", has_text="image:")).to_be_attached()
         page.locator('#application [data-inspect="service/default/web"]').press("Enter")
         page.get_by_role("button", name="Focus on the selection").click()
