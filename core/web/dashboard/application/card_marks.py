@@ -11,40 +11,47 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.pods import container_statuses
 from core.web.dashboard.application.cards import STACKS_MAX, Cards
 from core.web.dashboard.application.fields import is_named
-from core.web.dashboard.application.model import Card, Document
+from core.web.dashboard.application.model import Card
 from core.web.dashboard.marks.model import Mark, Ticks, Timer, severity
 from core.web.dashboard.marks.pods import name_of
 from core.web.dashboard.marks.table import TABLE, Use, failed_a_probe
 
 
-def add_marks(document: Document, cards: Cards, *, is_recording: bool) -> None:
+class Marks:
     """An exercise that hides anything gets only the slots of workloads, and a recording reads no disk."""
-    view = replace(cards.view, disk=cache(cards.view.disk), is_past=cards.view.is_past or is_recording)
-    is_running = not (view.is_past or view.cluster.paused)
-    addresses = group_by(cards.by_address, lambda address: (cards.of(address).id, address[0]))
-    for card in document.cards:
-        if (address := cards.addresses.get(card.id)) and address in cards.objects:
-            stack = [cards.objects[each] for each in addresses[card.id, address[0]]]
-            stack.sort(key=lambda obj: not failed_a_probe(view, obj))
-            names = [] if card.is_open else cards.named_fields.get(card.id, [])
-            for use in TABLE:
-                if use.resource == address[0] and not (use.fields and view.hidden):
-                    document.is_changing |= _add(view, use, stack, card, names) and is_running
-            if card.pods and any(row.mark for row in card.rows) and len(container_statuses(stack[0])) == 1:
-                card.rows = [row for row in card.rows if row.note or not row.is_heading]  # the marks need the room
 
+    def __init__(self, cards: Cards, *, is_recording: bool) -> None:
+        self.cards = cards
+        self.view = replace(cards.view, disk=cache(cards.view.disk), is_past=cards.view.is_past or is_recording)
+        self._read: dict[tuple[str, bool], list[tuple[Mark, str, bool]]] = {}  # a focus draws a card several times
 
-def _add(view: ClusterView, use: Use, stack: Sequence[Obj], card: Card, names: Sequence[str]) -> bool:
-    """Add the worst marks of one use, and return whether the page should ask for them again."""
-    found = ((mark, obj) for obj in stack[:STACKS_MAX] for mark in _shown(view, use, obj, card, names))
-    most = None if use.is_live or len(stack) == 1 else 1  # each further timer could load another node's disk
-    is_watched = False
-    for alike in group_by(islice(found, most), lambda each: (each[0].row, each[0].label)).values():
-        mark, obj = max(alike, key=lambda each: severity(each[0]))
-        is_shared = sum(each == mark for each, _ in alike) >= len(stack)
-        _place(card, mark, "" if is_shared else name_of(obj)[1] or name_of(obj)[0])
-        is_watched |= not all(mark.results) if isinstance(mark, Ticks) else bool(mark.tone or names or card.is_open)
-    return use.is_live and is_watched
+    def add_to(self, card: Card) -> bool:
+        """Add a card's marks, and return whether the page should ask for them again."""
+        if not card.object:
+            return False
+        address, key = self.cards.addresses[card.id], (card.id, card.is_open)
+        stack = list(self.cards.pods_of(card.id).values()) or [self.cards.objects[address]]
+        if key not in self._read:
+            stack.sort(key=lambda obj: not failed_a_probe(self.view, obj))
+            uses = (use for use in TABLE if use.resource == address[0] and not (use.fields and self.view.hidden))
+            self._read[key] = [each for use in uses for each in self._worst(use, stack, card)]
+        for mark, pod, _ in self._read[key]:
+            _place(card, mark, pod)
+        if card.pods and any(row.mark for row in card.rows) and len(container_statuses(stack[0])) == 1:
+            card.rows = [row for row in card.rows if row.note or not row.is_heading]  # the marks need the room
+        is_running = not (self.view.is_past or self.view.cluster.paused)
+        return is_running and any(is_watched for _, _, is_watched in self._read[key])
+
+    def _worst(self, use: Use, stack: Sequence[Obj], card: Card) -> Iterator[tuple[Mark, str, bool]]:
+        """Yield the worst marks of one use, each with its Pod and whether to watch it."""
+        names = [] if card.is_open else self.cards.named_fields.get(card.id, [])
+        found = ((mark, obj) for obj in stack[:STACKS_MAX] for mark in _shown(self.view, use, obj, card, names))
+        most = None if use.is_live or len(stack) == 1 else 1  # each further timer could load another node's disk
+        for alike in group_by(islice(found, most), lambda each: (each[0].row, each[0].label)).values():
+            mark, obj = max(alike, key=lambda each: severity(each[0]))
+            is_shared = sum(each == mark for each, _ in alike) >= len(stack)
+            is_watched = not all(mark.results) if isinstance(mark, Ticks) else bool(mark.tone or names or card.is_open)
+            yield mark, "" if is_shared else name_of(obj)[1] or name_of(obj)[0], use.is_live and is_watched
 
 
 def _shown(view: ClusterView, use: Use, obj: Obj, card: Card, names: Sequence[str]) -> Iterator[Mark]:

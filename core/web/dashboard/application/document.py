@@ -12,7 +12,7 @@ from core.lib.kube.grouping import group_by
 from core.lib.kube.pods import workload_of
 from core.lib.language import tr, trn
 from core.web.dashboard.application.backends import add_backend_flows, requests_by_pod, served_rows
-from core.web.dashboard.application.card_marks import add_marks
+from core.web.dashboard.application.card_marks import Marks
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.drawing import Graph
 from core.web.dashboard.application.focus import focused
@@ -73,8 +73,7 @@ def document_of(view: ClusterView, query: Query) -> Document:
 
     shown = {card.id for card in document.cards}
     document.omitted = sum(cards.of(address).id not in shown for address in own) if subjects else 0
-    document.is_changing = not view.cluster.paused and any(each.reason == STARTING for each in references)
-    add_marks(document, cards, is_recording=query.is_recording)
+    document.is_changing |= not view.cluster.paused and any(each.reason == STARTING for each in references)
     document.namespaces = [name for resource, _, name in objects if resource == "namespaces"]
     document.workloads = len({workload_of(objects[address]) for address in own if address[0] == "pods"})
     if rest := len(wanted - shown):
@@ -112,7 +111,8 @@ def _graph(cards: Cards, addresses: Sequence[Address], references: Sequence[Refe
     links = [link for link in links if link.kind != Kind.HOST or link.ends not in calls]
     links += map(Link, whole.edges)
     has_fields = not query.is_recording and EXPLANATIONS not in view.hidden
-    return Graph({card.id: card for card in whole.cards}, links, cards, has_fields)
+    marks = Marks(cards, is_recording=query.is_recording)
+    return Graph({card.id: card for card in whole.cards}, links, cards, has_fields, marks)
 
 
 def _share_colors(cards: Cards, links: Sequence[Link]) -> None:

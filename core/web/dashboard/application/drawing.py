@@ -7,6 +7,7 @@ from itertools import chain, islice
 
 from core.analysis.references.model import Kind
 from core.lib.language import tr
+from core.web.dashboard.application.card_marks import Marks
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.containers import pod_rows, with_headings
 from core.web.dashboard.application.fields import field_rows, is_named
@@ -28,6 +29,7 @@ class Graph:
     links: Sequence[Link]
     source: Cards
     has_fields: bool
+    marks: Marks
     _rows: dict[tuple[str, bool], dict[str, Row]] = field(default_factory=dict)
 
     def draw(self, shown: Collection[str], subjects: Collection[str] = ()) -> Document:
@@ -52,7 +54,11 @@ class Graph:
         broken = (edge for edge in edges if edge.state == "broken" and edge.message)
         inner = (edge for edge in broken if edge.source == edge.target and edge.source not in self.source.named_fields)
         notes = sorted({f"{self.cards[edge.source].name}: {edge.message}" for edge in inner})[:NOTES_MAX]
-        return grouped(Document(cards, _merged(edges, cards), notes=notes))
+        document = Document(cards, _merged(edges, cards), notes=notes)
+        for card in cards:
+            card.is_subject = card.id in subjects
+            document.is_changing |= self.marks.add_to(card)
+        return grouped(document)
 
     def _fields(self, card_id: str, *, is_open: bool = False) -> dict[str, Row]:
         address = self.source.addresses.get(card_id)

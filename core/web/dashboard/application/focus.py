@@ -14,6 +14,7 @@ from core.web.dashboard.application.traffic import API_SERVICE
 WIDTH, HEIGHT = 906, 246  # pixels, without the margins
 TITLE_HEIGHT, ROW_HEIGHT, CARD_GAP, COLUMN_GAP, CHARACTER, PADDING = 46, 26, 16, 50, 7.5, 24
 MESSAGE_HEIGHT, FRAME_WIDTH = 36, 48
+MARK_HEIGHTS, LINE_HEIGHT = {"slots": 30, "gauge": 20, "ticks": 24, "timer": 11}, 17  # a caption adds a line
 CANDIDATES_MAX, DISTANCE_MAX = 16, 3
 CHAINS = frozenset({Kind.BACKEND, Kind.SELECTOR, Kind.VOLUME, Kind.STORAGE_CLASS, Kind.ROLE, Kind.SUBJECT, Kind.OWNER})
 """The kinds that the focus follows to the right, also beyond the direct neighbors."""
@@ -44,8 +45,7 @@ def focused(graph: Graph, subjects: Sequence[str], visible: Collection[str]) -> 
         is_needed = card == first_broken or (index == 0 and link.is_unmet)
         if fits or (is_needed and not named):
             shown.append(card)
-    document = graph.draw(shown, subjects)
-    return replace(document, cards=[replace(card, is_subject=card.id in subjects) for card in document.cards])
+    return graph.draw(shown, subjects)
 
 
 def _neighbors(links: Sequence[Link], subjects: Sequence[str], visible: Collection[str]) -> Iterator[tuple[str, Link]]:
@@ -89,13 +89,21 @@ def size_of(document: Document) -> tuple[float, float]:
     labels = {ranks[edge.source]: len(edge.label) for edge in sorted(document.edges, key=lambda edge: len(edge.label))}
     width += CHARACTER * sum(labels.values())
     width += FRAME_WIDTH * len(document.groups) if len(document.groups) > 1 else 0
-    heights = (
-        sum(TITLE_HEIGHT + ROW_HEIGHT * len(card.rows) + CARD_GAP for card in cards) for cards in columns.values()
-    )
+    heights = (sum(_height(card) + CARD_GAP for card in cards) for cards in columns.values())
     messages = {edge.message for edge in document.edges if edge.message and edge.state == State.BROKEN}
     return width - COLUMN_GAP, max(heights, default=0) - CARD_GAP + MESSAGE_HEIGHT * len(messages)
 
 
+def _height(card: Card) -> float:
+    on_rows = [row.mark for row in card.rows if row.mark]
+    marks = [*card.marks, *on_rows]
+    lines = sum(bool(mark.text) for mark in card.marks) + sum(bool(mark.label) for mark in on_rows)
+    lines += sum(bool(getattr(mark, "bounds", ())) for mark in marks)
+    shapes = sum(MARK_HEIGHTS[mark.type] for mark in marks)
+    return TITLE_HEIGHT + ROW_HEIGHT * len(card.rows) + LINE_HEIGHT * lines + shapes
+
+
 def _width(card: Card) -> float:
     lines = [card.name, card.kind + card.status, *(f"{row.key} {row.value}{row.note}" for row in card.rows)]
+    lines += [mark.label + mark.text for mark in card.marks]
     return PADDING + CHARACTER * max(map(len, lines))

@@ -5,6 +5,7 @@ import pytest
 from core.analysis.incidents.grouping import incidents
 from core.analysis.incidents.story import story_of
 from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.focus import size_of
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
@@ -25,3 +26,12 @@ def test_an_incident_keeps_the_configmap_that_two_replicasets_need(name, key):
     view = view_of(world)
     document = document_of(view, Query(story_of(view, incidents(view)[0]).focus))
     assert f"object/configmaps/default/{name}" in {edge.source for edge in document.edges if edge.state == "broken"}
+
+
+def test_the_estimated_height_includes_the_marks():
+    world = World(members=1, workers=1)
+    kubectl(world, "create deployment web --image=nginx:1.27")
+    document = document_of(view_of(world), Query(["deployment/default/web#replicas"]))
+    _, height = size_of(document)
+    document.cards[0].marks = []
+    assert height - size_of(document)[1] == 30  # slots and their gap, as in static/js/application/measure.js
