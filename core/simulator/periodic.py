@@ -21,7 +21,8 @@ logger = logging.getLogger(__name__)
 
 WEB, WORKER = "web", "worker"
 RETRY_SECONDS = 1.0  # while another process runs an exclusive job
-FREQUENT_SECONDS = 10.0  # a job with at most this period keeps its connection, because SQLite parses the schema for each
+FREQUENT_SECONDS = 10.0
+"""A job with at most this period keeps its connection, because SQLite parses the schema for each new one."""
 
 _running = SharedCounts("periodic-jobs")
 

@@ -39,9 +39,8 @@ class ResponseCache:
         is_immutable = {b"public", b"immutable"} <= set(headers.get(b"Cache-Control", b"").split(b", "))
         is_shared = headers.get(b"Vary") == b"Accept-Encoding" and b"Set-Cookie" not in headers
         is_whole = request.code == 200 and headers.get(b"Content-Length") == b"%d" % len(body)
-        if not (is_immutable and is_shared and is_whole) or any(
-            map(request.requestHeaders.hasHeader, UNCACHED_HEADERS)
-        ):
+        is_plain = not any(map(request.requestHeaders.hasHeader, UNCACHED_HEADERS))
+        if not (is_immutable and is_shared and is_whole and is_plain):
             return
         if len(self._responses) >= ENTRIES_MAX:
             del self._responses[next(iter(self._responses))]
