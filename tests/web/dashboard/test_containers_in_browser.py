@@ -10,20 +10,12 @@ from tests.support.machine import Machine
 
 pytestmark = pytest.mark.slow
 PATIENCE = 60_000  # milliseconds
-IS_PAINTED = """() => {
-  const canvas = document.getElementById('overlay');
-  const pods = document.querySelector('[data-inspect^="pod/default/web"]').getBoundingClientRect();
-  const { data } = canvas.getContext('2d').getImageData(pods.x * devicePixelRatio, 0, canvas.width, canvas.height);
-  return data.some((value, i) => i % 4 === 0 && data[i + 3] > 200 && data[i + 1] > 2 * Math.max(value, data[i + 2]));
-}"""
-"""Whether there is something green above the nodes: messages of the control plane have other colors."""
 
 
 def test_traffic_shell_and_files(page: Page, machine: Machine) -> None:
     plots = page.locator("#plots")
     expect(plots).to_contain_text(re.compile(r"last minute\s*success \d+ %"), timeout=PATIENCE)
-    page.locator('#picture [data-inspect="service/default/web"]').click()  # many requests are lines of the selection
-    page.wait_for_function(IS_PAINTED, polling=200, timeout=PATIENCE)
+    expect(page.locator("#picture [data-flow] .mark-dots")).to_have_count(4)
 
     page.locator('#picture .pod.ok[data-inspect^="pod/default/web"]').first.click()
     page.get_by_role("button", name="Shell", exact=True).press("Enter")

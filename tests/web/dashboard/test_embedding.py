@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, Request, expect
 
 from core.lib.instance.public import EMBED_ORIGINS
-from tests.support.machine import Machine, eventually
+from tests.support.machine import Machine
 from tests.support.web.dashboard.menus import choose_level
 from tests.support.web.dashboard.recorded_site import web_server
 
@@ -94,13 +94,14 @@ def test_saved_diagram_looks_like_the_page(
     ]
 
 
-def test_saved_diagram_has_what_the_canvas_draws(open_page: Page, tmp_path: Path) -> None:
-    open_page.emulate_media(reduced_motion="reduce")  # the requests of the demo's clients are then lines that stay
+def test_saved_diagram_has_the_flows_and_what_the_canvas_draws(open_page: Page, tmp_path: Path) -> None:
+    open_page.emulate_media(reduced_motion="reduce")  # no moving message repaints the canvas
     choose_level(open_page, "internals")
-    open_page.locator("#picture [data-inspect='service/default/web']").click()
-    is_painted = (
-        "(canvas) => canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean)"
-    )
-    eventually(lambda: open_page.locator("#overlay").evaluate(is_painted), every=0.5)
-    (image,) = ElementTree.parse(saved(open_page, "svg", tmp_path)).findall("{*}image")
+    flows = open_page.locator("#picture [data-flow] .mark-dots")
+    expect(flows).to_have_count(4)
+    open_page.locator("#overlay").evaluate("(canvas) => canvas.getContext('2d').fillRect(0, 0, 9, 9)")
+    diagram = ElementTree.parse(saved(open_page, "svg", tmp_path))
+    dotted = {path.get("d") for path in diagram.findall(".//{*}path[@stroke-dasharray]")}
+    assert {flow.get_attribute("d") for flow in flows.all()} <= dotted
+    (image,) = diagram.findall("{*}image")
     assert image.attrib["{http://www.w3.org/1999/xlink}href"].startswith("data:image/png;base64,")

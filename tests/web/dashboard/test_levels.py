@@ -18,6 +18,7 @@ DRAWN = {
     "Components": "#picture .process[data-inspect='scheduler/']",
     "Internals": "#picture .lane",
 }
+READY = "[data-pod-state=ready]"
 NEW_VISITOR = """
 if (!sessionStorage.visited) localStorage.removeItem('cluster-viz.level');
 sessionStorage.visited = 'yes';
@@ -44,7 +45,7 @@ def test_a_new_visitor_starts_at_components_and_every_level_fits(machine: Machin
     page.goto(address)
     expect(page.locator(DRAWN["Components"])).to_be_visible()
     for pod in demo.pods():
-        expect(page.locator("#picture .pod", has_text=pod["metadata"]["name"])).to_contain_text("Running")
+        expect(page.locator("#picture .pod", has_text=pod["metadata"]["name"]).locator(READY)).to_be_visible()
     expect(page.locator("#picture .part", has_text="kubelet")).to_have_count(3)
     expect(page.locator("#first-command")).to_be_hidden()
     assert violations(page, "#stage") == []
@@ -83,7 +84,7 @@ def test_two_clicks_kill_a_member_or_a_node_at_every_level(machine: Machine, pag
 
     choose(page, "Overview")
     page.locator("#first-command").get_by_role("button", name="kubectl run web").click()
-    expect(page.locator("#picture [data-inspect='pod/default/web']")).to_contain_text("Running", timeout=60_000)
+    expect(page.locator("#picture [data-inspect='pod/default/web']").locator(READY)).to_be_visible(timeout=60_000)
     expect(page.locator("#first-command")).to_be_hidden()
 
 

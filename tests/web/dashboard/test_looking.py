@@ -7,7 +7,6 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.support.machine import Machine, eventually
 from tests.support.web.dashboard.menus import revealed
-from tests.support.web.dashboard.staging import wait_for_the_demos_plot
 
 pytestmark = pytest.mark.slow
 
@@ -89,7 +88,6 @@ def test_service_lights_up_with_its_pods(machine: Machine, browser: Browser) -> 
     page = look(machine, browser)
     service = page.locator('#picture [data-inspect="service/default/web"]')
     expect(page.locator("#picture .pod.ok")).to_have_count(6)  # a Service without ready Pods has nothing to highlight
-    wait_for_the_demos_plot(page)
     service.hover()
     expect(page.locator("#spotlight")).to_have_attribute("data-on", "true")
     expect(page.locator("#spots .lit")).to_have_count(5)

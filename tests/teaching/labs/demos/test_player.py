@@ -20,6 +20,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.system]
 
 LAST = len(EVERY_VIEW.acts)
 PODS = '#picture [data-inspect^="pod/default/"]'
+READY_PODS = f"{PODS} [data-pod-state=ready]"
 KEEPS_RUNNING = """# Watch
 # The caption appears before the Pod starts.
 
@@ -187,16 +188,16 @@ def test_prints_one_landscape_page_for_each_scene(page: Page, folder: Path) -> N
 
 def test_cluster_keeps_running_below_a_caption(page: Page, folder: Path) -> None:
     open_scene(page, folder / "watch.html", 1)
-    expect(page.locator("#picture")).not_to_contain_text("Running")
+    expect(page.locator(READY_PODS)).to_have_count(0)
     expect(page.locator("#side")).to_be_hidden()
     page.clock.run_for(9000)
-    expect(page.locator(PODS)).to_contain_text("Running")
+    expect(page.locator(READY_PODS)).to_be_visible()
 
 
 def test_file_that_is_too_large_loses_motion_but_no_scene(page: Page, folder: Path) -> None:
     assert (folder / "small.html").stat().st_size <= (folder / "watch.html").stat().st_size - 1000
     open_scene(page, folder / "small.html", 2)
-    expect(page.locator(PODS)).to_contain_text("Running")
+    expect(page.locator(READY_PODS)).to_be_visible()
 
 
 def test_fault_is_labeled_as_an_action_of_the_simulator(page: Page, folder: Path) -> None:

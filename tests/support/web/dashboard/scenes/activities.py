@@ -19,7 +19,7 @@ MEASURING = 240_000  # milliseconds for a game day's run on a busy machine
 
 def exploring(page: Page) -> None:
     page.goto(post(page, "/labs/when-a-node-dies/").removesuffix("lab/"))
-    expect(page.locator("#picture .pod", has_text="Running")).to_have_count(6)
+    expect(page.locator("#picture [data-inspect^='pod/default/'] [data-pod-state=ready]")).to_have_count(6)
     page.locator('#picture [data-inspect="node/worker-2"]').first.press("x")
     expect(page.locator("#outlook[data-problem]")).to_be_visible()
 
