@@ -305,7 +305,7 @@ export class ApplicationView {
     const row = card.rows.find(({ id }) => id === hit.dataset.row);
     const [object, path] = [row?.object || card.object, row?.path];
     const editor = this.inspector.at === null && document.getElementById('manifest-editor');
-    if (card.badges && card.subjects.length) this.show({ workload: card.id, focus: [card.subject] });
+    if (card.badges && card.subjects.length) this.show({ workload: card.subject, focus: [card.subject] });
     else if (hit.matches('.app-toggle')) {
       if (!this.opened.delete(card.id)) this.opened.add(card.id);
       this.fit();

@@ -38,7 +38,7 @@ class Query:
     opened: Collection[str] = ()
     namespace: str = ""
     is_recording: bool = False
-    workload: str = ""  # the id of a card of the far distance, whose objects are the subjects
+    workload: str = ""  # the subject of a card of the far distance, whose objects are the focus
 
 
 def document_of(view: ClusterView, query: Query) -> Document:

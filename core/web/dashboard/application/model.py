@@ -17,7 +17,7 @@ class Row:
     id    unique on its card
     key   shown as it is, so it includes its colon if it needs one
     path  the keys and indexes of the field in the card's object; empty if the manifest has no such field
-    filled  always 0; in documents of earlier releases, the length of a bar
+    filled  how full its queue is, from 0 to 1
     mark  drawn below the text, or alone if the row has no text
 
     If the field comes from a Pod template, `object` is the workload, and `path` leads into it.

@@ -215,7 +215,8 @@ def queue_rows(view: ClusterView, group: str, count: EdgeCount) -> Iterator[Row]
     if queues := [gauge for pod in pods_in(view, group) for gauge in queue(view, pod) if gauge.tone]:
         longest = max(queues, key=severity)
         tone: Tone = "bad" if longest.tone == "bad" else "wait"
-        yield Row("queue", longest.label, note=longest.text, tone=tone, mark=replace(longest, label="", text=""))
+        bar = replace(longest, label="", text="")
+        yield Row("queue", longest.label, note=longest.text, tone=tone, filled=bar.total / bar.limit, mark=bar)
 
 
 def flows_of(view: ClusterView, seconds: float = LATE_MAX) -> list[Flow]:

@@ -9,7 +9,7 @@ from core.analysis.incidents.detection import failing
 from core.analysis.incidents.tones import tones_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS
-from core.analysis.references.model import Kind, State
+from core.analysis.references.model import Address, Kind, State
 from core.journal.events import EdgeCount
 from core.journal.traffic import LATE_MAX, is_failing, is_troubled
 from core.journal.traffic_text import latency_text
@@ -46,12 +46,15 @@ def traffic_map(
     flows = _calls(view)
     homes = {group: workloads.home(address_of_group(group)) for call in flows for group in call if group != USERS}
     own = [home for home in workloads.members if not is_system(home, workloads.objects[home], namespace)]
-    cards = {subject_of(home): workloads.card(home) for home in sorted({*own, *homes.values()})}
-    ends = {group: cards[subject_of(home)] for group, home in homes.items()}
+    by_home = {home: workloads.card(home) for home in sorted({*own, *homes.values()})}
+    ends = {group: by_home[home] for group, home in homes.items()}
+    for group in sorted(ends, reverse=True):  # of several Services, one that has calls names the card
+        ends[group].id = group
+    cards = {card.id: card for card in by_home.values()}
     if any(source == USERS for source, _ in flows):
         cards[USERS] = ends[USERS] = WorkloadCard(USERS, tr("Outside"), tr("Users"), "services/", icon="users")
-    edges = _named_calls(workloads) | _add_calls(view, ends, flows)
-    edges = {call: edge for call, edge in edges.items() if call[0] != call[1] and cards.keys() >= set(call)}
+    edges = _named_calls(workloads, by_home) | _add_calls(view, ends, flows)
+    edges = {call: edge for call, edge in edges.items() if call[0] != call[1]}
 
     patterns = [each.partition("#")[0] for each in focus]
     subjects = [
@@ -65,7 +68,8 @@ def traffic_map(
         (edges[call] for call in edges if shown.issuperset(call)), key=lambda edge: (not edge.failed, not edge.rate)
     )
 
-    document = Document([cards[each] for each in sorted(shown)], lines[:EDGES_MAX], omitted=len(cards) - len(ranked))
+    document = Document([cards[each] for each in cards if each in shown], lines[:EDGES_MAX])
+    document.omitted = len(cards) - len(ranked)
     document.notes = list(_notes(document, len(ranked) - len(shown), len(lines[EDGES_MAX:])))
     document.namespaces = [name for resource, _, name in workloads.objects if resource == "namespaces"]
     is_running = not view.is_past and not view.cluster.paused
@@ -87,12 +91,15 @@ def _calls(view: ClusterView) -> dict[Call, Flow]:
     return {call: total_of(flows) for call, flows in calls.items()}
 
 
-def _named_calls(workloads: Workloads) -> dict[Call, Edge]:
+def _named_calls(workloads: Workloads, cards: dict[Address, WorkloadCard]) -> dict[Call, Edge]:
     """Return the calls that settings name, and the lines from each Service that several workloads share."""
     edges = {}
     for reference in workloads.references:
-        for target in workloads.targets(reference) if reference.kind in (Kind.HOST, Kind.SELECTOR) else ():
-            call = subject_of(workloads.home(reference.source.address)), subject_of(target)
+        source = cards.get(workloads.home(reference.source.address))
+        if source is None or reference.kind not in (Kind.HOST, Kind.SELECTOR):
+            continue
+        for target in sorted(workloads.targets(reference) & cards.keys()):
+            call = source.id, cards[target].id
             edges[call] = Edge(*call, state=State.UNKNOWN if reference.kind == Kind.HOST else State.MET)
     return edges
 
@@ -111,7 +118,8 @@ def _add_calls(view: ClusterView, cards: dict[str, WorkloadCard], flows: dict[Ca
         if arriving := [flow for (_, target), flow in flows.items() if cards[target] is card and flow[0].requests]:
             count, rate = total_of(arriving)
             card.figures = [" · ".join(_figures(count, rate)), *call_problems(view, count)]
-            card.marks = [row.mark for row in queue_rows(view, group, count) if row.mark]
+            card.rows = list(queue_rows(view, group, count))
+            card.marks = [row.mark for row in card.rows if row.mark]
         if found := [TONES[edge.state] for edge in edges.values() if edge.target == card.id and edge.state in TONES]:
             passes_on = any(edge.source == card.id != edge.target and edge.state in TONES for edge in edges.values())
             card.is_affected = passes_on and not card.tone

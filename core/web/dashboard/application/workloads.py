@@ -25,6 +25,7 @@ from core.web.dashboard.marks.model import Slots
 from core.web.dashboard.marks.pods import replica_of
 
 RUNNING = {REGISTRY[resource].kind: resource for resource in ("pods", *WORKLOADS)}
+GROUPS = RESOURCES | RUNNING
 JOINS_TARGET = (Kind.SELECTOR, Kind.BACKEND, Kind.SCALE_TARGET, Kind.BUDGET_SELECTOR, Kind.POLICY_SELECTOR)
 JOINS_SOURCE = (Kind.PARENT, Kind.TLS, Kind.VOLUME, Kind.OWNER)
 SEVERITY = {"bad": 0, "wait": 1, "": 2, "gone": 2}
@@ -33,7 +34,7 @@ SEVERITY = {"bad": 0, "wait": 1, "": 2, "gone": 2}
 def address_of_group(group: str) -> Address:
     """Return the object under which the journal counts calls. A custom resource keeps its kind."""
     kind, namespace, name = group.split("/")
-    return (RESOURCES | RUNNING).get(kind, kind), namespace, name
+    return GROUPS.get(kind, kind), namespace, name
 
 
 class Workloads:
@@ -69,9 +70,9 @@ class Workloads:
         found = () if reference.state == State.BROKEN else reference.found
         return {home for field in found for home in self.homes[field.address]}
 
-    def subjects(self, card_id: str) -> list[Address]:
+    def subjects(self, subject: str) -> list[Address]:
         """Return the objects whose fields a selected card shows."""
-        homes = (home for home in self.members if subject_of(home) == card_id)
+        homes = (home for home in self.members if subject_of(home) == subject)
         return sorted(each for home in homes for each in self.members[home] if each[0] != "replicasets.apps")
 
     def card(self, home: Address) -> WorkloadCard:
@@ -80,6 +81,9 @@ class Workloads:
         pods = [self.objects[each] for each in members if each[0] == "pods" and each in self.objects]
         own = self._badge(home)
         card = WorkloadCard(own.subject, own.kind, shortened(home[2], NAME_MAX), own.subject, group=home[1])
+        named = next((each for each in members if each[0] == "services" and self.home(each) == home), home)
+        if named[0] in GROUPS.values():  # the journal's name for it, so that the first call changes no id
+            card.id = "/".join([self._badge(named).kind, *named[1:]])
         card.subjects = [subject_of(each) for each in members]
         card.badges = [self._badge(each) for each in members if each[0] not in RUNNING.values()]
         if any(map(unknown_containers, pods)):

@@ -66,6 +66,11 @@ class Gauge(Caption):
     used: float | None = None
     type: Literal["gauge"] = "gauge"
 
+    @property
+    def total(self) -> float:
+        """The length of the bar."""
+        return sum(each.value for each in self.segments)
+
 
 @dataclass(frozen=True, slots=True)
 class Ticks(Caption):
@@ -90,5 +95,5 @@ Mark = Slots | Gauge | Ticks | Timer
 
 def severity(mark: Mark) -> tuple[float, ...]:
     """Return a sort key by which the worst of several marks of one use comes last."""
-    amount = sum(each.value for each in mark.segments) if isinstance(mark, Gauge) else 0
+    amount = mark.total if isinstance(mark, Gauge) else 0
     return mark.tone == "bad", mark.tone == "wait", mark.results.count(False) if isinstance(mark, Ticks) else amount

@@ -77,7 +77,7 @@ def _fit(view: ClusterView, node: Obj, resource: str, pod: Obj) -> Iterator[Cell
     """Yield the requests of the other Pods, followed by those of `pod`."""
     added = requests_of(pod).get(resource, 0)
     for gauge in gauges.requests(resource, view, node, without=pod):
-        total = max(gauge.limit, added + sum(each.value for each in gauge.segments))
+        total = max(gauge.limit, added + gauge.total)
         tone = "wait" if total > gauge.limit else ""
         segments = [*gauge.segments, Segment(added, "" if tone else name_of(pod)[0])]
         text = with_amounts(resource, gauge, added).text
@@ -86,8 +86,7 @@ def _fit(view: ClusterView, node: Obj, resource: str, pod: Obj) -> Iterator[Cell
 
 def with_amounts(resource: str, gauge: Gauge, added: int = 0) -> Gauge:
     """Return a node's gauge with amounts instead of percentages, optionally with the request of one more Pod."""
-    requested = sum(each.value for each in gauge.segments)
-    amount = _amount(resource, requested) + (f" + {_amount(resource, added)}" if added else "")
+    amount = _amount(resource, gauge.total) + (f" + {_amount(resource, added)}" if added else "")
     capacity = _amount(resource, gauge.limit)
     text = tr("{resource}: {amount} of {capacity} requested", resource=gauge.label, amount=amount, capacity=capacity)
     return replace(gauge, label="", text=text)

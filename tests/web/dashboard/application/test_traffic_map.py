@@ -35,7 +35,7 @@ def test_a_request_through_an_ingress_has_two_lines_and_a_drill_hides_its_cause(
     view = with_calls(view_of(blocked_database()), blocked)
     lines = {edge.source: edge.label.splitlines() for edge in traffic_map(view).edges}
     assert lines["users"] == ["10/s", "5.0 ms", "100 % fail", "50 % retries"]
-    assert lines["object/ingresses.networking.k8s.io/default/site"][2:] == ["100 % fail", "dropped by deny"]
+    assert lines["Ingress/default/site"][2:] == ["100 % fail", "dropped by deny"]
     document = traffic_map(replace(view, hidden={EXPLANATIONS: "hidden"}))
     assert "deny" not in repr(document)
     drill = repr([document.edges, [card for card in document.cards if card.kind != "Pod"]])
@@ -65,7 +65,7 @@ def test_a_second_service_of_the_same_pods_leads_to_their_calls() -> None:
     view = with_calls(view_of(world), call("", "external"), call("api", "web"), call("web", "db"), call("db", "db"))
     document = traffic_map(view, ["service/default/external"])
     assert sorted(card.name for card in document.cards) == ["Users", "api", "db", "web"]
-    assert [edge.target for edge in document.edges if edge.source == "users"] == ["pod/default/web"]
+    assert [edge.target for edge in document.edges if edge.source == "users"] == ["Service/default/external"]
 
 
 def test_a_service_without_pods_says_so() -> None:
@@ -80,6 +80,9 @@ def test_an_overloaded_service_shows_its_queue_unless_an_exercise_hides_the_caus
     failures.throttling(world)
     view = view_of(world)
     queues = [row.mark for card in document_of(view, Query()).cards for row in card.rows if row.id == "queue"]
+    for document in (document_of(view, Query()), traffic_map(view)):
+        filled = [row.filled for card in document.cards for row in card.rows if row.id == "queue"]
+        assert filled == [each.total / each.limit for each in queues]
     assert queues[0].segments[0].value > 0
     assert [mark for card in traffic_map(view).cards for mark in card.marks] == queues
     assert "queue" not in repr(traffic_map(replace(view, hidden={CAUSES: "hidden"})))
@@ -91,3 +94,11 @@ def test_calls_that_are_mostly_refused_show_no_latency(refused: int, figures: li
     document = traffic_map(view)
     assert document.edges[0].label.splitlines() == [*figures, "100 % fail"]
     assert [card.figures[0] for card in document.cards if card.figures] == [" · ".join(figures)]
+
+
+def test_a_card_has_the_id_of_its_group_with_and_without_calls() -> None:
+    view = view_of(blocked_database())
+    groups = {end for edge in view.recent_traffic.edges for end in (edge.source, edge.target)}
+    assert len(groups) == 4
+    for each in (view, with_calls(view)):
+        assert {card.id for card in traffic_map(each).cards} >= groups

@@ -14,7 +14,7 @@ export async function loadDocument(address, query) {
   const key = String([at, [...query].filter(([name]) => name !== 'at')]);
   if (key === last?.key) return last.content;
   const whole = query.get('level') === 'traffic' ? documents.traffic : documents.application;
-  const members = documents.traffic.cards.find(({ id }) => id === query.get('workload'))?.subjects;
+  const members = documents.traffic.cards.find(({ subject }) => subject === query.get('workload'))?.subjects;
   const own = members && whole.cards.filter(({ subjects }) => subjects.some((each) => members.includes(each)));
   const cards = (own ?? focused(whole, query.get('focus') ?? '')).map((card) => {
     const details = documents.details[card.id] ?? [];
