@@ -76,10 +76,15 @@ def add_backend_flows(cards: Cards, links: Sequence[Link], flows: Sequence[Flow]
         if link.kind == Kind.PARENT:
             gateway = "/".join(["Gateway", *cards.addresses[source][1:]])
             set_flow(link.edge, [flow for flow in arriving[target] if flow[0].via == gateway])
-        elif link.kind == Kind.SELECTOR and arriving[source]:
-            total, rate = total_of(arriving[source])
-            served, failed = (
-                sum(each[pod] for pod in cards[target].subjects) for each in requests_by_pod(cards.view, source)
-            )
-            own = total._replace(requests=served + failed, failed=failed)
-            set_flow(link.edge, [(own, rate * own.requests / max(total.requests, 1))])
+        elif link.kind == Kind.SELECTOR:
+            set_flow(link.edge, flows_to_pods(cards.view, cards[source], cards[target], arriving[source]))
+
+
+def flows_to_pods(view: ClusterView, service: Card, pods: Card, arriving: Sequence[Flow]) -> list[Flow]:
+    """Return the part of a Service's requests that the Pods of a card get."""
+    if not arriving:
+        return []
+    total, rate = total_of(arriving)
+    served, failed = (sum(each[pod] for pod in pods.subjects) for each in requests_by_pod(view, service.subject))
+    own = total._replace(requests=served + failed, failed=failed)
+    return [(own, rate * own.requests / max(total.requests, 1))]

@@ -15,6 +15,7 @@ from core.journal.traffic import LATE_MAX, is_failing, is_troubled
 from core.journal.traffic_text import latency_text
 from core.lib.language import tr, trn
 from core.linux.network.objects import POLICIES
+from core.web.dashboard.application.backends import flows_to_pods
 from core.web.dashboard.application.drawing import grouped
 from core.web.dashboard.application.links import TONES
 from core.web.dashboard.application.model import Document, Edge, WorkloadCard
@@ -26,6 +27,7 @@ from core.web.dashboard.application.traffic import (
     flows_of,
     queue_rows,
     rate_text,
+    set_flow,
     total_of,
 )
 from core.web.dashboard.application.workloads import SEVERITY, Workloads, address_of_group
@@ -53,7 +55,7 @@ def traffic_map(
     cards = {card.id: card for card in by_home.values()}
     if any(source == USERS for source, _ in flows):
         cards[USERS] = ends[USERS] = WorkloadCard(USERS, tr("Outside"), tr("Users"), "services/", icon="users")
-    edges = _named_calls(workloads, by_home) | _add_calls(view, ends, flows)
+    edges = _named_calls(workloads, by_home, flows) | _add_calls(view, ends, flows)
     edges = {call: edge for call, edge in edges.items() if call[0] != call[1]}
 
     patterns = [each.partition("#")[0] for each in focus]
@@ -91,7 +93,7 @@ def _calls(view: ClusterView) -> dict[Call, Flow]:
     return {call: total_of(flows) for call, flows in calls.items()}
 
 
-def _named_calls(workloads: Workloads, cards: dict[Address, WorkloadCard]) -> dict[Call, Edge]:
+def _named_calls(workloads: Workloads, cards: dict[Address, WorkloadCard], flows: dict[Call, Flow]) -> dict[Call, Edge]:
     """Return the calls that settings name, and the lines from each Service that several workloads share."""
     edges = {}
     for reference in workloads.references:
@@ -101,6 +103,9 @@ def _named_calls(workloads: Workloads, cards: dict[Address, WorkloadCard]) -> di
         for target in sorted(workloads.targets(reference) & cards.keys()):
             call = source.id, cards[target].id
             edges[call] = Edge(*call, state=State.UNKNOWN if reference.kind == Kind.HOST else State.MET)
+            if reference.kind == Kind.SELECTOR and source is not cards[target]:
+                arriving = [flow for (_, group), flow in flows.items() if group == source.id and flow[0].requests]
+                set_flow(edges[call], flows_to_pods(workloads.view, source, cards[target], arriving))
     return edges
 
 

@@ -7,6 +7,7 @@ import pytest
 from core.analysis.readmodel.secrecy import CAUSES
 from core.web.common import hooks
 from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.traffic_map import traffic_map
 from core.web.dashboard.matrices.model import Filters
 from core.web.dashboard.matrices.selection import matrix_of
 from core.web.dashboard.outlook import report_of
@@ -89,3 +90,14 @@ def test_a_workload_has_its_color_on_its_service_and_in_the_access_view():
     assert [card.workload for card in document_of(view, Query()).cards if card.name == "web"] == ["web", "web"]
     assert ("Deployment", "web") in [(row.icon, row.workload) for row in matrix_of(view, "connections", Filters()).rows]
     assert {"Pod", "Deployment"} <= {column.icon for column in matrix_of(view, "permissions", Filters()).columns}
+
+
+def test_a_shared_service_has_a_flow_to_each_workload():
+    world = two_backends()
+    kubectl(world, "run canary --image=busybox:1.36 --labels=app=web -- sleep 1000")
+    world.run(25)
+    view = view_of(world)
+    flows = {edge.target: edge.failed for edge in traffic_map(view).edges if edge.rate and not edge.label}
+    assert flows == {"Deployment/default/web": 0, "Pod/default/canary": 1}
+    exercise = traffic_map(replace(view, hidden={CAUSES: "hidden"}))
+    assert [edge.target for edge in exercise.edges if edge.rate] == ["Service/default/web"]
