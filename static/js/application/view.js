@@ -159,13 +159,14 @@ export class ApplicationView {
     const open = [...this.opened, this.editedCardId];
     const fields = Object.entries({ ...this.scope, level: this.level, open, at: this.inspector.at });
     const pairs = fields.flatMap(([name, values]) => [values ?? []].flat().map((value) => [name, String(value)]));
+    if (presented.hidesFields) pairs.push(['hide_fields', 'true']);
     return new URLSearchParams(pairs.filter(([, value]) => value));
   }
 
   /** Requests the document if it is out of date. The page calls this while it is visible and connected. */
   async tick() {
     const began = performance.now();
-    if (!this.isShown || !this.schedule.begin(String([this.query, presented.hidesFields]), began)) return;
+    if (!this.isShown || !this.schedule.begin(String(this.query), began)) return;
     const content = await loadDocument(this.root.dataset.url ?? '', this.query).catch(() => null);
     document.getElementById('application-loading')?.remove();
     this.schedule.end(began, performance.now());

@@ -39,6 +39,7 @@ class Query:
     namespace: str = ""
     is_recording: bool = False
     workload: str = ""  # the subject of a card of the far distance, whose objects are the focus
+    hides_fields: bool = False  # the page shows only names and statuses, as in a prediction
 
 
 def document_of(view: ClusterView, query: Query) -> Document:
@@ -57,7 +58,7 @@ def document_of(view: ClusterView, query: Query) -> Document:
 
     cards = Cards(view, objects, query.opened)
     served, failed = requests_by_pod(view)
-    cards.stack_pods(references, patterns, failing=failed - served)
+    cards.stack_pods(references, patterns, failing=() if query.hides_fields else failed - served)
     cards.fold_owners(references, subjects)
     cards.name_fields(query.focus)
     graph = _graph(cards, [*own, *subjects], references, query)

@@ -29,7 +29,8 @@ def application(request: HttpRequest, name: str) -> HttpResponse:
         return JsonResponse({"error": error}, status=400)
     try:
         view = requested_view(request, cluster)
-        query = Query(focus, set(opened), request.GET.get("namespace", ""), workload=request.GET.get("workload", ""))
+        namespace, workload = request.GET.get("namespace", ""), request.GET.get("workload", "")
+        query = Query(focus, set(opened), namespace, workload=workload, hides_fields="hide_fields" in request.GET)
         content = document_json(view, query, is_traffic_map=request.GET.get("level") == "traffic")
     except Forgotten as forgotten:
         content = orjson.dumps(Document(notes=[retold(str(forgotten))]))

@@ -12,6 +12,7 @@ from core.web.dashboard.matrices.model import Filters
 from core.web.dashboard.matrices.selection import matrix_of
 from core.web.dashboard.outlook import report_of
 from tests.support.traffic.clusters import add_client, blocked_database, kubectl, view_of
+from tests.support.web.dashboard.recorded_site import responses_of
 from tests.support.world import World, played_once
 
 pytestmark = pytest.mark.django_db
@@ -19,7 +20,7 @@ pytestmark = pytest.mark.django_db
 
 @played_once
 def two_backends():
-    world = World(members=1, workers=1)
+    world = World("demo", members=1, workers=1)
     kubectl(world, "create deployment web --image=nginx:1.27 --replicas=2")
     kubectl(world, "expose deployment web --port=80")
     world.run(15)
@@ -59,6 +60,9 @@ def test_the_pod_that_fails_requests_leaves_its_stack_and_counts_them():
     assert (row.value, row.note, row.tone) == ("0", f"{requests_to(view, broken)} failed", "bad")
     shares = {edge.target: edge.failed for edge in document.edges if edge.source == cards["web"].id and edge.rate}
     assert shares == {cards[broken].id: 1, cards[healthy].id: 0}
+
+    prediction = responses_of(world, "application.json?hide_fields=true")["/clusters/demo/application.json"]
+    assert b'"count":2' in prediction
 
     exercise = document_of(replace(view, hidden={CAUSES: "hidden"}), Query())
     assert sorted(card.count for card in exercise.cards) == [1, 1, 2]
