@@ -19,6 +19,7 @@ from core.web.dashboard.application.objects import matching, path_of, path_patte
 from core.web.dashboard.application.status import NAME_MAX, TONES, Statuses, pod_name
 from core.web.dashboard.marks.model import Slots
 from core.web.dashboard.marks.pods import name_of, replica_of
+from core.web.dashboard.marks.slots import desired_count, replicas
 
 STACKS_MAX = 12  # of one owner; further Pods are stacked by their status alone
 LISTED_MAX = 5  # Pods of a stack whose values are shown one by one
@@ -208,10 +209,17 @@ class Cards:
         return address[0] == "replicasets.apps" and not self.objects[address]["spec"].get("replicas")
 
     def _fold(self, address: Address, card: Card) -> None:
-        """A workload that lacks Pods keeps its card, unless the status of its Pods already says so."""
-        if card.tone or self._statuses.of(address[0], self.objects[address])[1] != "wait":
+        """A workload that lacks Pods keeps its card, unless the status of its Pods already says so.
+
+        If it wants another number of Pods than the card has, the card gets its slots.
+        """
+        obj = self.objects[address]
+        status, tone = self._statuses.of(address[0], obj)
+        if card.tone or tone != "wait":
             self.by_address[address] = card
             card.subjects.append(subject_of(address))
+            if not _workload_name(obj)[1] and not self._is_idle(address) and desired_count(obj) != card.count:
+                card.marks = [replace(slots, label=obj["kind"], text=status) for slots in replicas(self.view, obj)]
 
 
 def _workload_name(obj: Obj) -> tuple[str, str]:

@@ -19,10 +19,10 @@ from core.web.dashboard.application.model import Badge, Tone, WorkloadCard
 from core.web.dashboard.application.objects import is_in_feed, is_system, objects_of, subject_of
 from core.web.dashboard.application.status import NAME_MAX, Statuses
 from core.web.dashboard.application.traffic import RESOURCES
-from core.web.dashboard.feed.compact import compact
 from core.web.dashboard.inspect.disclosure import disclosed_references
 from core.web.dashboard.marks.model import Slots
 from core.web.dashboard.marks.pods import replica_of
+from core.web.dashboard.marks.slots import desired_count
 
 RUNNING = {REGISTRY[resource].kind: resource for resource in ("pods", *WORKLOADS)}
 GROUPS = RESOURCES | RUNNING
@@ -91,9 +91,8 @@ class Workloads:
         status, tone = min(map(self._status, members), key=lambda each: SEVERITY[each[1]])
         card.status, card.tone = (status, tone) if tone in ("bad", "wait") else self._status(home)
         if home[0] in RUNNING.values() and home in self.objects:
-            state = compact(home[0], self.objects[home]) or {}
-            replicas = [replica_of(self.view, pod) for pod in pods]
-            card.workload, card.slots = home[2], Slots(replicas, 0 if card.tone == "gone" else state.get("want", 0))
+            count = 0 if card.tone == "gone" else desired_count(self.objects[home])
+            card.workload, card.slots = home[2], Slots([replica_of(self.view, pod) for pod in pods], count)
         return card
 
     def _owner(self, address: Address) -> Address:

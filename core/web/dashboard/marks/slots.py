@@ -16,11 +16,17 @@ from core.web.dashboard.marks.model import Bound, Replica, Slots
 from core.web.dashboard.marks.pods import pods_of, replica_of, revisions_of
 
 
+def desired_count(obj: Obj) -> int:
+    """Return how many Pods a workload wants. A CronJob or a Pod wants none."""
+    read = {"DaemonSet": daemonset, "Job": job}.get(obj["kind"], workload)
+    return 0 if obj["kind"] in ("CronJob", "Pod") else int(read(obj)["want"])
+
+
 def replicas(view: ClusterView, obj: Obj) -> Iterator[Slots]:
     """While a workload has Pods of an old revision, each Pod shows its revision."""
     pods = [pod for pod in pods_of(view, obj) if obj["kind"] == "CronJob" or not is_finished(pod)]
     shapes = _shapes(view, pods)
-    count = 0 if obj["kind"] == "CronJob" else (daemonset if obj["kind"] == "DaemonSet" else workload)(obj)["want"]
+    count = desired_count(obj)
     bounds = []
     if any(shape.is_old for shape in shapes):
         _, newest = revisions_of(view, pods[0])

@@ -234,3 +234,13 @@ def test_a_throttled_pod_shows_its_last_sample():
     assert memory.segments[0].value == usage.memory << 20
     assert queue.tone == ("bad" if usage.refused else "wait")
     assert cpu in marks(world)
+
+
+def test_a_folded_deployment_shows_the_pods_that_it_lacks():
+    world = web()
+    kubectl(world, "create deployment bad --image=nginx:does-not-exist")
+    world.run(5)
+    fault(world, "kill", "controller-manager")
+    kubectl(world, "scale deployment bad --replicas=3")
+    (slots,) = [mark for mark in marks(world) if mark.type == "slots"]
+    assert (len(slots.pods), slots.count, slots.label, slots.text) == (1, 3, "Deployment", "0 of 3 ready")
