@@ -52,7 +52,7 @@ def host_references(
             if needs_address and is_stored:
                 break
             value = " ".join(FULL_ADDRESS.findall(text)) if needs_address else text
-            for service in services_in(pod.root.namespace, f"{name}={value}"):
+            for service in services_in(pod.root.namespace, f"{name}={value}") if value else ():
                 selector = selector_of(service)
                 if not (selector and selector.items() <= labels_of(pod.pod).items()):
                     paths.setdefault(Field.of("services", service), path)

@@ -27,9 +27,8 @@ def document_json(view: ClusterView, query: Query, *, is_traffic_map: bool = Fal
     """Return the document as JSON. The past, the registry and the path of a request are not cached."""
 
     def build() -> bytes:
-        return orjson.dumps(
-            traffic_map(view, query.focus, query.namespace) if is_traffic_map else document_of(view, query)
-        )
+        document = traffic_map(view, query.focus, query.namespace) if is_traffic_map else document_of(view, query)
+        return orjson.dumps(document)
 
     objects = (view.unfiltered or view).objects
     if not isinstance(objects, WatchCache) or any(each.startswith(("packet/", REGISTRY)) for each in query.focus):
@@ -42,7 +41,8 @@ def document_json(view: ClusterView, query: Query, *, is_traffic_map: bool = Fal
         references = () if is_traffic_map else disclosed_references(view, *TABLE)
         version = object_versions(objects), view.cluster.topology, view.cluster.paused, rates, failures, references
         cached = documents.pop(key, None)
-        marks = objects.versions.get("events"), [past.seq for past in view.journal(UsageSampled, most=1)]
+        has_marks = not (is_traffic_map or view.hidden)
+        marks = has_marks and (view.probe_failures, [past.seq for past in view.journal(UsageSampled, most=1)])
         if cached is None or cached[0] != (version, marks) or (cached[2] != int(view.now) and TIMED.search(cached[1])):
             cached = (version, marks), build(), int(view.now)
         documents[key] = cached

@@ -1,22 +1,23 @@
 """Fills a selection of cards with the rows that matter now, and attaches the edges to them."""
 
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import chain, islice
+from itertools import chain, islice, starmap
 
 from core.analysis.references.model import Kind
 from core.lib.language import tr
 from core.web.dashboard.application.card_marks import Marks
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.containers import pod_rows, with_headings
-from core.web.dashboard.application.fields import field_rows, is_named
+from core.web.dashboard.application.fields import field_row, field_rows, is_named, values_at
 from core.web.dashboard.application.links import Link
 from core.web.dashboard.application.model import Card, Document, Edge, Group, Row
 
 ROWS_MAX, OPEN_ROWS_MAX = 6, 60
 NOTES_MAX = 2  # about broken references that lead to no other card
 FIELDS_MAX = 1000  # that are read from one object
+NODE_PORTS = ("spec", "ports", "*", "nodePort")
 OWN_ROWS = (Kind.QUOTA, Kind.VOLUME)  # their values say more than the fields do
 SEVERITY = {"unknown": -1, "waiting": 1, "stale": 1, "broken": 2}
 
@@ -37,8 +38,9 @@ class Graph:
         detailed = {each for each in shown if self.has_fields and (each in subjects or self.cards[each].is_open)}
         revisions = {each for each in shown if self.cards[each].object.startswith("replicasets.apps/")}
         rows = {each: dict(self._fields(each)) if each in detailed | revisions else {} for each in shown}
-        for each in () if subjects or self.source.view.hidden else [one for one in shown if one.startswith("service/")]:
-            rows[each] |= {key: row for key, row in self._fields(each).items() if key.endswith(".nodePort")}
+        for each in () if subjects or self.source.view.hidden or not self.has_fields else shown:
+            service = self.source.objects.get(self.source.addresses[each]) if each.startswith("service/") else None
+            rows[each] |= {row.id: row for row in starmap(field_row, values_at(service, NODE_PORTS))}
         links = [link for link in self.links if link.edge.source in rows and link.edge.target in rows]
         edges: list[Edge] = []
         linked: dict[str, set[str]] = defaultdict(set)
@@ -60,19 +62,20 @@ class Graph:
             document.is_changing |= self.marks.add_to(card)
         return grouped(document)
 
-    def _fields(self, card_id: str, *, is_open: bool = False) -> dict[str, Row]:
+    def _fields(self, card_id: str) -> dict[str, Row]:
+        is_open = self.cards[card_id].is_open or card_id in self.source.named_fields
+        if (card_id, is_open) not in self._rows:
+            rows = islice(self._read(card_id, is_open=is_open), FIELDS_MAX)
+            self._rows[card_id, is_open] = {row.id: row for row in rows}
+        return self._rows[card_id, is_open]
+
+    def _read(self, card_id: str, *, is_open: bool) -> Iterable[Row]:
         address = self.source.addresses.get(card_id)
         if address is None or not self.has_fields or (obj := self.source.objects.get(address)) is None:
-            return {}
-        is_open = is_open or self.cards[card_id].is_open or card_id in self.source.named_fields
-        if (card_id, is_open) not in self._rows:
-            rows = (
-                pod_rows(obj, is_open=is_open)
-                if address[0] == "pods"
-                else field_rows(address[0], obj, is_open=is_open, named=self.source.named_fields.get(card_id, ()))
-            )
-            self._rows[card_id, is_open] = {row.id: row for row in islice(rows, FIELDS_MAX)}
-        return self._rows[card_id, is_open]
+            return ()
+        if address[0] == "pods":
+            return pod_rows(obj, is_open=is_open)
+        return field_rows(address[0], obj, is_open=is_open, named=self.source.named_fields.get(card_id, ()))
 
     def _attach(self, card_id: str, rows: dict[str, Row], row: Row | None, kind: str) -> str:
         """Add a link's row, and return its id. If the kind lists the field, or a part or parent of it, use that row."""
@@ -110,7 +113,8 @@ class Graph:
         kept_ids = {row.id for row in kept}
         if any((row.id, row.value) == ("spec.schedule", card.status) for row in kept):
             card = replace(card, status="")
-        has_more = is_pod or len(card.subjects) > 1 or bool(self._fields(card_id, is_open=True).keys() - kept_ids)
+        has_more = is_pod or len(card.subjects) > 1
+        has_more = has_more or any(row.id not in kept_ids for row in self._read(card_id, is_open=True))
         return replace(card, rows=[*kept, *card.rows], can_open=self.has_fields and (has_more or card.is_open))
 
 

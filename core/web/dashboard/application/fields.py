@@ -132,6 +132,9 @@ def values_at(value: Any, pattern: list[str] | Path, path: Path = ()) -> Iterato
     """Yield the path and the value of each field that matches."""
     if not pattern:
         yield path, value
+    elif isinstance(value, dict) and pattern[0] != "*":
+        if pattern[0] in value:
+            yield from values_at(value[pattern[0]], pattern[1:], (*path, pattern[0]))
     elif isinstance(value, dict | list):
         for key, part in value.items() if isinstance(value, dict) else enumerate(value):
             if pattern[0] in ("*", key, str(key)):

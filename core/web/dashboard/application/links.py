@@ -83,9 +83,8 @@ def _link(cards: Cards, reference: Reference, field: Field) -> Link:
     tone = TONES.get(reference.state, "")
     if target.is_missing:
         target.subject, target.tone = source.subject, tone
-    own, found = _source_row(reference), _target_row(reference, field)
-    if reference.kind in WITHOUT_ROWS and not tone:
-        own = found = None
+    has_rows = tone or reference.kind not in WITHOUT_ROWS
+    own, found = (_source_row(reference), _target_row(reference, field)) if has_rows else (None, None)
     if own:
         own.tone = tone
     if found and tone == "bad" and not target.is_missing:

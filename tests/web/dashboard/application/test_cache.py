@@ -50,3 +50,11 @@ def test_each_kind_of_viewer_gets_its_own_document():
         for language in ("en", "de"):
             with speaking(language):
                 assert cache.document_json(each, QUERY) == orjson.dumps(document_of(each, QUERY))
+
+
+def test_an_event_that_no_mark_reads_builds_no_document():
+    world = World(members=1, workers=1)
+    first = cache.document_json(view_of(world), QUERY)
+    about = {"kind": "Pod", "name": "web", "namespace": "default"}
+    world.create("events", {"metadata": {"name": "note", "namespace": "default"}, "involvedObject": about})
+    assert cache.document_json(view_of(world), QUERY) is first
