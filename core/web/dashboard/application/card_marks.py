@@ -14,11 +14,11 @@ from core.web.dashboard.application.fields import is_named
 from core.web.dashboard.application.model import Card
 from core.web.dashboard.marks.model import Mark, Ticks, Timer, severity
 from core.web.dashboard.marks.pods import name_of
-from core.web.dashboard.marks.table import TABLE, Use, failed_a_probe
+from core.web.dashboard.marks.table import Use, failed_a_probe, uses_of
 
 
 class Marks:
-    """An exercise that hides anything gets only the slots of workloads, and a recording reads no disk."""
+    """The marks of one document. A recording reads no disk."""
 
     def __init__(self, cards: Cards, *, is_recording: bool) -> None:
         self.cards = cards
@@ -33,8 +33,7 @@ class Marks:
         stack = list(self.cards.pods_of(card.id).values()) or [self.cards.objects[address]]
         if key not in self._read:
             stack.sort(key=lambda obj: not failed_a_probe(self.view, obj))
-            uses = (use for use in TABLE if use.resource == address[0] and not (use.fields and self.view.hidden))
-            self._read[key] = [each for use in uses for each in self._worst(use, stack, card)]
+            self._read[key] = [each for use in uses_of(self.view, address[0]) for each in self._worst(use, stack, card)]
         for mark, pod, _ in self._read[key]:
             _place(card, mark, pod)
         if card.pods and any(row.mark for row in card.rows) and len(container_statuses(stack[0])) == 1:

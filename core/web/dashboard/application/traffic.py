@@ -107,10 +107,8 @@ class _Traffic:
 
     def _end_at_policy(self, edge: Edge, dropped: Sequence[Flow]) -> None:
         """The dropped requests flow to the policy. If none gets through, the line to their target stands still."""
-        set_flow(
-            edge,
-            [(count._replace(requests=count.failed), rate * count.failed / count.requests) for count, rate in dropped],
-        )
+        lost = [(each._replace(requests=each.failed), rate * each.failed / each.requests) for each, rate in dropped]
+        set_flow(edge, lost)
         for target in filter(None, (self._card_of(count.target) for count, _ in dropped)):
             if (direct := self.edges.get((edge.source, "", target.id))) and direct.failed == 1:
                 direct.rate = 0
@@ -190,10 +188,8 @@ def set_flow(edge: Edge, flows: Sequence[Flow]) -> Edge:
     """Give a line the rate of some requests, which is at least 1, and the share of them that fail."""
     if rate := sum(rate for _, rate in flows):
         count = total_of(flows)[0]
-        edge.rate, edge.failed = (
-            max(round(rate), 1),
-            round(count.failed / count.requests, 3) if is_failing(count) else 0,
-        )
+        edge.rate = max(round(rate), 1)
+        edge.failed = round(count.failed / count.requests, 3) if is_failing(count) else 0
     return edge
 
 

@@ -69,14 +69,8 @@ def quota(view: ClusterView, obj: Obj) -> Iterator[Gauge]:
     for name, hard in (obj["spec"].get("hard") or {}).items():
         if used := obj.get("status", {}).get("used", {}).get(name):
             text, tone = tr("{count} of {total}", count=used, total=hard), _tone(milli(used), milli(hard))
-            yield Gauge(
-                [Segment(milli(used) / (milli(hard) or 1))],
-                1,
-                label=name,
-                text=text,
-                tone=tone,
-                row=f"spec.hard.{name}",
-            )
+            share = milli(used) / (milli(hard) or 1)
+            yield Gauge([Segment(share)], 1, label=name, text=text, tone=tone, row=f"spec.hard.{name}")
 
 
 def target(view: ClusterView, autoscaler: Obj) -> Iterator[Gauge]:

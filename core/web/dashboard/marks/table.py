@@ -5,7 +5,6 @@ from functools import partial
 from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.readmodel.secrecy import CAUSES
 from core.analysis.why.availability import unavailability_of
 from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
 from core.lib.kube.objects import Obj, is_true, key_of
@@ -73,12 +72,11 @@ TABLE = (
 )
 
 
-def marks_of(view: ClusterView, resource: str, obj: Obj, *, is_subject: bool) -> list[Mark]:
-    """Return all marks of a subject. Another object gets a workload's slots, and the marks that wait or fail.
+def marks_of(view: ClusterView, resource: str, obj: Obj) -> list[Mark]:
+    """Return all marks of an object that the reader may see."""
+    return [mark for use in uses_of(view, resource) for mark in use.read(view, obj)]
 
-    An exercise that hides anything leaves only those slots. If it hides only causes, a subject keeps its marks.
-    """
-    is_hidden = view.hidden.keys() - {CAUSES} if is_subject else view.hidden
-    uses = [use for use in TABLE if use.resource == resource and not (use.fields and is_hidden)]
-    relevant = (use for use in uses if is_subject or use.is_relevant(view, obj))
-    return [mark for use in relevant for mark in use.read(view, obj) if is_subject or mark.tone or not use.fields]
+
+def uses_of(view: ClusterView, resource: str) -> list[Use]:
+    """An exercise that hides anything leaves only the slots of workloads."""
+    return [use for use in TABLE if use.resource == resource and not (use.fields and view.hidden)]

@@ -24,10 +24,8 @@ def probe(kind: str, view: ClusterView, pod: Obj) -> Iterator[Ticks]:
         return
     for info in sync.containers:
         if (checks := checks_of(sync, info, CELLS_MAX).get(kind)) and info.record and info.record.task:
-            report, threshold = (
-                info.record.task.reports[kind],
-                info.spec[field].get("failureThreshold") or FAILURE_THRESHOLD,
-            )
+            report = info.record.task.reports[kind]
+            threshold = info.spec[field].get("failureThreshold") or FAILURE_THRESHOLD
             text, tone, remaining = tr("passes"), "", 0
             if report["success"] is False:
                 text, tone = tr("fails: not ready") if kind == READINESS else tr("fails: container stops"), "bad"

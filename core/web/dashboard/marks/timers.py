@@ -5,6 +5,7 @@ from contextlib import suppress
 from itertools import takewhile
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.pod_states import tone_of
 from core.analysis.why import node as nodes
 from core.analysis.why.availability import unavailability_of
 from core.analysis.why.kubelets import sync_context_of, waits_of
@@ -17,12 +18,12 @@ from core.kubernetes.kubelet.pod.rules.images import latest_pull
 from core.lib.kube.cron import parse_schedule, time_zone
 from core.lib.kube.objects import Obj, condition, is_deleting, is_true, key_of
 from core.lib.kube.pods import node_of
+from core.lib.kube.podsummary import summary
 from core.lib.kube.taints import no_execute_taints
 from core.lib.kube.times import parse_timestamp
 from core.lib.language import tr
 from core.web.dashboard.inspect.autoscaler.facts import metrics
 from core.web.dashboard.marks.model import Timer
-from core.web.dashboard.marks.pods import replica_of
 
 TIME = "{time}"  # the page fills it in
 
@@ -48,17 +49,15 @@ def eviction(view: ClusterView, pod: Obj) -> Iterator[Timer]:
 
 def back_off(view: ClusterView, pod: Obj) -> Iterator[Timer]:
     """Yield the kubelet's wait before it restarts a container, or pulls its image again."""
-    if is_true(pod, "Ready") or replica_of(view, pod).state != "failed" or not (sync := sync_context_of(view, pod)):
+    if is_true(pod, "Ready") or tone_of(summary(pod).word) != "bad" or not (sync := sync_context_of(view, pod)):
         return
     for wait in waits_of(sync):
-        if wait.until and wait.reason == "CrashLoopBackOff" and (record := sync.container(wait.container).record):
+        if not wait.until:
+            continue
+        if wait.reason == "CrashLoopBackOff" and (record := sync.container(wait.container).record):
             text = tr("restart {number} in {time}", number=record.attempt + 1, time=TIME)
             yield Timer(record.exits_at or view.now, wait.until, text=text, tone="wait")
-        elif (
-            wait.until
-            and wait.reason == "ImagePullBackOff"
-            and (pull := latest_pull(sync, sync.container(wait.container)))
-        ):
+        elif wait.reason == "ImagePullBackOff" and (pull := latest_pull(sync, sync.container(wait.container))):
             text = tr("pull {number} in {time}", number=pull.failures + 1, time=TIME)
             yield Timer(pull.done_at, wait.until, text=text, tone="wait")
 
@@ -95,9 +94,8 @@ def stabilization(view: ClusterView, autoscaler: Obj) -> Iterator[Timer]:
         versions = view.versions(AUTOSCALERS, *key_of(autoscaler))
         held = takewhile(lambda version: _held_direction(version.obj or {}) == direction, versions)
         start = view.now - max((version.age for version in held), default=0)
-        window = (
-            autoscaler["spec"].get("behavior", {}).get(direction, {}).get("stabilizationWindowSeconds", WINDOW_DOWN)
-        )
+        rules = autoscaler["spec"].get("behavior", {}).get(direction, {})
+        window = rules.get("stabilizationWindowSeconds", WINDOW_DOWN)
         yield from _timer(view, start, start + window, tr("stabilizes for up to {time}", time=TIME))
 
 

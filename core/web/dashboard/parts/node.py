@@ -15,7 +15,7 @@ from core.web.dashboard.inspect.pod.facts import STEPS, upcoming
 from core.web.dashboard.marks import gauges, timers
 from core.web.dashboard.marks.model import Caption, Gauge, Segment, Timer
 from core.web.dashboard.marks.pods import name_of
-from core.web.dashboard.marks.table import marks_of
+from core.web.dashboard.marks.table import TABLE
 from core.web.dashboard.parts.model import Card, Cell, Detail, Group
 from core.web.dashboard.parts.scheduler import with_amounts
 from core.web.dashboard.parts.workload import pod_card
@@ -83,7 +83,8 @@ def _steps(pod: Obj) -> Gauge:
 
 def _progress(view: ClusterView, pod: Obj) -> Iterator[Cell]:
     """Yield the probes and timers. A Pod that waits without a timer shows the kubelet's next step."""
-    marks = [mark for mark in marks_of(view, "pods", pod, is_subject=True) if not isinstance(mark, Gauge)]
+    uses = (use for use in TABLE if use.resource == "pods")  # also if causes are hidden, because these are symptoms
+    marks = [mark for use in uses for mark in use.read(view, pod) if not isinstance(mark, Gauge)]
     yield from (Cell(mark, now=view.now) for mark in marks)
     if is_ready(pod) or any(isinstance(mark, Timer) for mark in marks) or (step := upcoming(view, pod)) is None:
         return

@@ -121,7 +121,7 @@ def _services(view: ClusterView, resource: str, obj: Obj) -> Iterator[Card]:
 def _replicas(view: ClusterView, resource: str, obj: Obj) -> Card:
     kind, key = obj["kind"], key_of(obj)
     lines = [obj["spec"]["schedule"]] if kind == "CronJob" else []
-    cells = [Cell(mark, now=view.now) for mark in marks_of(view, resource, obj, is_subject=not view.hidden)]
+    cells = [Cell(mark, now=view.now) for mark in marks_of(view, resource, obj)]
     return Card(f"{kind} {key.name}", f"object/{resource}/{key}", lines, cells, kind=kind)
 
 

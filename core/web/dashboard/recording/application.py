@@ -18,11 +18,8 @@ def documents_of(view: ClusterView) -> dict[str, Any]:
     document = document_of(view, Query(is_recording=True))
     pods = (card for card in document.cards if card.object.startswith("pods/"))
     details = {card.id: [asdict(row) for row in _details(view, card)] for card in pods}
-    return {
-        "application": asdict(document),
-        "traffic": asdict(traffic_map(view, is_recording=True)),
-        "details": details,
-    }
+    workloads = traffic_map(view, is_recording=True)
+    return {"application": asdict(document), "traffic": asdict(workloads), "details": details}
 
 
 def _details(view: ClusterView, card: Card) -> list[Row]:

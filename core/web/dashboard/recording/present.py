@@ -29,15 +29,8 @@ from core.web.dashboard.parts.rendering import detail_of, html_of
 from core.web.dashboard.recording.assets import with_inline_icons
 
 READ_ONLY = frozenset({Permission.LOOK})
-DRAWN_FIELDS = (
-    "tones",
-    "marked",
-    "failing_pods",
-    "evictions",
-    "failures",
-    "problems",
-    "marks",
-)  # of the incident report
+DRAWN_FIELDS = ("tones", "marked", "failing_pods", "evictions", "failures", "problems", "marks")
+"""The fields of the incident report that the diagram draws."""
 
 
 class FeedCursor:
