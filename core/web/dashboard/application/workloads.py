@@ -33,7 +33,7 @@ SEVERITY = {"bad": 0, "wait": 1, "": 2, "gone": 2}
 
 def address_of_group(group: str) -> Address:
     """Return the object under which the journal counts calls. A custom resource keeps its kind."""
-    kind, namespace, name = group.split("/")
+    kind, namespace, name = group.split("/", 2)
     return GROUPS.get(kind, kind), namespace, name
 
 

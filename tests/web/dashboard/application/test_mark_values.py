@@ -13,6 +13,9 @@ from core.journal.events import UsageSampled
 from core.lib.kube.objects import condition, is_deleting, is_true
 from core.web.dashboard.application.cache import document_json
 from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.traffic_map import traffic_map
+from core.web.dashboard.marks.text_rows import mark_rows
+from core.web.dashboard.parts.rendering import detail_of, part_names
 from tests.support.builders import make_pod
 from tests.support.linux.kernel.load.shop import fault, shop
 from tests.support.traffic import failures
@@ -244,3 +247,26 @@ def test_a_folded_deployment_shows_the_pods_that_it_lacks():
     kubectl(world, "scale deployment bad --replicas=3")
     (slots,) = [mark for mark in marks(world) if mark.type == "slots"]
     assert (len(slots.pods), slots.count, slots.label, slots.text) == (1, 3, "Deployment", "0 of 3 ready")
+
+
+def test_objects_with_few_or_unusual_fields_are_drawn():
+    world = web()
+    metadata = {"name": "odd", "namespace": "default"}
+    for resource in ("resourcequotas", "poddisruptionbudgets.policy"):
+        world.create(resource, {"metadata": dict(metadata)})
+    world.create("nodes", {"metadata": {"name": "odd"}})
+    owner = {"apiVersion": "example.com/v1", "kind": "Deployment", "name": "a/b", "uid": "1", "controller": True}
+    pod = make_pod("odd").obj()
+    pod["metadata"]["ownerReferences"] = [owner]
+    world.create("pods", pod)
+    kubectl(world, "create quota none --hard=secrets=0")
+    kubectl(world, "create service externalname odd --external-name=example.com")
+    kubectl(world, "create cronjob odd --image=busybox:1.36 --schedule='0 0 30 2 *'")
+    for seconds in (0, 20):
+        world.run(seconds)
+        view = view_of(world)
+        cards = document_of(view, Query(["node/odd", "pod/default/odd", "object/*/default/*"])).cards
+        assert document_of(view, Query(opened=[card.id for card in cards])).cards
+        assert "odd" in [card.name for card in traffic_map(view).cards]
+        assert mark_rows(view, [], None)["rows"]
+        assert all(detail_of(view, name).summary for name in part_names(view, 10))
