@@ -24,6 +24,7 @@ from tests.support.analysis.incidents.readers import why
 from tests.support.linux.kernel.load.shop import fault
 from tests.support.terminal.kubectl.virtual import client_of
 from tests.support.traffic.clusters import view_of
+from tests.support.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
@@ -167,3 +168,10 @@ def test_a_recreated_object_is_compared_with_the_deleted_one():
     diff = {row["field"]: (row["old"], row["new"]) for row in incident["cause"]["diff"]}
     assert diff["spec.template.spec.containers[nginx].image"] == ("nginx:1.27", "nginx:1.277")
     assert all(field.startswith(("spec.template", "metadata.labels")) for field in diff), diff
+
+
+def test_a_fix_edits_each_workload_that_shares_a_mistake():
+    names = [f"app{number}" for number in range(search.PROPOSALS_MAX + 1)]
+    misspelled = [cases.workload("Deployment", name, envFrom=[{"configMapRef": {"name": "setings"}}]) for name in names]
+    world = play(World("demo", members=1, workers=1), "create configmap settings", *misspelled, 70)
+    assert sorted(edit.name for edit in result_in(world).fix.edits) == names
