@@ -23,6 +23,7 @@ from core.analysis.incidents.tones import pods_with_failures, tones_of
 from core.analysis.incidents.undo import Outcome, Result, can_undo, undo_actions
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
+from core.analysis.references.model import Kind
 from core.analysis.why.answer import Mismatch
 from core.analysis.why.mismatches import path_text
 from core.analysis.why.node import seconds_to_eviction
@@ -311,7 +312,9 @@ def _focus(view: ClusterView, incident: Incident, story: Story) -> dict[str, Any
     part = overloaded_part(view, story.focus) if has_requests else ""
     is_about_load = has_requests and not story.mismatches  # a Service brings its callers and all of its Pods
     subjects = [each for each in story.focus if not is_about_load or each.startswith("service/")]
-    return {"subjects": subjects, "part": part, "has_mismatch": bool(story.mismatches)}
+    kinds = {each.reference.kind if each.reference else "" for each in story.mismatches}
+    kinds.discard(Kind.REQUEST)  # the Cluster view shows what does not fit on a node
+    return {"subjects": subjects, "part": part, "has_mismatch": bool(kinds)}
 
 
 def _step(reason: Reason, at: float | None = None) -> dict[str, Any]:

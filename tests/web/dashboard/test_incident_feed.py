@@ -22,7 +22,8 @@ from core.web.dashboard.routing import websocket_application
 from core.web.dashboard.socket_guard import guarded
 from tests.support.analysis.why.outlook import inject, web_cluster
 from tests.support.traffic.clusters import kubectl, view_of
-from tests.support.web.dashboard.recorded_site import in_virtual_time
+from tests.support.web.dashboard.recorded_site import in_virtual_time, responses_of
+from tests.support.web.dashboard.scenes.clusters import deploy
 from tests.support.web.dashboard.sockets import HEADERS, told
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -147,3 +148,12 @@ def test_an_incident_that_gains_a_second_cause_gets_one_impact_report():
         report = outlook.report_of(view_of(world), may_work=True, track=times.track)
     assert report["pane"].count("Resolved:") == 1
     assert "etcd-2 was killed" in report["pane"]
+
+
+def test_a_pod_that_fits_no_node_leaves_the_cluster_view_open():
+    world = web_cluster()
+    deploy(world, "search", 1, cpu="64")
+    world.run(15)
+    [focus] = json.loads(responses_of(world)[f"/clusters/{world.cluster.name}/outlook.json"])["focus"]
+    assert focus["subjects"]
+    assert not focus["has_mismatch"]
