@@ -71,7 +71,7 @@ export class Picture {
   /** `now` is {time, hops}: the cluster's time, and the director's. True if anything looks different. */
   draw(state, now) {
     if (PRINT.matches) return false; // on paper it stays as it is
-    this.open = openControlParts(state, now.time);
+    this.open = openControlParts();
     this.part = openDetail();
     this.fit(state);
     const regions = this.drawn && new Set([...changed(this.drawn, state), ...this.stale]);

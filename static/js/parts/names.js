@@ -1,7 +1,5 @@
 // @ts-check
-// The names of the diagram's parts, and which of them are open. core/web/dashboard/parts/names.py has the same names. Pure.
-import { STATES } from '../events.gen.js';
-import { candidateOf, quorum } from '../model/etcd.js';
+// The names of the diagram's parts. core/web/dashboard/parts/names.py has the same names. Pure.
 import { WORKLOADS, workloads } from '../model/objects.js';
 import { KINDS } from '../model/subjects.js';
 import { called } from '../words.js';
@@ -11,7 +9,6 @@ export const CONTROL_PARTS = ['etcd', 'apiserver', 'scheduler', 'controllers'];
 
 const DETAIL =
   /^(node|scheduler\/[a-z0-9-]{1,63}|workload\/[a-z0-9-]{1,63}(\/[a-z]{1,30})?)\/[a-z0-9*][a-z0-9.*-]{0,252}$/;
-const AFTER_ELECTION = 15; // seconds for which etcd stays open
 
 /**
  * Whether a part is a workload, a node or the scheduling of a Pod, which the server renders.
@@ -49,20 +46,4 @@ export function workloadParts(state) {
       subject: `object/${resource}/${key}`,
     };
   });
-}
-
-/**
- * Whether etcd has no quorum, is electing a leader, or has just replaced one. A hidden etcd never opens by itself.
- *
- * @param {import('../layout/types.js').State} state
- * @param {number} now
- */
-export function etcdNeedsRoom(state, now) {
-  const { members, leader, election, speed } = state;
-  if (quorum(state).fog || members.length < 2) return false;
-  if (!state.quorum) return true;
-  if (members.every((/** @type {any} */ member) => !member.term)) return false; // the cluster is starting
-  const isLed = members.some((/** @type {any} */ member) => member.name === leader && member.state === STATES.RUNNING);
-  if (!isLed || candidateOf({ members })) return true;
-  return election?.term > 1 && now - election.at < AFTER_ELECTION * Math.max(1, speed);
 }

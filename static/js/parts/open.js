@@ -2,10 +2,9 @@
 // Which parts of the diagram are open. The address keeps them as `?parts=`, and the document gets `partschange`.
 import { asked, keepAsked } from '../address.js';
 import { level, setLevel } from '../level.js';
-import { CONTROL_PARTS, etcdNeedsRoom, isDetail, validParts } from './names.js';
+import { CONTROL_PARTS, isDetail, validParts } from './names.js';
 
 let chosen = validParts((asked('parts') ?? '').split(','));
-let isEtcdDismissed = false;
 
 /** The open workload, node or scheduling of a Pod, or ''. */
 export const openDetail = () => chosen.find(isDetail) ?? '';
@@ -26,19 +25,8 @@ export function openPart(name) {
 /** @param {string} name */
 export function closePart(name) {
   const leavesInternals = level() === 'internals' && !isDetail(name);
-  if (name === 'etcd') isEtcdDismissed = true;
   if (leavesInternals) setLevel('components');
   setParts((leavesInternals ? CONTROL_PARTS : chosen).filter((other) => other !== name));
 }
 
-/**
- * The open parts of the control plane. If you close etcd during an election, it stays closed until the next one.
- *
- * @param {import('../layout/types.js').State} state
- * @param {number} now
- */
-export function openControlParts(state, now) {
-  const needsRoom = level() === 'components' && etcdNeedsRoom(state, now);
-  if (!needsRoom) isEtcdDismissed = false;
-  return CONTROL_PARTS.filter((name) => chosen.includes(name) || (name === 'etcd' && needsRoom && !isEtcdDismissed));
-}
+export const openControlParts = () => chosen.filter((name) => !isDetail(name));

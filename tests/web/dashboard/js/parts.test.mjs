@@ -5,23 +5,12 @@ import { toldRequests } from '../../../../static/js/draw/control.js';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { told } from '../../../../static/js/model/requests.js';
-import { CONTROL_PARTS, etcdNeedsRoom, validParts, workloadParts } from '../../../../static/js/parts/names.js';
+import { CONTROL_PARTS, validParts, workloadParts } from '../../../../static/js/parts/names.js';
 import { along, route } from '../../../../static/js/ways.js';
 import { drawAll, look } from './looking.mjs';
 import { snapshot } from './pictures.mjs';
 
 const healthy = fromSnapshot(snapshot(), 0);
-
-test('etcd opens by itself from the loss of its leader until after the election, unless it is hidden', () => {
-  const killed = { ...healthy, members: healthy.members.with(0, { ...healthy.members[0], state: 'stopped' }) };
-  const elected = { ...killed, leader: 'etcd-1', election: { term: 3, at: 995 } };
-  for (const state of [killed, elected, { ...healthy, quorum: false }]) {
-    assert.ok(etcdNeedsRoom(state, 1000));
-    assert.ok(!etcdNeedsRoom({ ...state, verdict: { fog: 'hidden' } }, 1000));
-  }
-  assert.ok(!etcdNeedsRoom(healthy, 1000));
-  assert.ok(!etcdNeedsRoom(elected, 1020));
-});
 
 test('every combination of open parts can be read, and has a path for every message', () => {
   for (let bits = 0; bits < 16; bits += 1) {

@@ -104,10 +104,9 @@ def test_parts_open_and_close_by_keyboard(recorded: Recorded, browser: Browser) 
         expect(page.locator("#part-close")).to_be_focused()
 
 
-def test_etcd_opens_for_an_election_and_can_replay_it(recorded: Recorded, browser: Browser) -> None:
+def test_etcd_stays_closed_for_an_election_and_can_replay_it(recorded: Recorded, browser: Browser) -> None:
     with opened(browser, SCENES["election"], recorded["election"]) as page:
-        expect(page.locator("#picture .lane")).to_have_count(3)
-        page.get_by_role("button", name="Collapse etcd").click()
+        expect(page.locator("#picture .lane")).to_have_count(0)
         page.get_by_role("button", name="Expand etcd").click()
         page.get_by_role("button", name="Replay slowly").click()
         expect(page.locator("#was")).to_be_visible()
