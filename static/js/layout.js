@@ -57,7 +57,7 @@ export function layout(state, width, height, asked = WHOLE) {
   return {
     ...plan, level, open, layers, partSubjects, width, height: high, seen: seenOf(view, width, high),
     tour: [...parts, ...stops].map((rooms) => rooms.filter(Boolean)),
-    selected: view.selected, isPinned: view.isPinned, isSecret: view.isSecret,
+    selected: view.selected, isPinned: view.isPinned,
   };
 }
 

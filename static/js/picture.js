@@ -82,7 +82,8 @@ export class Picture {
     this.postponed = ['health', 'top', 'story'].filter((name) => !regions || regions.has(name));
     if (!regions || !isCrowd(state)) this.drawSurroundings(); // first: it measures, and would wait for all that was changed before
     if (this.isShown) {
-      this.stage.draw(withTones(state), this.size, now, regions, { ...this.view, ...this.focus.view, traffic: this.traffic, isSecret: hidesOutlook(state), problems: report()?.problems, level: level(), open: this.open, part: this.part });
+      const shown = { ...withTones(state), isSecret: hidesOutlook(state) };
+      this.stage.draw(shown, this.size, now, regions, { ...this.view, ...this.focus.view, traffic: this.traffic, problems: report()?.problems, level: level(), open: this.open, part: this.part });
       this.focus.keepStep(this.stage.plan.bestStep);
       this.cover();
       rove(this.stage.svg);

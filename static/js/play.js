@@ -69,7 +69,7 @@ export class Play {
     if (!this.state || document.hidden || !this.link.isLive()) return;
     this.ticks += 1;
     if (!this.isFlood) this.picture.topbar.tick(this.state, this.now(performance.now()));
-    if (this.ticks % SECOND === 0) this.redraw('nodes', 'top', 'scheduler');
+    if (this.ticks % SECOND === 0) this.redraw('nodes', 'top', 'scheduler', 'etcd');
     if (isTicking(this.state, this.now(performance.now()).time)) this.redraw('etcd');
     if (this.ticks % 3 === 0 && !this.state.paused) this.redraw('apiserver', 'controllers');
     if (this.director.flows.passed.length) this.go(); // their numbers are those of the last second

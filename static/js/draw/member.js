@@ -12,7 +12,7 @@ import { cross } from '../marks/pod.js';
 import { drawTimer } from '../marks/timer.js';
 import { cutFrom } from '../model/components.js';
 import { leftOf } from '../model/etcd.js';
-import { isHidden } from '../model/hidden.js';
+import { isSecret } from '../model/hidden.js';
 import { impairmentOf } from '../model/links.js';
 import { letter, worded } from '../words.js';
 import { widest } from './letters.js';
@@ -43,7 +43,7 @@ export function drawMember(pen, state, spot, ring, moment) {
     const radius = role === ROLES.LEADER || !isUp ? rim - 1 : r;
     inside.circle('disc', x, y, radius, isUp && impairmentOf(state, name) ? 'disc impaired' : 'disc');
     if (isCandidate) drawVotes(inside, state, member.tally, spot, ring);
-    else if (isUp && member.timer && !(cell && isHidden(state))) {
+    else if (isUp && member.timer && !(cell && isSecret(state))) {
       const due = leftOf(member.timer, moment);
       drawTimer(inside, { start: due - LONGEST, due, tone: member.timer.ends ? 'wait' : '' }, { x, y, r: rim - 2 }, 0);
     }

@@ -44,7 +44,7 @@ export function drawNodeCard(pen, state, plan, node, now) {
       drawUsage(inside, state, name, usage, plan.level === 'internals'),
     );
   pen.group('pods', {}, (/** @type {Pen} */ inside) => {
-    for (const card of node.pods) drawPodCard(inside, plan, subject, card, now);
+    for (const card of node.pods) drawPodCard(inside, subject, card, now);
   });
   if (!node.pods.length && plan.layers.objects)
     pen.text('empty', x + w / 2, (node.top + y + h) / 2 + 2, tr('no Pods'), 'small mute middle');

@@ -1,6 +1,6 @@
 // @ts-check
 // A Pod on its node, or a group of Pods: the shape, the name, and any status other than Running.
-/** @import {Pen, Plan} from '../layout/types.js' */
+/** @import {Pen} from '../layout/types.js' */
 import { drawBox } from '../cards/card.js';
 import { statusStyle } from '../cards/status.js';
 import { tr } from '../language.js';
@@ -19,9 +19,9 @@ const BOLD = 'small strong';
 
 /**
  * `node` is the subject of the Pod's node.
- * @type {(pen: Pen, plan: Plan, node: string, card: Card, now: number) => void}
+ * @type {(pen: Pen, node: string, card: Card, now: number) => void}
  */
-export function drawPodCard(pen, plan, node, card, now) {
+export function drawPodCard(pen, node, card, now) {
   const { key, keys, name, word } = card;
   const flags = { unready: card.isUnready, down: card.isDown, system: card.isGroup && card.isSystem };
   const classes = Object.entries(flags).flatMap(([flag, isSet]) => (isSet ? [flag] : []));
@@ -30,7 +30,7 @@ export function drawPodCard(pen, plan, node, card, now) {
     drawBox(inside, card, toneOf(card));
     if (word) inside.el('title', 'title', {}, `${name}: ${word}`);
     if (card.isGroup) drawMembers(inside, card);
-    else drawShape(inside, card, plan.isSecret ? Infinity : now);
+    else drawShape(inside, card, now);
     if (card.isTile) drawTileText(inside, card);
     else drawRowText(inside, card);
   };

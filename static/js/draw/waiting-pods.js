@@ -6,7 +6,7 @@ import { decimal, tr } from '../language.js';
 import { replicaOf } from '../layout/pod-groups.js';
 import { drawGauge } from '../marks/gauge.js';
 import { drawPod } from '../marks/pod.js';
-import { isHidden } from '../model/hidden.js';
+import { isSecret } from '../model/hidden.js';
 import { unplaced } from '../model/objects.js';
 import { refusal, shortageOf } from '../model/work.js';
 import { shortPodName } from '../words.js';
@@ -47,7 +47,7 @@ export function drawWaitingPods(pen, state, { isPinned }, { x, y, w, h }) {
 }
 
 /** @type {(state: State, key: string) => boolean} */
-const isRefused = (state, key) => !isHidden(state) && state.tables.pods.get(key).queue === QUEUES.UNSCHEDULABLE;
+const isRefused = (state, key) => !isSecret(state) && state.tables.pods.get(key).queue === QUEUES.UNSCHEDULABLE;
 
 /** @type {(pen: Pen, state: State, key: string, box: Box) => void} */
 function drawReason(pen, state, key, { x, y, w }) {

@@ -62,7 +62,7 @@ export function stoppedComponent(state, name) {
  * @param {string} name
  * @param {View} view
  */
-function describeNode(state, name, { isPinned = () => false, isSecret }) {
+function describeNode(state, name, { isPinned = () => false, level }) {
   const belief = beliefOf(state, name, 0);
   /** @type {string[]} */
   const keys = state.placed.get(name) ?? [];
@@ -74,8 +74,10 @@ function describeNode(state, name, { isPinned = () => false, isSecret }) {
   );
   const isQuiet =
     belief.tone === 'ok' && !stopped.length && pods.every((pod) => pod.isSystem && pod.isHealthy && !pod.isPinned);
-  const timer = isSecret ? null : nodeTimer(state, name, belief);
-  return { name, belief, stopped, timer, pods, canFold: isControlPlane && isQuiet && !subjects.some(isPinned) };
+  const timer = nodeTimer(state, name, belief);
+  const hasUsage = level === 'internals' || !state.isSecret;
+  const canFold = isControlPlane && isQuiet && !subjects.some(isPinned);
+  return { name, belief, stopped, timer, hasUsage, pods, canFold };
 }
 
 /**
@@ -106,10 +108,9 @@ function foldNodes(nodes, fold, expanded) {
  * @param {import('./types.js').Box} area
  * @param {View} view
  */
-function arrange(nodes, step, area, { level, isSecret, hasParts = false, expanded = new Set() }) {
+function arrange(nodes, step, area, { hasParts = false, expanded = new Set() }) {
   const { shown, foldable } = foldNodes(nodes, step.fold, expanded);
-  const hasUsage = level === 'internals' || !isSecret;
-  const options = { style: { ...STYLES[step.style], pitch: step.pitch }, wide: area.w, hasParts, hasUsage };
+  const options = { style: { ...STYLES[step.style], pitch: step.pitch }, wide: area.w, hasParts };
   const names = shown.map(({ name }) => name);
   const needed = cardWidth(shown, options.style);
   const grids = columnCounts(names, area.w).flatMap((columns) =>
@@ -174,7 +175,7 @@ export function layoutNodeCards(state, area, view) {
  * @param {boolean} hasParts
  */
 export function layoutOneCard(state, name, room, hasParts) {
-  const node = describeNode(state, name, { level: '', isSecret: true });
+  const node = describeNode(state, name, { level: '' });
   const options = { style: STYLES.small, columns: 1, wide: room.w, hasParts, isList: false };
   const grid = measureGrid([{ ...node, cards: node.pods }], options);
   return grid.keepsNames && grid.height <= room.h ? placeGrid(grid, room).boxes[0] : null;

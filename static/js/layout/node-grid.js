@@ -7,7 +7,7 @@ import { box } from './rhythm.js';
 
 /** @typedef {import('./pod-groups.js').PodCard} PodCard */
 /** @typedef {import('./types.js').Box} Box */
-/** @typedef {Parameters<typeof layoutHead>[0] & { cards: PodCard[] }} Node */
+/** @typedef {Parameters<typeof layoutHead>[0] & { cards: PodCard[], hasUsage: boolean }} Node */
 /** @typedef {(typeof STYLES)[keyof typeof STYLES] & { pitch?: number }} Style */
 
 /**
@@ -43,13 +43,13 @@ export function columnCounts(names, wide) {
  * Returns the contents of a node, relative to its corner, and the height that they need.
  *
  * @param {Node} node
- * @param {{ style: Style, w: number, per: number, parts: ReturnType<typeof layoutParts>, hasUsage: boolean }} grid
+ * @param {{ style: Style, w: number, per: number, parts: ReturnType<typeof layoutParts> }} grid
  */
-function fillNode(node, { style, w, per, parts, hasUsage }) {
+function fillNode(node, { style, w, per, parts }) {
   const { row, gap, side } = style;
   const head = layoutHead(node, w, style.head);
   const belowParts = head.height + Math.max(0, ...parts.map(({ y, h }) => y + h + gap));
-  const usage = hasUsage && style.gauge ? box(side, belowParts, w - 2 * side, style.gauge) : null;
+  const usage = node.hasUsage && style.gauge ? box(side, belowParts, w - 2 * side, style.gauge) : null;
   const top = belowParts + (usage ? usage.h + 2 : 0);
   const pods = (style.lines ? placeTiles : placeRows)(node.cards, style, w - 2 * side, per);
   const h = top + Math.max(row, ...pods.map((pod) => pod.y + pod.h)) + side;
@@ -87,20 +87,16 @@ export function cardWidth(nodes, style) {
  * `isList`, a node has one column of Pods, which leaves the most room for their statuses.
  *
  * @param {Node[]} nodes
- * @param {{ style: Style, columns: number, wide: number, hasParts: boolean, isList: boolean, hasUsage?: boolean }} options
+ * @param {{ style: Style, columns: number, wide: number, hasParts: boolean, isList: boolean }} options
  * @param {number} needed Pass it if you measure several grids of the same nodes.
  */
-export function measureGrid(
-  nodes,
-  { style, columns, wide, hasParts, isList, hasUsage = false },
-  needed = cardWidth(nodes, style),
-) {
+export function measureGrid(nodes, { style, columns, wide, hasParts, isList }, needed = cardWidth(nodes, style)) {
   const w = (wide + NODE_GAP) / columns - NODE_GAP;
   const inner = w - 2 * style.side;
   const most = isList ? 1 : Math.max(...nodes.map(({ cards }) => cards.length));
   const per = Math.max(1, Math.min(Math.ceil(most / 2), Math.floor((inner + style.side) / (needed + style.side))));
   const parts = hasParts ? layoutParts(inner, style) : [];
-  const filled = nodes.map((node) => fillNode(node, { style, w, per, parts, hasUsage }));
+  const filled = nodes.map((node) => fillNode(node, { style, w, per, parts }));
   const rows = Array.from({ length: Math.ceil(nodes.length / columns) }, (_, i) =>
     filled.slice(i * columns, (i + 1) * columns),
   );

@@ -110,7 +110,7 @@ export function podCard(state, key, belief, isPinned) {
     note: notes[0] ?? '',
     replicas: [replica],
     failure,
-    backoff: belief.isBroken ? undefined : pod.backoff,
+    backoff: belief.isBroken || state.isSecret ? undefined : pod.backoff,
     isHealthy,
     isDown,
     isUnready,

@@ -18,7 +18,6 @@
  * @property {boolean} [hasParts] Whether a node shows its components.
  * @property {(subject: string) => boolean} [isPinned] Whether a subject is selected, highlighted or found by a filter.
  * @property {string} [selected]
- * @property {boolean} [isSecret] Whether a drill or an open question hides timers and gauges.
  * @property {boolean} [hasFocus] Whether a step or scene sets `focus`.
  * @property {boolean} [hasSubjects] Whether a step names subjects, or a demo is running.
  * @property {Set<string>} [expanded] The groups that the user has unfolded: `node/NAME` and `control-plane`.

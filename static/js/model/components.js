@@ -1,6 +1,6 @@
 // The processes and machines, what is broken of them, and which control loops fail. Pure.
 import { COMPONENT, STATES } from '../events.gen.js';
-import { isHidden } from './hidden.js';
+import { isSecret } from './hidden.js';
 
 export const part = 'components';
 
@@ -63,6 +63,6 @@ export function failureOf(state, component, node = '', loop = '') {
 export function leaseTimer(state, kind) {
   const { leader, renewed, duration } = leaseOf(state, kind);
   const hasStandby = processes(state, kind).some((row) => row.name !== leader && row.state === STATES.RUNNING);
-  if (!hasStandby || !renewed || !duration || isHidden(state)) return null;
+  if (!hasStandby || !renewed || !duration || isSecret(state)) return null;
   return { start: renewed, due: renewed + duration, tone: componentState(state, leader) === STATES.RUNNING ? '' : 'wait' };
 }

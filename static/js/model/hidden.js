@@ -7,3 +7,6 @@
  */
 export const isHidden = (state) =>
   Boolean(state.isDrill || state.programme?.is_blind) || [...state.components.values()].some(({ fog }) => fog);
+
+/** @type {(state: any) => boolean} Timers, gauges and reasons would also answer a lab's open question. */
+export const isSecret = (state) => state.isSecret ?? isHidden(state);

@@ -12,7 +12,7 @@ import { actingState, componentState } from '../model/components.js';
  */
 export function nodeTimer(state, name, { node, machine, cut }) {
   const isWatched = ['apiserver', 'controller-manager'].every((kind) => actingState(state, kind) === STATES.RUNNING);
-  if (!node || !isWatched || !state.quorum) return null;
+  if (!node || !isWatched || !state.quorum || state.isSecret) return null;
   const eviction = state.evictions?.[name];
   if (node.word !== 'Ready') return eviction ? { ...eviction, tone: 'bad', evicts: true } : null;
   const leases = state.tables['leases.coordination.k8s.io'];

@@ -9,9 +9,9 @@ import { scarcest } from '../../../static/js/nodes/usage.js';
 
 const { snapshot, report, isSecret } = JSON.parse(readFileSync(0, 'utf8'));
 setReport(report);
-const state = withTones(fromSnapshot(snapshot, 0));
+const state = { ...withTones(fromSnapshot(snapshot, 0)), isSecret };
 const traffic = summarizeTraffic(snapshot.traffic, snapshot.now);
-const { nodes, services } = layout(state, 1366, 900, { ...WHOLE, level: 'components', traffic, isSecret });
+const { nodes, services } = layout(state, 1366, 900, { ...WHOLE, level: 'components', traffic });
 const byName = (list, valueOf) => Object.fromEntries(list.map((each) => [each.name, valueOf(each)]));
 const cards = nodes.flatMap(({ pods }) => pods);
 const shown = {

@@ -67,6 +67,7 @@ test('the ring shows the leader, the timers, the votes, a cut and the quorum', (
   for (const name of ['crown', 'cut', 'yes', 'no', 'open']) assert.equal(find(name).length, 1, name);
   assert.equal(find('mark-segment', 'etcd/').length, 2);
   assert.deepEqual(draw({ ...state, isDrill: true })('mark-ring'), []);
+  assert.deepEqual(draw({ ...state, isSecret: true })('mark-ring'), []);
 });
 
 test('a stopped and a paused component have different signs', () => {
@@ -81,6 +82,7 @@ test('a standby shows what is left of the Lease, if that was recorded', () => {
   assert.equal(arcOf(draw(state), 'scheduler/'), undefined);
   Object.assign(lease, { renewed: 990, duration: 15 });
   assert.equal(arcOf(draw(state), 'scheduler/'), '20 60');
+  assert.equal(arcOf(draw({ ...state, isSecret: true }), 'scheduler/'), undefined);
   assert.equal(arcOf(draw({ ...state, isDrill: true }), 'scheduler/'), undefined);
 });
 
@@ -95,6 +97,7 @@ test('waiting Pods fold, and show their request against the most that a node has
   const [free, missing] = find('mark-segment', 'pod/default/big-0');
   assert.equal(Math.round(free.width - missing.width + 1), 1);
   assert.ok(find('strong').some(({ textContent }) => textContent === `+${40 - find('queued').length}`));
+  assert.deepEqual(draw({ ...state, isSecret: true })('mark-track', 'pod/default/big-0'), []);
   const inDrill = draw({ ...state, isDrill: true });
   assert.equal(inDrill('tone-wait', 'pod/default/big-0')[0].textContent, 'Pending ');
   assert.deepEqual(inDrill('mark-track', 'pod/default/big-0'), []);
