@@ -86,12 +86,13 @@ function layoutCards(state, width, height, view) {
   const top = control.control.y + control.control.h + (open.length ? LINKS[0] : Math.round(clamp((rest - 320) / 6, ...LINKS)));
   const gap = isRoomy && view.traffic?.calls.length ? FLOWS : NODE_GAP;
   const free = box(GAP, top, wide, rest - top - gap - below.steadyHeight - BOTTOM);
-  const cards = layoutNodeCards(layers.objects ? state : { ...state, placed: new Map() }, free, { ...view, hasParts: layers.components });
-  const area = { ...free, h: cards?.height ?? Math.max(free.h, leastHeight(state, wide, layers)) };
+  const shown = layers.objects ? state : { ...state, placed: new Map() };
+  const cards = layoutNodeCards(shown, free, { ...view, hasParts: layers.components });
+  const area = { ...free, h: cards?.height ?? Math.max(free.h, leastHeight(shown, wide)) };
   const y = top + area.h + gap;
   const strips = layoutStrips(contents, { x: GAP, y: y + reserved, w: wide, isRoomy }, view);
   const seen = seenOf(view, width, heightOf(strips.bottom, height));
-  const { boxes, ...nodes } = cards ?? layoutNodes(state, area, { zoom: view.zoom, seen, layers });
+  const { boxes, ...nodes } = cards ?? layoutNodes(shown, area, { zoom: view.zoom ?? 1, seen, hasParts: layers.components });
   return {
     ...control, ...nodes, area, nodes: boxes, isWired: Boolean(cards) && nodeNames(state).length > 0,
     strips: strips.boxes, services: strips.boxes.find(({ kind }) => kind === 'Service'), bottom: strips.bottom, stops: (cards ? boxes : [area]).map((one) => [one]),

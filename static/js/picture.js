@@ -30,7 +30,7 @@ export class Picture {
     this.room = document.getElementById('stage');
     this.viewport = document.getElementById('drawing');
     this.viewport.addEventListener('scroll', () => follow());
-    this.stage = new Stage(document.getElementById('picture'), document.getElementById('far'));
+    this.stage = new Stage(document.getElementById('picture'));
     for (const type of ['pointermove', 'pointerdown']) this.stage.svg.addEventListener(type, (event) => this.stage.point(event));
     this.stage.svg.addEventListener('mouseleave', () => this.stage.point(null));
     this.overlay = new Overlay(document.getElementById('overlay'));
@@ -179,7 +179,6 @@ export class Picture {
   /** The page's colours are others: a canvas has to be told. */
   recolour() {
     this.overlay.readColours();
-    this.stage.far.colours = null;
   }
 
   get layers() {

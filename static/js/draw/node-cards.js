@@ -3,14 +3,14 @@
 import { STATES } from '../events.gen.js';
 import { tr } from '../language.js';
 import { CORNER } from '../layout/rhythm.js';
-import { drawUsage } from '../nodes/usage.js';
-import { drawBox, drawIcon, faultAttributes } from '../cards/card.js';
+import { drawThinUsage, drawUsage } from '../nodes/usage.js';
+import { drawBox, drawIcon } from '../cards/card.js';
 import { drawPowerButton } from '../cards/power.js';
 import { MARGIN, SIGN } from '../layout/node-head.js';
 import { drawTimer } from '../marks/timer.js';
 import { span } from '../words.js';
 import { width } from './letters.js';
-import { beliefOf, condition, partOn, partState, podCount } from './nodes.js';
+import { beliefOf, drawNodeBox, partOn, partState } from './nodes.js';
 import { drawPodCard } from './pod-cards.js';
 
 /** @typedef {import('../layout/types.js').Pen} Pen */
@@ -25,15 +25,9 @@ import { drawPodCard } from './pod-cards.js';
  */
 export function drawNodeCard(pen, state, plan, node, now) {
   const { name, x, y, w, h } = node;
-  const belief = beliefOf(state, name, now);
+  const belief = beliefOf(state, name);
   const subject = `node/${name}`;
-  const says = `${tr('node {node}', { node: name })}, ${condition(belief).at(-1)}, ${podCount(state.placed.get(name) ?? [])}`;
-  const fault = faultAttributes(state, state.components.get(subject));
-  pen.rect('room', x, y, w, h, CORNER.card, belief.isBroken ? 'room broken failing' : 'room', {
-    'data-opens': subject,
-    'data-cordoned': belief.node?.cordoned,
-  });
-  pen.button('open', subject, says, 'head', (/** @type {Pen} */ inside) => drawHead(inside, node, belief), fault);
+  drawNodeBox(pen, state, node, belief, (/** @type {Pen} */ inside) => drawHead(inside, node, belief, now));
   drawPowerButton(pen, state, state.components.get(subject), { x: x + w - 17, y: y + node.head.middle, r: 10 });
   for (const part of belief.machine === 'absent' ? [] : node.parts) {
     drawPart(pen, name, part, belief.machine === STATES.RUNNING ? partState(state, part.kind, name) : belief.machine);
@@ -43,6 +37,7 @@ export function drawNodeCard(pen, state, plan, node, now) {
     pen.group('usage', { 'data-opens': subject }, (/** @type {Pen} */ inside) =>
       drawUsage(inside, state, name, usage, plan.level === 'internals'),
     );
+  else drawThinUsage(pen, state, name, node);
   pen.group('pods', {}, (/** @type {Pen} */ inside) => {
     for (const card of node.pods) drawPodCard(inside, subject, card, now);
   });
@@ -50,8 +45,8 @@ export function drawNodeCard(pen, state, plan, node, now) {
     pen.text('empty', x + w / 2, (node.top + y + h) / 2 + 2, tr('no Pods'), 'small mute middle');
 }
 
-/** @type {(pen: Pen, node: NodeBox, belief: ReturnType<typeof beliefOf>) => void} */
-function drawHead(pen, { x, y, w, head }, { machine, isBroken, now }) {
+/** @type {(pen: Pen, node: NodeBox, belief: ReturnType<typeof beliefOf>, now: number) => void} */
+function drawHead(pen, { x, y, w, head }, { machine, isBroken }, now) {
   const kind = machine === STATES.STOPPED ? 'node-off' : 'Node';
   pen.rect('area', x + 1, y + 1, w - 2, head.height - 2, CORNER.card - 1, 'area');
   if (head.indent > MARGIN) drawIcon(pen, kind, { x: x + MARGIN, y: y + head.middle, size: 18 }, isBroken ? 'bad' : '');

@@ -1,26 +1,25 @@
 // The whole diagram: its regions, and which of them a change draws again.
 import { tr } from '../language.js';
 import { Scene } from '../scene.js';
-import { Far } from '../far.js';
 import { drawGroups } from '../folded/draw.js';
 import { WHOLE, layout } from '../layout.js';
 import { nodeNames } from '../model/objects.js';
 import { moveBoundPods } from '../nodes/arrivals.js';
-import { drawCompactNode } from '../nodes/compact.js';
+import { drawPodButton, drawTiles } from '../nodes/tiles.js';
 import { drawToggle } from '../parts/buttons.js';
 import { drawPartLinks } from '../parts/links.js';
 import { drawControlPlane, drawProcesses } from './control-plane.js';
 import { drawApiserver, drawControllers, drawScheduler } from './control.js';
-import { drawPointedPod, hasSquares, podAt } from './crowd.js';
+import { hasSharedPaths, podAt } from './crowd.js';
 import { drawEtcd, drawEtcdCard } from './etcd.js';
 import { drawNodeCard } from './node-cards.js';
-import { drawTile } from './nodes.js';
 import { drawRequests } from './requests.js';
 import { drawStrips } from './strips.js';
 import { drawEndpointLinks, drawWires } from './wires.js';
 
 const CONTROL_PLANE = ['etcd', 'apiserver', 'controllers', 'scheduler'];
 const STRIPS = ['services', 'volumes', 'workloads', 'nodes'];
+const FAR_INTERVAL = 150; // milliseconds between two drawings of very many nodes; what waits is drawn with the next second
 
 /** The changes that can move something. */
 const PLACED_BY = ['etcd', ...STRIPS];
@@ -47,10 +46,10 @@ export const REGIONS = [
 ];
 
 export class Stage {
-  constructor(svg, canvas) {
+  constructor(svg) {
     this.svg = svg;
     this.scene = new Scene(svg);
-    this.far = new Far(canvas);
+    this.laidOutAt = 0;
     this.plan = null;
     this.state = null; // as it was last drawn
     this.pointer = null; // where it is in the diagram
@@ -62,15 +61,15 @@ export class Stage {
    */
   draw(state, size, now, changes = null, view = WHOLE) {
     if (this.plan && changes && !PLACED_BY.some((name) => changes.has(name))) return this.paint(state, now, changes);
-    if (this.plan?.isFar && changes && !this.far.isDue) return this.paint(state, now, new Set([...changes].filter((name) => name !== 'nodes')));
+    if (this.plan?.isFar && changes && performance.now() - this.laidOutAt < FAR_INTERVAL) return this.paint(state, now, new Set([...changes].filter((name) => name !== 'nodes')));
     const plan = layout(state, size[0], size[1], view);
     const isMoved = !this.plan || signature(plan) !== signature(this.plan);
     if (this.plan && plan.level !== this.plan.level) this.scene.clear();
     else if (this.plan && Boolean(plan.ring) !== Boolean(this.plan.ring)) this.restartEtcd();
-    if (this.plan && Boolean(plan.groups) !== Boolean(this.plan.groups)) this.keepFocus();
+    if (this.plan && plan.mode !== this.plan.mode) this.keepFocus();
     this.plan = plan;
     if (isMoved) this.svg.setAttribute('viewBox', [plan.seen.x, plan.seen.y, plan.seen.w, plan.seen.h].map((value) => Math.round(100 * value) / 100).join(' '));
-    if (isMoved || !changes || changes.has('nodes')) this.far.paint(state, plan, now.time, size[2]);
+    this.laidOutAt = performance.now();
     return this.paint(state, now, isMoved ? null : changes);
   }
 
@@ -97,15 +96,15 @@ export class Stage {
 
   /** The pointer is at this place of the window, or has left the diagram (null). */
   point(event) {
-    const isNeeded = event && this.plan && hasSquares(this.state, this.plan);
+    const isNeeded = event && this.plan && hasSharedPaths(this.state, this.plan);
     if (!isNeeded && !this.pointer) return;
     this.pointer = isNeeded ? new DOMPoint(event.clientX, event.clientY).matrixTransform(this.svg.getScreenCTM().inverse()) : null;
     this.drawPointed();
   }
 
   drawPointed() {
-    const pod = this.pointer && hasSquares(this.state, this.plan) && podAt(this.plan, this.pointer);
-    this.scene.region('pointed', (pen) => pod && drawPointedPod(pen, this.state, pod));
+    const pod = this.pointer && !this.plan.isFar && hasSharedPaths(this.state, this.plan) && podAt(this.plan, this.pointer);
+    this.scene.region('pointed', (pen) => pod && drawPodButton(pen, this.state, pod, false));
   }
 }
 
@@ -115,12 +114,11 @@ const signature = (plan) => JSON.stringify([
 
 function drawNodes(pen, state, plan, now) {
   if (plan.groups) return;
-  const draw = plan.hasSquarePods ? drawCompactNode : drawNodeCard;
   if (!nodeNames(state).length) pen.text('none', plan.area.x + plan.area.w / 2, plan.area.y + plan.area.h / 2, tr('no worker nodes: all Pods stay Pending'), 'mute middle');
-  pen.group('all', { transform: plan.detail === 1 ? null : `scale(${1 / plan.detail})` }, (all) => {
+  pen.group(plan.mode, { transform: plan.detail === 1 ? null : `scale(${1 / plan.detail})` }, (all) => {
+    if (plan.hasTiles) return drawTiles(all, state, plan, now.time);
     for (const spot of plan.nodes) {
-      if (plan.isFar) drawTile(all, state, spot, now.time);
-      else all.group(spot.name, { class: 'born', role: 'group', 'aria-label': tr('node {node}', { node: spot.name }) }, (inside) => draw(inside, state, plan, spot.card ?? spot, now.time));
+      all.group(spot.name, { class: 'born', role: 'group', 'aria-label': tr('node {node}', { node: spot.name }) }, (inside) => drawNodeCard(inside, state, plan, spot.card ?? spot, now.time));
     }
   });
 }

@@ -8,7 +8,7 @@ const PAGE_ONLY = /^(class|style|role|tabindex|focusable|aria-.*|data-.*)$/;
 
 /** Returns {svg, width, height}. Rejects if a font or the icons cannot be loaded. */
 export async function standalone(title) {
-  const ids = ownView() ? [ownView().svg, 'highlights'] : ['far', 'picture', 'highlights', 'overlay'];
+  const ids = ownView() ? [ownView().svg, 'highlights'] : ['picture', 'highlights', 'overlay'];
   const frame = document.getElementById(ownView()?.svg ?? 'picture').getBoundingClientRect();
   const [width, height] = [Math.ceil(frame.width), Math.ceil(frame.height)];
   const icons = new Set();

@@ -82,7 +82,7 @@ export function clusterGroups(state, view) {
   const marked = (/** @type {Chip} */ chip) => (partSubjects?.has(chip.subject) ? { ...chip, isLinked: true } : chip);
   const nodes = nodeNames(state).map((name) => ({
     name,
-    belief: beliefOf(state, name, 0),
+    belief: beliefOf(state, name),
     pods: state.placed.get(name) ?? [],
   }));
   const chips = nodes.flatMap((node) => [nodeChip(state, node, isPinned), ...componentChips(node, isPinned)]);

@@ -14,7 +14,7 @@ import { FOLD, foldPods, podCard, unfoldPods } from './pod-groups.js';
 /** @typedef {ReturnType<typeof describeNode>} Node */
 /** @typedef {{ style: keyof typeof STYLES, fold: number, shortensNames?: boolean, pitch?: number }} Step */
 
-/** A cluster within neither limit has squares instead of cards (nodes.js). */
+/** A cluster within neither limit has tiles instead of cards (nodes.js). */
 const LIMITS = [
   { nodes: 24, pods: 140 },
   { nodes: 9, pods: 1000 },
@@ -63,7 +63,7 @@ export function stoppedComponent(state, name) {
  * @param {View} view
  */
 function describeNode(state, name, { isPinned = () => false, level }) {
-  const belief = beliefOf(state, name, 0);
+  const belief = beliefOf(state, name);
   /** @type {string[]} */
   const keys = state.placed.get(name) ?? [];
   const pods = keys.map((key) => podCard(state, key, belief, isPinned(`pod/${key}`)));

@@ -1,134 +1,92 @@
-// The nodes of a cluster that is too large for cards: squares or tiles, until you zoom in. Pure.
+// @ts-check
+// The nodes of a cluster that is too large for cards: tiles, until you zoom in. Pure.
 //
-// Each node has its place in the picture. What is drawn in it has coordinates of its own, `detail` times as large: who looks closer
-// finds more in the same place, and letters never get smaller than they were.
+// A node keeps its place when you zoom. Its contents have their own coordinates, `detail` times as large, so you find
+// more in the same place, and the text never gets smaller.
+/** @import {Box, State} from './types.js' */
+/** @typedef {Box & {name: string}} Cell */
 import { nodeNames } from '../model/objects.js';
 import { clamp } from '../words.js';
 import { layoutOneCard } from './node-cards.js';
 import { GAP, HEAD, box } from './rhythm.js';
-import { PODS, podBox, tileSquares } from './pods.js';
 
-const FAR = 60; // nodes above which they are tiles, until one looks closer
-const FOOT = 8; // below the pods
+const FAR = 60; // with more nodes in sight, a tile has no status
+const COMPACT = { w: 92, side: 8, pitch: 10 }; // the least sizes of a tile that has one
+const LARGEST = { h: 200, pitch: 28 };
+const TILE_AREA = 210; // square pixels for each of very many nodes, at least
+const HOLES = 1.5; // the cost of empty places in a grid, against that of a tile's proportions
+const DETAILS = [1, 1.25, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10, 12, 16];
+export const NAME_HEIGHT = 17;
 
-/** What is drawn of what runs on a node, the richest first: the narrowest a node may then be. */
-const PARTS = [
-  { parts: 'marks', least: 176, side: 12 }, // a dot for each component
-  { parts: 'none', least: 92, side: 10 },
-];
-
-/** The sizes of a Pod's square, each with and without the node's components. */
-const MODES = Object.entries(PODS).flatMap(([kind, pod]) => PARTS.map((parts) => ({ name: `${kind}, ${parts.parts}`, pod, ...parts })));
-
-const modesFor = (layers) => MODES.filter(({ parts }) => layers.components || parts === 'none');
-
-/** The places in a node for so many Pods. Many come in tens, so that the nodes do not move with each Pod of a rollout. */
-const placesFor = (pods) => (pods > 20 ? 10 * Math.ceil(pods / 10) : pods);
-
-const TILE_AREA = 420; // square pixels for each of very many nodes, at least
-
-/** The least height that the nodes need in an area `wide` pixels wide. */
-export function leastHeight(state, wide, layers) {
-  const names = nodeNames(state);
-  if (names.length > FAR) return Math.max(200, Math.ceil((names.length * TILE_AREA) / wide / 2));
-  const most = placesFor(Math.max(1, ...names.map((name) => (layers.objects ? state.placed.get(name)?.length ?? 0 : 0))));
-  const heights = MODES.slice(-1).flatMap((mode) => names.map((_, i) => {
-    const { w, lines } = gridWith(i + 1, names.length, { w: wide, h: 0 }, GAP);
-    const { w: [narrowest], h: [lowest], gap } = mode.pod;
-    const per = Math.floor((w - 2 * mode.side + gap) / (narrowest + gap));
-    return w < mode.least || per < 1 ? Infinity : lines * (HEAD + FOOT + Math.ceil(most / per) * (lowest + gap) - gap + GAP + 0.1) - GAP;
-  }));
-  return names.length ? Math.ceil(Math.min(...heights, 900)) : 60;
+/** @type {(state: State) => number} Many places come in tens, so that the nodes do not move with each Pod of a rollout. */
+function placesInNode(state) {
+  const pods = Math.max(1, ...nodeNames(state).map((name) => state.placed.get(name)?.length ?? 0));
+  return pods > 20 ? 10 * Math.ceil(pods / 10) : pods;
 }
 
-/** The nodes in `area`: {mode, parts, detail, isFar, boxes, seen}. `zoom` is how close one looks, `seen` the part one sees then. */
-export function layoutNodes(state, area, { zoom = 1, seen = area, layers = { objects: true, components: true } } = {}) {
-  const names = nodeNames(state);
-  const podsOf = (name) => (layers.objects ? state.placed.get(name) ?? [] : []);
-  const mostOf = (list) => placesFor(list.reduce((most, name) => Math.max(most, podsOf(name).length), 1));
-  const modes = modesFor(layers);
-  const near = names.length <= FAR ? gridOf(names.length, area, mostOf(names), modes) : null;
-  const cells = cellsOf(names, area, near ?? tileGrid(names.length, area));
-  const inSight = cells.filter((cell) => isNear(cell, seen));
-  const cards = zoom > 1 && layers.objects && inSight.length <= FAR && asCards(state, inSight, zoom, layers);
+/** @type {(w: number, places: number) => number} The height that a tile needs for its status and its Pods. */
+function compactHeight(w, places) {
+  const columns = Math.floor((w - 2 * COMPACT.side) / COMPACT.pitch);
+  return w < COMPACT.w ? Infinity : HEAD + Math.ceil(places / columns) * COMPACT.pitch + COMPACT.side;
+}
+
+/**
+ * Returns a grid for each number of columns, the best first.
+ * @param {number} count
+ * @param {{w: number, h: number}} area
+ */
+function gridsOf(count, area) {
+  const [gap, ratio] = count <= FAR ? [GAP, 2.3] : [count > 300 ? 2 : 6, 1.25];
+  const grids = Array.from({ length: count }, (_, index) => {
+    const [columns, lines] = [index + 1, Math.ceil(count / (index + 1))];
+    const [w, h] = [(area.w + gap) / columns - gap, (area.h + gap) / lines - gap];
+    const cost = Math.abs(Math.log(w / h / ratio)) + HOLES * (1 - count / (columns * lines));
+    return { columns, lines, gap, w, h, cost: w > 0 && h > 0 ? cost : Infinity };
+  });
+  return grids.sort((a, b) => a.cost - b.cost);
+}
+
+/** @type {(state: State, wide: number) => number} */
+export function leastHeight(state, wide) {
+  const [count, places] = [nodeNames(state).length, placesInNode(state)];
+  if (count > FAR) return Math.max(200, Math.ceil((count * TILE_AREA) / wide));
+  const grids = gridsOf(count, { w: wide, h: 0 });
+  return Math.min(900, ...grids.map(({ w, lines }) => lines * (compactHeight(w, places) + GAP) - GAP));
+}
+
+/** @type {(cell: Box, seen: Box) => boolean} The arrow keys also need the neighbors of the nodes in sight. */
+const isNear = ({ x, y, w, h }, seen) =>
+  x < seen.x + seen.w + w && x + 2 * w > seen.x && y < seen.y + seen.h + h && y + 2 * h > seen.y;
+
+/** @type {(cell: Box, detail: number) => Box} */
+const within = ({ x, y, w, h }, detail) => box(x * detail, y * detail, w * detail, h * detail);
+
+/** @type {(state: State, area: Box, view: {zoom: number, seen: Box, hasParts: boolean}) => import('./types.js').Plan} */
+export function layoutNodes(state, area, { zoom, seen, hasParts }) {
+  const [names, places] = [nodeNames(state), placesInNode(state)];
+  const grids = gridsOf(names.length, area);
+  const { columns, gap, w, h: most } = grids.find((grid) => compactHeight(grid.w, places) <= grid.h) ?? grids[0];
+  const h = Math.min(most, Math.max(LARGEST.h, compactHeight(w, places)));
+  const cells = names.flatMap((name, index) => {
+    const cell = box(area.x + (index % columns) * (w + gap), area.y + Math.floor(index / columns) * (h + gap), w, h);
+    return isNear(cell, seen) ? [{ name, ...cell }] : [];
+  });
+  const cards = zoom > 1 && cells.length <= FAR && asCards(state, cells, zoom, hasParts);
   if (cards) return cards;
-  const found = near || (zoom > 1 && inSight.length <= FAR) ? closer(cells[0] ?? area, zoom, mostOf(near ? names : inSight.map(({ name }) => name)), modes) : null;
-  if (!found) return { mode: 'tile', parts: 'none', detail: zoom, isFar: true, ...tiles(cells, zoom, podsOf, mostOf(names)) };
-  const boxes = (near ? cells : inSight).map((cell) => filled(cell, found, podsOf(cell.name)));
-  return { mode: found.mode.name, parts: found.mode.parts, detail: found.detail, isFar: false, hasSquarePods: true, boxes };
+  const isFar = cells.length > FAR || compactHeight(w * zoom, places) > h * zoom;
+  const boxes = cells.map((cell) => ({ ...cell, ...fillTile(within(cell, zoom), state.placed.get(cell.name) ?? [], places, isFar) }));
+  return { mode: isFar ? 'tile' : 'compact', detail: zoom, isFar, hasTiles: true, boxes };
 }
 
-/** Whether a node is seen, or stands beside one that is: there the arrow keys go next. */
-const isNear = ({ x, y, w, h }, seen) => x < seen.x + seen.w + w && x + 2 * w > seen.x && y < seen.y + seen.h + h && y + 2 * h > seen.y;
-
-/** The pods' size in a node of w × h that is drawn in this mode; null when they do not fit. */
-function podsIn(mode, w, h, most) {
-  return w < mode.least ? null : podBox(mode.pod, w - 2 * mode.side, h - HEAD - FOOT, most);
-}
-
-const SHAPELY = 2.3; // how much wider than high a node is best
-const HOLES = 1.5; // what places that stay empty cost, beside that
-
-/** The richest mode in which `count` nodes fit, and its best number of columns. */
-function gridOf(count, area, most, modes) {
-  const grids = gridsOf(count, area, GAP, SHAPELY);
-  for (const mode of modes) {
-    for (const grid of grids.filter(({ w, columns }) => w >= mode.least || columns === 1)) {
-      const pods = podsIn(mode, grid.w, grid.h, most);
-      if (pods) return { ...grid, h: Math.min(grid.h, heightOf(mode, pods, most)) };
-    }
-  }
-  return null;
-}
-
-/** Every way to stand in lines and columns, the best first: few places stay empty, and each is about `shapely` times as wide as high. */
-function gridsOf(count, area, gap, shapely) {
-  const costOf = ({ w, h, columns, lines }) => (w > 0 && h > 0 ? Math.abs(Math.log(w / h / shapely)) + HOLES * (1 - count / (columns * lines)) : Infinity);
-  const grids = Array.from({ length: Math.max(1, count) }, (_, i) => gridWith(i + 1, count, area, gap));
-  return grids.map((grid) => ({ ...grid, cost: costOf(grid) })).sort((a, b) => a.cost - b.cost);
-}
-
-const ROOMY = 1.35; // a node is at most so much higher than its pods need
-
-const heightOf = (mode, pods, most) => Math.max(200, ROOMY * (HEAD + FOOT + Math.ceil(most / pods.per) * (pods.h + pods.gap)));
-
-function gridWith(columns, count, area, gap) {
-  const lines = Math.ceil(Math.max(1, count) / columns);
-  return { columns, lines, gap, w: (area.w - gap * (columns - 1)) / columns, h: (area.h - gap * (lines - 1)) / lines };
-}
-
-const TALLEST = 120; // of a tile
-
-/** Very many nodes: a field of tiles. */
-function tileGrid(count, area) {
-  const gap = count > 300 ? 2 : 6;
-  const [grid] = gridsOf(count, area, gap, 1.25);
-  return { ...grid, h: Math.min(TALLEST, grid.h) };
-}
-
-const cellsOf = (names, area, { columns, w, h, gap }) => names.map((name, i) => ({
-  name, x: area.x + (i % columns) * (w + gap), y: area.y + Math.floor(i / columns) * (h + gap), w, h,
-}));
-
-const DETAILS = [1, 1.25, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10, 12, 16]; // times a node can be larger inside than outside
-
-/** What is seen of a node from so close: the richest mode that fits, with letters as large as it allows. */
-function closer(cell, zoom, most, modes) {
-  for (const mode of modes) {
-    for (const detail of DETAILS.filter((one) => one <= zoom)) {
-      const pods = podsIn(mode, cell.w * detail, cell.h * detail, most);
-      if (pods) return { mode, detail, pods };
-    }
-  }
-  return null;
-}
-
-/** The nodes as cards, with the largest letters at which all of them fit. Returns null if they do not. */
-function asCards(state, cells, zoom, layers) {
+/**
+ * Returns the nodes as cards, with the largest text at which all of them fit.
+ * @type {(state: State, cells: Cell[], zoom: number, hasParts: boolean) => import('./types.js').Plan | null}
+ */
+function asCards(state, cells, zoom, hasParts) {
   for (const detail of DETAILS.filter((one) => one <= zoom && cells.length)) {
     const boxes = [];
     for (const cell of cells) {
-      const card = layoutOneCard(state, cell.name, within(cell, detail), layers.components);
+      const card = layoutOneCard(state, cell.name, within(cell, detail), hasParts);
       if (!card) break;
       boxes.push({ ...cell, card, pods: card.pods });
     }
@@ -137,27 +95,22 @@ function asCards(state, cells, zoom, layers) {
   return null;
 }
 
-/** A place with its room in the coordinates of the detail, and where its pods stand there. */
-function filled(cell, { mode, detail, pods }, keys) {
-  const room = within(cell, detail);
-  const top = room.y + HEAD;
-  const spots = keys.map((key, i) => ({
-    key, ...box(room.x + mode.side + (i % pods.per) * (pods.w + pods.gap), top + Math.floor(i / pods.per) * (pods.h + pods.gap), pods.w, pods.h),
-  }));
-  return { ...cell, room: { ...room, side: mode.side }, pods: spots };
-}
-
-const within = ({ x, y, w, h }, detail) => box(x * detail, y * detail, w * detail, h * detail);
-
-const WORDS = 17; // what a tile's name takes, where there is room for one
-
-const NONE = []; // of their pods has a place of its own
-
-/** Tiles: their words above, and a square for each pod below, of one size on all nodes. */
-function tiles(cells, zoom, podsOf, most) {
-  const { w = 1, h = 1 } = cells[0] ?? {};
-  const edge = clamp(w * zoom * 0.1, 1, 5);
-  const head = h * zoom >= WORDS + 11 && w * zoom > 26 ? WORDS : edge;
-  const squares = tileSquares(w * zoom - 2 * edge, h * zoom - head - edge, most);
-  return { squares: { ...squares, head, edge }, boxes: cells.map((cell) => ({ name: cell.name, x: cell.x, y: cell.y, w: cell.w, h: cell.h, room: within(cell, zoom), pods: NONE, keys: podsOf(cell.name) })) };
+/**
+ * The Pods have one size on all nodes: the largest at which `places` of them fit.
+ * @type {(room: Box, keys: string[], places: number, isFar: boolean) => Omit<import('../nodes/tiles.js').Tile, 'name'>}
+ */
+function fillTile(room, keys, places, isFar) {
+  const side = isFar ? clamp(room.w / 10, 1, 5) : COMPACT.side;
+  const lowHead = room.h >= NAME_HEIGHT + 11 && room.w > 26 ? NAME_HEIGHT : side;
+  const head = isFar ? lowHead : HEAD;
+  const [w, h] = [room.w - 2 * side, Math.max(1, room.h - head - side)];
+  let columns = Math.max(1, Math.ceil(w / LARGEST.pitch));
+  while ((Math.ceil(places / columns) * w) / columns > h) columns += 1;
+  const pitch = w / columns;
+  const pods = keys.map((key, index) => {
+    const x = room.x + side + (index % columns) * pitch;
+    const y = room.y + head + Math.floor(index / columns) * pitch;
+    return { key, x, y, w: pitch, h: pitch };
+  });
+  return { room, head, pods };
 }

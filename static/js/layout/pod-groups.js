@@ -57,7 +57,7 @@ const STATES = { ok: 'ready', make: 'starting', wait: 'starting', bad: 'failed',
  * @param {string} key
  * @returns {import('../marks/types.js').Replica}
  */
-export function replicaOf(state, key, belief = beliefOf(state, state.tables.pods.get(key).node, 0)) {
+export function replicaOf(state, key, belief = beliefOf(state, state.tables.pods.get(key).node)) {
   const pod = state.tables.pods.get(key);
   const { tone } = podStatus(state, key, pod, belief);
   const isUnready = tone === 'ok' && (/[uwx]/.test(pod.dots) || Number.isFinite(pod.warn_at));

@@ -3,7 +3,7 @@
 /** @import {Pen} from '../layout/types.js' */
 /** @import {Circle, Replica} from './types.js' */
 
-export const COLORS = 6;
+const COLORS = 6;
 const [FACTOR, MODULUS] = [706, 65521]; // with these, common neighbors such as web, db, cache and api differ
 const LETTER_RADIUS = 10; // a smaller shape has no room for a letter
 

@@ -87,3 +87,9 @@ export function drawUsage(pen, state, name, { x, y, w, h }, hasDetails) {
   pen.text('requested', x, y + h - 4, text, style);
   pen.text('note', x + w, y + h - 4, note, 'small mute end');
 }
+
+/** @type {(pen: Pen, state: State, name: string, node: Box) => void} The requests alone, in the node's lower margin. */
+export function drawThinUsage(pen, state, name, { x, y, w, h }) {
+  if (state.isSecret || !state.tables.nodes?.has(name)) return;
+  drawGauge(pen, { ...scarcest(state, name), used: null }, { x: x + 9, y: y + h - 5, w: w - 18, h: 3.5 });
+}

@@ -1,19 +1,23 @@
 // Words do not cover one another, nor what they stand beside.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { width } from '../../../../static/js/draw/letters.js';
-import { tileWords } from '../../../../static/js/draw/far.js';
+import { fromSnapshot } from '../../../../static/js/model/state.js';
+import { drawTiles } from '../../../../static/js/nodes/tiles.js';
 import { beside, boxOf, touch } from '../../../../static/js/labels.js';
 import { layoutRing } from '../../../../static/js/layout/ring.js';
 import { along, route } from '../../../../static/js/ways.js';
+import { collisions, drawn } from './drawn.mjs';
+import { pod, snapshot } from './pictures.mjs';
 
 test('name and count share a tile of any width without touching', () => {
   for (let w = 20; w < 220; w += 3)
     for (const name of ['worker-1', 'worker-100', 'worker-1000', 'a-node-with-a-long-name-7'])
       for (const pods of [0, 7, 110]) {
-        const { name: said, count } = tileWords(name, pods, w);
-        assert.ok(width(said, 'small') + (count ? width(count, 'small') + 3 : 0) <= w - 8 || (!said && !count), `${w} ${said} ${count}`);
-        if (w > 50) assert.ok(said, `${name} has no name at ${w}`);
+        const state = fromSnapshot(snapshot({ nodes: 1, nameOf: () => name, pods: { 'default/web': pod(name) } }), 0);
+        const tile = { name, head: 17, room: { x: 0, y: 0, w, h: 40 }, pods: Array(pods).fill({ key: 'default/web' }) };
+        const found = drawn((pen) => drawTiles(pen, state, { isFar: true, nodes: [tile] }, 0));
+        assert.deepEqual(collisions(found), [], `${name} at ${w}`);
+        if (w > 50) assert.ok(name.endsWith(found.words[0].text), `${name} has no name at ${w}`);
       }
 });
 

@@ -15,7 +15,7 @@ export function drawn(draw) {
     el() {},
     path() {},
     rect(key, x, y, w, h, rx, name) {
-      if (/\broom\b/.test(name)) found.rooms.push(box(x, y, w, h));
+      if (/\b(room|tile)\b/.test(name)) found.rooms.push(box(x, y, w, h));
       else if (SHAPES.test(name) && w > 0) found.shapes.push({ name, ...box(x, y, w, h) });
       else if (BOXES.test(name)) found.boxes.push({ name, ...box(x, y, w, h) });
     },

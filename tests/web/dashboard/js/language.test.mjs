@@ -3,7 +3,7 @@ import '../../../../static/locale/de.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { width } from '../../../../static/js/draw/letters.js';
-import { condition } from '../../../../static/js/draw/nodes.js';
+import { describeStatus } from '../../../../static/js/draw/nodes.js';
 import { DEEDS } from '../../../../static/js/events.gen.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { clock } from '../../../../static/js/words.js';
@@ -16,7 +16,7 @@ test('one and many', () => {
 
 test('a condition gets shorter, and keeps the word that Kubernetes has for it', () => {
   const dead = { node: node({ word: 'NotReady', since: 1 }), machine: 'stopped', beat: 9, cut: [], tone: 'bad', now: 10 };
-  assert.deepEqual(condition(dead), ['NotReady seit 9 s · Maschine gestoppt', 'NotReady seit 9 s, gestoppt', 'NotReady, gestoppt']);
+  assert.deepEqual(describeStatus(dead), ['API: NotReady, ausgeschaltet', 'NotReady, ausgeschaltet', 'ausgeschaltet', 'NotReady']);
 });
 
 test('what is read is German, what is sent is not', () => {

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { STAGES } from '../../../../static/js/events.gen.js';
-import { PODS, podBox } from '../../../../static/js/layout/pods.js';
 import { scale } from '../../../../static/js/layout/scale.js';
 import { layout } from '../../../../static/js/layout.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
@@ -33,7 +32,7 @@ for (const size of SIZES) {
   }
 }
 
-const densities = [[3, 6, 'named'], [3, 36, 'named'], [3, 60, 'named'], [3, 150, 'named'], [12, 60, 'named'], [12, 200, 'squares, marks'], [30, 90, 'squares, marks'], [100, 1000, 'tile'], [1000, 10000, 'tile']];
+const densities = [[3, 6, 'named'], [3, 36, 'named'], [3, 60, 'named'], [3, 150, 'named'], [12, 60, 'named'], [12, 200, 'compact'], [30, 90, 'compact'], [100, 1000, 'tile'], [1000, 10000, 'tile']];
 for (const [nodes, pods, mode] of densities) {
   test(`${pods} pods on ${nodes} nodes are drawn as ${mode}, all inside their nodes`, () => {
     const p = plan({ nodes, pods: podsOn(pods, nodes) }, [1072, 858]);
@@ -44,8 +43,6 @@ for (const [nodes, pods, mode] of densities) {
     }
   });
 }
-
-test('pods that do not fit have no size', () => assert.equal(podBox(PODS.squares, 474, 40, 200), null));
 
 test('a picture is drawn smaller on a phone and larger on a projector', () => {
   const state = fromSnapshot(snapshot(), 0);

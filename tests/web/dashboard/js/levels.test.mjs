@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { summary } from '../../../../static/js/draw/control-plane.js';
-import { drawShapes, hasSquares, podAt } from '../../../../static/js/draw/crowd.js';
+import { drawShapes, hasSharedPaths, podAt } from '../../../../static/js/draw/crowd.js';
 import { SMALLEST } from '../../../../static/js/draw/letters.js';
 import { isEmpty } from '../../../../static/js/first-command.js';
 import { onOneWire } from '../../../../static/js/flows.js';
@@ -142,7 +142,7 @@ test('a crowd has one square for each Pod, and the pointer finds the Pod of a sq
   const state = cluster({ nodes: 20, pods: 500 });
   for (const view of [...LEVELS.map(at), { ...at('internals'), zoom: 1.3, x: 0.6 }]) {
     const { plan } = planFor(state, PANES[0], view);
-    assert.ok(hasSquares(state, plan));
+    assert.ok(hasSharedPaths(state, plan));
     const places = plan.nodes.flatMap(({ pods }) => pods);
     const paths = {};
     const pen = { path: (key, d, name, more) => { paths[more?.['data-pod-state'] ?? 'cross'] = d.split('M').length - 1; } };

@@ -1,5 +1,4 @@
 // Looking at a whole picture as it is drawn in a window: every word and shape of it, where it stands.
-import { farTiles } from '../../../../static/js/draw/far.js';
 import { REGIONS } from '../../../../static/js/draw/stage.js';
 import { scale, typeFor } from '../../../../static/js/layout/scale.js';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
@@ -40,21 +39,8 @@ export function drawAll(state, stage, view = WHOLE, knownScale = undefined) {
   const regions = (areNodes) => drawn((pen) => {
     for (const [name, draw] of REGIONS) if ((name === 'nodes') === areNodes) draw(pen, state, plan, { time: 0, hops: 0 });
   });
-  return { plan, zoom, parts: [plan.isFar ? tilesOf(state, plan) : regions(true), regions(false)] };
+  return { plan, zoom, parts: [regions(true), regions(false)] };
 }
 
-/** What is wrong with all that is drawn, with the words of tiles, which a canvas shows. */
+/** What is wrong with all that is drawn. */
 export const look = (state, stage, view = WHOLE, knownScale = undefined) => drawAll(state, stage, view, knownScale).parts.flatMap(collisions);
-
-function tilesOf(state, plan) {
-  const tiles = farTiles(state, plan, 0);
-  return drawn((pen) => {
-    const { step, per } = plan.squares;
-    for (const { x, y, w, h, name, count, nameAt, countAt, line, tones, left, top } of tiles) {
-      pen.rect('room', x, y, w, h, 0, 'room');
-      pen.text('name', nameAt, line, name, 'small');
-      pen.text('count', countAt, line, count, 'small end');
-      if (tones.length) pen.rect('pods', left, top, Math.min(tones.length, per) * step, Math.ceil(tones.length / per) * step, 0, 'phase');
-    }
-  });
-}

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toldRequests } from '../../../../static/js/draw/control.js';
 import { drawNodeCard } from '../../../../static/js/draw/node-cards.js';
-import { condition } from '../../../../static/js/draw/nodes.js';
+import { describeStatus } from '../../../../static/js/draw/nodes.js';
 import { whereabouts } from '../../../../static/js/draw/volumes.js';
 import { layout } from '../../../../static/js/layout.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
@@ -89,9 +89,9 @@ test('a write that waits is told before the reads that are answered meanwhile', 
 
 test('a condition in few words never says what is not so', () => {
   const well = { node: node(), machine: 'running', beat: 9, cut: [], tone: 'ok', now: 130 };
-  assert.deepEqual(condition(well), ['Ready · heartbeat 9 s ago', 'Ready · seen 9 s ago', 'Ready · 9 s ago', 'Ready']);
+  assert.deepEqual(describeStatus(well), ['Ready', 'Ready', 'Ready']);
   const dead = { ...well, node: node({ word: 'NotReady', since: 1 }), machine: 'stopped', tone: 'bad' };
-  assert.deepEqual(condition(dead), ['NotReady for 2 min 9 s · machine stopped', 'NotReady for 2 min 9 s, stopped', 'NotReady, stopped']);
+  assert.deepEqual(describeStatus(dead), ['API: NotReady, powered off', 'NotReady, powered off', 'powered off', 'NotReady']);
 });
 
 test('a volume says where it is, or why it is nowhere', () => {

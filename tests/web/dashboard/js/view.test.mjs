@@ -5,6 +5,7 @@ import { REGIONS } from '../../../../static/js/draw/stage.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
 import { MOVES, closer, fromTexts, layersToText, moved, next, switched, zoomToText } from '../../../../static/js/view.js';
+import { drawAll } from './looking.mjs';
 import { pod, snapshot } from './pictures.mjs';
 
 const near = (a, b) => assert.ok(Math.abs(a - b) < 1e-9, `${a} is not ${b}`);
@@ -69,8 +70,22 @@ test('a node that is a tile is one labeled button', () => {
   const [, draw] = REGIONS.find(([name]) => name === 'nodes');
   const buttons = [];
   const rect = (key, x, y, w, h, rx, className, attributes) => buttons.push(attributes);
-  draw({ group: (key, attributes, paint) => paint({ rect }) }, state, layout(state, 954, 628), { time: 0 });
+  const pen = { rect, path() {}, group: (key, attributes, paint) => paint(pen) };
+  draw(pen, state, layout(state, 954, 628), { time: 0 });
   assert.equal(buttons.length, 400);
   assert.deepEqual([buttons[0].role, buttons[0]['data-inspect']], ['button', 'node/worker-1']);
   assert.match(buttons[0]['aria-label'], /^node worker-1, .*10 Pods/);
+});
+
+test('dense cards and zoomed nodes have a timer and a gauge, except during a question', () => {
+  for (const [nodes, count, zoom, style] of [[6, 120, 1, 'dense'], [20, 500, 1.5, 'compact'], [20, 500, 8, 'small']]) {
+    const pods = Object.fromEntries(Array.from({ length: count }, (_, i) => [`default/p-${i}`, pod(`worker-${(i % nodes) + 1}`)]));
+    const state = fromSnapshot(snapshot({ nodes, pods }), 0);
+    for (const name of state.machines) state.tables['leases.coordination.k8s.io'].set(`kube-node-lease/${name}`, { renewed: 999 });
+    for (const isSecret of [false, true]) {
+      const { plan, parts: [{ shapes }] } = drawAll({ ...state, isSecret }, [954, 608], { ...WHOLE, level: 'overview', zoom }, 1);
+      if (!isSecret) assert.equal(plan.podStyle ?? plan.mode, style);
+      for (const mark of ['mark-track', 'mark-ring']) assert.equal(shapes.filter(({ name }) => name === mark).length, isSecret ? 0 : plan.nodes.length);
+    }
+  }
 });

@@ -1,0 +1,107 @@
+// @ts-check
+// The nodes of a cluster that is too large for cards: a name, a status if there is room, and a shape for each Pod.
+/** @import {Box, Pen, Plan, State} from '../layout/types.js' */
+/** @import {Belief} from '../layout/node-head.js' */
+/** @typedef {{name: string, room: Box, head: number, pods: (Box & {key: string})[]}} Tile */
+import { POWER, drawPowerButton } from '../cards/power.js';
+import { drawCaption } from '../cards/card.js';
+import { SIGNS, statusStyle } from '../cards/status.js';
+import { drawShapes, hasSharedPaths } from '../draw/crowd.js';
+import { fit, width } from '../draw/letters.js';
+import { beliefOf, describeStatus, drawNodeBox, partOn, partState, podCount, podStatus } from '../draw/nodes.js';
+import { STATES } from '../events.gen.js';
+import { tr } from '../language.js';
+import { MARGIN, PARTS } from '../layout/node-head.js';
+import { NAME_HEIGHT } from '../layout/nodes.js';
+import { replicaOf } from '../layout/pod-groups.js';
+import { CORNER } from '../layout/rhythm.js';
+import { drawPod } from '../marks/pod.js';
+import { drawTimer } from '../marks/timer.js';
+import { nodeTimer } from './timers.js';
+import { drawThinUsage } from './usage.js';
+
+const MARK = 17; // the width of a component's dot, or of the timer
+const WIDTHS = { power: 116, timer: 134, components: 184 }; // from which a tile has them
+
+/** @param {Box} place */
+const circleIn = ({ x, y, w }) => ({ x: x + w / 2, y: y + w / 2, r: 0.42 * w });
+
+/** @type {(pen: Pen, state: State, plan: Plan, now: number) => void} */
+export function drawTiles(pen, state, plan, now) {
+  /** @type {Tile[]} */
+  const tiles = plan.nodes;
+  const replicas = tiles.flatMap((tile) => {
+    const belief = beliefOf(state, tile.name);
+    const own = tile.pods.map(({ key }) => replicaOf(state, key, belief));
+    const paint = (/** @type {Pen} */ inside) => drawLargeTile(inside, state, plan, tile, belief, now);
+    if (plan.isFar) drawSmallTile(pen, tile, belief, own);
+    else pen.group(tile.name, { role: 'group', 'aria-label': tr('node {node}', { node: tile.name }) }, paint);
+    return own;
+  });
+  if (!hasSharedPaths(state, plan)) return;
+  const circles = tiles.flatMap(({ pods }) => pods.map(circleIn));
+  const key = tiles.map(({ name }) => name).join(' '); // a new key keeps the Pods above a new tile
+  pen.group(`${key} Pods`, {}, (/** @type {Pen} */ inside) => drawShapes(inside, circles, replicas));
+}
+
+/**
+ * The button is one element, because there can be thousands.
+ * @type {(pen: Pen, tile: Tile, belief: Belief, pods: import('../marks/types.js').Replica[]) => void}
+ */
+function drawSmallTile(pen, { name, head, room: { x, y, w, h } }, belief, pods) {
+  const count = pods.filter(({ state }) => state !== 'ready' && state !== 'ended').length;
+  const unhealthy = count ? [tr('{count} unhealthy', { count })] : [];
+  const says = [tr('node {node}', { node: name }), describeStatus(belief)[0], podCount(pods), ...unhealthy].join(', ');
+  const tone = belief.isBroken ? 'bad' : belief.tone;
+  const button = { role: 'button', tabindex: -1, 'data-inspect': `node/${name}`, 'aria-label': says, 'data-says': says };
+  pen.rect(name, x, y, w, h, Math.min(CORNER.chip, h / 4), 'hit tile card', { ...button, 'data-tone': tone });
+  if (head < NAME_HEIGHT) return;
+  const notes = tone === 'ok' ? [podCount(pods), String(pods.length)] : [SIGNS[tone]];
+  const title = fit([name, name.split('-').at(-1), ''], w - MARGIN, 'small');
+  const note = fit([...notes, ''], Math.max(0, w - MARGIN - width(`${title} `, 'small')), statusStyle(tone));
+  pen.text(`${name} name`, x + MARGIN / 2, y + 13, title, 'small');
+  if (note) pen.text(`${name} note`, x + w - MARGIN / 2, y + 13, note, `${statusStyle(tone)} end`);
+}
+
+/**
+ * The timer and the gauge appear when you zoom in, because each change of them repaints the Pods.
+ * @type {(pen: Pen, state: State, plan: Plan, tile: Tile, belief: Belief, now: number) => void}
+ */
+function drawLargeTile(pen, state, plan, { name, room, pods }, belief, now) {
+  const y = room.y + 20;
+  const timer = plan.detail > 1 && room.w >= WIDTHS.timer && nodeTimer(state, name, belief);
+  const parts = plan.layers.components && room.w >= WIDTHS.components && belief.machine !== 'absent' ? PARTS : [];
+  const right = room.x + room.w - MARGIN - (room.w >= WIDTHS.power ? POWER : 0);
+  const end = right - (parts.length + (timer ? 1 : 0)) * MARK;
+  drawNodeBox(pen, state, { name, ...room }, belief, (/** @type {Pen} */ inside) => {
+    const place = { x: room.x + MARGIN, y, room: end - room.x - MARGIN, font: 'small strong' };
+    inside.rect('area', room.x + 4, y - 15, place.room + 4, 30, CORNER.chip, 'area');
+    drawCaption(inside, place, name, describeStatus(belief), belief.tone);
+  });
+  if (room.w >= WIDTHS.power) drawPowerButton(pen, state, state.components.get(`node/${name}`), { x: right + 15, y, r: 10 });
+  if (timer) drawTimer(pen, timer, { x: right - 7, y, r: 6 }, now);
+  if (plan.detail > 1) drawThinUsage(pen, state, name, room);
+  for (const [index, [kind, label]] of parts.entries()) {
+    const status = belief.machine === STATES.RUNNING ? partState(state, kind, name) : belief.machine;
+    const x = end + (index + 0.5) * MARK;
+    const paint = (/** @type {Pen} */ inside) => {
+      inside.rect('area', x - MARK / 2, y - 12, MARK, 24, CORNER.chip, 'area');
+      if (status === STATES.RUNNING) inside.circle('mark', x, y, 3.2, 'mark');
+      else inside.text('sign', x, y + 4, status === STATES.PAUSED ? 'Ⅱ' : '✕', 'small middle tone-bad');
+    };
+    pen.button(kind, `component/${kind}/${name}`, `${label} ${partOn(name, status)}`, `part ${kind} ${status}`, paint);
+  }
+  if (!hasSharedPaths(state, plan)) for (const place of pods) drawPodButton(pen, state, place, true);
+}
+
+/** @type {(pen: Pen, state: State, place: Tile['pods'][number], hasShape: boolean) => void} */
+export function drawPodButton(pen, state, { key, ...place }, hasShape) {
+  const pod = state.tables.pods.get(key);
+  if (!pod) return;
+  const { tone, word } = podStatus(state, key, pod, beliefOf(state, pod.node));
+  const paint = (/** @type {Pen} */ inside) => {
+    inside.rect('area', place.x, place.y, place.w, place.h, CORNER.mark, 'area');
+    if (hasShape) drawPod(inside, 'shape', { ...replicaOf(state, key), title: key }, circleIn(place));
+  };
+  pen.button(key, `pod/${key}`, `${tr('Pod {pod}', { pod: key })}, ${word}`, `pod tile ${tone}`, paint);
+}
