@@ -106,27 +106,27 @@ function foldNodes(nodes, fold, expanded) {
  * @param {Node[]} nodes
  * @param {Step} step
  * @param {import('./types.js').Box} area
- * @param {View} view
+ * @param {View & { mustFit?: boolean }} view With `mustFit`, the grids that cannot fit are not measured.
  */
-function arrange(nodes, step, area, { hasParts = false, expanded = new Set() }) {
+function arrange(nodes, step, area, { hasParts = false, expanded = new Set(), mustFit }) {
   const { shown, foldable } = foldNodes(nodes, step.fold, expanded);
-  const options = { style: { ...STYLES[step.style], pitch: step.pitch }, wide: area.w, hasParts };
+  const style = { ...STYLES[step.style], pitch: step.pitch };
   const names = shown.map(({ name }) => name);
-  const needed = cardWidth(shown, options.style);
-  const grids = columnCounts(names, area.w).flatMap((columns) =>
-    (options.style.lines ? [true] : [true, false]).map((isList) =>
-      measureGrid(shown, { columns, isList, ...options }, needed),
-    ),
-  );
-  const readable = grids.filter(({ keepsNames }) => keepsNames || step.shortensNames);
-  const fitting = readable.find(({ height }) => height <= area.h);
-  const [lowest = grids[grids.length - 1]] = readable.toSorted((a, b) => a.height - b.height);
-  return {
-    grid: fitting ?? lowest,
-    fits: Boolean(fitting),
-    foldable,
-    cards: shown.flatMap(({ cards }) => cards).length,
-  };
+  const needed = cardWidth(shown, style);
+  const cards = shown.reduce((sum, node) => sum + node.cards.length, 0);
+  const podsHeight = (cards * style.least * (2 * style.r + style.lines * LINE)) / area.w;
+  const headHeight = style.head + style.side + (hasParts ? style.row : 0) + (shown[0]?.hasUsage ? style.gauge : 0);
+  const grids = [];
+  for (const columns of columnCounts(names, area.w)) {
+    if (mustFit && Math.ceil(names.length / columns) * headHeight + podsHeight > area.h) break;
+    for (const isList of style.lines ? [true] : [true, false]) {
+      const grid = measureGrid(shown, { style, columns, wide: area.w, hasParts, isList }, needed);
+      const isReadable = grid.keepsNames || step.shortensNames;
+      if (isReadable && grid.height <= area.h) return { grid, fits: true, foldable, cards };
+      if (isReadable || columns === 1) grids.push(grid);
+    }
+  }
+  return { grid: grids.sort((a, b) => a.height - b.height)[0], fits: false, foldable, cards };
 }
 
 /**
@@ -142,17 +142,17 @@ export function layoutNodeCards(state, area, view) {
   const pods = state.tables.pods.size - unplaced(state).length;
   if (!LIMITS.some((limit) => names.length <= limit.nodes && pods <= limit.pods)) return null;
   const nodes = names.map((name) => describeNode(state, name, view));
-  const unfolded = nodes.flatMap((node) => node.pods).filter((pod) => !pod.isSystem).length;
+  /** @type {Map<Step, ReturnType<typeof arrange>>} */
+  const tried = new Map();
   const fits = (/** @type {Step} */ step) => {
-    const { least, r, lines, gap } = STYLES[step.style];
-    const covered = step.fold < FOLD.replicas ? unfolded * least * (2 * r + lines * LINE + gap) : 0; // saves measuring
-    return covered <= area.w * area.h && arrange(nodes, step, area, { ...view, expanded: undefined }).fits;
+    tried.set(step, arrange(nodes, step, area, { level: view.level, hasParts: view.hasParts, mustFit: true }));
+    return tried.get(step)?.fits;
   };
   const { firstStep = 0, expanded } = view;
   const bestStep = STEPS.findIndex(fits);
   const index = firstStep > bestStep && firstStep < FOLDED_STEP && fits(STEPS[firstStep]) ? firstStep : bestStep;
   const step = STEPS[index] ?? STEPS[SCROLLING_STEP];
-  const { grid, foldable, cards } = arrange(nodes, step, area, view);
+  const { grid, foldable, cards } = (!expanded?.size && tried.get(STEPS[index])) || arrange(nodes, step, area, view);
   if (index < 0 && (names.length > SCROLLED.nodes || (cards > SCROLLED.cards && !expanded?.size))) return null;
   return {
     mode: 'named',

@@ -124,7 +124,7 @@ export function placeGrid({ rows, heights, height }, area) {
     return row.map((node, column) => {
       const x = area.x + column * (node.w + NODE_GAP);
       const parts = node.parts.map((part) => shifted(part, x, y));
-      const pods = node.pods.map(({ card, ...place }) => ({ ...card, ...shifted(place, x + node.side, y + node.top) }));
+      const pods = node.pods.map((place) => Object.assign(shifted(place, x + node.side, y + node.top), place.card));
       return { ...node, x, y, h, top: y + node.top, usage: node.usage && shifted(node.usage, x, y), parts, pods };
     });
   });

@@ -124,7 +124,7 @@ test('a node shows its CPUs at Overview, unless a question is open', () => {
   const state = cluster();
   for (const row of state.tables.pods.values()) row.cpu = 500;
   const count = (isSecret) =>
-    textsOf(state, { level: 'overview', isSecret }).filter((text) => /^1.5.+4 CPUs/.test(text)).length;
+    textsOf({ ...state, isSecret }, { level: 'overview' }).filter((text) => /^1.5.+4 CPUs/.test(text)).length;
   assert.deepEqual([false, true].map(count), [3, 0]);
 });
 
