@@ -37,7 +37,19 @@ def assert_happens_at(world, due, has_happened):
     assert has_happened()
 
 
-@pytest.mark.parametrize("create", [clusters.lost_node, clusters.bad_rollout, clusters.failing_pods])
+def daemon_rollout():
+    world, labels = clusters.two_tiers(), {"app": "agent"}
+    template = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "agent", "image": "nginx:1.27"}]}}
+    spec = {"selector": {"matchLabels": labels}, "template": template, "minReadySeconds": 10}
+    world.create("daemonsets.apps", {"metadata": {"name": "agent", "namespace": "default"}, "spec": spec})
+    world.run(20)
+    world.patch("daemonsets.apps", "default", "agent", {"spec": {"template": {"metadata": {"labels": {"v": "2"}}}}})
+    world.run(8)
+    assert world.get("daemonsets.apps", "default", "agent")["status"]["updatedNumberScheduled"] == 1
+    return world
+
+
+@pytest.mark.parametrize("create", [daemon_rollout, clusters.lost_node, clusters.bad_rollout, clusters.failing_pods])
 def test_pods_have_the_names_shapes_and_colors_of_the_other_views(create):
     world = create()
     view, expected = moment_of(world), {}

@@ -42,7 +42,7 @@ def claim_revisions(revisions: Informer, owner: Obj) -> ClaimResult:
 async def ensure_revision(client: Client, owner: Obj, known: Iterable[Obj], collisions: int) -> UpdateRevision:
     """Find or create the ControllerRevision for the owner's current template, and give it the highest revision number."""
     revisions = sorted(known, key=number_of)
-    data = {"spec": {"template": {**owner["spec"]["template"], "$patch": "replace"}}}
+    data = revision_data(owner)
     last = number_of(revisions[-1]) if revisions else 0
     same = next((each for each in reversed(revisions) if _has_data(each, data)), None)
     if same is not None:
@@ -71,6 +71,11 @@ async def truncate_history(client: Client, owner: Obj, known: Iterable[Obj], liv
         await client.batch(
             [delete_request(RESOURCE, each["metadata"]["namespace"], each["metadata"]["name"]) for each in surplus]
         )
+
+
+def revision_data(owner: Obj) -> Obj:
+    """Return what a ControllerRevision stores for the owner's current template."""
+    return {"spec": {"template": {**owner["spec"]["template"], "$patch": "replace"}}}
 
 
 def template_of(revision: Obj) -> Obj:

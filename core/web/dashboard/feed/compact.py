@@ -23,11 +23,12 @@ from core.analysis.references.names import routes_of, used_by
 from core.kubernetes.client.leaderelection import NAMESPACE
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
-from core.kubernetes.controllers.workloads.history import HASH_LABEL
+from core.kubernetes.controllers.workloads.history import HASH_LABEL, revision_data
 from core.lib.kube.definitions import VERSION
 from core.lib.kube.go.duration import parse_duration
 from core.lib.kube.holders import leader_of
 from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.names import template_hash
 from core.lib.kube.nodes import pressures, word_of
 from core.lib.kube.objects import Obj, annotations_of, condition, controller_of, is_deleting, is_true, labels_of
 from core.lib.kube.pods import held_by, is_finished
@@ -53,7 +54,7 @@ def pod(obj: Obj) -> Compact:
         "stand_in": is_true(obj, UNKNOWN_IMAGE),
         "finished": is_finished(obj),
         "backoff": found.word.endswith("CrashLoopBackOff") and restart_wait(status),
-        "revision": owner.startswith("StatefulSet/") and labels_of(obj).get(HASH_LABEL),
+        "revision": owner.startswith(("StatefulSet/", "DaemonSet/")) and labels_of(obj).get(HASH_LABEL),
     }
     return {
         "node": obj.get("spec", {}).get("nodeName", ""),
@@ -132,11 +133,13 @@ def daemonset(obj: Obj) -> Compact:
     """Counts nodes where others count replicas."""
     status = obj.get("status", {})
     want, ready = status.get("desiredNumberScheduled", 0), status.get("numberReady", 0)
+    have, updated = status.get("currentNumberScheduled", 0), status.get("updatedNumberScheduled", 0)
     return {
         "want": want,
-        "have": status.get("currentNumberScheduled", 0),
+        "have": have,
         "ready": ready,
-        "updated": status.get("updatedNumberScheduled", 0),
+        "updated": updated,
+        **({"revision": template_hash(revision_data(obj), status.get("collisionCount", 0))} if updated < have else {}),
         "owner": "",
         "warn_at": workload_deadline(obj, is_lacking=lacks_pods(obj)),
     }
