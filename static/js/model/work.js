@@ -51,10 +51,17 @@ export const refusal = (why) => REFUSALS[(why ?? '').split(':')[0]] ?? tr('does 
 
 const RESOURCES = [{ field: 'cpu', unit: 'CPU', scale: 1000 }, { field: 'mem', unit: 'Gi', scale: 2 ** 30 }];
 
-/** The resource of which a Pod requests more than any schedulable worker has free: {request, free, unit, scale}, if there is one. */
+/** As `tolerates` in core/lib/kube/taints.py. */
+function tolerates({ effect, key, operator, value }, taint) {
+  if ((effect && effect !== taint.effect) || (key && key !== taint.key)) return false;
+  return operator === 'Exists' || (value ?? '') === (taint.value ?? '');
+}
+
+/** The resource of which a Pod requests more than any node that it tolerates has free: {request, free, unit, scale}, if there is one. */
 export function shortageOf(state, key) {
-  const { tables: { pods, nodes }, placed, members } = state;
-  const usable = [...(nodes ?? [])].filter(([name, { word, cordoned }]) => word === 'Ready' && !cordoned && !members.some(({ machine }) => machine === name));
+  const { tables: { pods, nodes }, placed } = state;
+  const repels = (taint) => taint.effect !== 'PreferNoSchedule' && !pods.get(key).tolerations?.some((each) => tolerates(each, taint));
+  const usable = [...(nodes ?? [])].filter(([, { word, cordoned, taints }]) => word === 'Ready' && !cordoned && !taints?.some(repels));
   const freeOf = (field) => usable.map(([name, node]) => (placed.get(name) ?? []).reduce((left, pod) => left - pods.get(pod)[field], node[field]));
   const rows = RESOURCES.map((row) => ({ ...row, request: pods.get(key)[row.field], free: Math.max(0, ...freeOf(row.field)) }));
   return rows.find(({ request, free }) => usable.length && request > free);

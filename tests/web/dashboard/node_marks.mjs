@@ -5,6 +5,7 @@ import { WHOLE, layout } from '../../../static/js/layout.js';
 import { colorClass } from '../../../static/js/marks/pod.js';
 import { fromSnapshot } from '../../../static/js/model/state.js';
 import { summarizeTraffic } from '../../../static/js/model/traffic-summary.js';
+import { shortageOf } from '../../../static/js/model/work.js';
 import { scarcest } from '../../../static/js/nodes/usage.js';
 
 const { snapshot, report, isSecret } = JSON.parse(readFileSync(0, 'utf8'));
@@ -25,6 +26,7 @@ const shown = {
   backoffs: byName(cards, ({ backoff }) => backoff?.due),
   timers: byName(nodes, ({ head }) => head.labels.find(({ timer }) => timer)?.timer.due),
   gauges: byName(nodes, ({ name }) => scarcest(state, name)),
+  free: state.placed.get('')?.map((key) => shortageOf(state, key)?.free),
   service: services.cards.find(({ flow }) => flow),
 };
 process.stdout.write(JSON.stringify(shown));

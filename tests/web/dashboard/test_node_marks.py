@@ -90,3 +90,18 @@ def test_the_back_off_ends_with_a_restart():
     before = summary(world.get("pods", "default", "crashing")).restarts
     due = shown(world)["backoffs"]["crashing"]
     assert_happens_at(world, due, lambda: summary(world.get("pods", "default", "crashing")).restarts > before)
+
+
+def test_the_free_room_is_that_of_the_nodes_that_a_pod_tolerates():
+    world, names = clusters.two_tiers(), ["worker-1", "worker-2", "worker-3"]
+    free = {name: 4000 - sum(milli(held_by(pod)["cpu"]) for pod in pods_on(world, name)) for name in names}
+    _, second, emptiest = sorted(names, key=free.__getitem__)
+    assert free[second] < free[emptiest]
+    taint = {"key": "team", "value": "a", "effect": "NoSchedule"}
+    world.patch("nodes", "", emptiest, {"spec": {"taints": [taint]}})
+    container = {"name": "big", "image": "nginx:1.27", "resources": {"requests": {"cpu": "8"}}}
+    for team in "ab":
+        spec = {"containers": [container], "tolerations": [taint | {"value": team}]}
+        world.create("pods", {"metadata": {"name": team, "namespace": "default"}, "spec": spec})
+    world.run(2)
+    assert shown(world)["free"] == [free[emptiest], free[second]]

@@ -35,6 +35,7 @@ from core.lib.kube.pods import held_by, is_finished
 from core.lib.kube.podsummary import summary
 from core.lib.kube.quantities import milli, whole
 from core.lib.kube.storage import phase_of as volume_phase
+from core.lib.kube.taints import taints_of
 from core.lib.kube.times import parse_timestamp
 from core.lib.kube.unknown_images import UNKNOWN_IMAGE
 from core.lib.kube.wellknown import NODE_LEASES, SERVICE_NAME, ZONE
@@ -52,6 +53,7 @@ def pod(obj: Obj) -> Compact:
     owner = owner_of(obj)
     optional = {
         "stand_in": is_true(obj, UNKNOWN_IMAGE),
+        "tolerations": queue_of(obj) == "unschedulable" and obj["spec"].get("tolerations"),
         "finished": is_finished(obj),
         "backoff": found.word.endswith("CrashLoopBackOff") and restart_wait(status),
         "revision": owner.startswith(("StatefulSet/", "DaemonSet/")) and labels_of(obj).get(HASH_LABEL),
@@ -103,6 +105,7 @@ def node(obj: Obj) -> Compact:
         "mem": whole(room.get("memory", "0")),
         "pods": whole(room.get("pods", "0")),
         "warn_at": node_deadline(obj),
+        **({"taints": taints} if (taints := taints_of(obj)) else {}),
         **({"zone": zone} if zone else {}),
         **({"version": version} if version != VERSION else {}),
     }
