@@ -1,5 +1,6 @@
 // Reads a snapshot and a report from standard input, and prints the marks of the Cluster view. See test_node_marks.py.
 import { readFileSync } from 'node:fs';
+import { drawEtcdCard } from '../../../static/js/draw/etcd.js';
 import { setReport, withTones } from '../../../static/js/incidents/report.js';
 import { WHOLE, layout } from '../../../static/js/layout.js';
 import { colorClass } from '../../../static/js/marks/pod.js';
@@ -12,7 +13,19 @@ const { snapshot, report, isSecret } = JSON.parse(readFileSync(0, 'utf8'));
 setReport(report);
 const state = { ...withTones(fromSnapshot(snapshot, 0)), isSecret };
 const traffic = summarizeTraffic(snapshot.traffic, snapshot.now);
-const { nodes, services } = layout(state, 1366, 900, { ...WHOLE, level: 'components', traffic });
+const plan = layout(state, 1366, 900, { ...WHOLE, level: 'components', traffic });
+const { nodes, services } = plan;
+const etcd = {}; // by subject and by key, the attributes of each element of its card
+const penOf = (subject) => ({
+  el: (key, tag, attributes) => ((etcd[subject] ??= {})[key] = attributes),
+  rect: (key, x, y, w) => penOf(subject).el(key, 'rect', { x, w }),
+  circle: (key, x, y, r, classes, more = {}) => penOf(subject).el(key, 'circle', more),
+  path: (key, d) => penOf(subject).el(key, 'path', { d }),
+  text() {},
+  group: (key, attributes, paint) => paint(penOf(subject)),
+  button: (key, opens, says, classes, paint) => paint(penOf(opens)),
+});
+drawEtcdCard(penOf(''), state, plan, { time: snapshot.now });
 const byName = (list, valueOf) => Object.fromEntries(list.map((each) => [each.name, valueOf(each)]));
 const cards = nodes.flatMap(({ pods }) => pods);
 const shown = {
@@ -23,6 +36,7 @@ const shown = {
     Boolean(replica.is_old),
     colorClass(replica.workload),
   ]),
+  etcd,
   backoffs: byName(cards, ({ backoff }) => backoff?.due),
   timers: byName(nodes, ({ head }) => head.labels.find(({ timer }) => timer)?.timer.due),
   gauges: byName(nodes, ({ name }) => scarcest(state, name)),

@@ -10,6 +10,7 @@ from core.lib.kube.objects import is_deleting, is_true, key_of
 from core.lib.kube.pods import held_by, node_of
 from core.lib.kube.podsummary import summary
 from core.lib.kube.quantities import milli
+from core.simulator.engine.lifecycle.status import etcd_status
 from core.web.dashboard.marks.pods import color_class, name_of, replica_of
 from core.web.dashboard.outlook import report_of
 from tests.support.analysis.why.outlook import get
@@ -105,3 +106,24 @@ def test_the_free_room_is_that_of_the_nodes_that_a_pod_tolerates():
         world.create("pods", {"metadata": {"name": team, "namespace": "default"}, "spec": spec})
     world.run(2)
     assert shown(world)["free"] == [free[emptiest], free[second]]
+
+
+def test_the_shortest_election_timer_wins_and_the_gauge_counts_the_members():
+    world = clusters.two_tiers()
+    first = etcd_status(world.cluster)["leader"]
+    card = shown(clusters.after(world, 0.2, f"kill {first}"))["etcd"]
+    left, winner = min((marks["left"]["data-due"], subject) for subject, marks in card.items() if "left" in marks)
+    world.run(left - 0.15)
+    assert not etcd_status(world.cluster)["leader"]
+    world.run(0.3)
+    second = etcd_status(world.cluster)["leader"]
+    assert winner == f"member/{second}"
+
+    card = shown(world)["etcd"]
+    assert card[winner]["icon"]["href"].endswith("#crown")
+    assert "halted" in card[f"member/{first}"]
+    assert sum(key.startswith("segment") for key in card["etcd/"]) == 2
+
+    card = shown(clusters.after(world, 5, f"kill {second}"))["etcd"]
+    assert not etcd_status(world.cluster)["quorum"]
+    assert sum(key.startswith("segment") for key in card["etcd/"]) == 1
