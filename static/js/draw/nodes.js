@@ -28,9 +28,9 @@ export function beliefOf(state, name) {
 
 /** The labels of a node's card as one text, in fewer and fewer words. */
 export function describeStatus(belief) {
-  const labels = statusOf(belief, []).map(({ texts }) => texts);
-  const brief = labels.map((texts) => texts.at(-1));
-  return [labels.map(([text]) => text).join(', '), brief.join(', '), ...brief.toReversed()];
+  const [[word], ...problems] = statusOf(belief, []).map(({ texts }) => texts.toReversed());
+  const [full, brief] = [problems.map((texts) => texts.at(-1)), problems.map(([text]) => text)];
+  return [[word, ...full].join(', '), [word, ...brief].join(', '), ...(belief.tone === 'bad' ? [] : brief), word];
 }
 
 /** The box of a node, and the button that `drawHead(pen)` fills. */

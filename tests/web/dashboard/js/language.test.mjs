@@ -16,7 +16,7 @@ test('one and many', () => {
 
 test('a condition gets shorter, and keeps the word that Kubernetes has for it', () => {
   const dead = { node: node({ word: 'NotReady', since: 1 }), machine: 'stopped', beat: 9, cut: [], tone: 'bad', now: 10 };
-  assert.deepEqual(describeStatus(dead), ['API: NotReady, ausgeschaltet', 'NotReady, ausgeschaltet', 'ausgeschaltet', 'NotReady']);
+  assert.deepEqual(describeStatus(dead), ['NotReady, ausgeschaltet', 'NotReady, ausgeschaltet', 'NotReady']);
 });
 
 test('what is read is German, what is sent is not', () => {

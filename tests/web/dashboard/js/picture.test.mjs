@@ -91,7 +91,7 @@ test('a condition in few words never says what is not so', () => {
   const well = { node: node(), machine: 'running', beat: 9, cut: [], tone: 'ok', now: 130 };
   assert.deepEqual(describeStatus(well), ['Ready', 'Ready', 'Ready']);
   const dead = { ...well, node: node({ word: 'NotReady', since: 1 }), machine: 'stopped', tone: 'bad' };
-  assert.deepEqual(describeStatus(dead), ['API: NotReady, powered off', 'NotReady, powered off', 'powered off', 'NotReady']);
+  assert.deepEqual(describeStatus(dead), ['NotReady, powered off', 'NotReady, powered off', 'NotReady']);
 });
 
 test('a volume says where it is, or why it is nowhere', () => {
