@@ -35,24 +35,10 @@ export function clock(seconds, digits = 1) {
 const RANDOM = '[bcdfghjklmnpqrstvwxz2456789]';
 const DRAWN = new RegExp(`^(.+?)(?:-${RANDOM}{8,10})?-(${RANDOM}{5})$`);
 
-/**
- * A pod's name as [what it is, which one]: "web-7c9f8d-x2k4p" of ReplicaSet/web-7c9f8d → ["web", "x2k4p"].
- * Without its owner it is told from the letters.
- */
-export function podName(name, owner) {
-  const [kind, of] = (owner || '').split('/');
-  if (of && name.startsWith(`${of}-`)) {
-    return [kind === 'ReplicaSet' ? of.replace(/-[a-z0-9]{5,10}$/, '') : of, name.slice(of.length + 1)];
-  }
-  const drawn = owner ? null : DRAWN.exec(name);
+/** The workload and the suffix of a Pod of which only the name is known. For any other, see model/replicas.js. */
+export function podName(name) {
+  const drawn = DRAWN.exec(name);
   return drawn ? [drawn[1], drawn[2]] : [name, ''];
-}
-
-/** The Pod `namespace/name` as the event log names it: "web x2k4p". A name that is not generated stays whole. */
-export function shortPodName(key, owner) {
-  const name = key.slice(key.indexOf('/') + 1);
-  const [base, which] = podName(name, owner);
-  return /^\d{0,4}$/.test(which) ? name : `${base} ${which}`;
 }
 
 /** Who a username is, as a short word: "system:node:worker-1" → "worker-1". */

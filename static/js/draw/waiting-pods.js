@@ -9,16 +9,16 @@ import { drawPod } from '../marks/pod.js';
 import { isSecret } from '../model/hidden.js';
 import { unplaced } from '../model/objects.js';
 import { refusal, shortageOf } from '../model/work.js';
-import { shortPodName } from '../words.js';
+import { shortPodName } from '../model/replicas.js';
 import { fit, width } from './letters.js';
 
 const [CAPTION, GAUGE] = [230, 40]; // the width that further Pods leave to the first, and the least width of its gauge
 
 /** @type {(pen: Pen, state: State, key: string, box: Box, drawMore?: (pen: Pen) => void) => void} */
 function drawWaitingPod(pen, state, key, { x, y, w, h }, drawMore) {
-  const { word, tone, owner } = state.tables.pods.get(key);
+  const { word, tone } = state.tables.pods.get(key);
   const says = tr('Pod {pod}, waiting for a node: {queue}', { pod: key, queue: word });
-  const replica = { ...replicaOf(state, key), subject: `pod/${key}`, title: `${shortPodName(key, owner)} ${word}` };
+  const replica = { ...replicaOf(state, key), subject: `pod/${key}`, title: `${shortPodName(state, key)} ${word}` };
   pen.button(`pod-${key}`, `pod/${key}`, says, `pod ${tone} queued`, (/** @type {Pen} */ inside) => {
     inside.rect('area', x, y, w, h, 6, 'area');
     drawPod(inside, 'pod', { ...replica, state: 'starting' }, { x: x + h / 2, y: y + h / 2, r: h / 2 - 1 });
@@ -51,8 +51,8 @@ const isRefused = (state, key) => !isSecret(state) && state.tables.pods.get(key)
 
 /** @type {(pen: Pen, state: State, key: string, box: Box) => void} */
 function drawReason(pen, state, key, { x, y, w }) {
-  const { word, owner } = state.tables.pods.get(key);
-  const name = fit([shortPodName(key, owner), replicaOf(state, key).workload], w, 'small strong');
+  const { word } = state.tables.pods.get(key);
+  const name = fit([shortPodName(state, key), replicaOf(state, key).workload], w, 'small strong');
   const shortage = isRefused(state, key) && shortageOf(state, key);
   const reasons = isRefused(state, key) ? reasonsOf(state, key, shortage) : [];
   const note = fit([...reasons.map((reason) => `${word}: ${reason}`), word], w, 'small strong');

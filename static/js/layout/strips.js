@@ -4,9 +4,10 @@ import { width } from '../draw/letters.js';
 import { whereabouts } from '../draw/volumes.js';
 import { tr } from '../language.js';
 import { storage, unplaced } from '../model/objects.js';
+import { shortPodName } from '../model/replicas.js';
 import { hasStuckPods } from '../model/work.js';
 import { workloadParts } from '../parts/names.js';
-import { called, clamp, shortPodName } from '../words.js';
+import { called, clamp } from '../words.js';
 import { box, inLines } from './rhythm.js';
 import { serviceCards } from './service-cards.js';
 
@@ -223,14 +224,8 @@ function waitingPods(state) {
   /** @type {string[]} */
   const keys = unplaced(state);
   const cards = keys.map((key) => {
-    const { word, tone, owner } = state.tables.pods.get(key);
-    return {
-      subject: `pod/${key}`,
-      name: shortPodName(key, owner),
-      note: word,
-      tone,
-      says: tr('Pod {pod}', { pod: key }),
-    };
+    const { word: note, tone } = state.tables.pods.get(key);
+    return { subject: `pod/${key}`, name: shortPodName(state, key), note, tone, says: tr('Pod {pod}', { pod: key }) };
   });
   return { kind: 'Pod', subject: 'scheduler/', label: tr('No node yet'), cards, isTransient: !hasStuckPods(state) };
 }

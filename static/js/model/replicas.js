@@ -24,6 +24,9 @@ export function nameOf(key, pod) {
   return parts;
 }
 
+/** @type {(state: import('../layout/types.js').State, key: string) => string} */
+export const shortPodName = ({ tables }, key) => nameOf(key, tables.pods.get(key)).join(' ').trim();
+
 /**
  * Returns whether a Pod's workload has a newer revision, and then the number of its own, if that is known.
  * @type {(state: import('../layout/types.js').State, key: string) => {is_old?: boolean, letter?: string}}

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { nearest } from '../../../../static/js/keys.js';
 import { moment } from '../../../../static/js/story.js';
+import { nameOf } from '../../../../static/js/model/replicas.js';
 import { clock, letter, podName, span } from '../../../../static/js/words.js';
 
 test('arrows go to the nearest thing in their direction', () => {
@@ -20,8 +21,8 @@ test('a span is said as in panels', () => {
 test('words', () => {
   assert.equal(clock(252.38), '00:04:12.3');
   assert.deepEqual([252.38, 4509.8, 36000].map(moment), ['04:12.3', '1:15:09', '10:00:00']);
-  assert.deepEqual(podName('web-7c9f8d5b4-x2k4p', 'ReplicaSet/web-7c9f8d5b4'), ['web', 'x2k4p']);
-  assert.deepEqual(podName('db-0', 'StatefulSet/db'), ['db', '0']);
+  assert.deepEqual(podName('web-7c9f8d5b4-x2k4p'), ['web', 'x2k4p']);
+  assert.deepEqual(nameOf('default/db-0', { owner: 'StatefulSet/db' }), ['db', '0']);
 });
 
 
