@@ -16,10 +16,9 @@ const SIGNS = { '·': 288, '…': 864, '–': 500, ä: 562, ö: 600, ü: 591, Ä
 const SIGN = 840; // any other: arrows, crosses, letters of other scripts
 
 export const SMALLEST = 12; // nothing is written smaller
-export const SIZES = { big: 16, small: SMALLEST, tiny: SMALLEST, label: SMALLEST };
+export const SIZES = { big: 16, small: SMALLEST, tiny: SMALLEST };
 const SIZE = 13;
 const STRONG = 1.04; // bold letters are as much wider
-const SPACED = 0.075; // of a label's type size, after each letter
 const MONO = 0.58;
 
 const KNOWN_MAX = 20_000;
@@ -40,10 +39,9 @@ function measured(text, classes) {
   const named = classes.split(' ');
   const size = SIZES[named.find((name) => SIZES[name])] ?? SIZE;
   if (named.includes('mono')) return text.length * MONO * size;
-  const isLabel = named.includes('label');
   let sum = 0;
   for (const letter of text) sum += INTER[letter.codePointAt(0) - FIRST] ?? SIGNS[letter] ?? SIGN;
-  return (sum / 1000) * size * (isLabel || named.includes('strong') ? STRONG : 1) + (isLabel ? text.length * SPACED * size : 0);
+  return (sum / 1000) * size * (named.includes('strong') ? STRONG : 1);
 }
 
 /** The first of `texts`, the longest first, that fits into `room` pixels; the last one cut to it when none does. */

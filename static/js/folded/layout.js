@@ -37,7 +37,7 @@ export function layoutFolded(state, width, height, view) {
     .filter(({ subject }) => subject.startsWith('node/'))
     .map((chip) => ({ ...chip, name: chip.subject.slice('node/'.length), pods: [] }));
   const area = box(x, y, w, h);
-  return { ...plan, mode: 'folded', detail: 1, isFar: false, isWired: true, nodes, area, strips: [], stops: [[area]] };
+  return { ...plan, mode: 'folded', detail: 1, isWired: true, nodes, area, strips: [], stops: [[area]] };
 }
 
 /** @type {(groups: Group[], pane: Pane) => number} */

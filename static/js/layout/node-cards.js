@@ -160,7 +160,6 @@ export function layoutNodeCards(state, area, view) {
     folding: step.fold,
     bestStep,
     detail: 1,
-    isFar: false,
     machines: { names: foldable.map(({ name }) => name), isExpanded: Boolean(expanded?.has('control-plane')) },
     ...placeGrid(grid, area),
   };

@@ -90,7 +90,7 @@ function asCards(state, cells, zoom, hasParts) {
       if (!card) break;
       boxes.push({ ...cell, card, pods: card.pods });
     }
-    if (boxes.length === cells.length) return { mode: 'zoomed', podStyle: 'small', detail, isFar: false, boxes };
+    if (boxes.length === cells.length) return { mode: 'zoomed', podStyle: 'small', detail, boxes };
   }
   return null;
 }

@@ -6,7 +6,7 @@ const SHOWN_IN = {
   members: ['etcd', 'apiserver', 'top'], election: ['etcd'], leader: ['etcd', 'apiserver', 'top'], quorum: ['etcd', 'apiserver', 'top'], verdict: ['etcd', 'top'], revision: ['etcd'],
   components: ['apiserver', 'controllers', 'scheduler', 'nodes', 'top'], faults: ['etcd', 'nodes', 'top'], failures: ['controllers', 'scheduler', 'nodes', 'top'], uses: ['nodes'],
   requests: ['apiserver'], rate: ['apiserver'], stages: ['apiserver'],
-  loops: ['controllers'], cloud: ['controllers'], decision: ['scheduler'], rests: ['scheduler'], runtime: ['nodes'], proxies: ['nodes'],
+  loops: ['controllers'], cloud: ['controllers'], decision: ['scheduler'], rests: ['scheduler'], proxies: ['nodes'],
   story: ['story'], programme: ['health'], isDrill: ['health', 'etcd', 'services'],
 };
 

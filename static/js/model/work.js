@@ -1,11 +1,11 @@
-// What the components did last: control loops, the scheduler, container runtimes. Pure.
-import { QUEUES, RECONCILE, RUNTIME, SCHEDULE, SCHEDULE_BACKOFF, STATES } from '../events.gen.js';
+// What the components did last: control loops and the scheduler. Pure.
+import { QUEUES, RECONCILE, SCHEDULE, SCHEDULE_BACKOFF, STATES } from '../events.gen.js';
 import { tr, trc } from '../language.js';
 import { actingState } from './components.js';
 import { unplaced } from './objects.js';
 
 export const begin = ({ loops }) => ({
-  loops: new Map(Object.entries(loops).flatMap(([family, names]) => names.map((name) => [name, { family, key: '', note: '', writes: 0, at: 0 }]))), cloud: null, decision: null, runtime: new Map(), rests: new Map(),
+  loops: new Map(Object.entries(loops).flatMap(([family, names]) => names.map((name) => [name, { family, key: '', note: '', writes: 0, at: 0 }]))), cloud: null, decision: null, rests: new Map(),
 });
 
 export const CLOUD = 'cloud-controller-manager'; // its control loops share one chip
@@ -23,7 +23,6 @@ export const told = {
   [SCHEDULE]: (state, entry) => (isOld(entry, state.decision) ? {} : { decision: entry }),
   /** Who went into back-off; who has left it is forgotten. */
   [SCHEDULE_BACKOFF]: (state, { pod, until, at }) => ({ rests: new Map([...state.rests].filter(([, end]) => end > at)).set(pod, until) }),
-  [RUNTIME]: (state, entry) => (isOld(entry, state.runtime.get(entry.node)) ? {} : { runtime: new Map(state.runtime).set(entry.node, entry) }),
 };
 
 /** The scheduler's queues that are not empty, the active one first: [[name, pods]]; '' is that of another scheduler. */
