@@ -1,7 +1,8 @@
 // The plots above the timeline: success rate and mean latency of each Service that got requests, on the timeline's axis.
 import { fit, width as widthOf } from './draw/letters.js';
 import { failuresOf, failureText } from './incidents/figures.js';
-import { decimal, tr } from './language.js';
+import { tr } from './language.js';
+import { latencyText } from './model/service-traffic.js';
 import { Scene } from './scene.js';
 import { outages, plotted, steps, total, within } from './series.js';
 import { called, clamp, span } from './words.js';
@@ -16,10 +17,7 @@ const FLAT = 10; // milliseconds at the top of the latency plot, at least
 /** Rounded down, so that only a Service without a failure shows 100 %. Pure. */
 export const successRate = ({ requests, failed }) => (requests ? `${Math.floor((100 * (requests - failed)) / requests)} %` : '–');
 
-export function latency({ requests, millis }) {
-  if (!requests) return '–';
-  return millis < 1000 ? `${decimal(millis, millis < 10 ? 1 : 0)} ms` : `${decimal(millis / 1000, 1)} s`;
-}
+export const latency = ({ requests, millis }) => (requests ? latencyText(millis) : '–');
 
 export class Plots {
   constructor(root, page) {
