@@ -24,11 +24,11 @@ const FAR_INTERVAL = 150; // milliseconds between two drawings of very many node
 /** The changes that can move something. */
 const PLACED_BY = ['etcd', ...STRIPS];
 
-/** A part of the control plane has one region, whether it is open or closed. */
+/** A part of the control plane has one region, whether it is open or closed. The two stack their shapes differently, so they share none. */
 function part(name, drawOpen, drawClosed = () => {}) {
   const draw = (pen, state, plan, now) => {
     if (!plan[name]) return;
-    if (!plan.open.includes(name)) return plan.isControlFolded || drawClosed(pen, state, plan, now);
+    if (!plan.open.includes(name)) return plan.isControlFolded || pen.group('closed', {}, (inside) => drawClosed(inside, state, plan, now));
     drawOpen(pen, state, plan, now);
     drawToggle(pen, name, plan[name], true);
   };
@@ -65,18 +65,11 @@ export class Stage {
     const plan = layout(state, size[0], size[1], view);
     const isMoved = !this.plan || signature(plan) !== signature(this.plan);
     if (this.plan && plan.level !== this.plan.level) this.scene.clear();
-    else if (this.plan && Boolean(plan.ring) !== Boolean(this.plan.ring)) this.restartEtcd();
-    if (this.plan && plan.mode !== this.plan.mode) this.keepFocus();
+    if (this.plan && (plan.mode !== this.plan.mode || Boolean(plan.ring) !== Boolean(this.plan.ring))) this.keepFocus();
     this.plan = plan;
     if (isMoved) this.svg.setAttribute('viewBox', [plan.seen.x, plan.seen.y, plan.seen.w, plan.seen.h].map((value) => Math.round(100 * value) / 100).join(' '));
     this.laidOutAt = performance.now();
     return this.paint(state, now, isMoved ? null : changes);
-  }
-
-  /** The ring and the card stack their shapes in different orders. */
-  restartEtcd() {
-    this.keepFocus();
-    this.scene.region('etcd', () => {});
   }
 
   /** The focus stays on its subject when another element replaces the one that has it. */
