@@ -7,8 +7,8 @@ const SPECK = 3.5; // below this radius, a Pod is a square without an outline, w
 
 export const isCrowd = (state) => state.tables.pods?.size >= CROWD;
 
-/** Whether the Pods of this plan are drawn here, and not as elements. */
-export const hasSharedPaths = (state, plan) => plan.hasTiles && (plan.isFar || isCrowd(state));
+/** Whether the Pods are large enough to point at, and too many for an element each. */
+export const hasSharedPaths = (state, plan) => plan.mode === 'compact' && isCrowd(state);
 
 const tenths = (value) => Math.round(10 * value) / 10;
 const square = (x, y, side) => `M${tenths(x)} ${tenths(y)}h${side}v${side}h${-side}z`;
@@ -20,7 +20,7 @@ export function drawShapes(pen, circles, replicas) {
   for (const [index, { x, y, r }] of circles.entries()) {
     const { workload, is_old: isOld, state } = replicas[index];
     const look = `${state} ${colorClass(workload)}${isOld ? ' is-old' : ''}${r < SPECK ? ' speck' : ''}`;
-    const center = { x: Math.round(x), y: Math.round(y), r };
+    const center = { x: Math.round(x), y: Math.round(y), r: tenths(r) };
     paths.set(look, (paths.get(look) ?? '') + (r < SPECK ? square(x - r, y - r, tenths(2 * r)) : hexagon(center)));
     if (state === 'failed' && r >= SPECK) crosses += cross({ ...center, r: 0.36 * r });
   }

@@ -27,8 +27,8 @@ export function beliefOf(state, name) {
 }
 
 /** The labels of a node's card as one text, in fewer and fewer words. */
-export function describeStatus(belief) {
-  const [[word], ...problems] = statusOf(belief, []).map(({ texts }) => texts.toReversed());
+export function describeStatus(belief, stopped = []) {
+  const [[word], ...problems] = statusOf(belief, stopped).map(({ texts }) => texts.toReversed());
   const [full, brief] = [problems.map((texts) => texts.at(-1)), problems.map(([text]) => text)];
   return [[word, ...full].join(', '), [word, ...brief].join(', '), ...(belief.tone === 'bad' ? [] : brief), word];
 }

@@ -5,7 +5,7 @@ import { drawGroups } from '../folded/draw.js';
 import { WHOLE, layout } from '../layout.js';
 import { nodeNames } from '../model/objects.js';
 import { moveBoundPods } from '../nodes/arrivals.js';
-import { drawPodButton, drawTiles } from '../nodes/tiles.js';
+import { drawPodButton, drawSmallTiles, drawTile } from '../nodes/tiles.js';
 import { drawToggle } from '../parts/buttons.js';
 import { drawPartLinks } from '../parts/links.js';
 import { drawControlPlane, drawProcesses } from './control-plane.js';
@@ -96,7 +96,7 @@ export class Stage {
   }
 
   drawPointed() {
-    const pod = this.pointer && !this.plan.isFar && hasSharedPaths(this.state, this.plan) && podAt(this.plan, this.pointer);
+    const pod = this.pointer && hasSharedPaths(this.state, this.plan) && podAt(this.plan, this.pointer);
     this.scene.region('pointed', (pen) => pod && drawPodButton(pen, this.state, pod, false));
   }
 }
@@ -107,11 +107,12 @@ const signature = (plan) => JSON.stringify([
 
 function drawNodes(pen, state, plan, now) {
   if (plan.groups) return;
+  const draw = plan.mode === 'compact' ? drawTile : drawNodeCard;
   if (!nodeNames(state).length) pen.text('none', plan.area.x + plan.area.w / 2, plan.area.y + plan.area.h / 2, tr('no worker nodes: all Pods stay Pending'), 'mute middle');
   pen.group(plan.mode, { transform: plan.detail === 1 ? null : `scale(${1 / plan.detail})` }, (all) => {
-    if (plan.hasTiles) return drawTiles(all, state, plan, now.time);
+    if (plan.isFar) return drawSmallTiles(all, state, plan.nodes);
     for (const spot of plan.nodes) {
-      all.group(spot.name, { class: 'born', role: 'group', 'aria-label': tr('node {node}', { node: spot.name }) }, (inside) => drawNodeCard(inside, state, plan, spot.card ?? spot, now.time));
+      all.group(spot.name, { class: 'born', role: 'group', 'aria-label': tr('node {node}', { node: spot.name }) }, (inside) => draw(inside, state, plan, spot.card ?? spot, now.time));
     }
   });
 }

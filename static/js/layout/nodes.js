@@ -74,8 +74,11 @@ export function layoutNodes(state, area, { zoom, seen, hasParts }) {
   const cards = zoom > 1 && cells.length <= FAR && asCards(state, cells, zoom, hasParts);
   if (cards) return cards;
   const isFar = cells.length > FAR || compactHeight(w * zoom, places) > h * zoom;
-  const boxes = cells.map((cell) => ({ ...cell, ...fillTile(within(cell, zoom), state.placed.get(cell.name) ?? [], places, isFar) }));
-  return { mode: isFar ? 'tile' : 'compact', detail: zoom, isFar, hasTiles: true, boxes };
+  const boxes = cells.map((cell) => ({
+    ...cell,
+    ...fillTile(within(cell, zoom), state.placed.get(cell.name) ?? [], places, isFar),
+  }));
+  return { mode: isFar ? 'tile' : 'compact', detail: zoom, isFar, boxes };
 }
 
 /**

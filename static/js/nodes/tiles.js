@@ -6,11 +6,12 @@
 import { POWER, drawPowerButton } from '../cards/power.js';
 import { drawCaption } from '../cards/card.js';
 import { SIGNS, statusStyle } from '../cards/status.js';
-import { drawShapes, hasSharedPaths } from '../draw/crowd.js';
+import { drawShapes, isCrowd } from '../draw/crowd.js';
 import { fit, width } from '../draw/letters.js';
 import { beliefOf, describeStatus, drawNodeBox, partOn, partState, podCount, podStatus } from '../draw/nodes.js';
 import { STATES } from '../events.gen.js';
 import { tr } from '../language.js';
+import { stoppedComponent } from '../layout/node-cards.js';
 import { MARGIN, PARTS } from '../layout/node-head.js';
 import { NAME_HEIGHT } from '../layout/nodes.js';
 import { replicaOf } from '../layout/pod-groups.js';
@@ -21,27 +22,23 @@ import { nodeTimer } from './timers.js';
 import { drawThinUsage } from './usage.js';
 
 const MARK = 17; // the width of a component's dot, or of the timer
-const WIDTHS = { power: 116, timer: 134, components: 184 }; // from which a tile has them
+const WIDTHS = { power: 116, timer: 134, components: 176 }; // from which a tile has them
 
 /** @param {Box} place */
 const circleIn = ({ x, y, w }) => ({ x: x + w / 2, y: y + w / 2, r: 0.42 * w });
 
-/** @type {(pen: Pen, state: State, plan: Plan, now: number) => void} */
-export function drawTiles(pen, state, plan, now) {
-  /** @type {Tile[]} */
-  const tiles = plan.nodes;
+/**
+ * The Pods of all small tiles share their paths.
+ * @type {(pen: Pen, state: State, tiles: Tile[]) => void}
+ */
+export function drawSmallTiles(pen, state, tiles) {
   const replicas = tiles.flatMap((tile) => {
     const belief = beliefOf(state, tile.name);
     const own = tile.pods.map(({ key }) => replicaOf(state, key, belief));
-    const paint = (/** @type {Pen} */ inside) => drawLargeTile(inside, state, plan, tile, belief, now);
-    if (plan.isFar) drawSmallTile(pen, tile, belief, own);
-    else pen.group(tile.name, { role: 'group', 'aria-label': tr('node {node}', { node: tile.name }) }, paint);
+    pen.group('tiles', {}, (/** @type {Pen} */ inside) => drawSmallTile(inside, tile, belief, own));
     return own;
   });
-  if (!hasSharedPaths(state, plan)) return;
-  const circles = tiles.flatMap(({ pods }) => pods.map(circleIn));
-  const key = tiles.map(({ name }) => name).join(' '); // a new key keeps the Pods above a new tile
-  pen.group(`${key} Pods`, {}, (/** @type {Pen} */ inside) => drawShapes(inside, circles, replicas));
+  drawShapes(pen, tiles.flatMap(({ pods }) => pods).map(circleIn), replicas);
 }
 
 /**
@@ -53,8 +50,9 @@ function drawSmallTile(pen, { name, head, room: { x, y, w, h } }, belief, pods) 
   const unhealthy = count ? [tr('{count} unhealthy', { count })] : [];
   const says = [tr('node {node}', { node: name }), describeStatus(belief)[0], podCount(pods), ...unhealthy].join(', ');
   const tone = belief.isBroken ? 'bad' : belief.tone;
-  const button = { role: 'button', tabindex: -1, 'data-inspect': `node/${name}`, 'aria-label': says, 'data-says': says };
-  pen.rect(name, x, y, w, h, Math.min(CORNER.chip, h / 4), 'hit tile card', { ...button, 'data-tone': tone });
+  const data = { 'data-inspect': `node/${name}`, 'data-says': says, 'data-tone': tone };
+  const button = { role: 'button', tabindex: -1, 'aria-label': says, ...data };
+  pen.rect(name, x, y, w, h, Math.min(CORNER.chip, h / 4), 'hit tile card', button);
   if (head < NAME_HEIGHT) return;
   const notes = tone === 'ok' ? [podCount(pods), String(pods.length)] : [SIGNS[tone]];
   const title = fit([name, name.split('-').at(-1), ''], w - MARGIN, 'small');
@@ -65,9 +63,11 @@ function drawSmallTile(pen, { name, head, room: { x, y, w, h } }, belief, pods) 
 
 /**
  * The timer and the gauge appear when you zoom in, because each change of them repaints the Pods.
- * @type {(pen: Pen, state: State, plan: Plan, tile: Tile, belief: Belief, now: number) => void}
+ * @type {(pen: Pen, state: State, plan: Plan, tile: Tile, now: number) => void}
  */
-function drawLargeTile(pen, state, plan, { name, room, pods }, belief, now) {
+export function drawTile(pen, state, plan, { name, room, pods }, now) {
+  const belief = beliefOf(state, name);
+  const stopped = stoppedComponent(state, name);
   const y = room.y + 20;
   const timer = plan.detail > 1 && room.w >= WIDTHS.timer && nodeTimer(state, name, belief);
   const parts = plan.layers.components && room.w >= WIDTHS.components && belief.machine !== 'absent' ? PARTS : [];
@@ -76,9 +76,10 @@ function drawLargeTile(pen, state, plan, { name, room, pods }, belief, now) {
   drawNodeBox(pen, state, { name, ...room }, belief, (/** @type {Pen} */ inside) => {
     const place = { x: room.x + MARGIN, y, room: end - room.x - MARGIN, font: 'small strong' };
     inside.rect('area', room.x + 4, y - 15, place.room + 4, 30, CORNER.chip, 'area');
-    drawCaption(inside, place, name, describeStatus(belief), belief.tone);
+    drawCaption(inside, place, name, describeStatus(belief, stopped), stopped.length ? 'bad' : belief.tone);
   });
-  if (room.w >= WIDTHS.power) drawPowerButton(pen, state, state.components.get(`node/${name}`), { x: right + 15, y, r: 10 });
+  if (room.w >= WIDTHS.power)
+    drawPowerButton(pen, state, state.components.get(`node/${name}`), { x: right + 15, y, r: 10 });
   if (timer) drawTimer(pen, timer, { x: right - 7, y, r: 6 }, now);
   if (plan.detail > 1) drawThinUsage(pen, state, name, room);
   for (const [index, [kind, label]] of parts.entries()) {
@@ -91,7 +92,9 @@ function drawLargeTile(pen, state, plan, { name, room, pods }, belief, now) {
     };
     pen.button(kind, `component/${kind}/${name}`, `${label} ${partOn(name, status)}`, `part ${kind} ${status}`, paint);
   }
-  if (!hasSharedPaths(state, plan)) for (const place of pods) drawPodButton(pen, state, place, true);
+  const replicas = isCrowd(state) && pods.map(({ key }) => replicaOf(state, key, belief));
+  if (replicas) drawShapes(pen, pods.map(circleIn), replicas);
+  else for (const place of pods) drawPodButton(pen, state, place, true);
 }
 
 /** @type {(pen: Pen, state: State, place: Tile['pods'][number], hasShape: boolean) => void} */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
-import { drawTiles } from '../../../../static/js/nodes/tiles.js';
+import { drawSmallTiles } from '../../../../static/js/nodes/tiles.js';
 import { beside, boxOf, touch } from '../../../../static/js/labels.js';
 import { layoutRing } from '../../../../static/js/layout/ring.js';
 import { along, route } from '../../../../static/js/ways.js';
@@ -15,7 +15,7 @@ test('name and count share a tile of any width without touching', () => {
       for (const pods of [0, 7, 110]) {
         const state = fromSnapshot(snapshot({ nodes: 1, nameOf: () => name, pods: { 'default/web': pod(name) } }), 0);
         const tile = { name, head: 17, room: { x: 0, y: 0, w, h: 40 }, pods: Array(pods).fill({ key: 'default/web' }) };
-        const found = drawn((pen) => drawTiles(pen, state, { isFar: true, nodes: [tile] }, 0));
+        const found = drawn((pen) => drawSmallTiles(pen, state, [tile]));
         assert.deepEqual(collisions(found), [], `${name} at ${w}`);
         if (w > 50) assert.ok(name.endsWith(found.words[0].text), `${name} has no name at ${w}`);
       }
