@@ -20,7 +20,7 @@ beforeEach(() => {
 
 function opened() {
   const drawn = [];
-  const picture = { postponed: [], isDrawn: null, forget() {}, draw: (state) => drawn.push(state), move() {}, topbar: { tick() {} } };
+  const picture = { postponed: [], isDrawn: null, forget() {}, draw: (state) => drawn.push(state), move() {}, showDelay() {}, topbar: { tick() {} } };
   const play = new Play(picture, { isLive: () => true, known: (wall) => wall }, () => {});
   play.begin(snapshot());
   return { play, drawn };
