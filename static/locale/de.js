@@ -1,6 +1,5 @@
 // Written by `make messages`.
 globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
-"partitioned from {peer}": "getrennt von {peer}",
 "no quorum": "kein Quorum",
 "requests fail": "Anfragen scheitern",
 "yes": "ja",
@@ -138,7 +137,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "all verbs": "alle Verben",
 "no access": "kein Zugriff",
 "cut off from {peer}": "von {peer} getrennt",
-"heartbeat {time} ago": "Heartbeat vor {time}",
 "restarted {count}×": [
 "{count} Neustart",
 "{count} Neustarts"
@@ -231,7 +229,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{state}, not scheduling": "{state}, kein Scheduling",
 "{state}, {count} unscheduled": "{state}, {count} ohne Node",
 "{state}: not serving requests": "{state}: beantwortet keine Anfragen",
-"Pod {pod}": "Pod {pod}",
 "no heartbeats: election pending": "keine Heartbeats: Wahl steht an",
 "no heartbeats: the first member to time out starts an election": "keine Heartbeats: Der erste Timeout löst eine Wahl aus",
 "no quorum: no election possible": "kein Quorum: keine Wahl möglich",
@@ -261,13 +258,8 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "impaired": "gestört",
 "stale": "veraltet",
 "node {node}": "Node {node}",
-"no machine": "keine Maschine",
-"not registered yet": "noch nicht registriert",
 "on {node}, {state}": "auf {node}, {state}",
-"seen {time} ago": "gesehen vor {time}",
-"{condition} for {time}": "{condition} seit {time}",
-"{count} unhealthy": "{count} nicht in Ordnung",
-"{time} ago": "vor {time}",
+"Pod {pod}": "Pod {pod}",
 "select to show each Pod": "auswählen, um jeden Pod zu sehen",
 "no worker nodes: all Pods stay Pending": "keine Worker-Nodes: Alle Pods bleiben Pending",
 "Clients": "Clients",
@@ -377,6 +369,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Open in the inspector": "Im Inspektor öffnen",
 "Impact report": "Auswirkungsbericht",
 "API: Ready for {time} more": "API: noch {time} Ready",
+"no machine": "keine Maschine",
 "Show fewer": "Weniger zeigen",
 "mirror Pod": "Mirror-Pod",
 "static Pod": "statischer Pod",
@@ -402,6 +395,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Failing Pod": "Fehlerhafter Pod",
 "Leader of etcd": "Leader von etcd",
 "Node that is cut off": "Vom Netz getrennter Node",
+"Object with an incident": "Objekt mit einem Vorfall",
 "Pod of an older revision": "Pod einer älteren Revision",
 "Pod that has not started": "Noch nicht gestarteter Pod",
 "Pod that is not ready": "Pod, der nicht bereit ist",
@@ -414,6 +408,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Replicas, with one missing": "Replicas, von denen eine fehlt",
 "Requests; red ones fail": "Anfragen; rote schlagen fehl",
 "Share of a limit; line: usage": "Anteil an einem Limit; die Linie ist die Nutzung",
+"Stand-in for an unknown image": "Platzhalter für ein unbekanntes Image",
 "Stopped component": "Gestoppte Komponente",
 "Stopped node": "Gestoppter Node",
 "Terminating or completed Pod": "Pod, der endet oder fertig ist",
@@ -463,6 +458,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "against a node\u0004volume": "Volume",
 "against a node\u0004volume in use": "Volume belegt",
 "against a node\u0004volumes": "Volumes",
+"{count} unhealthy": "{count} nicht in Ordnung",
 "proxies {count} Service": [
 "leitet {count} Service",
 "leitet {count} Services"
