@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+import orjson
 import pytest
 
 from core.analysis.readmodel.secrecy import CAUSES
@@ -62,7 +63,7 @@ def test_the_pod_that_fails_requests_leaves_its_stack_and_counts_them():
     assert shares == {cards[broken].id: 1, cards[healthy].id: 0}
 
     prediction = responses_of(world, "application.json?hide_fields=true")["/clusters/demo/application.json"]
-    assert b'"count":2' in prediction
+    assert sorted(card["count"] for card in orjson.loads(prediction)["cards"]) == [1, 1, 2]
 
     exercise = document_of(replace(view, hidden={CAUSES: "hidden"}), Query())
     assert sorted(card.count for card in exercise.cards) == [1, 1, 2]
