@@ -18,9 +18,9 @@ def test_one_key_breaks_the_cluster_on_the_first_screen(machine: Machine, page: 
     expect(page.locator("#live")).to_be_in_viewport(ratio=1)
     frame.locator("body").evaluate("(body) => { body.dataset.kept = 'yes' }")
 
-    page.get_by_role("button", name="Kill the leader").press("Enter")
+    frame.get_by_role("button", name="Kill etcd-0").press("Enter")
     expect(frame.locator("#quorum")).to_contain_text("2 of 3")
-    expect(page.get_by_role("button", name="Restart etcd")).to_be_focused()
+    expect(frame.get_by_role("button", name="Restart etcd-0")).to_be_focused()
     page.keyboard.press("Enter")
     expect(frame.locator("#quorum")).to_contain_text("3 of 3")
     expect(frame.locator("body")).to_have_attribute("data-kept", "yes")  # the updates did not reload the frame
@@ -42,6 +42,10 @@ def test_a_small_laptop_shows_start_and_every_topic_without_scrolling(machine: M
     page.goto(f"http://127.0.0.1:{machine.port}/")
     expect(page.locator("form[action='/learn/continue/'] button")).to_be_in_viewport(ratio=1)
     expect(page.locator("#live")).to_be_in_viewport(ratio=0.95)
+    page.evaluate("localStorage['cluster-viz.level'] = 'components'")
+    page.reload()
+    for target in ("etcd-0", "node/worker-1"):
+        expect(page.frame_locator("#live-frame").get_by_role("button", name=f"Kill {target}")).to_be_in_viewport()
     page.goto(f"http://127.0.0.1:{machine.port}/learn/")
     expect(page.get_by_role("list", name="Topics")).to_be_in_viewport(ratio=1)
 

@@ -28,7 +28,6 @@ class Card:
     miniature: Miniature
     ready: int
     pods: int
-    pods_by_node: dict[str, int]
     running: int
     asleep: float | None
     waits: str
@@ -45,7 +44,6 @@ def card_of(cluster: Cluster) -> Card:
         miniature=miniature(status["etcd"]["members"], status["nodes"], tones),
         ready=sum(node["ready"] for node in status["nodes"]),
         pods=sum(map(len, tones.values())),
-        pods_by_node={node: len(found) for node, found in tones.items()},
         running=sum(tone.startswith("ok ") for found in tones.values() for tone in found),
         asleep=None if cluster.asleep is None else WallClock().wall() - cluster.asleep,
         waits=str(ChaosExperiment.running(cluster.pk) or "") if cluster.asleep else "",

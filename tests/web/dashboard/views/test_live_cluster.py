@@ -1,4 +1,4 @@
-"""The home page shows one cluster live, with buttons that break it."""
+"""The home page shows one cluster live."""
 
 import re
 
@@ -15,11 +15,6 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 def shown(client: Client) -> list[str]:
     return re.findall(r'src="/clusters/([\w-]+)/\?beside"', client.get("/").text)
-
-
-def buttons(client: Client) -> list[tuple[str, str]]:
-    page = client.get("/", headers={"HX-Request": "true"}).text
-    return re.findall(r'data-verb="(\w+)"\s+data-target="(\S+)"', page)
 
 
 def test_without_a_cluster_one_click_starts_one(client: Client) -> None:
@@ -47,24 +42,6 @@ def test_an_instructor_is_not_invited_to_break_a_lab_or_another_users_cluster(cl
     client.post("/labs/why-three/")
     assert Cluster.objects.count() == 2
     assert shown(client) == []
-
-
-def test_each_button_kills_and_then_restarts(client: Client) -> None:
-    world = World("demo", workers=2)
-    spec = {"nodeName": "worker-2", "containers": [{"name": "web", "image": "nginx"}]}
-    world.create(
-        "pods", {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web", "namespace": "default"}, "spec": spec}
-    )
-    kills = buttons(client)
-    (leader,) = [
-        member["name"]
-        for member in client.get("/api/clusters/demo/status").json()["etcd"]["members"]
-        if member["role"] == "leader"
-    ]
-    assert kills == [("kill", "node/worker-2"), ("kill", leader)]
-    for verb, target in kills:
-        assert client.post("/clusters/demo/do/fault", {"verb": verb, "target": target}).status_code == 204
-    assert buttons(client) == [("restart", "node/worker-2"), ("restart", leader)]
 
 
 def test_the_home_page_may_have_a_frame_but_not_be_in_one(client: Client) -> None:
