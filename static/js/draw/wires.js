@@ -1,7 +1,7 @@
 // The wires between the API server and everything that talks to it, at every level.
 import { STATES } from '../events.gen.js';
 import { endpointLink } from '../layout/links.js';
-import { CORNER, GAP } from '../layout/rhythm.js';
+import { GAP } from '../layout/rhythm.js';
 import { componentState, cutFrom } from '../model/components.js';
 import { wireClass } from '../model/links.js';
 import { related } from '../model/relations.js';
@@ -37,10 +37,6 @@ export function drawEndpointLinks(pen, state, plan) {
   const keysOf = (kind) => subjects.filter((subject) => subject.startsWith(kind)).map((subject) => subject.slice(kind.length));
   const curves = keysOf('service/').flatMap((service) => keysOf('pod/').map((pod) => endpointLink(plan, service, pod)));
   for (const path of new Set(curves.filter(Boolean).map(pathData))) pen.path(path, path, 'wire endpoint');
-  const pods = new Set(curves.some(Boolean) ? keysOf('pod/') : []);
-  for (const { keys, x, y, w, h } of plan.nodes.flatMap((node) => node.pods)) {
-    if (keys.some((key) => pods.has(key))) pen.rect(keys[0], x, y, w, h, CORNER.chip, 'endpoint-ring');
-  }
 }
 
 /** One wire for all of many nodes. */
