@@ -100,9 +100,14 @@ class Pen {
 
   /** A group of its own; what `paint` draws goes inside. */
   group(key, attributes, paint, words = this.words) {
-    const element = this.el(key, 'g', attributes);
-    paint(new Pen(this.region, this.named, element, `${this.prefix}${key}/`, words));
-    return element;
+    const pen = this.inside(key, attributes, words);
+    paint(pen);
+    return pen.parent;
+  }
+
+  /** Returns the pen of a new group. */
+  inside(key, attributes = {}, words = this.words) {
+    return new Pen(this.region, this.named, this.el(key, 'g', attributes), `${this.prefix}${key}/`, words);
   }
 
   /**

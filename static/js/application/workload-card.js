@@ -42,11 +42,8 @@ const linesOf = (text, room) =>
 export function sized(card, widthMax, [rate, ...problems]) {
   if (card.icon === 'users') return { ...card, size: { width: WIDTH_USERS, height: TITLE } };
   const title = textWidth(card.name, 'strong') + Math.min(ICONS_MAX, iconsOf(card).length) * ICON;
-  const width = clamp(
-    Math.ceil(LEFT + title + RIGHT + 4),
-    Math.min(widthMax, WIDTH_MIN - (card.isFolded ? 2 * ICON : 0)),
-    widthMax,
-  );
+  const widthMin = WIDTH_MIN - (card.isFolded ? 2 * ICON : 0);
+  const width = Math.min(widthMax, Math.max(widthMin, Math.ceil(LEFT + title + RIGHT + 4)));
   const room = width - LEFT - RIGHT;
   const notes = [...new Set([card.tone ? card.status : '', ...problems, rate])].filter(Boolean);
   const note = notes.find((text) => wrap(text, Infinity).width + slotsWidth(card, 2 * SLOT) <= room);
@@ -54,17 +51,12 @@ export function sized(card, widthMax, [rate, ...problems]) {
   return { ...card, note, lines, size: { width, height: TITLE + lines.length * LINE + marksHeight(card.marks) } };
 }
 
-/** @type {(pen: Pen, box: CardBox) => void} */
-export function drawWorkload(pen, { card, width, height }) {
+/** @type {(pen: Pen, box: CardBox, attributes: object) => void} The attributes are those of its button. */
+export function drawWorkload(pen, { card, width, height }, attributes) {
   const services = kindsOf(card).find(([{ kind }]) => kind === 'Service');
   const x = services ? PORT : 0;
-  const facts = [
-    card.kind,
-    card.group,
-    card.status,
-    ...(card.figures ?? []),
-    ...(card.badges ?? []).map(({ title }) => title),
-  ];
+  const { figures = [], badges = [] } = card;
+  const facts = [card.kind, card.group, card.status, ...figures, ...badges.map(({ title }) => title)];
   const says = [...new Set(facts)].filter(Boolean);
   const paint = (/** @type {Pen} */ head) => {
     head.el('title', 'title', {}, [card.workload || card.name, ...says].join('\n'));
@@ -75,7 +67,6 @@ export function drawWorkload(pen, { card, width, height }) {
     } else drawContent(head, card, width);
     if (!services && !card.icon) drawIcon(head, card.kind, { x: 8, y: TITLE / 2, size: 16 }, colorClass(card.workload));
   };
-  const attributes = { id: `head:${encodeURIComponent(card.id)}`, 'data-contains': card.subjects.join(' ') };
   pen.rect('room', x, 0, width - x, height, 10, `room${card.is_affected ? ' is-affected' : ''}`);
   pen.button('head', card.subject, says.join(', '), 'head', paint, attributes);
   if (services) drawPort(pen, card, services);
@@ -91,13 +82,13 @@ function drawContent(pen, card, width) {
   const noteWidth = textWidth(note, styleOf(note));
   const pods = { x: LEFT - 2, y: 24, w: slotsWidth(card, room - noteWidth), h: SLOT - 2 };
   pen.text('name', LEFT, 18, name, 'strong');
-  if (slots) pen.group('pods', {}, (/** @type {Pen} */ own) => drawSlots(own, slots, pods));
+  if (slots) drawSlots(pen.inside('pods'), slots, pods);
   for (const [index, line] of lines.entries())
     pen.text(`line-${index}`, right, 52 + index * LINE, fit(line, room + PORT, styleOf(line)), `${styleOf(line)} end`);
   for (const mark of marks) {
     const text = blockSize(mark).width > room ? '' : mark.text;
     const place = { x: LEFT, y: TITLE + lines.length * LINE - 2, w: room };
-    pen.group('queue', {}, (/** @type {Pen} */ own) => drawBlock(own, { ...mark, text }, place, 0));
+    drawBlock(pen.inside('queue'), { ...mark, text }, place, 0);
   }
   const above = Math.floor((room - textWidth(name, 'strong')) / ICON);
   const below = slots && !note ? Math.floor((room - pods.w) / ICON) : 0;
@@ -106,8 +97,7 @@ function drawContent(pen, card, width) {
   pen.text('note', right, 37, note || standIn || (slots ? '' : fit(card.kind, room, 'small')), `${styleOf(note)} end`);
   for (const [index, [{ kind, tone }]] of icons.slice(0, above + below).entries()) {
     const [column, y] = index < above ? [index, 14] : [index - above, 33];
-    const place = { x: right - 14 - column * ICON, y, size: 14 };
-    pen.group(`icon-${index}`, {}, (/** @type {Pen} */ own) => drawIcon(own, kind, place, tone || 'plain'));
+    drawIcon(pen.inside(`icon-${index}`), kind, { x: right - 14 - column * ICON, y, size: 14 }, tone || 'plain');
   }
 }
 
