@@ -288,11 +288,8 @@ function placeHorizontally(slots) {
     const gap = column[0].column % 2 ? GAP.label : isBeforeLabel ? 2 * GAP.label : GAP.columns;
     const leavesFrame = links.some(([own, other]) => own.slot.group !== other.slot.group);
     const isTight = column.some(({ card }) => card?.isFolded && card.badges);
-    x +=
-      width +
-      (isTight ? GAP.tight : gap) +
-      Math.min(GAP.steep, Math.round(rise / (isTight ? 8 : 4))) +
-      (leavesFrame ? FRAME.side : 0);
+    const forSlope = Math.min(GAP.steep, Math.round(rise / (isTight ? 8 : 4)));
+    x += width + (isTight ? GAP.tight : gap) + forSlope + (leavesFrame ? FRAME.side : 0);
   }
 }
 

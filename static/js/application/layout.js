@@ -104,15 +104,9 @@ function inPane(layout, pane, folding, before) {
   const size = { width: layout.width + 2 * MARGIN, height: layout.height + 2 * MARGIN };
   const scale = clamp(Math.floor(scaleOf(size, pane, pane.scaleMax) * 20) / 20, 1, before?.scale ?? Infinity);
   const free = { x: Math.max(0, pane.width - size.width * scale), y: Math.max(0, pane.height - size.height * scale) };
-  const [x, y] = [Math.min(free.x, before?.offset.x ?? free.x / 2), Math.min(free.y, before?.offset.y ?? free.y / 2)];
-  return {
-    ...moved(layout, MARGIN, MARGIN),
-    ...size,
-    scale,
-    folding,
-    fits: scaleOf(size, pane) >= 1,
-    offset: { x, y },
-  };
+  const wanted = before?.offset ?? { x: free.x / 2, y: free.y / 2 };
+  const offset = { x: Math.min(free.x, wanted.x), y: Math.min(free.y, wanted.y) };
+  return { ...moved(layout, MARGIN, MARGIN), ...size, scale, folding, offset, fits: scaleOf(size, pane) >= 1 };
 }
 
 /** @type {(graph: Graph, width: number) => Layout} */

@@ -73,10 +73,9 @@ export class ApplicationView {
     listenInPicture(this.svg, (/** @type {string} */ _, /** @type {SVGElement} */ hit) => this.activate(hit));
     this.scroller.addEventListener('scroll', () => follow());
     this.bar.back.addEventListener('click', () => this.show(null));
-    this.root.addEventListener(
-      'keydown',
-      ({ key }) => key === 'Escape' && !inspector.subject && this.detail && this.show(null),
-    );
+    this.root.addEventListener('keydown', ({ key }) => {
+      if (key === 'Escape' && !inspector.subject && this.detail) this.show(null);
+    });
     for (const button of this.bar.levels) button.addEventListener('click', () => this.chooseDistance(button.value));
     on('levelchange', () => this.show(null));
     on('feed:batch', (batch) => inspector.at === null && this.schedule.onBatch(batch));
@@ -195,18 +194,10 @@ export class ApplicationView {
       isEdited: this.rowsAtCursor(card).length > 0,
     }));
     const before = this.layout;
-    const setting = String([
-      width,
-      height,
-      zoom,
-      this.content.cards.map((card) => [card.is_open, card.is_subject]),
-      ...this.opened,
-    ]);
-    const layout = layOut(
-      { ...content, cards },
-      { width: width / zoom, height: height / zoom, scaleMax: SCALE_MAX },
-      setting === this.setting ? before : null,
-    );
+    const choices = this.content.cards.map((card) => [card.is_open, card.is_subject]);
+    const setting = String([width, height, zoom, choices, ...this.opened]);
+    const pane = { width: width / zoom, height: height / zoom, scaleMax: SCALE_MAX };
+    const layout = layOut({ ...content, cards }, pane, setting === this.setting ? before : null);
     if (this.movesAway(this.content, layout.fits)) return;
     this.layout = layout;
     this.setting = setting;
@@ -259,10 +250,8 @@ export class ApplicationView {
     const hasIncident = this.incidentSubjects.length > 0;
     const isFar = this.level === 'traffic';
     this.bar.setDistance(this.level, Boolean(this.detail));
-    const notes = [
-      hasIncident && !(this.chosen || this.detail || isFar) ? tr('the objects of this incident') : '',
-      ...this.content.notes,
-    ];
+    const showsIncident = hasIncident && !(this.chosen || this.detail || isFar);
+    const notes = [showsIncident ? tr('the objects of this incident') : '', ...this.content.notes];
     this.bar.draw({ ...this.content, notes }, this.scope, selected, Boolean(this.chosen && presented.focus.length));
     this.bar.offer('incident', hasIncident && (this.chosen || isFar), isFar ? { focus: this.incidentSubjects } : null);
   }
