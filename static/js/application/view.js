@@ -12,7 +12,7 @@ import { typeFor } from '../layout/scale.js';
 import { level } from '../level.js';
 import { presented } from '../presentation.js';
 import { follow } from '../spotlight.js';
-import { chooseLevel } from '../top-bar/view-switch.js';
+import { isNearChosen } from '../top-bar/view-switch.js';
 import { Bar } from './bar.js';
 import { Distance } from './distance.js';
 import { draw } from './draw.js';
@@ -49,7 +49,6 @@ export class ApplicationView {
   panZoom = new PanZoom(this);
   /** @type {import('./bar.js').Scope | null} What the user has opened from the far distance. */
   detail = null;
-  isNearChosen = false;
   /** @type {import('./bar.js').Scope | null} What the user has chosen. It outlasts steps and scenes. */
   chosen = asked('namespace') ? { namespace: asked('namespace')?.replace(ALL_NAMESPACES, '') } : null;
   /** @type {Set<string>} The ids of the cards that the user has opened. */
@@ -76,7 +75,7 @@ export class ApplicationView {
     this.root.addEventListener('keydown', ({ key }) => {
       if (key === 'Escape' && !inspector.subject && this.detail) this.show(null);
     });
-    for (const button of this.bar.levels) button.addEventListener('click', () => this.chooseDistance(button.value));
+    for (const button of this.bar.levels) button.addEventListener('click', () => this.show(null));
     on('levelchange', () => this.show(null));
     on('feed:batch', (batch) => inspector.at === null && this.schedule.onBatch(batch));
     for (const type of ['feed:snapshot', 'step:changed', 'step:standing'])
@@ -86,13 +85,6 @@ export class ApplicationView {
     on('editor:cursor', (cursor) => this.setCursor(cursor));
     on('pane:closed', ({ name }) => name === 'editor' && this.setCursor(null));
     new ResizeObserver(() => requestAnimationFrame(() => this.fit())).observe(this.scroller, { box: 'border-box' });
-  }
-
-  /** @param {string} name */
-  chooseDistance(name) {
-    this.isNearChosen = name === 'application';
-    chooseLevel(name);
-    this.show(null);
   }
 
   /** @param {import('./bar.js').Scope | null} detail */
@@ -108,7 +100,7 @@ export class ApplicationView {
   /** Whether neither the user nor a lesson has chosen the distance. */
   get isAutomatic() {
     const { focus, request } = this.chosen ?? { focus: presented.focus };
-    return !(this.isNearChosen || this.detail || focus?.length || request || presented.hidesFields || IS_DEMO);
+    return !(isNearChosen || this.detail || focus?.length || request || presented.hidesFields || IS_DEMO);
   }
 
   get level() {

@@ -9,6 +9,9 @@ import { setParts } from '../parts/open.js';
 const MEMORY = 'cluster-viz.level';
 const ZOOMS = ['overview', 'components', 'internals']; // of the Cluster view
 
+/** Whether the user has selected Objects in the Application view. */
+export let isNearChosen = asked('distance') === 'near';
+
 export const rememberedLevel = () => kept(MEMORY);
 
 /**
@@ -49,6 +52,13 @@ function followLink({ target }) {
 export function bindLevelSwitch() {
   const buttons = document.getElementById('levels')?.querySelectorAll('button') ?? [];
   for (const button of buttons) button.addEventListener('click', () => chooseLevel(button.value));
+  // The Application view shows its bar before its script has loaded.
+  document.getElementById('application-bar')?.addEventListener('click', ({ target }) => {
+    if (!(target instanceof HTMLButtonElement && target.value)) return;
+    isNearChosen = target.value === 'application';
+    keepAsked('distance', isNearChosen ? 'near' : null);
+    chooseLevel(target.value);
+  });
   document.addEventListener('click', followLink);
   document.addEventListener('levelchange', () => {
     const pressed = isMatrix() ? MATRICES[0] : isApplication() ? 'application' : 'components';

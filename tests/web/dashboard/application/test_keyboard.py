@@ -94,7 +94,6 @@ def test_the_keys_reach_every_control_and_close_the_menu(view):
 
 
 def test_a_row_keeps_the_focus_and_gets_it_back_from_the_editor(view):
-    view.page.set_viewport_size({"width": 1920, "height": 1080})  # on a laptop, the rows of so many subjects fold
     view.show("fields")
     row = view.page.locator(f'[data-card="{SERVICE}"] [data-row="spec.ports.0.port"]')
     row.focus()

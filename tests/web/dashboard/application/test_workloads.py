@@ -161,3 +161,6 @@ def test_the_view_opens_far_and_then_follows_the_user() -> None:
         bar.get_by_role("button", name="Fit").click()
         expect(graph).to_be_in_viewport(ratio=1)
         assert requested[-1] == "=application"
+        page.reload()
+        cards.first.wait_for()
+        expect(graph.locator(".app-port")).to_have_count(0)
