@@ -21,9 +21,12 @@ export const isQuiet = ({ state }) => state === 'met' || state === 'unknown';
 /** @type {(graph: Graph, step: number) => Graph} */
 export function fold(graph, step) {
   const unmet = graph.edges.filter((edge) => !isQuiet(edge));
-  const cards = graph.cards.map((card) => {
+  const cards = graph.cards.map((whole) => {
+    if (whole.is_open || whole.isEdited) return whole;
+    const dropsMarks = graph.prefersRows && step > FOLD.nothing && whole.pods?.length;
+    const card = dropsMarks ? { ...whole, marks: whole.marks?.filter(({ tone }) => tone) } : whole;
     const [some, all] = card.is_subject ? [FOLD.unlinkedSubjectRows, FOLD.subjectRows] : [FOLD.unlinkedRows, FOLD.rows];
-    if (step < some || card.is_open || card.isEdited) return card;
+    if (step < some) return card;
     return foldCard(card, step < all ? graph.edges : unmet, step);
   });
   const rows = new Map(cards.map((card) => [card.id, card.rows.map(({ id }) => id)]));

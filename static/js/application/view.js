@@ -189,7 +189,8 @@ export class ApplicationView {
     const choices = this.content.cards.map((card) => [card.is_open, card.is_subject]);
     const setting = String([width, height, zoom, choices, ...this.opened]);
     const pane = { width: width / zoom, height: height / zoom, scaleMax: SCALE_MAX };
-    const layout = layOut({ ...content, cards }, pane, setting === this.setting ? before : null);
+    const prefersRows = Boolean(this.detail?.workload); // the user has asked for its fields
+    const layout = layOut({ ...content, cards, prefersRows }, pane, setting === this.setting ? before : null);
     if (this.movesAway(this.content, layout.fits)) return;
     this.layout = layout;
     this.setting = setting;

@@ -111,3 +111,10 @@ test('a card has the worst incident of its Pods and its folded owner', () => {
   const tones = [['pod'], ['pod', 'owner'], ['other']].map((subjects) => withIncident({ subjects }).incident);
   assert.deepEqual(tones, ['wait', 'bad', undefined]);
 });
+
+test('the Pods of an opened workload give up healthy marks before their fields', () => {
+  const failing = { ...GAUGE, tone: 'bad' };
+  const cards = [{ ...CARD, is_subject: true, pods: [{}], marks: [GAUGE, failing] }];
+  const [{ marks, rows }] = fold({ cards, edges: [], prefersRows: true }, FOLD.unlinkedRows).cards;
+  assert.deepEqual([marks, rows], [[failing], CARD.rows]);
+});
