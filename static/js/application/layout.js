@@ -118,8 +118,11 @@ function layOutWithin(graph, width) {
   return paired.cards.length < graph.cards.length ? separate(atOrigin(layOutConnected(paired))) : plain;
 }
 
-/** @param {Graph} graph */
-export const soleGroup = ({ cards, groups }) => groups.find(({ id }) => cards.every(({ group }) => group === id));
+/** @param {Graph} graph At the far distance, cards without a namespace, such as the users, are no reason for a frame. */
+export function soleGroup(graph) {
+  if (isFar(graph) && graph.groups.length === 1) return graph.groups[0];
+  return graph.groups.find(({ id }) => graph.cards.every(({ group }) => group === id));
+}
 
 /**
  * The place that a pane which scrolls must show: where a chain of broken lines ends, the first broken card, or else the first that waits.

@@ -78,3 +78,9 @@ test('a failure does not reorder workloads without calls', () => {
   const columns = (graph) => layOut(graph, BESIDE_INCIDENT).cards.map(({ x }) => x);
   assert.deepEqual(columns(failing), columns(healthy));
 });
+
+test('the only namespace has no frame, also if users call it', () => {
+  const graph = application(4, (index) => (index === 1 ? [0] : []));
+  const cards = graph.cards.map((card, index) => ({ ...card, group: index ? 'shop' : '' }));
+  assert.deepEqual(layOut({ ...graph, cards, groups: [{ id: 'shop', label: 'shop' }] }, WHOLE).frames, []);
+});
