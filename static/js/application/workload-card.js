@@ -84,7 +84,7 @@ function drawContent(pen, card, width) {
   pen.text('name', LEFT, 18, name, 'strong');
   if (slots) drawSlots(pen.inside('pods'), slots, pods);
   for (const [index, line] of lines.entries())
-    pen.text(`line-${index}`, right, 52 + index * LINE, fit(line, room + PORT, styleOf(line)), `${styleOf(line)} end`);
+    pen.text(`line-${index}`, right, 54 + index * LINE, fit(line, room + PORT, styleOf(line)), `${styleOf(line)} end`);
   for (const mark of marks) {
     const text = blockSize(mark).width > room ? '' : mark.text;
     const place = { x: LEFT, y: TITLE + lines.length * LINE - 2, w: room };
