@@ -71,11 +71,10 @@ export class ApplicationView {
     this.inspector = inspector;
     listenInPicture(this.svg, (/** @type {string} */ _, /** @type {SVGElement} */ hit) => this.activate(hit));
     this.scroller.addEventListener('scroll', () => follow());
-    this.bar.back.addEventListener('click', () => this.show(null));
     this.root.addEventListener('keydown', ({ key }) => {
       if (key === 'Escape' && !inspector.subject && this.detail) this.show(null);
     });
-    for (const button of this.bar.levels) button.addEventListener('click', () => this.show(null));
+    for (const button of [this.bar.back, ...this.bar.levels]) button.addEventListener('click', () => this.show(null));
     on('levelchange', () => this.show(null));
     on('feed:batch', (batch) => inspector.at === null && this.schedule.onBatch(batch));
     for (const type of ['feed:snapshot', 'step:changed', 'step:standing'])
