@@ -15,6 +15,12 @@ from tests.support.web.dashboard.recorded_site import web_server
 
 pytestmark = pytest.mark.slow
 
+PAINT = """(canvas) => {
+  const context = canvas.getContext('2d');
+  context.clearRect = () => {}; // or the next message would erase the square
+  context.fillRect(0, 0, 9, 9);
+}"""
+
 
 def test_allowed_site_shows_the_live_diagram_until_the_link_is_revoked(
     open_page: Page, machine: Machine, browser: Browser
@@ -95,11 +101,10 @@ def test_saved_diagram_looks_like_the_page(
 
 
 def test_saved_diagram_has_the_flows_and_what_the_canvas_draws(open_page: Page, tmp_path: Path) -> None:
-    open_page.emulate_media(reduced_motion="reduce")  # no moving message repaints the canvas
     choose_level(open_page, "internals")
     flows = open_page.locator("#picture [data-flow] .mark-dots")
     expect(flows).to_have_count(4)
-    open_page.locator("#overlay").evaluate("(canvas) => canvas.getContext('2d').fillRect(0, 0, 9, 9)")
+    open_page.locator("#overlay").evaluate(PAINT)
     diagram = ElementTree.parse(saved(open_page, "svg", tmp_path))
     dotted = {path.get("d") for path in diagram.findall(".//{*}path[@stroke-dasharray]")}
     assert {flow.get_attribute("d") for flow in flows.all()} <= dotted
