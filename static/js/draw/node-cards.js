@@ -34,13 +34,10 @@ export function drawNodeCard(pen, state, plan, node, now) {
   }
   const { usage } = node;
   if (usage && belief.node)
-    pen.group('usage', { 'data-opens': subject }, (/** @type {Pen} */ inside) =>
-      drawUsage(inside, state, name, usage, plan.level === 'internals'),
-    );
+    drawUsage(pen.inside('usage', { 'data-opens': subject }), state, name, usage, plan.level === 'internals');
   else drawThinUsage(pen, state, name, node);
-  pen.group('pods', {}, (/** @type {Pen} */ inside) => {
-    for (const card of node.pods) drawPodCard(inside, subject, card, now);
-  });
+  const inside = pen.inside('pods');
+  for (const card of node.pods) drawPodCard(inside, subject, card, now);
   if (!node.pods.length && plan.layers.objects)
     pen.text('empty', x + w / 2, (node.top + y + h) / 2 + 2, tr('no Pods'), 'small mute middle');
 }
@@ -56,13 +53,11 @@ function drawHead(pen, { x, y, w, head }, { machine, isBroken }, now) {
     const left = timer ? timer.due - Math.max(now, timer.start) : 0;
     const isCounting = left > 0 && text.includes('{time}');
     const clock = { 'data-text': `${text} `, 'data-due': timer?.due }; // incidents/figures.js keeps all countdowns equal
-    pen.group(key, {}, (/** @type {Pen} */ inside) => {
-      if (isCounting)
-        inside.text('wait', end, baseline, text.replace('{time}', span(left)), `${style} end timer`, clock);
-      else inside.text('text', end, baseline, text.includes('{time}') ? expired : text, `${style} end`);
-      if (icon) drawIcon(inside, icon, { x: end + 3, y: middle, size: 16 }, 'wait');
-      if (timer) drawTimer(inside, timer, { x: end + 11.5, y: middle, r: 6 }, now);
-    });
+    const inside = pen.inside(key);
+    if (isCounting) inside.text('wait', end, baseline, text.replace('{time}', span(left)), `${style} end timer`, clock);
+    else inside.text('text', end, baseline, text.includes('{time}') ? expired : text, `${style} end`);
+    if (icon) drawIcon(inside, icon, { x: end + 3, y: middle, size: 16 }, 'wait');
+    if (timer) drawTimer(inside, timer, { x: end + 11.5, y: middle, r: 6 }, now);
   }
 }
 

@@ -33,14 +33,12 @@ export function drawPod(pen, key, pod, { x, y, r }) {
     'data-pod-state': pod.state,
     'data-pod': pod.subject || null,
   };
-  const paint = (/** @type {Pen} */ inside) => {
-    if (pod.title) inside.el('title', 'title', {}, pod.title);
-    inside.path('shape', hexagon({ x, y, r }), 'replica-shape');
-    if (pod.state === 'failed') inside.path('cross', cross({ x, y, r: 0.36 * r }), 'replica-cross');
-    else if (r >= LETTER_RADIUS) {
-      const classes = `replica-letter strong middle ${r < 17 ? 'small' : 'big'}`;
-      inside.text('letter', x, y + 4.3, pod.letter || pod.workload.slice(0, 1), classes);
-    }
-  };
-  pen.group(key, attributes, paint, null);
+  const inside = pen.inside(key, attributes, null);
+  if (pod.title) inside.el('title', 'title', {}, pod.title);
+  inside.path('shape', hexagon({ x, y, r }), 'replica-shape');
+  if (pod.state === 'failed') inside.path('cross', cross({ x, y, r: 0.36 * r }), 'replica-cross');
+  else if (r >= LETTER_RADIUS) {
+    const classes = `replica-letter strong middle ${r < 17 ? 'small' : 'big'}`;
+    inside.text('letter', x, y + 4.3, pod.letter || pod.workload.slice(0, 1), classes);
+  }
 }

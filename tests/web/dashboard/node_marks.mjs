@@ -22,6 +22,7 @@ const penOf = (subject) => ({
   circle: (key, x, y, r, classes, more = {}) => penOf(subject).el(key, 'circle', more),
   path: (key, d) => penOf(subject).el(key, 'path', { d }),
   text() {},
+  inside: () => penOf(subject),
   group: (key, attributes, paint) => paint(penOf(subject)),
   button: (key, opens, says, classes, paint) => paint(penOf(opens)),
 });

@@ -17,6 +17,7 @@ function subjectsIn(state, plan) {
   const found = [];
   const pen = Object.fromEntries(['el', 'rect', 'circle', 'path', 'text'].map((name) => [name, () => {}]));
   pen.group = (key, attributes, paint) => paint(pen);
+  pen.inside = () => pen;
   pen.button = (key, subject, ...rest) => found.push(subject ?? '', ...(rest[3]?.['data-contains'] || '').split(' '));
   for (const [, draw] of REGIONS) draw(pen, state, plan, { time: state.now, hops: 0 });
   return found;

@@ -29,6 +29,7 @@ export function drawn(draw) {
       const left = / end\b|^end\b/.test(name) ? x - w : /\bmiddle\b/.test(name) ? x - w / 2 : x;
       found.words.push({ text: String(text), name, size, says, subject, ...box(left, y - size * 0.72, w, size * 0.72) });
     },
+    inside: () => pen(says, subject),
     group: (key, attributes, paint) => paint(pen(says, subject)),
     button: (key, opens, told, name, paint) => paint(pen(told, opens)),
   });

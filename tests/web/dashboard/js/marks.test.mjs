@@ -22,15 +22,15 @@ const CARD = { id: 'web', kind: 'Pod', name: 'web', status: '', tone: '', rows: 
 
 /** Returns the attributes of what a function draws, by key. */
 function drawn(draw, ...values) {
-  const shapes = {};
-  const pen = {
+  const penOf = (shapes) => ({
     rect: (key, x, y, w, h, rx, classes, more) => (shapes[key] = { x, w, ...more }),
     circle: (key, x, y, r, classes, more) => (shapes[key] = { ...more }),
     path: (key, d, classes, more) => (shapes[key] = { d, ...more }),
     text: (key, x, y, text) => (shapes[key] = { x, text }),
-    group: (key, attributes, paint) => (shapes[key] = { ...attributes, ...drawn(paint) }),
-  };
-  draw(pen, ...values);
+    inside: (key, attributes) => penOf((shapes[key] = { ...attributes })),
+  });
+  const shapes = {};
+  draw(penOf(shapes), ...values);
   return shapes;
 }
 

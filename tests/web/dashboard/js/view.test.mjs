@@ -70,7 +70,7 @@ test('a node that is a tile is one labeled button', () => {
   const [, draw] = REGIONS.find(([name]) => name === 'nodes');
   const buttons = [];
   const rect = (key, x, y, w, h, rx, className, attributes) => buttons.push(attributes);
-  const pen = { rect, path() {}, group: (key, attributes, paint) => paint(pen) };
+  const pen = { rect, path() {}, inside: () => pen, group: (key, attributes, paint) => paint(pen) };
   draw(pen, state, layout(state, 954, 628), { time: 0 });
   assert.equal(buttons.length, 400);
   assert.deepEqual([buttons[0].role, buttons[0]['data-inspect']], ['button', 'node/worker-1']);
