@@ -99,3 +99,9 @@ def test_counts_have_a_past_and_expire_without_displacing_other_entries(monkeypa
     monkeypatch.setattr(retention, "COUNTS_BYTES_MAX", 600)
     retention.forget_entries(cluster, world.now)
     assert 1 <= len(counts_between(cluster.pk, start, world.now)) <= 4
+
+
+def test_a_quiet_server_keeps_a_path_beside_one_with_many_clients() -> None:
+    busy = [exchange(1, client=f"default/{n}", weight=2) for n in range(99)]
+    (entry,) = written([*busy, exchange(1, pod="default/web-2")])
+    assert {path.pod for path in entry.paths} == {"default/web-1", "default/web-2"}

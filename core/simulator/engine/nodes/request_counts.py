@@ -105,6 +105,9 @@ class RequestCounts:
             RequestCount(*key[:3], round(self._millis[key] / n, 2), n) for key, n in sorted(self._requests.items())
         )
         paths = sorted((PathCount(*key, n) for key, n in self._paths.items()), key=_failures_first)
+        if len(paths) > PATHS_MAX:  # each server keeps a row, so that the diagram draws its flow
+            busiest = {(path.service, path.pod): path for path in reversed(paths)}
+            paths.sort(key=lambda path: path.outcome == Outcome.SUCCESS and path != busiest[path.service, path.pod])
         edges = tuple(merged_edges(self._grouped_edges(now))[:EDGES_MAX])
         transaction.record(RequestsCounted(self._start, self._end, tuple(counts), tuple(paths[:PATHS_MAX]), edges))
         for pending in (self._requests, self._millis, self._paths, self._edges):
