@@ -51,8 +51,9 @@ export function drawPodCard(pen, node, card, now) {
  * A ring shows the wait for the next restart. A triangle marks a Pod that fails although Kubernetes finds it healthy.
  * @type {(pen: Pen, card: Card, now: number) => void}
  */
-function drawShape(pen, { replicas, shapes: [shape], backoff, ...card }, now) {
-  const { x, y, r } = { ...shape, x: card.x + shape.x, y: card.y + shape.y };
+function drawShape(pen, card, now) {
+  const { replicas, shapes, backoff } = card;
+  const [x, y, r] = [card.x + shapes[0].x, card.y + shapes[0].y, shapes[0].r];
   const isWaiting = backoff && now < backoff.due;
   drawPod(pen, 'shape', replicas[0], { x, y, r: isWaiting ? 0.72 * r : r });
   if (isWaiting) drawTimer(pen, { ...backoff, tone: 'wait' }, { x, y, r }, now);
@@ -69,11 +70,11 @@ function drawMembers(pen, { keys, replicas, shapes, x, y }) {
 
 /**
  * Returns the status and the first note in one line, as far as they fit.
- * @type {(card: Card, room: number) => {text: string, style: string}}
+ * @type {(card: Card, room: number, status?: string, notes?: string[]) => {text: string, style: string}}
  */
-function statusLine(card, room) {
-  const { status, note } = card;
-  if (!status) return { text: fit([card.notes.join(' · '), note, ''], room, 'small'), style: 'small mute' };
+function statusLine(card, room, status = card.status, notes = card.notes) {
+  const [note = ''] = notes;
+  if (!status) return { text: fit([notes.join(' · '), note, ''], room, 'small'), style: 'small mute' };
   const style = statusStyle(card.failure ? 'bad' : toneOf(card));
   const texts = card.isDown ? [status, ''] : [note ? `${status} · ${note}` : status, status, briefly(status)];
   return { text: fit(texts, room, style), style };
@@ -85,14 +86,8 @@ function statusLine(card, room) {
  */
 function drawTileText(pen, card) {
   const { x, y, w, lines } = card;
-  const parts =
-    lines > 2
-      ? [
-          { ...card, note: '', notes: [] },
-          { ...card, status: '' },
-        ]
-      : [card];
-  const below = parts.map((part) => statusLine(part, w)).filter(({ text }) => text);
+  const rows = lines > 2 ? [statusLine(card, w, card.status, []), statusLine(card, w, '')] : [statusLine(card, w)];
+  const below = rows.filter(({ text }) => text);
   const top = y + (lines - below.length) * LINE - 4;
   drawName(pen, card, x + Math.max(0, w - nameWidth(card)) / 2, top, w);
   for (const [index, { text, style }] of below.entries())
@@ -117,7 +112,7 @@ function drawRowText(pen, card) {
  * @type {(pen: Pen, card: Card, x: number, y: number, room: number) => void}
  */
 function drawName(pen, card, x, y, room) {
-  const base = fit(card.base, room - nameWidth({ ...card, base: '' }), BOLD);
+  const base = fit(card.base, room - nameWidth({ base: '', suffix: card.suffix }), BOLD);
   pen.text('name', x, y, base, BOLD);
   pen.text('suffix', x + width(base, BOLD) + 4, y, card.suffix, 'small mute');
 }

@@ -19,7 +19,6 @@ import { namespaceOf } from '../model/subjects.js';
  * @property {string} word
  * @property {string[]} notes The most important first.
  * @property {string} status What is written out: a failure, or any status other than Running.
- * @property {string} note The first note that the status does not repeat.
  * @property {import('../marks/types.js').Replica[]} replicas The shape for each key.
  * @property {string} [failure] An injected fault or failing requests, of a Pod that Kubernetes finds healthy.
  * @property {{start: number, due: number}} [backoff]
@@ -33,7 +32,6 @@ import { namespaceOf } from '../model/subjects.js';
 
 /** How much is folded. Each degree includes those before it. */
 export const FOLD = { system: 0, machines: 1, replicas: 2, healthy: 3, failing: 4, pinned: 5 };
-const NO_NOTES = { notes: [], note: '' };
 
 /** @param {string} key */
 export const isSystemObject = (key) => namespaceOf(key) === 'kube-system';
@@ -107,7 +105,6 @@ export function podCard(state, key, belief, isPinned) {
     word,
     status,
     notes,
-    note: notes[0] ?? '',
     replicas: [replica],
     failure,
     backoff: belief.isBroken || state.isSecret ? undefined : pod.backoff,
@@ -163,7 +160,7 @@ function groupCard({ key, kind, members }) {
     ...first,
     key,
     keys: members.map((pod) => pod.key),
-    ...NO_NOTES,
+    notes: [],
     replicas: members.flatMap((pod) => pod.replicas),
     isGroup: true,
   };
@@ -185,6 +182,6 @@ function groupCard({ key, kind, members }) {
  */
 export function unfoldPods(pods) {
   const name = tr('Show fewer');
-  const button = { key: 'fold', keys: [], name, base: name, suffix: '', owner: '', tone: '', word: '', ...NO_NOTES };
+  const button = { key: 'fold', keys: [], name, base: name, suffix: '', owner: '', tone: '', word: '', notes: [] };
   return [...systemLast(pods), { ...button, status: '', replicas: [], isHealthy: true, isSystem: true, isGroup: true }];
 }

@@ -11,12 +11,12 @@ const PITCH = 14; // from one shape of a group to the next
 export const LONGEST_NAME = 230; // a longer one is truncated
 const BOLD = 'small strong';
 
-/** @param {PodCard} card */
+/** @param {{base: string, suffix: string}} card */
 export const nameWidth = ({ base, suffix }) => width(base, BOLD) + (suffix ? width(suffix, 'small') + 4 : 0);
 
 /** @param {PodCard} card */
 export const tileWidth = (card) =>
-  Math.min(LONGEST_NAME, Math.max(nameWidth(card), width(card.status, BOLD), width(card.note, 'small'))) + 2;
+  Math.min(LONGEST_NAME, Math.max(nameWidth(card), width(card.status, BOLD), width(card.notes[0] ?? '', 'small'))) + 2;
 
 /**
  * Returns the small shapes of a group, in lines that start at `x` and `y`.
