@@ -13,6 +13,7 @@ from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import held_by, node_of
 from core.lib.kube.quantities import counts, milli, whole, write_size
 from core.lib.kube.storage import DISK_DRIVER, VOLUMES, driver_of
+from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import tr, trc
 from core.web.dashboard.inspect.autoscaler.facts import metrics
 from core.web.dashboard.inspect.autoscaler.words import is_met
@@ -48,7 +49,9 @@ def usage(resource: str, view: ClusterView, pod: Obj) -> Iterator[Gauge]:
         limit = limit or counts(capacity(node_of(pod)))[resource]
         text, tone = _amount(resource, used), _tone(used, limit)
         is_throttled = server.usage.throttled >= THROTTLED and (server.lacks_cpu or not server.is_throttled_below_limit)
-        if resource == "cpu" and is_throttled:
+        if unknown_containers(pod) and not server.is_overloaded:  # the usage of an unknown image is invented
+            text, tone = _amount(resource, used) + ", " + tr("stand-in"), ""
+        elif resource == "cpu" and is_throttled:
             text, tone = tr("{usage}, throttled", usage=text), "bad" if server.is_overloaded else "wait"
         yield Gauge([Segment(used)], limit, bounds, label=_label(resource), text=text, tone=tone)
 

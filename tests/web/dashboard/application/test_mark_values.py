@@ -270,3 +270,12 @@ def test_objects_with_few_or_unusual_fields_are_drawn():
         assert "odd" in [card.name for card in traffic_map(view).cards]
         assert mark_rows(view, [], None)["rows"]
         assert all(detail_of(view, name).summary for name in part_names(view, 10))
+
+
+def test_the_invented_usage_of_a_stand_in_is_no_warning():
+    world, pod = web(), make_pod("unknown")
+    pod.spec["containers"] = [{"name": "app", "image": "example.com/app:1", "resources": {"limits": {"cpu": "1m"}}}]
+    world.create("pods", pod.obj())
+    world.run(40)
+    (cpu,) = marks(world, "pod/default/unknown#limits.cpu")
+    assert (cpu.text, cpu.tone) == ("1m, stand-in", "")
