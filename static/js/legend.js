@@ -17,7 +17,8 @@ const [CIRCLE, LINE] = [{ x: 34, y: 14, r: 12 }, 'M4 14h61'];
 const WEB = /** @type {const} */ ({ workload: 'web', state: 'ready', value: 1 });
 const DB = { ...WEB, workload: 'db' };
 const KINDS = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'Service', 'Ingress', 'ConfigMap', 'Secret'];
-const ICONS = [...KINDS, 'PersistentVolumeClaim', 'etcd', 'apiserver', 'scheduler', 'controller-manager'];
+const COMPONENTS = ['etcd', 'apiserver', 'scheduler', 'controller-manager', 'kubelet', 'containerd'];
+const ICONS = ['ReplicaSet', ...KINDS, 'PersistentVolumeClaim', ...COMPONENTS];
 
 /** @type {(look: Partial<import('./marks/types.js').Replica>) => Paint} */
 const pod = (look) => (pen) => drawPod(pen, 'pod', { ...WEB, ...look }, CIRCLE);
