@@ -17,7 +17,7 @@ workers: 1
 profile: classroom
 layout: terminal
 level: application
-focus: [service/default/catalog#, pod/default/catalog-*#resources]
+focus: [service/default/catalog#, pod/default/catalog-*#cpu]
 ---
 apiVersion: apps/v1
 kind: Deployment
