@@ -12,7 +12,7 @@ from core.lib.kube.pods import container_statuses
 from core.web.dashboard.application.cards import STACKS_MAX, Cards
 from core.web.dashboard.application.fields import is_named
 from core.web.dashboard.application.model import Card
-from core.web.dashboard.marks.model import Mark, Ticks, Timer, severity
+from core.web.dashboard.marks.model import Mark, Slots, Ticks, Timer, severity
 from core.web.dashboard.marks.pods import name_of
 from core.web.dashboard.marks.table import Use, failed_a_probe, uses_of
 
@@ -69,5 +69,5 @@ def _place(card: Card, mark: Mark, pod: str) -> None:
         card.rows[card.rows.index(row)] = replace(row, mark=mark)
     elif isinstance(mark, Timer):
         card.marks = [*card.marks, replace(mark, text=f"{pod}: {mark.text}") if pod else mark]
-    else:
+    elif mark != Slots([], 0, []):  # a workload without Pods needs no room for them
         card.marks = [*card.marks, replace(mark, label=f"{pod}: {mark.label}") if pod else mark]
