@@ -59,7 +59,7 @@ export function replicaOf(state, key, belief = beliefOf(state, state.tables.pods
   const pod = state.tables.pods.get(key);
   const { tone } = podStatus(state, key, pod, belief);
   const isUnready = tone === 'ok' && (/[uwx]/.test(pod.dots) || Number.isFinite(pod.warn_at));
-  const reported = isUnready ? 'unready' : STATES[tone];
+  const reported = isUnready || pod.word === 'NotReady' ? 'unready' : STATES[tone];
   return { workload: nameOf(key, pod)[0], state: tone === pod.tone ? reported : 'failed', ...revisionOf(state, key) };
 }
 
@@ -77,7 +77,7 @@ export function podCard(state, key, belief, isPinned) {
   const manifest = staticPodName(key, pod);
   const [base, suffix] = manifest ? [manifest, ''] : nameOf(key, pod);
   const replica = replicaOf(state, key, belief);
-  const isUnready = replica.state === 'unready';
+  const isUnready = tone === 'ok' && replica.state === 'unready';
   const isDown = tone === 'gone' && pod.tone === 'ok';
   const isBroken = state.tones ? state.tones[`pod/${key}`] === 'bad' : isDown;
   const fault = podFault(state, key);

@@ -26,7 +26,7 @@ def name_of(pod: Obj) -> tuple[str, str]:
 def replica_of(view: ClusterView, pod: Obj) -> Replica:
     """Return the shape of a Pod. On a node that is off, it has failed, whatever the API still reports."""
     word, key = summary(pod).word, key_of(pod)
-    state = STATES.get(tone_of(word), "starting")
+    state: PodState = "unready" if word == "NotReady" else STATES.get(tone_of(word), "starting")
     if word == "Running" and is_off(view, node_of(pod)):
         state = "failed"
     elif word == "Running" and is_ready(pod):
