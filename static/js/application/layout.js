@@ -40,7 +40,7 @@ export function layOut(graph, pane, before) {
 export const isFar = ({ cards }) => cards.some(({ badges }) => badges);
 
 /**
- * Moves the figures from the lines to the cards, then narrows the cards, and at last gives up the columns.
+ * Moves the figures from the lines to the cards, then narrows the cards, and at last gives up the frames and the columns.
  * @type {(graph: Graph, pane: Pane, before?: Fitted | null) => Fitted}
  */
 function farLayout(graph, pane, before) {
@@ -56,7 +56,8 @@ function farLayout(graph, pane, before) {
     const cards = graph.cards.map((card) => sized({ ...card, isFolded: step > 0 }, width, figuresOf(card)));
     return { ...graph, cards, edges };
   });
-  for (const candidate of hasColumns ? candidates : []) {
+  const unframed = graph.groups.length > 1 && edges.length ? [{ ...candidates[0], groups: [] }] : [];
+  for (const candidate of hasColumns ? [...candidates, ...unframed] : []) {
     layout = fitted(candidate, pane, FOLD.nothing, steady);
     if (layout.fits) return layout;
   }

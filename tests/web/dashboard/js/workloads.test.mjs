@@ -84,3 +84,12 @@ test('the only namespace has no frame, also if users call it', () => {
   const cards = graph.cards.map((card, index) => ({ ...card, group: index ? 'shop' : '' }));
   assert.deepEqual(layOut({ ...graph, cards, groups: [{ id: 'shop', label: 'shop' }] }, WHOLE).frames, []);
 });
+
+test('a low pane gives up the frames of namespaces before the columns', () => {
+  const graph = application(5, CALLERS['wide fan-out']);
+  const groups = ['default', 'ops'].map((id) => ({ id, label: id }));
+  const cards = graph.cards.map(({ id }, index) => ({ ...graph.cards[0], id, group: groups[index % 2].id }));
+  const layout = layOut({ ...graph, cards, groups }, { width: 930, height: 270 });
+  assert.ok(layout.fits);
+  assert.equal(new Set(layout.cards.map(({ x }) => x)).size, 2);
+});
