@@ -18,8 +18,19 @@ NEEDS = {
     r"election timeout|\bfollowers?\b": {"etcd"},
     r"admission controller rejects the|several stages|policy's verdict|`Forbidden` error": {"apiserver"},
     r"backs off|seconds without a heartbeat": {"node"},
-    r"\barrows?\b|users appear in the diagram": {"level traffic", "a Service's requests"},
-    r"\[\[(component|controllers|scheduler)/|\[\[term:scheduler": {"level components", "scheduler"},
+    r"ask for five replicas|its Pods now disagree": {"workload"},
+    r"\*\*PodDisruptionBudget|the diagram and the budget": {"card poddisruptionbudgets.policy"},
+    r"Both Pods of `?web`? run on": {"card node"},
+    r"what the quota counts|fit in the quota": {"card resourcequotas"},
+    r"who gets the CPU|use a whole CPU": {"field cpu"},
+    r"Each Pod has a \[\[term:readiness probe|Make the probe fail": {"field readinessProbe"},
+    r"run every (minute|day)": {"field schedule"},
+    r"\barrows?\b|\bred dots\b|requests in the diagram|users appear in the diagram": {
+        "level traffic",
+        "a Service's requests",
+    },
+    r"\[\[controllers/": {"level components", "highlight controllers/"},
+    r"\[\[(component|scheduler)/|\[\[term:scheduler": {"level components", "scheduler"},
     r"diagram shows this chain|right of its owner": {"level application"},
     r"\bthe (speed|clock)\b": {"control clock"},
     r"timeline": {"layout diagram"},
@@ -34,10 +45,12 @@ def shown_by(step: Step, controls: set[str]) -> set[str]:
     presentation = step.presentation
     shown = {f"layout {presentation.layout}", *(f"control {name}" for name in controls)}
     shown |= {part.partition("/")[0] for part in presentation.parts}
+    shown |= {f"highlight {subject}" for subject in presentation.highlight}
     if not any("/" in part for part in presentation.parts):  # such a part takes the place of the level
         shown |= {f"level {presentation.level}", "whole cluster"}
     if "level application" in shown:
         shown |= {f"field {name}" for subject in step.focus for name in subject.partition("#")[2].split("+")}
+        shown |= {f"card {subject.removeprefix('object/').partition('/')[0]}" for subject in step.focus}
         shown |= {"a Service's requests" for subject in step.focus if subject.startswith("service/")}
     return shown
 

@@ -12,9 +12,13 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.teaching.labs.model.step import Step
 from core.teaching.labs.parsing.text import THING
 from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.fields import is_named
 from core.web.dashboard.application.model import Card, Document
 from core.web.dashboard.application.objects import path_patterns
 from core.web.dashboard.application.traffic_map import traffic_map
+from core.web.dashboard.marks.model import Mark, Slots, Timer
+from core.web.dashboard.marks.table import TABLE
+from core.web.dashboard.marks.words import caption_of, details_of
 
 LAYOUT = Path(__file__).parents[4] / "static/js/application/layout.js"
 MEASURE = f"""
@@ -24,6 +28,21 @@ const layouts = JSON.parse(readFileSync(0, 'utf8')).map((each) => layOut(each, {
 console.log(JSON.stringify(layouts.map(({{ fits, folding }}) => [fits, folding])));
 """
 SHOWN = {
+    ("07-a-rollout-gone-wrong", "Four that answer", "end"): r"readinessProbe.*<ticks",
+    ("07-a-rollout-gone-wrong", "A slip of the finger", "end"): r"<slots 3 ready.* min. 3 available, max. 5>",
+    ("07-a-rollout-gone-wrong", "Back", "begin"): r"<timer progress deadline",
+    ("admin-node-maintenance", "budget", "end"): r"Node worker-2[\s\S]*<slots 2 ready.* min. 1 available>",
+    ("admin-node-maintenance", "stall", "end"): r"<slots 1 ready.* min. 1 available>",
+    ("admin-quotas", "defaults", "end"): r"ResourceQuota .*<gauge .*<gauge",
+    ("apps-init-containers", "helper", "end"): r"NotReady \(unready\)",
+    ("apps-jobs", "fail", "end"): r"<ticks 3 of 3 failures",
+    ("apps-jobs", "manual", "end"): r"<timer next run",
+    ("basics-deployments", "scale", "end"): r"<slots 4 ready, 0 not ready, 4 desired",
+    ("basics-probes", "readiness", "begin"): r"(?m)^Pod of Deployment web.*\nPod of Deployment web",
+    ("basics-probes", "unready", "end"): r"<ticks fails: not ready",
+    ("basics-services", "expose", "end"): r"2 Pods .*podIP: (\S+) .*podIP: (?!\1 )",
+    ("operations-resources", "overload", "end"): r"<gauge Queue.*<gauge CPU.* limit 200m>",
+    ("operations-resources", "neighbor", "end"): r"<gauge CPU: 3\d{3}m request 1900m>",
     ("04-nobody-overwrites-me", "The first sale", "end"): r"seats: 9 .*resourceVersion",
     ("11-one-packet", "New pods, old rules", "end"): r"DNAT[\s\S]*no Pod on this node",
     ("admin-cluster-upgrades", "kubelet", "end"): r"kubeletVersion: (\S+) [\s\S]*kubeletVersion: (?!\1)",
@@ -41,6 +60,9 @@ SHOWN = {
 }
 """What a picture must say, by lab, step and moment."""
 ANSWERS = {
+    ("07-a-rollout-gone-wrong", "A version that is not there", "begin"): r"min\. \d",
+    ("basics-namespaces", "usage", "begin"): r"<gauge",
+    ("basics-probes", "predict-readiness", "begin"): r"fails",
     ("admin-kustomize", "generate", "end"): r"Probe|listens",
     ("admin-kustomize", "patch", "begin"): r"Probe|listens",
     ("apps-ingress", "class", "begin"): r"available:",
@@ -111,17 +133,34 @@ class Pictures:
 
 
 def text_of(document: Document) -> str:
-    """Return a line for each card, frame, note and message."""
-    cards = (
-        " ".join([card.kind, card.name, card.status, *(f"{row.key} {row.value} {row.note}" for row in card.rows)])
-        for card in document.cards
-    )
+    """Return a line for each card, frame, note and message. A card's marks come last, as `<type text>`."""
+    cards = (" ".join(_words_of(card)) for card in document.cards)
     frames, messages = (group.label for group in document.groups), (edge.message for edge in document.edges)
     return "\n".join([*cards, *frames, *document.notes, *messages])
 
 
+def _words_of(card: Card) -> Iterator[str]:
+    yield from (card.kind, card.name, card.status, *(f"({pod.state})" for pod in card.pods))
+    yield from (f"{row.key} {row.value} {row.note}" for row in card.rows)
+    for mark in _marks_of(card):
+        caption = mark.text if isinstance(mark, Timer) else caption_of(mark, now=0)
+        yield f"<{mark.type} {caption} {details_of(mark)}>"
+
+
+def _marks_of(card: Card) -> list[Mark]:
+    return [*card.marks, *(row.mark for row in card.rows if row.mark)]
+
+
+def _has_field(card: Card, name: str) -> bool:
+    """A name stands for a row, or for a mark of the card's kind."""
+    paths = [row.id for row in card.rows]
+    if any(not isinstance(mark, Slots) for mark in _marks_of(card)):
+        paths += [path for use in TABLE if card.object.startswith(f"{use.resource}/") for path in use.fields.split()]
+    return any(is_named(path, [name]) for path in paths)
+
+
 def _shows(card: Card, subject: str) -> bool:
     names = filter(None, subject.partition("#")[2].split("+"))
-    has_fields = all(any(f".{name}." in f".{row.id}." for row in card.rows) for name in names)
+    has_fields = all(_has_field(card, name) for name in names)
     paths = () if card.is_missing else path_patterns(card.subjects)
     return has_fields and any(fnmatchcase(path, pattern) for path in paths for pattern in path_patterns([subject]))
