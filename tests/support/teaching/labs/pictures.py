@@ -41,7 +41,7 @@ SHOWN = {
     ("basics-probes", "readiness", "begin"): r"(?m)^Pod of Deployment web.*\nPod of Deployment web",
     ("basics-probes", "unready", "end"): r"<ticks fails: not ready",
     ("basics-services", "expose", "end"): r"2 Pods .*podIP: (\S+) .*podIP: (?!\1 )",
-    ("operations-resources", "overload", "end"): r"<gauge Queue.*<gauge CPU.* limit 200m>",
+    ("operations-resources", "overload", "end"): r"Queue .*<gauge[\s\S]*<gauge CPU.* limit 200m>",
     ("operations-resources", "neighbor", "end"): r"<gauge CPU: 3\d{3}m request 1900m>",
     ("04-nobody-overwrites-me", "The first sale", "end"): r"seats: 9 .*resourceVersion",
     ("11-one-packet", "New pods, old rules", "end"): r"DNAT[\s\S]*no Pod on this node",
