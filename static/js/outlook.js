@@ -24,7 +24,9 @@ const OPEN_QUESTION = 'article:is([data-kind="predict"], [data-hides-cause]):not
 
 /** @param {any} state the diagram's state */
 export const hidesOutlook = (state) =>
-  isHidden(state) || Boolean(document.getElementById('lab')?.querySelector(OPEN_QUESTION));
+  isHidden(state) ||
+  'prediction' in document.body.dataset ||
+  Boolean(document.getElementById('lab')?.querySelector(OPEN_QUESTION));
 
 export class OutlookLine {
   /** @param {HTMLElement} root */

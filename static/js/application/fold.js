@@ -82,3 +82,10 @@ export const withoutFields = (content) => ({
   })),
   notes: [],
 });
+
+/** @type {(card: import('./types.js').Card) => import('./types.js').Card} Only the slots remain. */
+export const withoutMarks = (card) => ({
+  ...card,
+  marks: card.marks?.filter(({ type }) => type === 'slots'),
+  rows: card.rows.map((row) => ({ ...row, mark: undefined })),
+});

@@ -17,7 +17,7 @@ import { Bar } from './bar.js';
 import { Distance } from './distance.js';
 import { draw } from './draw.js';
 import { rowsAt } from './fields.js';
-import { withoutFields } from './fold.js';
+import { withoutFields, withoutMarks } from './fold.js';
 import { firstProblem, layOut } from './layout.js';
 import { PanZoom } from './pan-zoom.js';
 import { Schedule } from './schedule.js';
@@ -80,7 +80,7 @@ export class ApplicationView {
     for (const type of ['feed:snapshot', 'step:changed', 'step:standing'])
       on(type, () => this.schedule.invalidate('change'));
     on('diagram:select', () => this.draw());
-    on('incidents', () => this.onReport());
+    for (const type of ['incidents', 'diagram:highlight']) on(type, () => this.onReport());
     on('editor:cursor', (cursor) => this.setCursor(cursor));
     on('pane:closed', ({ name }) => name === 'editor' && this.setCursor(null));
     new ResizeObserver(() => requestAnimationFrame(() => this.fit())).observe(this.scroller, { box: 'border-box' });
@@ -123,7 +123,7 @@ export class ApplicationView {
 
   onReport() {
     const percents = String(Object.entries(report()?.failures ?? {}).map(([key, { percent }]) => [key, percent]));
-    const reported = percents + JSON.stringify(report()?.marked);
+    const reported = percents + JSON.stringify([report()?.marked, document.body.dataset.prediction]);
     if (reported !== this.reported) this.fit();
     this.reported = reported;
   }
@@ -179,7 +179,8 @@ export class ApplicationView {
     const zoom = typeFor(document.body.offsetHeight, document.body.dataset.big === 'true') / SMALLEST;
     const [width, height] = [this.scroller.offsetWidth - 1, this.scroller.offsetHeight - 1];
     const content = withFailures(this.content);
-    const cards = content.cards.map((card) => ({
+    const disclosed = 'prediction' in document.body.dataset ? content.cards.map(withoutMarks) : content.cards;
+    const cards = disclosed.map((card) => ({
       ...(presented.hidesFields ? card : withIncident(card)),
       is_open: this.opened.has(card.id),
       isEdited: this.rowsAtCursor(card).length > 0,

@@ -14,7 +14,8 @@ export const KEYS = {
  * @param {boolean} isNew whether to apply the level and the parts, which a presenter can change afterward
  */
 export function presentScene(caption, isNew) {
-  const { level, highlight = '', focus = '', parts = '', waits, detour } = caption.dataset;
+  const { level, highlight = '', focus = '', parts = '', waits, detour, prediction } = caption.dataset;
+  document.body.toggleAttribute('data-prediction', Boolean(prediction) && !detour);
   /** @type {(options: any) => void} */ (present)({
     level: isNew ? level : '',
     parts: isNew ? parts.split(' ') : null,

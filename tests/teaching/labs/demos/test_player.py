@@ -51,6 +51,31 @@ LONG = """# Long
 > open node/worker-1
 # The node is off.
 """
+QUESTIONS = """# Questions
+# Each view appears with a question, and then with its answer.
+
+> cluster --members 1 --workers 1 --release 0.5.0
+
+> level overview
+> kill node/worker-1
+> run 15s
+# **When does Kubernetes notice?**
+
+# Soon.
+
+> level application
+> focus object/nodes/worker-1#cpu+conditions
+# **When does Kubernetes notice?**
+
+> focus object/nodes/worker-1#cpu+conditions
+# Soon.
+
+> level overview
+> parts node/worker-1
+# **When does Kubernetes notice?**
+
+# Soon.
+"""
 
 
 @pytest.fixture(scope="module")
@@ -58,11 +83,13 @@ def folder(django_db_setup: None, django_db_blocker: Any, tmp_path_factory: pyte
     folder = tmp_path_factory.mktemp("exports")
     (folder / "watch.txt").write_text(KEEPS_RUNNING)
     (folder / "long.txt").write_text(LONG)
+    (folder / "questions.txt").write_text(QUESTIONS)
     with django_db_blocker.unblock(), pytest.MonkeyPatch.context() as patch:
         update_schema()
         files = export.export_demo(EVERY_VIEW, ["en", "de"], home="../index.html")
         files["watch"] = export.export_demo(read_script(folder / "watch.txt"), ["en"])["en"]
         files["long"] = export.export_demo(read_script(folder / "long.txt"), ["en"])["en"]
+        files["questions"] = export.export_demo(read_script(folder / "questions.txt"), ["en"])["en"]
         patch.setattr(export, "BYTES_MAX", len(files["watch"]) - 1000)
         files["small"] = export.export_demo(read_script(folder / "watch.txt"), ["en"])["en"]
         patch.setattr(export, "BYTES_MAX", 1000)
@@ -105,6 +132,14 @@ def test_scene_shows_its_command_then_its_changes_then_its_caption(page: Page, f
     expect(page.locator("#caption .say")).to_have_text("Two Pods run.")
     assert settled(page) == 2
     expect(page.locator("#stage[data-running]")).to_have_count(0)
+
+
+def test_question_hides_timers_and_gauges(page: Page, folder: Path) -> None:
+    for question, texts in {1: ["NotReady in", "CPUs"], 3: ["NotReady in", "requested"], 5: ["NotReady in"]}.items():
+        for number in (question, question + 1):
+            open_scene(page, folder / "questions.html", number)
+            shown = [text for text in texts if page.locator("#stage").get_by_text(text).filter(visible=True).count()]
+            assert shown == ([] if number == question else texts), f"scene {number}"
 
 
 def test_caption_does_not_wait_for_a_picture_that_stays_the_same(page: Page, folder: Path) -> None:
