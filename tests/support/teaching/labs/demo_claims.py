@@ -17,8 +17,10 @@ from core.teaching.labs.demos.script_registry import SHIPPED
 from core.teaching.labs.demos.virtual import DemoCluster
 from core.teaching.labs.parsing.presentation import Presentation
 from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.model import Document
 from core.web.dashboard.application.traffic_map import traffic_map
 from core.web.dashboard.inspect.raft import logs
+from core.web.dashboard.marks.words import caption_of, details_of
 from core.web.dashboard.matrices.model import Filters
 from core.web.dashboard.matrices.selection import MATRICES, matrix_of
 from core.web.dashboard.parts.names import DETAIL
@@ -72,12 +74,20 @@ def etcd_lines(view: ClusterView) -> Iterator[str]:
             yield f"{name} timer {'reset' if timer.get('left') == timer['of'] else 'running'} of {timer['of']:.1f}"
 
 
+def mark_lines(document: Document, now: float) -> Iterator[str]:
+    """Yield each mark in words. A mark on a row has that row's key instead of its label."""
+    for card in document.cards:
+        yield from (f"{caption_of(mark, now)} {details_of(mark)}" for mark in card.marks)
+        yield from (f"{row.key} {row.mark.text}" for row in card.rows if row.mark)
+
+
 def picture_of(view: ClusterView, scene: Presentation) -> str:
     texts = [html_of(detail_of(view, part)) for part in scene.parts]
     if "etcd" in scene.parts:
         texts += etcd_lines(view)
     if scene.level == "application":
-        texts.append(text_of(document_of(view, Query(scene.focus))))
+        document = document_of(view, Query(scene.focus))
+        texts += [text_of(document), *mark_lines(document, view.now)]
     elif scene.level == "traffic":
         texts.append(text_of(traffic_map(view, scene.focus)))
     elif scene.level in MATRICES:

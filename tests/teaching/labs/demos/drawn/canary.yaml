@@ -5,3 +5,7 @@ about a tenth: [10 % fail, 'served: 9 × ']
 starts normally: ['readinessProbe:', /healthz]
 You roll back: ['acme/search:1.0', '! acme/search:2.0', '! fail']
 A second Deployment: [Deployment canary scaled to 0, 'acme/search:2.0']
+also labels its Pods: 'labels: app=search,role=canary'
+The canary is one: &failing ['served: 0 ', ' failed']
+beside the canary: *failing
+returns 200: passes

@@ -5,3 +5,6 @@ cannot pull the image: ImagePullBackOff
 '**maxSurge**': 'maxSurge: 25%'
 keeps trying: [0 of 2 ready, 3 of 4 ready]
 down to zero: [scaled to 0, 4 of 4 ready]
+one Pod of four. The next: min. 3 available
+five in total: max. 5
+ten minutes without progress: progress deadline in
