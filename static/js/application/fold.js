@@ -83,9 +83,9 @@ export const withoutFields = (content) => ({
   notes: [],
 });
 
-/** @type {(card: import('./types.js').Card) => import('./types.js').Card} Only the slots remain. */
+/** @type {(card: import('./types.js').Card) => import('./types.js').Card} Slots remain, without bounds. */
 export const withoutMarks = (card) => ({
   ...card,
-  marks: card.marks?.filter(({ type }) => type === 'slots'),
+  marks: card.marks?.filter(({ type }) => type === 'slots').map((slots) => ({ ...slots, bounds: [] })),
   rows: card.rows.map((row) => ({ ...row, mark: undefined })),
 });

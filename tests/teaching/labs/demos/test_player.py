@@ -57,17 +57,20 @@ QUESTIONS = """# Questions
 > cluster --members 1 --workers 1 --release 0.5.0
 
 > level overview
+> kubectl create deployment web --image=nginx
+> run 10s
 > kill node/worker-1
+> kubectl set image deployment/web nginx=nginx:1.28
 > run 15s
 # **When does Kubernetes notice?**
 
 # Soon.
 
 > level application
-> focus object/nodes/worker-1#cpu+conditions
+> focus object/nodes/worker-1#cpu+conditions object/deployments.apps/default/web#
 # **When does Kubernetes notice?**
 
-> focus object/nodes/worker-1#cpu+conditions
+> focus object/nodes/worker-1#cpu+conditions object/deployments.apps/default/web#
 # Soon.
 
 > level overview
@@ -135,7 +138,8 @@ def test_scene_shows_its_command_then_its_changes_then_its_caption(page: Page, f
 
 
 def test_question_hides_timers_and_gauges(page: Page, folder: Path) -> None:
-    for question, texts in {1: ["NotReady in", "CPUs"], 3: ["NotReady in", "requested"], 5: ["NotReady in"]}.items():
+    answers = {1: ["Ready for", "CPUs"], 3: ["NotReady in", "requested", "min. 1 available"], 5: ["NotReady in"]}
+    for question, texts in answers.items():
         for number in (question, question + 1):
             open_scene(page, folder / "questions.html", number)
             shown = [text for text in texts if page.locator("#stage").get_by_text(text).filter(visible=True).count()]
