@@ -78,7 +78,7 @@ def mark_lines(document: Document, now: float) -> Iterator[str]:
     """Yield each mark in words. A mark on a row has that row's key instead of its label."""
     for card in document.cards:
         yield from (f"{caption_of(mark, now)} {details_of(mark)}" for mark in card.marks)
-        yield from (f"{row.key} {row.mark.text}" for row in card.rows if row.mark)
+        yield from (f"{row.key} {row.mark.text} {details_of(row.mark)}" for row in card.rows if row.mark)
 
 
 def picture_of(view: ClusterView, scene: Presentation) -> str:

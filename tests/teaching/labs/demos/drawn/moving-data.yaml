@@ -4,3 +4,4 @@ mounts the claim: [PersistentVolume pvc-, PersistentVolumeClaim recipes Bound, '
 waits for the disk: [ContainerCreating, to worker-1]
 reclaim policy: [PersistentVolume pvc-, 'reclaim policy: Delete']
 a second recipe: [/data recipes, '! hostPath']
+The second recipe is there: ['storage: 5Gi', '! in use']

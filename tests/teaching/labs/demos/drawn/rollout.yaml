@@ -1,5 +1,5 @@
 runs nginx 1.27: nginx:1.27
-'**second ReplicaSet**': nginx:1.82
+'**second ReplicaSet**': ['nginx:1.82', '! min. 3']
 cannot pull the image: ImagePullBackOff
 '**maxUnavailable**': 'maxUnavailable: 25%'
 '**maxSurge**': 'maxSurge: 25%'
