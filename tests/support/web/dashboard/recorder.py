@@ -1,6 +1,7 @@
 """What a browser would be sent of a cluster that is driven inline: recordings for the tests of the page."""
 
 import json
+from math import inf
 from typing import Any
 
 from core.models import Cluster
@@ -81,7 +82,7 @@ class UnpolledRecorder(Recorder):
         self.read()
 
     def read(self) -> None:
-        if made := self.reader.read():
+        if made := self.reader.read(slowdown=inf):  # the nodes' usage is polled in real time
             self.at = Position(*made["at"])
             self.batches.append({"ms": self.ms, "batch": made | {"now": self.world.now}})
         self.status = status_of(Cluster.objects.get(pk=self.world.cluster.pk))
