@@ -25,6 +25,6 @@ question.addEventListener('click', (event) => {
 
 // Over the live cluster, the wheel scrolls the page. It zooms the diagram only with Ctrl.
 const keepScrolling = (event) => event.ctrlKey || event.stopPropagation();
-const releaseWheel = () => document.getElementById('live-frame')?.contentWindow.addEventListener('wheel', keepScrolling, { capture: true, passive: true });
+const releaseWheel = () => document.querySelector('#live iframe')?.contentWindow.addEventListener('wheel', keepScrolling, { capture: true, passive: true });
 document.addEventListener('load', releaseWheel, true);
 releaseWheel();

@@ -13,13 +13,15 @@ pytestmark = [pytest.mark.slow, pytest.mark.system]
 def test_one_key_breaks_the_cluster_on_the_first_screen(machine: Machine, page: Page) -> None:
     page.set_viewport_size({"width": 1280, "height": 800})
     page.goto(f"http://127.0.0.1:{machine.port}/")
-    frame = page.frame_locator("#live-frame")
+    frame = page.frame_locator("#live iframe")
     expect(frame.locator("#quorum")).to_contain_text("3 of 3")
     expect(page.locator("#live")).to_be_in_viewport(ratio=1)
     frame.locator("body").evaluate("(body) => { body.dataset.kept = 'yes' }")
 
     frame.get_by_role("button", name="Kill etcd-0").press("Enter")
     expect(frame.locator("#quorum")).to_contain_text("2 of 3")
+    notice = page.locator(".trouble").element_handle()
+    page.wait_for_function("(notice) => !notice.isConnected", arg=notice)  # a poll has replaced it
     expect(frame.get_by_role("button", name="Restart etcd-0")).to_be_focused()
     page.keyboard.press("Enter")
     expect(frame.locator("#quorum")).to_contain_text("3 of 3")
@@ -27,7 +29,7 @@ def test_one_key_breaks_the_cluster_on_the_first_screen(machine: Machine, page: 
 
     page.locator("[data-theme-button]").press("Enter")
     expect(frame.locator("html")).to_have_attribute("data-theme", "light")
-    page.locator("#live-frame").hover()
+    page.locator("#live iframe").hover()
 
     def has_scrolled() -> bool:
         page.mouse.wheel(0, 600)  # repeated, because the browser does not confirm that it has handled a wheel event
@@ -45,7 +47,7 @@ def test_a_small_laptop_shows_start_and_every_topic_without_scrolling(machine: M
     page.evaluate("localStorage['cluster-viz.level'] = 'components'")
     page.reload()
     for target in ("etcd-0", "node/worker-1"):
-        expect(page.frame_locator("#live-frame").get_by_role("button", name=f"Kill {target}")).to_be_in_viewport()
+        expect(page.frame_locator("#live iframe").get_by_role("button", name=f"Kill {target}")).to_be_in_viewport()
     page.goto(f"http://127.0.0.1:{machine.port}/learn/")
     expect(page.get_by_role("list", name="Topics")).to_be_in_viewport(ratio=1)
 

@@ -357,7 +357,7 @@ def test_two_endings_home_and_a_script(visit: Visit) -> None:
         side.content_frame.locator("#picture .hit").first.wait_for()
     one.judge("dashboard/compare.html")
     one.page.goto("")
-    one.page.frame_locator("#live-frame").locator("#picture .hit").first.wait_for()
+    one.page.frame_locator("#live iframe").locator("#picture .hit").first.wait_for()
     one.judge("dashboard/home.html")
     one.press("[data-delete] button", "#question")
     one.judge("really delete?", "#question")
