@@ -191,7 +191,7 @@ function drawLine(layer, key, { edge, points: fromLeft, mark, isReversed }, card
   if (!isCall || start.x === end.x) pen.circle('end', end.x, end.y, DOT);
   else pen.el('arrow', 'polygon', { points: [end.x, end.y, back, end.y - 5, back, end.y + 5] });
   if (!isBroken || (isCall && passOn.has(edge.target))) return;
-  const stop = isCall ? { x: back, y: end.y } : mark;
+  const stop = rate ? { x: back, y: end.y } : mark;
   pen.circle('stop', stop.x, stop.y, 9);
   pen.inside('sign').path('cross', cross({ ...stop, r: 3 }), 'app-cross');
 }
