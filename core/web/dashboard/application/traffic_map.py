@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
 from fnmatch import fnmatchcase
 from itertools import pairwise
 
@@ -124,7 +125,7 @@ def _add_calls(view: ClusterView, cards: dict[str, WorkloadCard], flows: dict[Ca
             count, rate = total_of(arriving)
             card.figures = [" · ".join(_figures(count, rate)), *call_problems(view, count)]
             card.rows = list(queue_rows(view, group, count))
-            card.marks = [row.mark for row in card.rows if row.mark]
+            card.marks = [replace(row.mark, label=row.key, text=row.note) for row in card.rows if row.mark]
         if found := [TONES[edge.state] for edge in edges.values() if edge.target == card.id and edge.state in TONES]:
             passes_on = any(edge.source == card.id != edge.target and edge.state in TONES for edge in edges.values())
             card.is_affected = passes_on and not card.tone

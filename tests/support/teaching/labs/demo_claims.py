@@ -89,7 +89,8 @@ def picture_of(view: ClusterView, scene: Presentation) -> str:
         document = document_of(view, Query(scene.focus))
         texts += [text_of(document), *mark_lines(document, view.now)]
     elif scene.level == "traffic":
-        texts.append(text_of(traffic_map(view, scene.focus)))
+        document = traffic_map(view, scene.focus)
+        texts += [text_of(document), *mark_lines(document, view.now)]
     elif scene.level in MATRICES:
         matrix = matrix_of(view, scene.level, Filters())
         for row, indexes in zip(matrix.rows, matrix.grid, strict=True):

@@ -84,7 +84,9 @@ def test_an_overloaded_service_shows_its_queue_unless_an_exercise_hides_the_caus
         filled = [row.filled for card in document.cards for row in card.rows if row.id == "queue"]
         assert filled == [each.total / each.limit for each in queues]
     assert queues[0].segments[0].value > 0
-    assert [mark for card in traffic_map(view).cards for mark in card.marks] == queues
+    marks = [mark for card in traffic_map(view).cards for mark in card.marks]
+    assert {mark.label for mark in marks} == {"Queue"}
+    assert [replace(mark, label="", text="") for mark in marks] == queues
     assert "queue" not in repr(traffic_map(replace(view, hidden={CAUSES: "hidden"})))
 
 
