@@ -20,6 +20,7 @@ import {
   TITLE,
   TOGGLE,
   hasToggle,
+  inlineCaption,
   marksHeight,
   nameOffset,
   nameParts,
@@ -151,13 +152,14 @@ function drawRow(parent, { card, width }, row, isSelected) {
   const pen = button(parent, idOf('row', card.id, row.id), classes, name, attributes);
   pen.rect('area', 0.75, 0, width - 1.5, rowHeight(row), 0, 'app-area');
   pen.path('rule', `M1 0H${width - 1}`, 'rule');
-  if (row.mark) drawMark(pen, row.mark, textHeight(row), width);
+  const caption = inlineCaption(row) && withSign(inlineCaption(row), signedTone(row));
+  if (row.mark) drawMark(pen, { ...row.mark, text: caption || row.mark.text }, textHeight(row), width);
   if (row.is_heading) pen.text('heading', PADDING, 17, `${row.key} ${row.value}`, 'small strong app-note');
   else {
     pen.text('key', PADDING, 17, row.key, `mono small ${row.value ? 'app-note' : 'app-value'}`);
     pen.text('value', PADDING + valueOffset(card, row), 17, row.value, 'mono small app-value');
   }
-  pen.text('note', width - PADDING, 17, withSign(row.note, signedTone(row)), 'small end app-note');
+  if (!caption) pen.text('note', width - PADDING, 17, withSign(row.note, signedTone(row)), 'small end app-note');
 }
 
 /**

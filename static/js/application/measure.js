@@ -58,7 +58,7 @@ export const marksHeight = (marks = []) =>
   marks.reduce((sum, mark) => sum + (mark ? blockSize(mark).height + MARK_GAP : 0), 0);
 
 /** @type {(row: Row) => string} The caption of a row's mark, if it can take the place of the note. */
-const inlineCaption = ({ note, mark }) => (!note && !mark?.label && mark?.type !== 'timer' && mark?.text) || '';
+export const inlineCaption = ({ note, mark }) => (!note && !mark?.label && mark?.type !== 'timer' && mark?.text) || '';
 
 /** @type {(row: Row) => number} */
 export const textHeight = (row) => (row.mark && (inlineCaption(row) || !(row.key || row.value)) ? MARK_GAP : ROW);
