@@ -33,7 +33,7 @@ export function drawEtcd(pen, state, plan, now = { time: state.now }) {
     return;
   }
   if (ry) pen.el('ring', 'ellipse', { cx: centre.x, cy: centre.y, rx, ry, class: 'ring' });
-  pen.group('links', {}, (inside) => drawWires(inside, state, plan.ring.spots));
+  pen.group('links', {}, (inside) => drawWires(inside, state, plan.ring.spots.map((spot) => (spot.name === state.leader ? { ...spot, r: spot.rim } : spot))));
   drawHeldVotes(pen, state, plan);
   drawLanes(pen, state, plan.ring, moment);
   const canReplay = state.election?.term > 1 && state.election.member === state.leader && state.quorum;
