@@ -48,7 +48,7 @@ const REFUSALS = {
 };
 export const refusal = (why) => REFUSALS[(why ?? '').split(':')[0]] ?? tr('does not fit');
 
-const RESOURCES = [{ field: 'cpu', unit: 'CPU', scale: 1000 }, { field: 'mem', unit: 'Gi', scale: 2 ** 30 }];
+const RESOURCES = [{ field: 'cpu', unit: 'CPU', scale: 1000 }, { field: 'mem', unit: 'GiB', scale: 2 ** 30 }];
 
 /** As `tolerates` in core/lib/kube/taints.py. */
 function tolerates({ effect, key, operator, value }, taint) {
