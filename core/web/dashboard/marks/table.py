@@ -7,6 +7,7 @@ from typing import NamedTuple
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.availability import unavailability_of
 from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
+from core.lib.kube.events import last_seen
 from core.lib.kube.objects import Obj, is_true, key_of
 from core.lib.kube.pods import containers_of, is_ready
 from core.lib.kube.resources import WORKLOADS
@@ -35,7 +36,7 @@ class Use(NamedTuple):
 def failed_a_probe(view: ClusterView, pod: Obj) -> bool:
     """Return whether an Event reports a failed probe. For a ready Pod, only a recent one counts."""
     events = view.probe_failures.get(pod["metadata"]["uid"], ())
-    return any(not is_ready(pod) or (view.age(each.get("lastTimestamp")) or 0) < RECENT for each in events)
+    return any(not is_ready(pod) or (view.age(last_seen(each)) or 0) < RECENT for each in events)
 
 
 def _has_limits(view: ClusterView, pod: Obj) -> bool:
