@@ -27,7 +27,7 @@ def test_home_shows_each_cluster_as_a_card_with_its_pods(client: Client) -> None
     working_world("lab")
     page = client.get("/").content.decode()
     assert "4 of 4 Pods" in page
-    assert page.count('class="d ok"') == 4
+    assert page.count('class="d ok workload-0"') == 4
 
 
 def test_new_cluster_opens_its_stage(client: Client) -> None:
