@@ -175,6 +175,6 @@ def _notes(document: Document, cards: int, lines: int) -> Iterator[str]:
     if any(edge.state == State.UNKNOWN and edge.rate is None for edge in document.edges):
         yield tr("Dotted: a setting names the Service")
     if cards:
-        yield trn("{count} more object is not shown.", "{count} more objects are not shown.", cards)
+        yield trn("{count} more card is not shown.", "{count} more cards are not shown.", cards)
     if lines:
         yield trn("{count} more connection is not shown.", "{count} more connections are not shown.", lines)

@@ -53,7 +53,7 @@ def test_of_200_services_the_failing_one_is_drawn_and_any_other_can_be_the_focus
     view = with_calls(view_of(blocked_database()), *(call(f"s{n}", f"s{n + 1}", n == 98) for n in range(200)))
     document = traffic_map(view)
     assert len(document.cards) == CARDS_MAX
-    assert document.notes == [f"{201 + 4 - CARDS_MAX} more objects are not shown."]  # with the four Pods
+    assert document.notes == [f"{201 + 4 - CARDS_MAX} more cards are not shown."]  # with the four Pods
     assert [card.name for card in document.cards if card.tone in ("bad", "wait")] == ["s99"]
     assert {"s69", "s70", "s71"} <= {card.name for card in traffic_map(view, ["service/default/s70"]).cards}
 
