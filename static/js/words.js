@@ -32,7 +32,7 @@ export function clock(seconds, digits = 1) {
 }
 
 // The letters that names are drawn from (k8s.io/apimachinery/pkg/util/rand): no vowels, so that no words come out.
-const RANDOM = '[bcdfghjklmnpqrstvwxz2456789]';
+export const RANDOM = '[bcdfghjklmnpqrstvwxz2456789]';
 const DRAWN = new RegExp(`^(.+?)(?:-${RANDOM}{8,10})?-(${RANDOM}{5})$`);
 
 /** The workload and the suffix of a Pod of which only the name is known. For any other, see model/replicas.js. */

@@ -206,7 +206,7 @@ RULES = {
         (r"bcdfghjklmnpqrstvwxz2456789",),
         "without vowels no words come out",
         "ALPHABET = 'bcdfghjklmnpqrstvwxz2456789'",
-        ("static/js/model/replicas.js",),  # tells from it what of a pod's name is chance
+        ("static/js/words.js",),  # tells from it what of a pod's name is chance
     ),
     "which Kubernetes this is": Rule(
         "core/lib/kube/definitions.py",

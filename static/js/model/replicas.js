@@ -1,9 +1,10 @@
 // @ts-check
 // The workload and the revision of a Pod. core/web/dashboard/marks/pods.py does the same for the other views. Pure.
+import { RANDOM } from '../words.js';
 import { namespaceOf } from './subjects.js';
 
 /** @type {Record<string, RegExp>} What a Deployment and a CronJob append to the names of the objects that they create. */
-const GENERATED = { ReplicaSet: /-[bcdfghjklmnpqrstvwxz2456789]{5,10}$/, Job: /-\d{8}$/ };
+const GENERATED = { ReplicaSet: new RegExp(`-${RANDOM}{5,10}$`), Job: /-\d{8}$/ };
 const SUFFIX_LENGTH = 5;
 
 /** @type {WeakMap<object, string[]>} */
