@@ -32,5 +32,6 @@ export function summarizeTraffic(entries, time, failures = {}) {
     const reported = failures[`service/${key}`];
     if (reported) Object.assign(figures, { failed: reported.percent / 100, millis: reported.millis });
   }
-  return { services, calls, pods: podRates(entries, time) };
+  const pods = podRates(entries, time).filter(({ source, failed }) => failed < 1 || services.get(source)?.failed);
+  return { services, calls, pods };
 }

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { podRates } from '../../../../static/js/model/service-traffic.js';
 import { successRate } from '../../../../static/js/plots.js';
 import { added, outages, plotted, steps } from '../../../../static/js/series.js';
+import { summarizeTraffic } from '../../../../static/js/model/traffic-summary.js';
 import { Traffic } from '../../../../static/js/traffic.js';
 
 const entry = (s, requests, outcome = 'success') => ({
@@ -41,4 +42,16 @@ test('a current failure is plotted before an old one, and a large one before a s
   const series = new Map([['a', [[1, 9, 2, 1]]], ['b', [[1, 9, 9, 1]]], ['c', [[200, 9, 1, 1]]]]);
   const first = (at) => plotted(series, [0, 600], 1, '', at)[0][0];
   assert.deepEqual([5, 205, 500].map(first), ['b', 'c', 'b']);
+});
+
+test('the flow to a failed Pod ends when its Service has recovered', () => {
+  const counted = (end, pod, failed) => ({
+    start: end - 10,
+    end,
+    paths: [['', 'default/web', pod, failed ? 'timeout' : 'success', 50]],
+    edges: [['', '', 'Service/default/web', 50, failed, 1, 0, '']],
+  });
+  const entries = [counted(10, 'dead', 50), counted(20, 'dead', 50), counted(30, 'ready', 0)];
+  const targets = (count) => summarizeTraffic(entries.slice(0, count), 10 * count).pods.map(({ target }) => target);
+  assert.deepEqual([targets(2), targets(3)], [['dead'], ['ready']]);
 });
