@@ -1,5 +1,7 @@
 """The card of the image registry: each pushed tag with its current digest, and the layers of the newest."""
 
+import re
+
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.kubernetes.runtime.built.manifest import Manifest
 from core.lib.language import tr
@@ -34,7 +36,7 @@ def _layer_rows(manifest: Manifest) -> list[Row]:
     """Return the top layers, stacked on the base image. The start of its digest shows which layer a push changed."""
     rows = [Row("layers", tr("Image layers"), is_heading=True)]
     for index, step in enumerate(manifest.layers[::-1][:LAYERS_MAX]):
-        instruction = step.instruction.replace("/bin/sh -c ", "")
+        instruction = re.sub(r"^RUN (\|\d+ .*? )?/bin/sh -c ", "RUN ", step.instruction)  # as in the Dockerfile
         rows.append(Row(f"layers.{index}", shortened(instruction), note=step.layer.removeprefix("sha256:")[:6]))
     if rest := manifest.layers[:-LAYERS_MAX]:
         rows.append(Row("more", tr("and {count} more", count=len(rest))))
