@@ -83,7 +83,7 @@ def test_picture_outlives_the_process_that_serves_it(machine: Machine, browser: 
 
 
 @pytest.mark.parametrize(
-    "tile", ['<rect class="hit tile area" {}/>', '<g class="hit tile"><rect class="area" {}/></g>'], ids=["node", "Pod"]
+    "tile", ['<rect class="hit tile card" {}/>', '<g class="hit tile"><rect class="area" {}/></g>'], ids=["node", "Pod"]
 )
 def test_tile_of_a_large_cluster_can_be_clicked_while_the_pointer_is_over_it(open_page, tile):
     wait_for_the_demos_plot(open_page)
