@@ -122,5 +122,7 @@ listenForOrders(column);
 showProgram(place);
 showControls();
 showChart();
-arrangePanes();
-if (location.hash) dispatchEvent(new Event('hashchange')); // what the link names goes in front of the step's layout
+const { hash } = location;
+arrangePanes(); // a pane that closes removes its subject from the address
+if (hash) history.replaceState(history.state, '', hash);
+if (hash) dispatchEvent(new Event('hashchange')); // what the link names goes in front of the step's layout

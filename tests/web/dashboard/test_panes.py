@@ -165,3 +165,16 @@ def test_lab_fits_a_laptop_a_desktop_and_a_phone(machine: Machine, browser: Brow
     expect_wide_editor(page, lines_min=10)  # without `editor: nano`, it is below the diagram
     assert not problems
     page.close()
+
+
+def test_link_to_a_manifest_opens_the_editor_in_a_step_that_closes_it(machine: Machine, browser: Browser) -> None:
+    with browser.new_page(viewport=VIEWPORTS["laptop"]) as page:
+        page.goto(f"http://127.0.0.1:{machine.port}/labs/")
+        page.locator("form[action$='who-talks-to-etcd/'] button").first.click()
+        expect(page.locator("body")).to_have_attribute("data-link", "live")
+        link = f"{page.url}#edit/services/default/kubernetes"
+        page.goto(f"http://127.0.0.1:{machine.port}/labs/")
+        page.evaluate("localStorage.clear()")  # the step arranges its panes only on the first visit
+        page.goto(link)
+        expect_wide_editor(page, lines_min=10)
+        assert page.url == link
