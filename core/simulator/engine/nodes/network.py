@@ -304,6 +304,8 @@ class ClusterNetwork:
 
     def _route(self, start: str, packet: Packet, draw: random.Random) -> Route:
         version = self.informers.revision, self._follows
+        if isinstance(draw, Decisions):  # its runs must all make the same choices
+            self._routes.discard_outdated((start, packet))
         route = self._routes.route(version, (start, packet), draw, partial(self._walk, start, packet))
         if isinstance(draw, Decisions):
             self._changes.watch(start, packet.source, route.address)

@@ -70,6 +70,14 @@ class RouteCache:
             self._add(key, walked)
         return walked.route
 
+    def discard_outdated(self, key: Hashable) -> None:
+        """Forget a connection's routes if its rules have changed, so that a lookup makes no choice of the old rules."""
+        branch = self._trees.get(key)
+        while branch is not None and branch.next:
+            branch = next(iter(branch.next.values()))
+        if branch and branch.walked and branch.walked.is_current and not branch.walked.is_current():
+            del self._trees[key]
+
     def _add(self, key: Hashable, walked: Walked) -> None:
         branch = self._trees.setdefault(key, Branch())
         for die in walked.dice:

@@ -7,6 +7,7 @@ from core.lib.kube.users import USERS
 from core.linux.network.objects import POLICIES
 from tests.support.linux.kernel.load.cluster import SERVER, arrivals, create, expose, run_pods
 from tests.support.linux.kernel.load.shop import failing, fault, tasks_of, totals
+from tests.support.web.dashboard.scenes import clusters
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -34,6 +35,15 @@ def test_session_affinity_spreads_clients_and_keeps_each_on_one_pod():
     rates = arrivals(world, "web")
     assert max(rates) < sum(rates) == 80
     assert [rate % 10 for rate in rates] == [0, 0, 0]
+
+
+def test_all_replicas_get_equal_shares_after_scaling():
+    world = clusters.after(clusters.two_tiers(), 10)
+    for replicas in (7, 3, 8, 5):
+        world.patch("deployments.apps", "default", "web", {"spec": {"replicas": replicas}})
+        world.run(45)
+        rates = [task.state.load.arrivals for task in tasks_of(world, "web") if task.state.load]
+        assert rates == pytest.approx([40 / replicas] * replicas, rel=0.01)
 
 
 def two_tiers(replicas):
