@@ -79,10 +79,10 @@ function drawPlots(pen, list, axis, xOf) {
 function drawOutages(pen, list, { left, wide }, xOf) {
   let limit = left + wide;
   list.toReversed().forEach(({ from, to, say }, i, all) => {
-    const room = widthOf(say, 'tiny strong') + 12;
+    const room = widthOf(say, 'small strong') + 12;
     const isAfter = xOf(to) + room <= limit;
     const fitsBefore = xOf(from) - room >= (all[i + 1] ? xOf(all[i + 1].to) : left);
-    if (isAfter || fitsBefore) pen.text(`outage-${from}`, isAfter ? xOf(to) + 6 : xOf(from) - 6, RATE.top + 14, say, `tiny strong tone-bad${isAfter ? '' : ' end'}`);
+    if (isAfter || fitsBefore) pen.text(`outage-${from}`, isAfter ? xOf(to) + 6 : xOf(from) - 6, RATE.top + 14, say, `small strong tone-bad${isAfter ? '' : ' end'}`);
     limit = xOf(from) - (isAfter || !fitsBefore ? 0 : room);
   });
 }
@@ -98,10 +98,10 @@ function drawFigures(pen, service, recent, outage, { left, wide }, isDeleted) {
   const button = pen.button('name', `service/${service}`, [tr('Service {service}', { service }), period, ...figures, outage?.say].filter(Boolean).join(', '), 'row', (inside) => {
     inside.rect('area', 8, 3, left - 14, ROW - 6, 6, 'area');
     inside.text('name', 16, RATE.top + 14, fit(name, left - 26, 'small strong'), 'small strong');
-    inside.text('kind', 16, LATENCY.top + 8, fit(namespace, left - 26, 'tiny'), 'tiny mute');
+    inside.text('kind', 16, LATENCY.top + 8, fit(namespace, left - 26, 'small'), 'small mute');
   });
   button.setAttribute('tabindex', '0');
-  pen.text('period', left + wide + 4, RATE.top + 8, period, 'tiny mute');
-  pen.text('success', left + wide + 4, RATE.top + 22, figures[0], `tiny ${isDeleted || reported || recent.failed ? 'tone-bad' : 'mute'}`);
-  pen.text('mean', left + wide + 4, RATE.top + 36, figures[1], 'tiny mute');
+  pen.text('period', left + wide + 4, RATE.top + 8, period, 'small mute');
+  pen.text('success', left + wide + 4, RATE.top + 22, figures[0], `small ${isDeleted || reported || recent.failed ? 'tone-bad' : 'mute'}`);
+  pen.text('mean', left + wide + 4, RATE.top + 36, figures[1], 'small mute');
 }

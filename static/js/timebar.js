@@ -135,11 +135,11 @@ export class TimeBar {
       if (!this.isOpen) return this.drawStrip(pen, strip, xOf, [word, tone]);
       const top = this.drawLanes(pen, timeline, now, xOf);
       pen.path('base', `M${LEFT} ${base + 0.5}H${LEFT + wide}`, 'rule');
-      for (const { x, say } of ticks(range, timeline.started, wide)) pen.text(`tick-${say}`, LEFT + x, height - 6, say, 'tiny mute middle');
+      for (const { x, say } of ticks(range, timeline.started, wide)) pen.text(`tick-${say}`, LEFT + x, height - 6, say, 'small mute middle');
       if (at !== null) pen.path('present', `M${xOf(now)} ${top}V${base}`, 'present');
       pen.path('hand', `M${x} 22V${base + 5}`, 'hand');
       const isLeft = x + STATE > width;
-      pen.text('live', isLeft ? x - 9 : x + 9, base - 6, word, `tiny strong tone-${tone}${isLeft ? ' end' : ''}`);
+      pen.text('live', isLeft ? x - 9 : x + 9, base - 6, word, `small strong tone-${tone}${isLeft ? ' end' : ''}`);
     });
     this.hand.style.left = `${x}px`;
     setText(this.toggle.firstElementChild, strip?.label ?? tr('Timeline'));
@@ -153,7 +153,7 @@ export class TimeBar {
     const { range: [from, to], left, wide } = this;
     drawOutcomes(pen, steps(strip?.rows ?? [], wide / (to - from)), this.axis, xOf, STRIP);
     pen.text('figure', left + wide + 12, 21, strip?.figure ?? '', `strong ${strip?.isBad ? 'tone-bad' : 'mute'}`);
-    pen.text('live', left + wide + 12, strip?.figure ? 36 : 27, word, `tiny tone-${tone}`);
+    pen.text('live', left + wide + 12, strip?.figure ? 36 : 27, word, `small tone-${tone}`);
   }
 
   /** Where time runs on the bar, as it was last drawn. */

@@ -16,7 +16,7 @@ const SIGNS = { '·': 288, '…': 864, '–': 500, ä: 562, ö: 600, ü: 591, Ä
 const SIGN = 840; // any other: arrows, crosses, letters of other scripts
 
 export const SMALLEST = 12; // nothing is written smaller
-export const SIZES = { big: 16, small: SMALLEST, tiny: SMALLEST };
+export const SIZES = { big: 16, small: SMALLEST };
 const SIZE = 13;
 const STRONG = 1.04; // bold letters are as much wider
 const MONO = 0.58;

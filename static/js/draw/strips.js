@@ -59,7 +59,7 @@ function drawCard(pen, card) {
   const font = 'small strong';
   const loadColor = trafficTone === 'wait' && !errors ? 'tone-wait' : 'mute';
   drawBox(pen, card, trafficTone === 'bad' ? 'bad' : tone);
-  if (flow) drawIcon(pen, 'Service', { x: x - ENTRY.icon, y, size: 20 }, `hued ${colorClass(flow.workload)}`);
+  if (flow) drawIcon(pen, 'Service', { x: x - ENTRY.icon, y, size: 20 }, colorClass(flow.workload));
   const status = warning && width(`${warning} ${errors}`, font) <= room ? warning : note;
   drawCaption(pen, { x, y, room, font }, fit(name, room - (load ? width(load, 'small') + 5 : 0), font), [status], tone);
   if (load) pen.text('load', x + room, y - 2.5, load, `small end ${loadColor}`);

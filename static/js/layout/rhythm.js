@@ -4,8 +4,8 @@ export const GAP = 12; // from room to room
 export const MARGIN = 18; // from a room's edge to its words
 export const HEAD = 38; // what a room's own name takes
 
-/** Rooms, cards in them, what stands in a row, marks. */
-export const CORNER = { room: 16, card: 10, chip: 6, mark: 3 };
+/** Corner radii. */
+export const CORNER = { card: 10, chip: 6, mark: 3 };
 
 export const box = (x, y, w, h) => ({ x, y, w, h });
 

@@ -23,6 +23,6 @@ test('what does not fit is cut, and then it does', () => {
 });
 
 test('shorter words are taken before any are cut', () => {
-  assert.equal(fit(['CrashLoopBackOff', 'CrashLoop'], 64, 'tiny'), 'CrashLoop');
-  assert.equal(fit(['CrashLoopBackOff', 'CrashLoop'], 160, 'tiny'), 'CrashLoopBackOff');
+  assert.equal(fit(['CrashLoopBackOff', 'CrashLoop'], 64, 'small'), 'CrashLoop');
+  assert.equal(fit(['CrashLoopBackOff', 'CrashLoop'], 160, 'small'), 'CrashLoopBackOff');
 });

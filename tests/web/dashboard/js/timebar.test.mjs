@@ -49,7 +49,7 @@ test('times never touch one another, at any width and however long is shown', ()
       for (const span of [0, 60, 600]) {
         const now = START + life;
         const range = ends({ first: START }, now, span);
-        const spots = ticks(range, START, wide).map(({ x, say }) => [x - widthOf(say, 'tiny') / 2, x + widthOf(say, 'tiny') / 2]);
+        const spots = ticks(range, START, wide).map(({ x, say }) => [x - widthOf(say, 'small') / 2, x + widthOf(say, 'small') / 2]);
         assert.ok(range[0] <= now && now <= range[1] && spots.length >= 1, `${wide} ${life}`);
         for (let i = 1; i < spots.length; i += 1) assert.ok(spots[i][0] > spots[i - 1][1] + 4, `${wide} px, ${life} s`);
       }
