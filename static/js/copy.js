@@ -1,11 +1,10 @@
 // Every button with data-copy puts that text on the clipboard by one click, and says so.
+import { html } from './dom.js';
 import { tr } from './language.js';
 
 const SAID = 1800; // milliseconds
 
-const voice = document.body.appendChild(document.createElement('span'));
-voice.className = 'visually-hidden';
-voice.setAttribute('role', 'status');
+const voice = document.body.appendChild(html('span', { class: 'visually-hidden', role: 'status' }));
 
 document.addEventListener('click', async (event) => {
   const button = event.target.closest('button:is([data-copy], [data-copy-from])');
@@ -38,9 +37,7 @@ async function write(text) {
 
 /** As it was before: needs no permission. */
 function select(text) {
-  const area = document.body.appendChild(document.createElement('textarea'));
-  area.className = 'visually-hidden';
-  area.value = text;
+  const area = document.body.appendChild(html('textarea', { class: 'visually-hidden' }, text));
   area.select();
   const done = document.execCommand('copy');
   area.remove();

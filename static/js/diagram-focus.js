@@ -1,6 +1,7 @@
 // @ts-check
 // What the diagram keeps unfolded: the selection, the matches of a filter, a step's subjects, and the groups that the
 // user opened. It also marks the matches, so that the style sheet can dim everything else.
+import { on } from './dom.js';
 import { matches } from './model/subjects.js';
 import { elementsFor } from './spotlight.js';
 
@@ -22,17 +23,12 @@ export class DiagramFocus {
    */
   constructor(stage, redraw) {
     this.stage = stage;
-    /** @type {(type: string, handler: (detail: any) => unknown) => void} */
-    const on = (type, handler) =>
-      document.addEventListener(type, (event) => {
-        handler(/** @type {CustomEvent} */ (event).detail);
-        redraw();
-      });
     on('cv:filter', ({ subjects }) => (this.found = subjects && new Set(subjects)));
     on('diagram:highlight', (patterns) => (this.highlights = patterns));
     on('diagram:select', (subject) => (this.selected = subject));
     on('diagram:fold', (group) => this.toggle(group));
-    document.addEventListener('diagram:drawn', () => {
+    for (const type of ['cv:filter', 'diagram:highlight', 'diagram:select', 'diagram:fold']) on(type, () => redraw());
+    on('diagram:drawn', () => {
       this.markSelection();
       this.markMatches();
     });

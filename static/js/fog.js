@@ -1,11 +1,11 @@
 // Fog: parts that a lab does not let one look into yet. They are veiled, with a word why. What is below the veil is kept by the server:
 // the browser does not know it either.
+import { svg } from './dom.js';
 import { fit } from './draw/letters.js';
 import { tr } from './language.js';
 import { subjectOf } from './model/relations.js';
 import { elementsOf, spots } from './spotlight.js';
 
-const SVG = 'http://www.w3.org/2000/svg';
 const SIDE = 10; // pixels beside the word
 
 /** What lies under fog: [subject, words that say so, the longest first]. Pure. */
@@ -25,8 +25,7 @@ export function veil(state) {
   let layer = document.getElementById('fog');
   if (!layer && !found.length) return;
   if (!layer) {
-    layer = document.createElementNS(SVG, 'svg');
-    layer.id = 'fog';
+    layer = svg('svg', { id: 'fog' });
     document.getElementById('picture').after(layer);
   }
   const [picture, stage] = [document.getElementById('picture'), layer.getBoundingClientRect()];
@@ -34,11 +33,6 @@ export function veil(state) {
 }
 
 function cloud({ x, y, width, height, rx }, words) {
-  const group = document.createElementNS(SVG, 'g');
-  const [rect, text] = ['rect', 'text'].map((kind) => group.appendChild(document.createElementNS(SVG, kind)));
-  for (const [key, value] of Object.entries({ x, y, width, height, rx })) rect.setAttribute(key, value);
-  text.setAttribute('x', x + width / 2);
-  text.setAttribute('y', y + height / 2 + 4);
-  text.textContent = fit(words, width - 2 * SIDE, 'small');
-  return group;
+  const text = svg('text', { x: x + width / 2, y: y + height / 2 + 4 }, fit(words, width - 2 * SIDE, 'small'));
+  return svg('g', {}, svg('rect', { x, y, width, height, rx }), text);
 }

@@ -1,5 +1,5 @@
 // The health menu in the top bar: injected faults first, each with the button that ends it, then the problems that the server reports.
-import { setText } from './dom.js';
+import { html, inspectButton, setText } from './dom.js';
 import { report } from './incidents/report.js';
 import { tr, trc } from './language.js';
 import { isHidden } from './model/hidden.js';
@@ -35,7 +35,7 @@ export class HealthMenu {
     const hasNewItems = this.showItems([
       ...faults.map((fault) => [JSON.stringify(fault), () => faultItem(fault, this.fault)]),
       ...objects.slice(0, LISTED).map((object) => [object.subject, () => objectItem(object)]),
-      ...notes.map((note) => [note, () => element('li', { textContent: note })]),
+      ...notes.map((note) => [note, () => html('li', {}, note)]),
     ]);
     if (hasNewItems) window.htmx?.process(this.list);
     for (const { subject, symptom } of objects.slice(0, LISTED)) setText(this.items.get(subject).lastChild, symptom);
@@ -64,14 +64,8 @@ export function healthLabel(faultCount, incidentCount, hidden, progressingCount)
   return progressingCount ? { text: trc('health', 'Progressing'), tone: 'make' } : { text: tr('Healthy'), tone: 'ok' };
 }
 
-const element = (tag, properties) => Object.assign(document.createElement(tag), properties);
-
 function objectItem({ subject, name }) {
-  const link = element('button', { type: 'button', className: 'link', textContent: name });
-  link.dataset.inspect = subject;
-  const item = element('li', { className: 'health-object' });
-  item.append(link, element('span', { className: 'mute' }));
-  return item;
+  return html('li', { class: 'health-object' }, inspectButton(subject, name, { class: 'link' }), html('span', { class: 'mute' }));
 }
 
 // verb → its button
@@ -87,20 +81,11 @@ function failedThing({ component, node, loop, key, error }) {
 }
 
 function faultItem({ target, symptom, verb, peer }, fault) {
-  const item = document.createElement('li');
-  item.dataset.hit = target; // what it hit lights up (relations.js)
-  const words = document.createElement(verb ? 'button' : 'span'); // what failed of our own machine was no fault of anybody
-  words.textContent = `${target} · ${symptom}`;
-  if (verb) Object.assign(words, { type: 'button', className: 'link', title: tr('Show the impact report') }).dataset.inspect = `fault/${target}`;
-  item.append(words);
-  if (!verb) return item;
-  const button = document.createElement('button');
+  const text = `${target} · ${symptom}`;
+  const hit = { 'data-hit': target }; // relations.js highlights it
+  if (!verb) return html('li', hit, html('span', {}, text));
+  const link = inspectButton(`fault/${target}`, text, { class: 'link', title: tr('Show the impact report') });
+  const button = html('button', { type: 'button', class: 'button small', 'hx-post': fault, 'hx-swap': 'none' }, CURES[verb]);
   Object.assign(button.dataset, { verb, target, peer });
-  button.type = 'button';
-  button.setAttribute('hx-post', fault);
-  button.setAttribute('hx-swap', 'none');
-  button.className = 'button small';
-  button.textContent = CURES[verb];
-  item.append(button);
-  return item;
+  return html('li', hit, link, button);
 }

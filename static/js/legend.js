@@ -3,6 +3,7 @@
 /** @import {Pen} from './layout/types.js' */
 /** @typedef {(pen: Pen) => unknown} Paint */
 import { drawBox, drawHalted, drawIcon } from './cards/card.js';
+import { html, svg } from './dom.js';
 import { tr } from './language.js';
 import { drawFlow } from './marks/flow.js';
 import { drawGauge } from './marks/gauge.js';
@@ -60,9 +61,6 @@ const ROWS = [
 ];
 
 for (const [text, ...layers] of ROWS) {
-  const item = document.createElement('li');
-  item.innerHTML = '<svg width="68" height="28" aria-hidden="true"></svg>';
-  item.children[0].append(...layers.map(painted));
-  item.append(text);
-  document.getElementById('legend')?.append(item);
+  const sample = svg('svg', { width: '68', height: '28', 'aria-hidden': 'true' }, ...layers.map(painted));
+  document.getElementById('legend')?.append(html('li', {}, sample, text));
 }

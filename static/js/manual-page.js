@@ -1,6 +1,7 @@
 // @ts-check
 // The manual: a Copy button for each code block, a link on each heading, and `/` to focus the search field.
 import './copy.js';
+import { html } from './dom.js';
 import { tr } from './language.js';
 
 /** Redirects the old address of a heading. The server cannot, because it does not get the fragment. */
@@ -13,20 +14,12 @@ followMovedHeading();
 addEventListener('hashchange', followMovedHeading);
 
 for (const listing of document.querySelectorAll('.listing')) {
-  const button = document.createElement('button');
-  button.type = 'button';
-  button.className = 'button small';
-  button.lang = document.documentElement.lang;
-  button.dataset.copy = listing.textContent ?? '';
-  button.textContent = tr('Copy');
-  listing.append(button);
+  const attributes = { type: 'button', class: 'button small', lang: document.documentElement.lang };
+  listing.append(html('button', { ...attributes, 'data-copy': listing.textContent ?? '' }, tr('Copy')));
 }
 
 for (const heading of document.querySelectorAll('article :is(h2, h3, h4):not(:has(a))')) {
-  const link = document.createElement('a');
-  link.href = `#${heading.id}`;
-  link.append(...heading.childNodes);
-  heading.append(link);
+  heading.append(html('a', { href: `#${heading.id}` }, ...heading.childNodes));
 }
 
 const field = /** @type {HTMLInputElement} */ (document.querySelector('.manual-search input'));

@@ -3,13 +3,12 @@
 //   present({ level: 'overview', highlight: ['pod/default/web-*', 'node/worker-1'] });
 //
 // A highlight is a ring around its subject. Nothing else is dimmed, because the highlight stays for as long as the step does.
+import { svg } from './dom.js';
 import { canonicalLevel, isApplication, levelFor, setLevel } from './level.js';
 import { setParts } from './parts/open.js';
 import { elementsFor, shape, spotsOf } from './spotlight.js';
 
-const layer = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
-layer.id = 'highlights';
-layer.setAttribute('aria-hidden', 'true');
+const layer = svg('svg', { id: 'highlights', 'aria-hidden': 'true' });
 document.getElementById('spotlight').after(layer);
 
 let patterns = [];

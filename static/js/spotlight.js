@@ -4,6 +4,7 @@
 //
 // Several callers can ask for it. Each names itself in `by`. The last request is shown, and the one before it returns when that ends.
 // For a highlight that lasts a whole step, and dims nothing, see presentation.js.
+import { svg } from './dom.js';
 import { ownView } from './level.js';
 import { drawnSubjects } from './model/subjects.js';
 
@@ -93,8 +94,4 @@ const outlineOf = (hit) => (hit.classList.contains('head') && hit.parentNode.que
 /** The elements that draw exactly this subject. */
 export const elementsOf = (picture, subject) => [...picture.querySelectorAll(`[data-inspect="${CSS.escape(subject)}"]`)].map(outlineOf);
 
-export function shape(attributes, name) {
-  const rect = document.createElementNS('http://www.w3.org/2000/svg', 'rect');
-  for (const [key, value] of Object.entries({ ...attributes, class: name })) rect.setAttribute(key, value);
-  return rect;
-}
+export const shape = (attributes, name) => svg('rect', { ...attributes, class: name });

@@ -1,4 +1,5 @@
 // The story: what happened, newest first. A redraw replaces only the lines that changed.
+import { html, inspectButton } from './dom.js';
 import { RAFT_ELECTION, WRITE } from './events.gen.js';
 import { tr, trn } from './language.js';
 import { chapters, counted, START, withStartFolded } from './lines.js';
@@ -61,17 +62,15 @@ export class Story {
     const item = this.item(line, state);
     item.classList.add('chapter');
     item.dataset.folded = FOLDED[line.kind];
-    if (line.kind === WRITE && !line.isPlain) item.append(followLink(line));
+    if (line.kind === WRITE && !line.isPlain) item.append(inspectButton(`follow/${line.root}`, tr('follow'), { class: 'follow' }));
     if (!line.after.length) return item;
-    const fold = document.createElement('button');
-    fold.type = 'button';
-    fold.className = 'fold';
+    const fold = html('button', { type: 'button', class: 'fold' });
     fold.addEventListener('click', () => {
       const open = fold.getAttribute('aria-expanded') !== 'true';
       this.turned.set(line.id, open);
       this.unfold(item, line.id, open);
     });
-    item.append(fold, document.createElement('ul'));
+    item.append(fold, html('ul'));
     return item;
   }
 
@@ -88,45 +87,20 @@ export class Story {
   }
 
   item(line, state) {
-    const item = document.createElement('li');
-    item.className = `story-${line.kind.replace('.', '-')}${line.warn ? ' warn' : ''}`;
-    const time = document.createElement('time');
-    time.textContent = moment(line.at - state.started);
-    const words = document.createElement(line.subject ? 'button' : 'span');
-    if (line.subject) {
-      words.type = 'button';
-      words.dataset.inspect = line.subject;
-    }
+    const words = line.subject ? inspectButton(line.subject) : html('span');
     const [which, often] = counted(line);
-    if (line.about) {
-      const about = document.createElement('b');
-      about.textContent = line.about;
-      const times = document.createElement('span');
-      times.className = 'times';
-      times.textContent = ` ${which} `;
-      words.append(about, times);
-    }
+    if (line.about) words.append(html('b', {}, line.about), html('span', { class: 'times' }, ` ${which} `));
     const tails = line.tails.length > 3 ? trn('{count} node', '{count} nodes', line.tails.length) : line.tails.join(', ');
     const text = [line.text, tails].filter(Boolean).join(' ');
-    words.append(line.isEnglish ? Object.assign(document.createElement('span'), { lang: 'en', textContent: text }) : text, often);
-    item.append(time, words);
-    return item;
+    words.append(line.isEnglish ? html('span', { lang: 'en' }, text) : text, often);
+    const classes = `story-${line.kind.replace('.', '-')}${line.warn ? ' warn' : ''}`;
+    return html('li', { class: classes }, html('time', {}, moment(line.at - state.started)), words);
   }
 }
 
 /** A line as plain text. Only the newest write keeps its results and its buttons, and the start its lines. */
 function brief(line, isNewest = false) {
   return { ...line, subject: '', isPlain: !isNewest, after: isNewest || line.kind === START ? line.after.map((one) => brief(one)) : [] };
-}
-
-/** To the page that follows a write to all that it caused. */
-function followLink(line) {
-  const follow = document.createElement('button');
-  follow.type = 'button';
-  follow.className = 'follow';
-  follow.dataset.inspect = `follow/${line.root}`;
-  follow.textContent = tr('follow');
-  return follow;
 }
 
 /** Seconds as the story writes them: tenths in the first hour, then there is no room for them. Pure. */

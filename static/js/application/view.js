@@ -2,6 +2,7 @@
 // The levels `application` and `traffic`. The server decides what the cards and lines say. stage-page.js loads this on first use.
 /** @import {Card, Document, Row} from './types.js' */
 import { asked, keepAsked } from '../address.js';
+import { on } from '../dom.js';
 import { SMALLEST } from '../draw/letters.js';
 import { withFailures, withIncident } from '../incidents/figures.js';
 import { incidentFocus } from '../incidents/focus.js';
@@ -27,10 +28,6 @@ const ALL_NAMESPACES = '*';
 const OBJECT_SUBJECT = /^(object|pod|service|claim|volume)\//;
 const IS_DEMO = document.body.classList.contains('showing');
 const SCALE_MAX = IS_DEMO ? 1.6 : undefined; // a demo's cards can match its caption
-
-/** @type {(type: string, handler: (detail: any) => unknown) => void} */
-const on = (type, handler) =>
-  document.addEventListener(type, (event) => handler(/** @type {CustomEvent} */ (event).detail));
 
 export class ApplicationView {
   root = /** @type {HTMLElement} */ (document.getElementById('application'));

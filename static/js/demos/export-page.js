@@ -1,5 +1,6 @@
 // @ts-check
 // Downloads the export of a demo. An export or a check takes seconds, so its form shows the progress.
+import { saveBlob } from '../dom.js';
 import { showJobPosition } from '../job-position.js';
 import { decimal, tr } from '../language.js';
 
@@ -17,8 +18,7 @@ async function download(form) {
   const name = response.headers.get('Content-Disposition')?.split('"')[1];
   if (!name) throw new Error(response.statusText);
   const page = await response.blob();
-  const href = URL.createObjectURL(page);
-  Object.assign(document.createElement('a'), { href, download: name }).click();
+  saveBlob(page, name);
   if (form.dataset.saved) return form.dataset.saved;
   const { head } = new DOMParser().parseFromString(await page.text(), 'text/html');
   const warnings = [...head.querySelectorAll('meta[name=warning]')].map((meta) => meta.getAttribute('content'));

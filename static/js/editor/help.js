@@ -1,5 +1,6 @@
 // Completion and explanations while a manifest is written, from the schema that the API server publishes.
 import { hoverTooltip } from '../../vendor/codemirror.js';
+import { html } from '../dom.js';
 import { placeAt } from './place.js';
 import { completions, told, values } from './schema.js';
 
@@ -48,15 +49,6 @@ export function helpFrom(base) {
 }
 
 function explained(name, { type, prose }) {
-  const dom = document.createElement('div');
-  const head = document.createElement('b');
-  dom.className = 'explained';
-  head.textContent = `${name} `;
-  const kind = document.createElement('span');
-  kind.className = 'mute';
-  kind.textContent = type;
-  const text = Object.assign(document.createElement('p'), { lang: 'en' }); // Kubernetes' own words
-  text.textContent = prose;
-  dom.append(head, kind, text);
-  return dom;
+  const text = html('p', { lang: 'en' }, prose ?? ''); // Kubernetes' own words
+  return html('div', { class: 'explained' }, html('b', {}, `${name} `), html('span', { class: 'mute' }, type), text);
 }

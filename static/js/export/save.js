@@ -1,5 +1,6 @@
 // Saves the diagram as an SVG or PNG file. The menu loads this module when it is first needed.
 import { say } from '../commands.js';
+import { saveBlob } from '../dom.js';
 import { tr } from '../language.js';
 import { isMatrix, level } from '../level.js';
 import { closePart, openDetail } from '../parts/open.js';
@@ -7,7 +8,6 @@ import { standalone } from './standalone.js';
 
 const PNG_SCALE = 2; // pixels of the file for each of the page, so that the image stays sharp on a slide
 const PNG_SIDE_MAX = 8192; // pixels; browsers refuse a much larger canvas
-const DOWNLOAD_TIME = 60_000; // milliseconds for which the browser can read the file
 
 const nextFrame = () => new Promise((resolve) => { requestAnimationFrame(resolve); });
 
@@ -25,7 +25,7 @@ export async function saveDiagram(format) {
   }
   try {
     const image = await standalone(tr('Diagram of cluster {name}', { name }));
-    download(format === 'png' ? await asPng(image) : new Blob([image.svg], { type: 'image/svg+xml' }), `${name}-${level()}.${format}`);
+    saveBlob(format === 'png' ? await asPng(image) : new Blob([image.svg], { type: 'image/svg+xml' }), `${name}-${level()}.${format}`);
   } catch (error) {
     say(tr('The diagram could not be saved. Check the connection to the server and try again.'), 'bad');
     throw error;
@@ -40,10 +40,4 @@ async function asPng({ svg, width, height }) {
   const canvas = new OffscreenCanvas(Math.round(width * scale), Math.round(height * scale));
   canvas.getContext('2d').drawImage(image, 0, 0, canvas.width, canvas.height);
   return canvas.convertToBlob();
-}
-
-function download(blob, name) {
-  const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(blob), download: name });
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), DOWNLOAD_TIME);
 }

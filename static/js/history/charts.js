@@ -1,8 +1,9 @@
 // @ts-check
 // The chart rows of the History view. Compared histories share each scale.
 /** @import {History, Point, Range} from './types.js' */
+import { html, svg } from '../dom.js';
 import { decimal, tr } from '../language.js';
-import { html, percentOf, sideTag, svg } from './markup.js';
+import { percentOf, sideTag } from './markup.js';
 
 const RECENT = 10; // seconds for which the last point counts as the newest value
 

@@ -1,8 +1,9 @@
 // @ts-check
 // Describes the selected change: its actor, its cause, its effects and its diff.
 /** @import {Diff, Selection} from './types.js' */
+import { button, html } from '../dom.js';
 import { tr } from '../language.js';
-import { button, html, timeText } from './markup.js';
+import { timeText } from './markup.js';
 
 export const EFFECTS_MAX = 20;
 

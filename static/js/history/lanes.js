@@ -1,8 +1,9 @@
 // @ts-check
 // Draws the axis, the markers, the lanes and the arrows between changes.
 /** @import {History, Lane, Range, Row, Selection} from './types.js' */
+import { html, svg } from '../dom.js';
 import { ticks } from '../timebar.js';
-import { html, percentOf, placed, sideTag, svg, timeText } from './markup.js';
+import { percentOf, placed, sideTag, timeText } from './markup.js';
 import { barsOf, changesIn, isWithin } from './model.js';
 
 const TEXT_MIN = 44; // pixels that a bar needs for a label

@@ -1,10 +1,11 @@
 // @ts-check
 // The scrolling area of the History view: one axis and one cursor for the markers, charts and lanes.
 /** @import {Group, History, Lane, Range, Selection} from './types.js' */
+import { button, html, svg } from '../dom.js';
 import { tr, trn } from '../language.js';
 import { chartRows } from './charts.js';
 import { arrows, axisLabels, laneRow, markerRows } from './lanes.js';
-import { button, html, percentOf, svg, timeText } from './markup.js';
+import { percentOf, timeText } from './markup.js';
 import { changeNear, isWithin } from './model.js';
 
 const CLICK_TOLERANCE = 6; // pixels

@@ -1,9 +1,10 @@
 // @ts-check
 // The text view of a history: its markers and changes in order, and a summary of each chart.
 /** @import {History, Range, Row, Selection} from './types.js' */
+import { button, html } from '../dom.js';
 import { tr } from '../language.js';
 import { METRICS, seriesOf } from './charts.js';
-import { button, html, timeText } from './markup.js';
+import { timeText } from './markup.js';
 import { changesIn, isWithin, stateAt } from './model.js';
 
 const LINES_MAX = 1000;

@@ -1,8 +1,9 @@
 // @ts-check
 // The controls of the History view. They keep their elements between updates, so an open menu stays open.
 /** @import {History, Incident} from './types.js' */
+import { button, html } from '../dom.js';
 import { tr } from '../language.js';
-import { button, html, timeText } from './markup.js';
+import { timeText } from './markup.js';
 
 /** @type {(select: HTMLSelectElement, options: string[][]) => void} */
 function setOptions(select, options) {

@@ -1,10 +1,9 @@
 // @ts-check
 // The state of one History view: its histories, its period and the selected change.
 /** @import {History, Range, Row, Selection} from './types.js' */
-import { setText } from '../dom.js';
+import { button, html, setText } from '../dom.js';
 import { tr } from '../language.js';
 import { describe, diffList, EFFECTS_MAX } from './details.js';
-import { button, html } from './markup.js';
 import { groupsOf, moved, rangeOf, relativesOf, zoomed } from './model.js';
 import { Plot } from './plot.js';
 import { loadDiff, loadHistories } from './source.js';

@@ -1,6 +1,6 @@
 // @ts-check
 // Builds the table of an access matrix, and the details of one cell. core/web/dashboard/matrices/model.py describes the data.
-import { html, svg } from '../history/markup.js';
+import { html, inspectButton, svg } from '../dom.js';
 import { kindIcon } from '../icons.js';
 import { tr } from '../language.js';
 import { colorClass } from '../marks/pod.js';
@@ -67,9 +67,7 @@ export function tableOf({ rows, columns, grid, cells }, name) {
 export function detailsOf({ rows, columns, grid, cells }, row, column) {
   const cell = cells[grid[row][column]];
   const reasons = cell.reasons.map(({ text, links }) => {
-    const buttons = links.map(({ kind, name, subject }) =>
-      html('button', { type: 'button', 'data-inspect': subject }, `${kind} ${name}`),
-    );
+    const buttons = links.map(({ kind, name, subject }) => inspectButton(subject, `${kind} ${name}`));
     return html('p', {}, text, ...buttons);
   });
   const title = html('p', {}, html('b', {}, `${titleOf(rows[row])} → ${titleOf(columns[column])}`));

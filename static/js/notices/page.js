@@ -1,6 +1,7 @@
 // @ts-check
 // Requests a part of the lab page when the feed has a notice for it (core/teaching/classroom/notices), and skips its
 // polls meanwhile. `data-notice` names the part that an element loads.
+import { on } from '../dom.js';
 import { Freshness } from './freshness.js';
 
 const POLL = 'every'; // the event that the timer of `hx-trigger="every …"` fires
@@ -15,9 +16,6 @@ export const hasNotices = () => document.body.dataset.link === 'live' && 'notice
 export const needsPoll = (part) => !hasNotices() || !freshness.isFresh(part, performance.now());
 
 /** @param {Event} event */
-const detailOf = (event) => /** @type {CustomEvent} */ (event).detail;
-
-/** @param {Event} event */
 function skipPoll(event) {
   const part = /** @type {HTMLElement} */ (event.target).dataset.notice;
   if (part && !needsPoll(part)) event.stopPropagation();
@@ -25,21 +23,19 @@ function skipPoll(event) {
 
 document.addEventListener(POLL, skipPoll, true);
 
-document.addEventListener('feed:notice', (event) => {
-  for (const part of detailOf(event)) {
+on('feed:notice', (parts) => {
+  for (const part of parts) {
     freshness.invalidate(part);
     document.querySelector(`[data-notice="${part}"]`)?.dispatchEvent(new Event(POLL));
   }
 });
 
-document.addEventListener('htmx:before:request', (event) => {
-  const { ctx } = detailOf(event);
+on('htmx:before:request', ({ ctx }) => {
   const part = ctx.sourceElement?.dataset.notice;
   if (part) onSuccess.set(ctx, freshness.begin(part, performance.now()));
 });
 
-document.addEventListener('htmx:before:swap', (event) => {
-  const { ctx } = detailOf(event);
+on('htmx:before:swap', ({ ctx }) => {
   // The response to a form can have an error message, which the next poll removes.
   if (!onSuccess.has(ctx)) freshness.invalidate(ctx.target?.dataset?.notice);
   else if (ctx.response?.status === 200) onSuccess.get(ctx)();

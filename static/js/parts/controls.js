@@ -1,5 +1,6 @@
 // @ts-check
 // Binds the buttons and the menu that open and close parts of the diagram.
+import { html } from '../dom.js';
 import { tr } from '../language.js';
 import { nodeNames, unplaced } from '../model/objects.js';
 import { called } from '../words.js';
@@ -77,24 +78,12 @@ function fillMenu(state) {
   ];
   const sections = groups
     .filter(({ items }) => items.length)
-    .map(({ title, items }) => {
-      const section = document.createElement('p');
-      section.append(Object.assign(document.createElement('b'), { textContent: title }), ...items.map(menuItem));
-      return section;
-    });
+    .map(({ title, items }) => html('p', {}, html('b', {}, title), ...items.map(menuItem)));
   element('#parts-menu > div').replaceChildren(...sections);
 }
 
 /** @param {string[]} entry */
-function menuItem([part, label]) {
-  const button = Object.assign(document.createElement('button'), {
-    type: 'button',
-    className: 'item',
-    textContent: label,
-  });
-  button.dataset.openPart = part;
-  return button;
-}
+const menuItem = ([part, label]) => html('button', { type: 'button', class: 'item', 'data-open-part': part }, label);
 
 /**
  * Plays the past from just before the heartbeats stopped.

@@ -1,5 +1,6 @@
 // @ts-check
 // Downloads a recording. That takes seconds, so the form shows the progress, and then the result.
+import { saveBlob } from '../dom.js';
 import { showJobPosition } from '../job-position.js';
 import { decimal, tr } from '../language.js';
 
@@ -15,7 +16,7 @@ async function download() {
   if (response.status === 400) return tr('Nothing was saved: {why}.', { why: await response.text() });
   if (!response.headers.has('Content-Disposition')) throw new Error(response.statusText);
   const file = await response.blob();
-  Object.assign(document.createElement('a'), { href: URL.createObjectURL(file), download: form.dataset.file }).click();
+  saveBlob(file, form.dataset.file ?? '');
   return tr('Saved {name} ({size} MB).', { name: form.dataset.file, size: decimal(file.size / 1e6, 1) });
 }
 

@@ -1,9 +1,9 @@
 // @ts-check
 // Reads dropped folders, fetches URLs and saves files. The WebSocket carries contents in Base64.
+import { saveBlob } from '../dom.js';
 
 const IGNORED = ['.git', '.venv', 'node_modules']; // large directories that the server would ignore
 const FETCH_MILLISECONDS = 25_000;
-const SAVE_MILLISECONDS = 60_000;
 
 /**
  * Yield each dropped file with its relative path.
@@ -74,7 +74,5 @@ export async function fetchPublic(url, limit) {
 export function saveFile(name, data) {
   const text = atob(data);
   const bytes = new Uint8Array(text.length).map((_, index) => text.charCodeAt(index));
-  const href = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
-  Object.assign(document.createElement('a'), { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), SAVE_MILLISECONDS);
+  saveBlob(new Blob([bytes], { type: 'application/octet-stream' }), name);
 }

@@ -1,6 +1,7 @@
 // @ts-check
 // The inspector of a recording shows a subject's stored explanation and its states. Only a server can render the full panels.
-import { button, html, timeText } from '../../history/markup.js';
+import { button, html } from '../../dom.js';
+import { timeText } from '../../history/markup.js';
 import { barsOf } from '../../history/model.js';
 import { tr } from '../../language.js';
 import { explanationAt, recording } from '../content.js';

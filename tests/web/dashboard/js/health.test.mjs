@@ -25,7 +25,7 @@ test('the menu follows a status that brings fog', () => {
   const label = { textContent: '' };
   const faults = { firstElementChild: label, dataset: {} };
   const list = { children: [], replaceChildren() {}, insertBefore: (item) => list.children.push(item) };
-  Object.assign(globalThis, { window: {}, document: { createElement: () => ({ remove() { list.children = list.children.filter((item) => item !== this); } }) } });
+  Object.assign(globalThis, { window: {}, document: { createElement: () => ({ setAttribute() {}, append(child) { this.textContent = child.textContent ?? child; }, remove() { list.children = list.children.filter((item) => item !== this); } }) } });
   const menu = new HealthMenu({ getElementById: (id) => ({ faults, 'fault-list': list })[id] }, '');
   menu.draw(healthy);
   assert.equal(label.textContent, '');
@@ -36,7 +36,6 @@ test('the menu follows a status that brings fog', () => {
   menu.draw(reduce(healthy, { status: { components }, status_at: [11, 6] }));
   assert.equal(label.textContent, 'Health unknown');
   assert.deepEqual(list.children.map(({ textContent }) => textContent.slice(0, 17)), ['An exercise hides']);
-  document.createElement = () => ({ dataset: {}, append(child) { this.textContent = child.textContent; } });
   menu.draw({ ...healthy, failures: [{ component: 'controller-manager', loop: 'deployment', error: 'KeyError' }] });
   assert.deepEqual([label.textContent, list.children[0].textContent], ['Faults · 1', 'controller-manager/deployment · failed: KeyError']);
 });

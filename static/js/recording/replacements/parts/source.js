@@ -1,6 +1,7 @@
 // @ts-check
 // A recording stores some parts of the diagram at some times (core/web/dashboard/recording/parts.py).
-import { html, timeText } from '../../../history/markup.js';
+import { html } from '../../../dom.js';
+import { timeText } from '../../../history/markup.js';
 import { tr } from '../../../language.js';
 import { recording } from '../../content.js';
 
