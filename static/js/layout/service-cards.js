@@ -4,7 +4,6 @@ import { called } from '../words.js';
 import { STATES } from '../events.gen.js';
 import { tr, trn } from '../language.js';
 import { componentState } from '../model/components.js';
-import { endpointCounts } from '../model/objects.js';
 import { nameOf } from '../model/replicas.js';
 import { edgeTone, latencyText, percentText, rateText } from '../model/service-traffic.js';
 import { namespaceOf } from '../model/subjects.js';
@@ -15,20 +14,21 @@ import { isSystemObject } from './pod-groups.js';
 /** @typedef {import('../model/traffic-summary.js').TrafficSummary} TrafficSummary */
 
 /**
- * Returns, for each Service, how many endpoints are listed as ready although their machine is off.
+ * Counts the endpoints of each Service. The `dead` ones are listed as ready although their machine is off.
  *
  * @param {State} state
  */
-function deadEndpoints(state) {
+function endpointCounts(state) {
   const counts = new Map();
-  for (const [key, { service, pods = [], unready = [] }] of state.tables['endpointslices.discovery.k8s.io'] ?? []) {
+  for (const [key, slice] of state.tables['endpointslices.discovery.k8s.io'] ?? []) {
     const namespace = namespaceOf(key);
-    const owner = `${namespace}/${service}`;
-    for (const name of pods) {
+    const service = `${namespace}/${slice.service}`;
+    const sum = counts.get(service) ?? { ready: 0, total: 0, dead: 0 };
+    for (const name of slice.pods ?? []) {
       const node = state.tables.pods.get(`${namespace}/${name}`)?.node;
-      const isDead = componentState(state, `node/${node}`) === STATES.STOPPED && !unready.includes(name);
-      if (isDead) counts.set(owner, (counts.get(owner) ?? 0) + 1);
+      if (componentState(state, `node/${node}`) === STATES.STOPPED && !slice.unready?.includes(name)) sum.dead += 1;
     }
+    counts.set(service, { ...sum, ready: sum.ready + slice.ready, total: sum.total + slice.total });
   }
   return counts;
 }
@@ -104,8 +104,7 @@ function flowOf({ tables }, keys, { traffic, selected, isPinned }) {
 export function serviceCards(state, view) {
   const { traffic } = view;
   const { services = new Map() } = state.tables;
-  const endpoints = endpointCounts({ tables: state.tables });
-  const dead = deadEndpoints(state);
+  const endpoints = endpointCounts(state);
   const calls = traffic?.calls ?? [];
   const others = [...services.keys()].sort((a, b) => Number(isSystemService(a)) - Number(isSystemService(b)));
   const keys = [...new Set([...inCallOrder(calls), ...others])].filter((key) => services.has(key));
@@ -119,7 +118,7 @@ export function serviceCards(state, view) {
         tone: edge.rate ? edgeTone(edge, state.tones) : 'plain',
       }));
     const { type } = services.get(key);
-    const counts = { ...endpoints.get(key), dead: dead.get(key) };
+    const counts = endpoints.get(key) ?? {};
     const count = state.isDrill ? 0 : counts.dead;
     const warning = count ? trn('still sends to {count} dead Pod', 'still sends to {count} dead Pods', count) : '';
     return {

@@ -73,17 +73,6 @@ export function workloads(state) {
   return WORKLOADS.flatMap((resource) => [...(state.tables[resource] ?? [])].filter(([, value]) => !value.owner).map(([key, value]) => ({ resource, key, ...value })));
 }
 
-/** Service key → {ready, total} endpoints, summed over its EndpointSlices. */
-export function endpointCounts({ tables }) {
-  const counts = new Map();
-  for (const [key, slice] of tables['endpointslices.discovery.k8s.io'] ?? []) {
-    const name = `${key.split('/')[0]}/${slice.service}`;
-    const sum = counts.get(name) ?? { ready: 0, total: 0 };
-    counts.set(name, { ready: sum.ready + slice.ready, total: sum.total + slice.total });
-  }
-  return counts;
-}
-
 /** Every node there is or should be: the machines, then nodes somebody only wrote down. */
 export function nodeNames(state) {
   const names = state.machines;
