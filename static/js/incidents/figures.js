@@ -84,10 +84,11 @@ export function withFailures(content) {
 }
 
 /**
- * Gives each card the worst tone among the incidents of all that it stands for.
+ * Gives each card the worst tone among the incidents of all that it stands for. Only Pods, which can wait, stay amber.
  * @param {import('../application/types.js').Card} card
  */
 export function withIncident(card) {
   const tones = (card.subjects ?? []).map((subject) => report()?.marked?.[subject]);
-  return { ...card, incident: tones.includes('bad') ? 'bad' : tones.find(Boolean) };
+  const incident = tones.includes('bad') ? 'bad' : tones.find(Boolean);
+  return { ...card, incident, tone: incident && card.tone === 'wait' && card.icon !== 'Pod' ? incident : card.tone };
 }
