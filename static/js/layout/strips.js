@@ -195,19 +195,13 @@ export function stripsOf(state, view) {
 
 /** @param {State} state */
 function workloadStrip(state) {
-  const cards = workloadParts(state).map(({ subject, label, ready, want, schedule }) => ({
-    subject,
-    name: label,
-    note: schedule || (want ? tr('{ready} of {total} ready', { ready, total: want }) : tr('scaled to 0')),
-    tone: ready < want ? 'wait' : 'mute',
-    says: label,
-  }));
-  return {
-    kind: 'Deployment',
-    subject: 'workloads/',
-    label: tr('Workloads'),
-    cards: cards.map((card) => ({ ...card, tone: state.tones?.[card.subject] ?? card.tone })),
-  };
+  const cards = workloadParts(state).map(({ subject, label, ready, want, have, schedule }) => {
+    const total = want && want <= ready && ready < have ? have : want; // a rollout's extra Pod counts, as in an incident
+    const note = schedule || (total ? tr('{ready} of {total} ready', { ready, total }) : tr('scaled to 0'));
+    const tone = state.tones?.[subject] ?? (ready < total ? 'wait' : 'mute');
+    return { subject, name: label, note, tone, says: label };
+  });
+  return { kind: 'Deployment', subject: 'workloads/', label: tr('Workloads'), cards };
 }
 
 /** @param {State} state */

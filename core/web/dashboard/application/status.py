@@ -131,5 +131,6 @@ def _workload(state: Obj) -> tuple[str, Tone]:
         return ("Suspended", "gone") if state["suspended"] else (shortened(state["schedule"]), "")
     if not state["want"]:
         return tr("scaled to 0"), "gone"
-    text = tr("{ready} of {total} ready", ready=state["ready"], total=state["want"])
-    return text, "wait" if state["ready"] < state["want"] else ""
+    ready, desired, existing = state["ready"], state["want"], state["have"]
+    total = existing if desired <= ready < existing else desired  # a rollout's extra Pod counts, as in an incident
+    return tr("{ready} of {total} ready", ready=ready, total=total), "wait" if ready < total else ""

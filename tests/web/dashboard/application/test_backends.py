@@ -106,3 +106,18 @@ def test_a_shared_service_has_a_flow_to_each_workload():
     assert flows == {"Deployment/default/web": 0, "Pod/default/canary": 1}
     exercise = traffic_map(replace(view, hidden={CAUSES: "hidden"}))
     assert [edge.target for edge in exercise.edges if edge.rate] == ["Service/default/web"]
+
+
+def stuck_rollout():
+    world = two_backends()
+    kubectl(world, "set image deployment/web nginx=nginx:does-not-exist")
+    world.run(40)
+    return view_of(world)
+
+
+def test_a_stuck_rollout_has_the_count_of_its_incident():
+    view = stuck_rollout()
+    (card,) = [card for card in document_of(view, Query()).cards if card.kind == "Deployment"]
+    (problem,) = report_of(view, may_work=False)["problems"]
+    assert problem["symptom"].startswith("2 of 3 Pods ready")
+    assert card.status == "2 of 3 ready"

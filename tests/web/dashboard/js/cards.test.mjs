@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
+import { stripsOf } from '../../../../static/js/layout/strips.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { LOOPS, drawAll } from './looking.mjs';
 import { columns, snapshot } from './pictures.mjs';
@@ -46,4 +47,11 @@ test('the open etcd takes the height of a cluster without nodes', () => {
   const state = fromSnapshot(snapshot({ nodes: 0 }), 0);
   const { etcd } = layout(state, 1000, 500, { ...WHOLE, level: 'components', open: ['etcd'] });
   assert.ok(etcd.h > 350, String(etcd.h));
+});
+
+test("a workload counts a rollout's extra Pod", () => {
+  const first = snapshot();
+  first.objects['deployments.apps'] = columns({ 'default/web': { want: 2, have: 3, ready: 2 } });
+  const { cards } = stripsOf(fromSnapshot(first, 0), { level: 'internals' }).find(({ kind }) => kind === 'Deployment');
+  assert.equal(cards[0].note, '2 of 3 ready');
 });
