@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.model import Kind
 from core.analysis.why.saturation import BUSY, LONG_WAIT, THROTTLED, Server
 from core.journal.traffic_text import latency_text
 from core.kubernetes.kubelet.stats import MIB, node_stats
@@ -17,6 +18,7 @@ from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import tr, trc
 from core.web.dashboard.inspect.autoscaler.facts import metrics
 from core.web.dashboard.inspect.autoscaler.words import is_met
+from core.web.dashboard.inspect.disclosure import disclosed_references
 from core.web.dashboard.marks.model import Bound, Gauge, Segment
 from core.web.dashboard.marks.pods import is_off, name_of
 
@@ -68,12 +70,17 @@ def queue(view: ClusterView, pod: Obj) -> Iterator[Gauge]:
 
 
 def quota(view: ClusterView, obj: Obj) -> Iterator[Gauge]:
-    """Yield each resource that the quota controller has counted."""
+    """Yield each resource that the quota controller has counted. A Pod that the quota refuses extends the bar."""
+    problems = (each for each in disclosed_references(view, Kind.QUOTA) if each.is_problem)
+    own = (each for each in problems if each.found[0].address[1:] == key_of(obj))
+    refused = dict(each.desired.split("=", 1) for each in own if "=" in each.desired)
     for name, hard in (obj["spec"].get("hard") or {}).items():
         if used := obj.get("status", {}).get("used", {}).get(name):
-            text, tone = tr("{count} of {total}", count=used, total=hard), _tone(milli(used), milli(hard))
-            share = milli(used) / (milli(hard) or 1)
-            yield Gauge([Segment(share)], 1, label=name, text=text, tone=tone, row=f"spec.hard.{name}")
+            amounts, limit = [milli(each) for each in (used, refused.get(name)) if each], milli(hard)
+            bounds = [Bound(limit, tr("quota exceeded"), "bad")] if sum(amounts) > limit else []
+            text, tone = tr("{count} of {total}", count=used, total=hard), "bad" if bounds else _tone(amounts[0], limit)
+            segments, row = [Segment(each) for each in amounts], f"spec.hard.{name}"
+            yield Gauge(segments, max(limit, sum(amounts)), bounds, label=name, text=text, tone=tone, row=row)
 
 
 def target(view: ClusterView, autoscaler: Obj) -> Iterator[Gauge]:

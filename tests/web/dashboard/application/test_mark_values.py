@@ -201,7 +201,7 @@ def test_a_quota_a_budget_and_a_node_agree_with_kubectl():
     kubectl(world, "create pdb web --selector=app=web --min-available=50%")
     world.run(5)
     quota = "object/resourcequotas/default/budget"
-    assert [(mark.segments[0].value, mark.tone) for mark in marks(world, quota)] == [(1, "wait"), (0.4, "")]
+    assert [(mark.total / mark.limit, mark.tone) for mark in marks(world, quota)] == [(1, "wait"), (0.4, "")]
     assert [mark.row for mark in marks(world, f"{quota}#cpu")] == ["spec.hard.requests.cpu"]
     (budget,) = marks(world, "object/poddisruptionbudgets.policy/default/web")
     assert (len(budget.pods), budget.bounds[0].at) == (4, 2)
@@ -279,3 +279,15 @@ def test_the_invented_usage_of_a_stand_in_is_no_warning():
     world.run(40)
     (cpu,) = marks(world, "pod/default/unknown#limits.cpu")
     assert (cpu.text, cpu.tone) == ("1m, stand-in", "")
+
+
+@pytest.mark.parametrize(("hard", "replicas", "amounts"), [(450, 5, [400, 100]), (300, 4, [400])])
+def test_an_exceeded_quota_extends_beyond_its_bound(hard, replicas, amounts):
+    world = web()
+    kubectl(world, f"create quota budget --hard=pods=9,requests.cpu={hard}m")
+    world.run(5)
+    kubectl(world, f"scale deployment web --replicas={replicas}")
+    world.run(5)
+    pods, cpu = marks(world, "object/resourcequotas/default/budget")
+    assert (pods.tone, cpu.tone) == ("", "bad")
+    assert ([each.value for each in cpu.segments], cpu.bounds[0].at, cpu.limit) == (amounts, hard, sum(amounts))
