@@ -51,7 +51,7 @@ def document_of(view: ClusterView, query: Query) -> Document:
     patterns = list(path_patterns(query.focus))
     subjects = [address for pattern in patterns for address in matching(objects, pattern) or _absent(view, pattern)]
     members = Workloads(view).subjects(query.workload) if query.workload else []
-    subjects += members
+    subjects += [each for each in members if each[0] != "replicasets.apps"]  # so that these can fold
     own = [address for address, obj in objects.items() if not is_system(address, obj, query.namespace)]
     if EXPLANATIONS in view.hidden:  # the card of a NetworkPolicy, a quota or a webhook would point to the cause
         own = [address for address in own if is_in_feed(address)]
@@ -61,11 +61,11 @@ def document_of(view: ClusterView, query: Query) -> Document:
     cards.stack_pods(references, patterns, failing=() if query.hides_fields else failed - served)
     cards.fold_owners(references, subjects)
     cards.name_fields(query.focus)
-    graph = _graph(cards, [*own, *subjects], references, query)
+    graph = _graph(cards, [*own, *subjects, *members], references, query)
     for card in graph.cards.values():
         card.rows += served_rows(cards, card, served, failed)
 
-    subject_ids = {cards.of(address).id for address in subjects}
+    subject_ids = {cards.of(address).id for address in (*subjects, *members)}
     others = [address for address in own if not members or address[0] not in ("services", *RUNNING.values())]
     visible = _visible(graph, {cards.of(address).id for address in others} | subject_ids, query)
     wanted = subject_ids or _in_namespace(graph, visible, query.namespace)

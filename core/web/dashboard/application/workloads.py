@@ -73,7 +73,7 @@ class Workloads:
     def subjects(self, subject: str) -> list[Address]:
         """Return the objects whose fields a selected card shows."""
         homes = (home for home in self.members if subject_of(home) == subject)
-        return sorted(each for home in homes for each in self.members[home] if each[0] != "replicasets.apps")
+        return sorted(each for home in homes for each in self.members[home])
 
     def card(self, home: Address) -> WorkloadCard:
         """Return the card of an object, which need not exist. It has the worst status of its members."""

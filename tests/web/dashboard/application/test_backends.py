@@ -121,3 +121,12 @@ def test_a_stuck_rollout_has_the_count_of_its_incident():
     (problem,) = report_of(view, may_work=False)["problems"]
     assert problem["symptom"].startswith("2 of 3 Pods ready")
     assert card.status == "2 of 3 ready"
+
+
+def test_an_opened_workload_has_lines_to_the_pods_of_each_revision():
+    workload = "object/deployments.apps/default/web"
+    document = document_of(stuck_rollout(), Query([workload], workload=workload))
+    revisions = {edge.target for edge in document.edges if edge.source == workload}
+    pods = {card.id for card in document.cards if card.pods and card.workload == "web"}
+    assert len(pods) == 2
+    assert {edge.target for edge in document.edges if edge.source in revisions} == pods
