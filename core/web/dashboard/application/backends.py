@@ -7,10 +7,11 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Kind, State
 from core.journal.events import Outcome, PathCount
 from core.journal.traffic import FAILING_SHARE
+from core.lib.kube.grouping import group_by
 from core.lib.language import tr
 from core.web.dashboard.application.cards import LISTED_MAX, Cards
 from core.web.dashboard.application.links import Link
-from core.web.dashboard.application.model import Card, Row
+from core.web.dashboard.application.model import Card, Edge, Row
 from core.web.dashboard.application.traffic import Flow, set_flow, total_of
 from core.web.dashboard.marks.pods import name_of
 
@@ -56,28 +57,34 @@ def _row(row_id: str, served: list[int], failed: int, note: str) -> Row:
     return Row(row_id, tr("served:"), value, note)
 
 
-def add_backend_flows(cards: Cards, links: Sequence[Link], flows: Sequence[Flow]) -> None:
-    """Turn the links that carry requests into flows. The journal does not tell two routes to one Service apart."""
+def add_backend_flows(cards: Cards, links: list[Link], flows: Sequence[Flow]) -> None:
+    """Turn the links that carry requests into flows."""
     met = [link for link in links if link.edge.state == State.MET and flows and not cards.view.hidden]
     backends = {link.ends: link.edge for link in met if link.kind == Kind.BACKEND}
-    routes = Counter(service for proxy, service in backends if cards[proxy].kind != "Ingress")
+    parents = {link.ends for link in met if link.kind == Kind.PARENT}
+    routes = [(entry, service, route) for route, service in backends for child, entry in parents if child == route]
+    routes += [(proxy, service, proxy) for proxy, service in backends if cards[proxy].kind == "Ingress"]
     arriving: dict[str, list[Flow]] = defaultdict(list)
     for count, rate in flows:
         arriving[count.target.lower()].append((count, rate))
-    for (proxy, service), edge in backends.items():
-        parents = [link.edge.source for link in met if link.kind == Kind.PARENT and link.edge.target == proxy]
-        entries = parents if parents and routes[service] == 1 else [proxy]
-        names = {"/".join([cards[each].kind, *cards.addresses[each][1:]]) for each in entries}
-        passing = [flow for flow in arriving[service] if flow[0].via in names]
-        arriving[proxy] += passing
-        set_flow(edge, passing)
+    for (entry, service), alike in group_by(sorted(routes), lambda each: each[:2]).items():
+        passing = _through(cards, entry, arriving[service])
+        if len(alike) == 1:
+            arriving[alike[0][2]] += passing
+        elif passing:  # the journal does not tell these routes apart, so the flow bypasses them
+            links.append(Link(set_flow(Edge(entry, service), passing)))
     for link in met:
         source, target = link.edge.source, link.edge.target
         if link.kind == Kind.PARENT:
-            gateway = "/".join(["Gateway", *cards.addresses[source][1:]])
-            set_flow(link.edge, [flow for flow in arriving[target] if flow[0].via == gateway])
+            set_flow(link.edge, _through(cards, source, arriving[target]))
+        elif link.edge is backends.get(link.ends):
+            set_flow(link.edge, [flow for flow in arriving[source] if flow in arriving[target]])
         elif link.kind == Kind.SELECTOR:
             set_flow(link.edge, flows_to_pods(cards.view, cards[source], cards[target], arriving[source]))
+
+
+def _through(cards: Cards, proxy: str, flows: Sequence[Flow]) -> list[Flow]:
+    return [flow for flow in flows if flow[0].via == "/".join([cards[proxy].kind, *cards.addresses[proxy][1:]])]
 
 
 def flows_to_pods(view: ClusterView, service: Card, pods: Card, arriving: Sequence[Flow]) -> list[Flow]:

@@ -1,17 +1,21 @@
 """Each Pod has its own shape and values, and requests flow as far as they get."""
 
+from contextlib import closing
 from dataclasses import replace
 
 import orjson
 import pytest
 
 from core.analysis.readmodel.secrecy import CAUSES
+from core.lib.kube.gateways import GATEWAYS, GROUP, HTTP_ROUTES
+from core.terminal.workstation.virtual_shell import VirtualShell
 from core.web.common import hooks
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.traffic_map import traffic_map
 from core.web.dashboard.matrices.model import Filters
 from core.web.dashboard.matrices.selection import matrix_of
 from core.web.dashboard.outlook import report_of
+from tests.support.kubernetes.cloud.gateway.builders import gateway, path, route, rule
 from tests.support.traffic.clusters import add_client, blocked_database, kubectl, view_of
 from tests.support.web.dashboard.recorded_site import responses_of
 from tests.support.world import World, played_once
@@ -130,3 +134,22 @@ def test_an_opened_workload_has_lines_to_the_pods_of_each_revision():
     pods = {card.id for card in document.cards if card.pods and card.workload == "web"}
     assert len(pods) == 2
     assert {edge.target for edge in document.edges if edge.source in revisions} == pods
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize(
+    ("names", "expected"), [("a", {("public", "a"), ("a", "web")}), ("ab", {("public", "web")})], ids=["one", "two"]
+)
+def test_requests_flow_from_a_gateway_to_the_service_of_its_routes(names, expected):
+    world = two_backends()
+    with closing(VirtualShell(world.driver, world.clock)) as shell:
+        shell.run("kubectl apply -f /usr/share/addons/gateway-api.yaml; sleep 2")
+    world.create(GATEWAYS, gateway())
+    for name in names:
+        world.create(HTTP_ROUTES, route(rule("web", path(f"/{name}")), name=name))
+    world.run(15)
+    address = world.get(GATEWAYS, "default", "public")["status"]["addresses"][0]["value"]
+    add_client(world, "visitor", f"http://{address}/a")
+    world.run(20)
+    edges = [edge for edge in document_of(view_of(world), Query()).edges if edge.rate and GROUP in edge.source]
+    assert {(edge.source.split("/")[-1], edge.target.split("/")[-1]) for edge in edges} == expected
