@@ -33,6 +33,7 @@ from core.kubernetes.runtime.records import FileEdit
 from core.lib.kube.manifests import configuration_of
 from core.lib.kube.objects import Key, key_of
 from core.lib.kube.pods import node_of
+from core.lib.kube.podsummary import summary
 from core.lib.kube.times import parse_timestamp
 from core.lib.language import marked, tr, trc, trn
 from core.lib.language.durations import span
@@ -42,10 +43,12 @@ from core.web.common import hooks
 from core.web.dashboard.history.diffs import FIELDS_MAX, HIDDEN, VALUE_MAX, diff_of, diffs_of
 from core.web.dashboard.inspect.explaining import linked
 from core.web.dashboard.inspect.panel import Reason
+from core.web.dashboard.marks.timers import back_off
 from core.web.dashboard.parts.subjects import overloaded_part
 from core.web.dashboard.time_links import seconds_on_clock
 
 PROBLEMS_MAX, INCIDENTS_SHOWN = 500, 8
+PULLS_MAX = 12  # each reads a node's disk
 NODE_CARDS_MAX = 24  # see static/js/layout/node-cards.js
 RESULTS = {
     Outcome.ENDS: marked("Confirmed: on a copy of the cluster, undoing this change ends the incident within {span}."),
@@ -86,6 +89,7 @@ def health_fields(view: ClusterView, problems: list[Problem], found: list[Incide
         "tones": tones_of(view, failing),
         "failing_pods": pods_with_failures(view, failing),
         "evictions": dict(_evictions(view)) if failing else {},
+        "pulls": _pulls(view) if problems and not view.hidden else {},
         "failures": _failures(view, found),
         "faults": [each._asdict() for each in active_faults(view)],
     }
@@ -101,6 +105,12 @@ def _evictions(view: ClusterView) -> Iterator[tuple[str, dict[str, int]]]:
         if left := seconds_to_eviction(pods, taints, view.now):
             start = parse_timestamp(taints[0].get("timeAdded") or node["metadata"]["creationTimestamp"])
             yield name, {"start": round(start), "due": round(view.now + left)}
+
+
+def _pulls(view: ClusterView) -> dict[str, dict[str, float]]:
+    """Return the back-off of the first Pods that wait for an image. Their status, and so the feed, does not have it."""
+    pods = islice((pod for pod in view.objects.all("pods") if summary(pod).word.endswith("PullBackOff")), PULLS_MAX)
+    return {str(key_of(pod)): {"start": wait.start, "due": wait.due} for pod in pods for wait in back_off(view, pod)}
 
 
 def _failures(view: ClusterView, found: list[Incident]) -> dict[str, dict[str, float]]:

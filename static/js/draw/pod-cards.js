@@ -48,7 +48,7 @@ export function drawPodCard(pen, node, card, now) {
 }
 
 /**
- * A ring shows the wait for the next restart. A triangle marks a Pod that fails although Kubernetes finds it healthy.
+ * A ring shows the wait for the next restart or pull. A triangle marks a Pod that fails although Kubernetes finds it healthy.
  * @type {(pen: Pen, card: Card, now: number) => void}
  */
 function drawShape(pen, card, now) {

@@ -107,7 +107,7 @@ export function podCard(state, key, belief, isPinned) {
     notes,
     replicas: [replica],
     failure,
-    backoff: belief.isBroken || state.isSecret ? undefined : pod.backoff,
+    backoff: belief.isBroken || state.isSecret ? undefined : (pod.backoff ?? state.pulls?.[key]),
     isHealthy,
     isDown,
     isUnready,

@@ -14,6 +14,7 @@ from core.simulator.engine.lifecycle.status import etcd_status
 from core.web.dashboard.marks.pods import color_class, name_of, replica_of
 from core.web.dashboard.outlook import report_of
 from tests.support.analysis.why.outlook import get
+from tests.support.builders import make_pod
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.web.dashboard.scenes import clusters
 
@@ -91,6 +92,20 @@ def test_the_back_off_ends_with_a_restart():
     before = summary(world.get("pods", "default", "crashing")).restarts
     due = shown(world)["backoffs"]["crashing"]
     assert_happens_at(world, due, lambda: summary(world.get("pods", "default", "crashing")).restarts > before)
+
+
+def test_the_back_off_of_an_image_ends_with_a_pull():
+    world = clusters.two_tiers()
+    world.create("pods", make_pod("typo").image("nginx:does-not-exist").obj())
+    world.run(28)
+
+    def pulls():
+        events = [each for each in world.all("events", "default") if each["involvedObject"]["name"] == "typo"]
+        return sum(each["count"] for each in events if each["reason"] == "Pulling")
+
+    before = pulls()
+    assert shown(world, is_secret=True)["backoffs"] == {}
+    assert_happens_at(world, shown(world)["backoffs"]["typo"], lambda: pulls() > before)
 
 
 def test_the_free_room_is_that_of_the_nodes_that_a_pod_tolerates():
