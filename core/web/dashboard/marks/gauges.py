@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Kind
+from core.analysis.why.kubelets import sync_context_of
 from core.analysis.why.saturation import BUSY, LONG_WAIT, THROTTLED, Server
 from core.journal.traffic_text import latency_text
 from core.kubernetes.kubelet.stats import MIB, node_stats
@@ -109,9 +110,18 @@ def claim_disk(view: ClusterView, claim: Obj) -> Iterator[Gauge]:
         yield _space(used, whole(volume["spec"]["capacity"]["storage"]))
 
 
-def _space(used: int, limit: int) -> Gauge:
+def empty_dirs(view: ClusterView, pod: Obj) -> Iterator[Gauge]:
+    """Yield each mounted emptyDir that has a `sizeLimit`."""
+    for volume in pod["spec"].get("volumes") or ():
+        if (limit := whole((volume.get("emptyDir") or {}).get("sizeLimit") or 0)) and sync_context_of(view, pod):
+            sizes = view.volumes(view.disk(node_of(pod))).own_sizes(node_of(pod))
+            own = (size for key, size in sizes.items() if key.endswith(f"/{pod['metadata']['uid']}/{volume['name']}"))
+            yield from (_space(size, limit, f"emptyDir {volume['name']}") for size in own)
+
+
+def _space(used: int, limit: int, label: str = "") -> Gauge:
     text = tr("{percent} % in use", percent=100 * used // limit)
-    return Gauge([Segment(used)], limit, label=tr("Disk"), text=text, tone=_tone(used, limit))
+    return Gauge([Segment(used)], limit, label=label or tr("Disk"), text=text, tone=_tone(used, limit))
 
 
 def _servers(view: ClusterView, pod: Obj) -> list[Server]:

@@ -10,6 +10,8 @@ from core.analysis.why import node as nodes
 from core.analysis.why.availability import unavailability_of
 from core.analysis.why.kubelets import sync_context_of, waits_of
 from core.analysis.why.subjects import Subject
+from core.kubernetes.controllers.batch.job.conditions import is_finished
+from core.kubernetes.controllers.batch.job.jobpods import JobPods, finish_time
 from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
 from core.kubernetes.controllers.workloads.autoscaler.behavior import HELD_DOWN, HELD_UP, WINDOW_DOWN
 from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
@@ -24,6 +26,7 @@ from core.lib.kube.times import parse_timestamp
 from core.lib.language import tr
 from core.web.dashboard.inspect.autoscaler.facts import metrics
 from core.web.dashboard.marks.model import Timer
+from core.web.dashboard.marks.pods import pods_of
 
 TIME = "{time}"  # the page fills it in
 
@@ -76,6 +79,15 @@ def progress_deadline(view: ClusterView, deployment: Obj) -> Iterator[Timer]:
     if has_deadline(deployment) and known.get("status") == "True" and known.get("reason") != COMPLETE_REASON:
         start, due = parse_timestamp(known["lastUpdateTime"]), view.now + overdue_in(deployment, known, view.now)
         yield from _timer(view, start, due, tr("progress deadline in {time}", time=TIME), tone="")
+
+
+def retry(view: ClusterView, job: Obj) -> Iterator[Timer]:
+    """Yield the Job controller's wait before it replaces a failed Pod."""
+    pods = JobPods(job, pods_of(view, job))
+    is_stopped = is_finished(job) or is_true(job, "FailureTarget") or pods.spec.get("suspend")
+    if not is_stopped and pods.limit_per_index is None and len(pods.active) < pods.desired_active():
+        start = max((finish_time(pod) for pod in pods.pods if pods.has_failed(pod)), default=0)
+        yield from _timer(view, start, view.now + pods.backoff(view.now), tr("next Pod in {time}", time=TIME))
 
 
 def next_run(view: ClusterView, cronjob: Obj) -> Iterator[Timer]:

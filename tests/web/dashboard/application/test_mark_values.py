@@ -176,7 +176,8 @@ def test_a_job_fails_when_no_attempt_remains():
     world.patch("jobs.batch", "default", "bad", {"spec": {"backoffLimit": 2}})
     for remaining in (1, 0):
         world.run(20)
-        slots, ticks = marks(world, "object/jobs.batch/default/bad")
+        slots, *timers, ticks = marks(world, "object/jobs.batch/default/bad")
+        assert len(timers) == remaining
         job = world.get("jobs.batch", "default", "bad")
         assert (len(ticks.results), ticks.remaining, slots.text) == (
             job["status"]["failed"],
@@ -291,3 +292,25 @@ def test_an_exceeded_quota_extends_beyond_its_bound(hard, replicas, amounts):
     pods, cpu = marks(world, "object/resourcequotas/default/budget")
     assert (pods.tone, cpu.tone) == ("", "bad")
     assert ([each.value for each in cpu.segments], cpu.bounds[0].at, cpu.limit) == (amounts, hard, sum(amounts))
+
+
+def test_the_back_off_of_a_job_ends_with_its_next_pod():
+    world = web()
+    kubectl(world, "create job bad --image=busybox:1.36 -- false")
+    world.run(20)
+    (timer,) = [mark for mark in marks(world, "object/jobs.batch/default/bad#failed") if mark.type == "timer"]
+    before = len(world.all("pods", "default"))
+    assert timer.due - timer.start == pytest.approx(20)
+    assert_ends_with(world, timer, lambda: len(world.all("pods", "default")) > before)
+
+
+@pytest.mark.parametrize("medium", ["", "Memory"])
+def test_an_empty_dir_fills_to_its_size_limit(medium):
+    world, pod = web(), make_pod("app").image("nginx:1.27")
+    pod.spec["volumes"] = [{"name": "cache", "emptyDir": {"medium": medium, "sizeLimit": "4Mi"}}]
+    pod.container["volumeMounts"] = [{"name": "cache", "mountPath": "/cache"}]
+    world.create("pods", pod.obj())
+    world.run(10)
+    kubectl(world, "exec app -- dd if=/dev/zero of=/cache/big bs=1M count=1")
+    (gauge,) = marks(world, "pod/default/app#sizeLimit")
+    assert (gauge.label, gauge.text) == ("emptyDir cache", "25 % in use")
