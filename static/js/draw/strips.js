@@ -53,13 +53,13 @@ function drawStrip(pen, { kind, subject, label, total, head, cards, more, x, y, 
  * @param {Card} card
  */
 function drawCard(pen, card) {
-  const { name, note, tone, load = '', errors = '', trafficTone = 'mute', flow, warning } = card;
-  const indent = CARD_MARGIN + (flow ? ENTRY.icon : 0);
+  const { name, note, tone, load = '', errors = '', trafficTone = 'mute', icon, warning } = card;
+  const indent = CARD_MARGIN + (icon ? ENTRY.icon : 0);
   const [x, y, room] = [card.x + indent, card.y + card.h / 2, card.w - indent - CARD_MARGIN];
   const font = 'small strong';
   const loadColor = trafficTone === 'wait' && !errors ? 'tone-wait' : 'mute';
   drawBox(pen, card, trafficTone === 'bad' ? 'bad' : tone);
-  if (flow) drawIcon(pen, 'Service', { x: x - ENTRY.icon, y, size: 20 }, colorClass(flow.workload));
+  if (icon) drawIcon(pen, 'Service', { x: x - ENTRY.icon, y, size: 20 }, colorClass(icon.workload));
   const status = warning && width(`${warning} ${errors}`, font) <= room ? warning : note;
   drawCaption(pen, { x, y, room, font }, fit(name, room - (load ? width(load, 'small') + 5 : 0), font), [status], tone);
   if (load) pen.text('load', x + room, y - 2.5, load, `small end ${loadColor}`);

@@ -25,8 +25,10 @@ function endpointCounts(state) {
     const service = `${namespace}/${slice.service}`;
     const sum = counts.get(service) ?? { ready: 0, total: 0, dead: 0 };
     for (const name of slice.pods ?? []) {
-      const node = state.tables.pods.get(`${namespace}/${name}`)?.node;
-      if (componentState(state, `node/${node}`) === STATES.STOPPED && !slice.unready?.includes(name)) sum.dead += 1;
+      const pod = state.tables.pods.get(`${namespace}/${name}`);
+      if (pod && !state.isDrill) sum.workload ??= nameOf(name, pod)[0];
+      if (componentState(state, `node/${pod?.node}`) === STATES.STOPPED && !slice.unready?.includes(name))
+        sum.dead += 1;
     }
     counts.set(service, { ...sum, ready: sum.ready + slice.ready, total: sum.total + slice.total });
   }
@@ -129,6 +131,7 @@ export function serviceCards(state, view) {
       ...(figures && figuresText(figures)),
       trafficTone: ['bad', 'wait'].find((tone) => callers.some((caller) => caller.tone === tone)),
       callers,
+      icon: { workload: counts.workload },
       ...(key === flow?.key && { flow, warning }),
     };
   });

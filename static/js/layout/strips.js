@@ -18,6 +18,7 @@ import { serviceCards } from './service-cards.js';
  * @property {string} says
  * @property {string} note
  * @property {string} tone
+ * @property {{ workload?: string }} [icon] A Service's icon has the color of its workload.
  * @property {string} [load] A Service's request rate and latency.
  * @property {string} [errors] The share of its requests that fail.
  * @property {string} [trafficTone]
@@ -31,7 +32,7 @@ import { serviceCards } from './service-cards.js';
 
 export const CARD_MARGIN = 8;
 const CARD = { low: 36, roomy: 46, gap: 5, widest: 260 };
-export const ENTRY = { label: 78, flow: 56, icon: 26 }; // the widths of the users, their flow, and their Service's icon
+export const ENTRY = { label: 78, flow: 56, icon: 26 }; // the widths of the users, their flow, and a Service's icon
 const ARROW = 16; // before a Service that has callers
 const API_SERVICE = 'service/default/kubernetes';
 const INSET = 5;
@@ -88,10 +89,10 @@ export function layoutStrips(strips, { x, y, w, isRoomy }, { isPinned = () => fa
  *
  * @param {Card} card
  */
-function cardWidth({ name, note, load, errors = '', flow, warning }) {
+function cardWidth({ name, note, load, errors = '', icon, warning }) {
   const first = width(name, 'small strong') + (load ? Math.max(84, width(load, 'small')) + 6 : 0);
   const second = width(warning || note, 'small strong') + (load ? Math.max(56, width(errors, 'small strong')) + 6 : 0);
-  return Math.min(CARD.widest, Math.ceil(Math.max(first, second)) + 2 * CARD_MARGIN) + (flow ? ENTRY.icon : 0);
+  return Math.min(CARD.widest, Math.ceil(Math.max(first, second)) + 2 * CARD_MARGIN) + (icon ? ENTRY.icon : 0);
 }
 
 /**

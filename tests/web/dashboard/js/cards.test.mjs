@@ -55,3 +55,10 @@ test("a workload counts a rollout's extra Pod", () => {
   const { cards } = stripsOf(fromSnapshot(first, 0), { level: 'internals' }).find(({ kind }) => kind === 'Deployment');
   assert.equal(cards[0].note, '2 of 3 ready');
 });
+
+test('each Service has an icon, also without requests', () => {
+  const first = snapshot();
+  first.objects.services = columns({ 'default/db': { type: 'ClusterIP' }, 'default/web': { type: 'ClusterIP' } });
+  const [{ cards }] = stripsOf(fromSnapshot(first, 0), {});
+  assert.equal(cards.filter(({ icon }) => icon).length, 2);
+});
