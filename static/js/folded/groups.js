@@ -97,7 +97,7 @@ export function clusterGroups(state, view) {
       chips: cards.map((card) => marked(cardChip(card, isPinned(card.subject)))),
     }));
   const pods = { kind: 'pods', label: tr('Pods'), subject: 'everything/', chips: podChips(state, nodes, isPinned) };
-  return [machines, ...[...strips, pods].filter((group) => group.chips.length)];
+  return [machines, ...strips, pods];
 }
 
 /**

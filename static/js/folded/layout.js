@@ -32,7 +32,8 @@ export function layoutFolded(state, width, height, view) {
   const { open = [], part } = view;
   let plan = part ? aroundDetail(state, groups, pane) : belowControlPlane(state, groups, pane, open);
   if (plan.bottom + EDGE > height && open.join() === 'etcd') plan = aroundEtcd(state, groups, pane);
-  const { chips, x, y, w, h } = plan.groups.find((/** @type {GroupBox} */ { kind }) => kind === 'Node');
+  const group = plan.groups.find((/** @type {GroupBox} */ { kind }) => kind === 'Node');
+  const { chips = [], x, y, w, h } = group ?? plan.control;
   const nodes = /** @type {GroupBox['chips']} */ (chips)
     .filter(({ subject }) => subject.startsWith('node/'))
     .map((chip) => ({ ...chip, name: chip.subject.slice('node/'.length), pods: [] }));

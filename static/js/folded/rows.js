@@ -103,7 +103,7 @@ function chooseRows(groups, wide) {
   /** @type {ReturnType<typeof measureGroup>[][]} */
   let rows = [];
   for (const choice of CHOICES) {
-    const measured = groups.map((group) => measureGroup(group, choice, wide));
+    const measured = groups.filter(({ chips }) => chips.length).map((group) => measureGroup(group, choice, wide));
     const widths = measured.map(({ w }) => w);
     rows = [];
     for (const [i, { line }] of inLines(widths, wide, BETWEEN).entries())

@@ -42,7 +42,7 @@ export function linkTo(plan, place) {
 
 /** The count stands for a node without a chip, and clients enter a folded control plane at its corner. */
 function chipOf(plan, place) {
-  if (place.startsWith('node/')) return plan.nodes.find(({ subject }) => subject === place) ?? plan.groups.find(({ kind }) => kind === 'Node').chips.at(-1);
+  if (place.startsWith('node/')) return plan.nodes.find(({ subject }) => subject === place) ?? plan.groups.find(({ kind }) => kind === 'Node')?.chips.at(-1);
   if (place === 'client' && plan.isControlFolded) return { ...plan.control, w: 0 };
   const isFolded = plan.isControlFolded && ['etcd', 'scheduler', 'controllers'].includes(place) && !plan.open.includes(place);
   return isFolded ? plan[place] : undefined;

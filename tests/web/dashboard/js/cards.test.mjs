@@ -45,8 +45,9 @@ test('the open etcd names a member with a slow disk', () => {
 
 test('the open etcd takes the height of a cluster without nodes', () => {
   const state = fromSnapshot(snapshot({ nodes: 0 }), 0);
-  const { etcd } = layout(state, 1000, 500, { ...WHOLE, level: 'components', open: ['etcd'] });
+  const { etcd, groups } = layout(state, 1000, 500, { ...WHOLE, level: 'components', open: ['etcd'] });
   assert.ok(etcd.h > 350, String(etcd.h));
+  assert.ok(groups.every(({ chips }) => chips.length));
 });
 
 test("a workload counts a rollout's extra Pod", () => {
