@@ -6,7 +6,7 @@ export const LEVELS = ['overview', 'components', 'internals', 'application', 'tr
 /** Links, labs and demos can still name the level `objects`. */
 export const canonicalLevel = (name) => (name === 'objects' ? 'application' : name);
 
-const CLUSTER_SUBJECT = /^(etcd|member|apiserver|controllers?|scheduler|node|component)\//;
+export const CLUSTER_SUBJECT = /^(etcd|member|apiserver|controllers?|scheduler|node|component)\//;
 
 /** The level that shows a step's highlights. At `objects`, they can include nodes and components. Pure. */
 export const levelFor = (name, highlight) => (name === 'objects' && highlight.some((subject) => CLUSTER_SUBJECT.test(subject)) ? 'components' : name);

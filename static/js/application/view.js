@@ -2,7 +2,7 @@
 // The levels `application` and `traffic`. The server decides what the cards and lines say. stage-page.js loads this on first use.
 /** @import {Card, Document, Row} from './types.js' */
 import { asked, keepAsked } from '../address.js';
-import { on } from '../dom.js';
+import { on, setText } from '../dom.js';
 import { SMALLEST } from '../draw/letters.js';
 import { withFailures, withIncident } from '../incidents/figures.js';
 import { incidentFocus } from '../incidents/focus.js';
@@ -10,7 +10,7 @@ import { report } from '../incidents/report.js';
 import { listenInPicture, rove } from '../keys.js';
 import { tr } from '../language.js';
 import { typeFor } from '../layout/scale.js';
-import { level } from '../level.js';
+import { CLUSTER_SUBJECT, level } from '../level.js';
 import { presented } from '../presentation.js';
 import { follow } from '../spotlight.js';
 import { isNearChosen } from '../top-bar/view-switch.js';
@@ -123,6 +123,15 @@ export class ApplicationView {
     const reported = percents + JSON.stringify([report()?.marked, document.body.dataset.prediction]);
     if (reported !== this.reported) this.fit();
     this.reported = reported;
+    this.drawClusterIncident();
+  }
+
+  /** Nodes and the control plane have no cards, so the bar names the first with an incident. */
+  drawClusterIncident() {
+    const { problems = [], marked } = (!presented.hidesFields && report()) || {};
+    const [first, ...rest] = problems.filter(({ subject }) => marked?.[subject] && CLUSTER_SUBJECT.test(subject));
+    const text = first ? `✕ ${first.name}: ${first.symptom}` : '';
+    setText(document.getElementById('application-incident'), rest.length ? `${text} (+${rest.length})` : text);
   }
 
   /** @returns {import('./bar.js').Scope} */
@@ -236,6 +245,7 @@ export class ApplicationView {
   drawBar() {
     const { subject } = this.inspector;
     const selected = this.selectedCard ?? (OBJECT_SUBJECT.test(subject) ? { subject } : undefined);
+    this.drawClusterIncident();
     if (!this.content) return;
     const hasIncident = this.incidentSubjects.length > 0;
     const isFar = this.level === 'traffic';

@@ -1,0 +1,28 @@
+"""The diagram marks each incident, keeps its shapes and words apart, and leaves out what would answer a question."""
+
+from contextlib import contextmanager
+from dataclasses import replace
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.support.chromium import chromium
+from tests.support.web.dashboard.recorded_site import responses_of
+from tests.support.web.dashboard.scenes import clusters
+from tests.support.web.dashboard.scenes.sheet import SCENES, opened
+
+pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
+
+
+@contextmanager
+def page_of(world, level):
+    responses = responses_of(world, "", f"application.json?level={level}")
+    scene = replace(SCENES["lost-node"], path=f"?level={level}")
+    with chromium(full_frame_rate=True, level="") as browser, opened(browser, scene, responses) as page:
+        yield page
+
+
+@pytest.mark.parametrize(("target", "name"), [("node/worker-2", "worker-2"), ("scheduler", "scheduler")])
+def test_the_application_view_names_a_broken_node_or_component(target, name):
+    with page_of(clusters.after(clusters.two_tiers(), 5, f"kill {target}"), "traffic") as page:
+        expect(page.locator("#application-incident:visible")).to_contain_text(name, ignore_case=True)
