@@ -1,5 +1,5 @@
 // @ts-check
-// Downloads the export of a demo. An export or a check takes seconds, so its form shows the progress.
+// Downloads a recording or the export of a demo. An export or a check takes seconds, so its form shows the progress.
 import { saveBlob } from '../dom.js';
 import { showJobPosition } from '../job-position.js';
 import { decimal, tr } from '../language.js';
@@ -13,7 +13,10 @@ let isExporting = false;
  */
 async function download(form) {
   const headers = { 'HX-Request': 'true' }; // so that a refusal is plain text
-  const response = await fetch(form.action, { method: 'POST', body: new FormData(form), headers });
+  const body = new FormData(form);
+  const response = await (form.method === 'post'
+    ? fetch(form.action, { method: 'POST', body, headers })
+    : fetch(`${form.action}?${new URLSearchParams(/** @type {any} */ (body))}`));
   if ([400, 413].includes(response.status)) return tr('Nothing was saved: {why}.', { why: await response.text() });
   const name = response.headers.get('Content-Disposition')?.split('"')[1];
   if (!name) throw new Error(response.statusText);
@@ -28,6 +31,7 @@ async function download(form) {
 /** @param {boolean} value */
 function setExporting(value) {
   isExporting = value;
+  document.querySelector('[data-export] progress')?.toggleAttribute('hidden', !value);
   for (const button of document.querySelectorAll('[data-export] button')) button.ariaDisabled = String(value);
 }
 
