@@ -69,3 +69,10 @@ def test_every_built_in_step_has_a_layout_and_a_level():
 def test_only_commands_can_be_run_in_the_terminal():
     blocks = ("```\nkubectl get pods\n```", "```sh\ncurl web\n```", "```\ncrictl ps\n```", "```yaml\nenv: []\n```")
     assert ["data-type=" in html(block) for block in blocks] == [True, True, False, False]
+
+
+@pytest.mark.django_db
+def test_the_catalog_states_a_number_as_a_name_and_not_as_a_position(client):
+    page = client.get("/labs/").text
+    assert set(re.findall(r'class="lab-number[^>]*>([^<]*)', page)) == {""}
+    assert re.findall(r"Lab (\d+) ·", page)[:3] == ["1", "35", "2"]
