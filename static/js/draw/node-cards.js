@@ -1,5 +1,6 @@
 // @ts-check
 // A node: its name and status, its components, and the cards of its Pods.
+/** @import {Pen} from '../layout/types.js' */
 import { STATES } from '../events.gen.js';
 import { tr } from '../language.js';
 import { CORNER } from '../layout/rhythm.js';
@@ -13,7 +14,6 @@ import { width } from './letters.js';
 import { beliefOf, drawNodeBox, partOn, partState } from './nodes.js';
 import { drawPodCard } from './pod-cards.js';
 
-/** @typedef {import('../layout/types.js').Pen} Pen */
 /** @typedef {ReturnType<typeof import('../layout/node-grid.js').placeGrid>['boxes'][number]} NodeBox */
 
 /**

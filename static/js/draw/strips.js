@@ -1,5 +1,6 @@
 // @ts-check
 // The strips below the nodes: Services, volumes, and the Pods that have no node yet.
+/** @import {Pen} from '../layout/types.js' */
 import { drawBox, drawCaption, drawIcon } from '../cards/card.js';
 import { statusStyle } from '../cards/status.js';
 import { tr } from '../language.js';
@@ -10,7 +11,6 @@ import { colorClass } from '../marks/pod.js';
 import { CLIENTS } from '../model/traffic-summary.js';
 import { fit, width } from './letters.js';
 
-/** @typedef {import('../layout/types.js').Pen} Pen */
 /** @typedef {import('../layout/strips.js').StripBox} Strip */
 /** @typedef {Strip['cards'][number]} Card */
 

@@ -1,14 +1,12 @@
 // @ts-check
 // Draws the folded cluster around an open part.
+/** @import {Pen, State} from '../layout/types.js' */
+/** @import {GroupBox} from './rows.js' */
 import { statusStyle } from '../cards/status.js';
 import { drawBox, faultAttributes } from '../cards/card.js';
 import { CORNER } from '../layout/rhythm.js';
 import { drawPod } from '../marks/pod.js';
 import { CHIP } from './rows.js';
-
-/** @typedef {import('../layout/types.js').Pen} Pen */
-/** @typedef {import('../layout/types.js').State} State */
-/** @typedef {import('./rows.js').GroupBox} GroupBox */
 
 const BASELINE = CHIP.h / 2 + 4;
 

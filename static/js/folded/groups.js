@@ -1,5 +1,6 @@
 // @ts-check
 // What the folded cluster shows around an open part: groups of chips, each with a name and a status. Pure.
+/** @import {State, View} from '../layout/types.js' */
 import { PROCESSES, processStatus } from '../draw/control-plane.js';
 import { beliefOf, podCount } from '../draw/nodes.js';
 import { STATES } from '../events.gen.js';
@@ -26,8 +27,6 @@ import { worded } from '../words.js';
  * @property {object} [target] The member or machine that the `x` key kills or restarts.
  */
 /** @typedef {{ kind: string, label: string, subject: string, chips: Chip[] }} Group */
-/** @typedef {import('../layout/types.js').State} State */
-/** @typedef {import('../layout/types.js').View} View */
 /** @typedef {{ name: string, belief: ReturnType<typeof beliefOf>, pods: string[] }} Node */
 
 /** @param {{ tone: string }} chip */

@@ -1,16 +1,15 @@
 // @ts-check
 // The plan for a pane that is too low for open parts and cards together. The parts get the room, and the rest of the
 // cluster folds into rows of chips above and below them. Pure.
+/** @import {State, View} from '../layout/types.js' */
+/** @import {Group} from './groups.js' */
+/** @import {GroupBox} from './rows.js' */
 import { GAP, box } from '../layout/rhythm.js';
 import { layoutRing, ringHeight } from '../layout/ring.js';
 import { layoutOpenParts } from '../parts/layout.js';
 import { clusterGroups, controlGroup } from './groups.js';
 import { layoutRows } from './rows.js';
 
-/** @typedef {import('../layout/types.js').State} State */
-/** @typedef {import('../layout/types.js').View} View */
-/** @typedef {import('./groups.js').Group} Group */
-/** @typedef {import('./rows.js').GroupBox} GroupBox */
 /** @typedef {{ x: number, w: number, height: number }} Pane */
 
 const EDGE = 3;

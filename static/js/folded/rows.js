@@ -1,12 +1,11 @@
 // @ts-check
 // Places groups of chips in rows. Healthy chips give way first, and a count stands for them. Pure.
+/** @import {Chip, Group} from './groups.js' */
 import { statusStyle } from '../cards/status.js';
 import { fit, width } from '../draw/letters.js';
 import { box, inLines } from '../layout/rhythm.js';
 import { isUnhealthy } from './groups.js';
 
-/** @typedef {import('./groups.js').Group} Group */
-/** @typedef {import('./groups.js').Chip} Chip */
 /** @typedef {ReturnType<typeof layoutRows>['boxes'][number]} GroupBox */
 
 export const CHIP = { h: 24, margin: 7, space: 5, gap: 3, shape: 14, longest: 190 };

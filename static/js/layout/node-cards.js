@@ -1,5 +1,6 @@
 // @ts-check
 // The nodes as cards: the first of STEPS at which the whole cluster fits its pane. Pure.
+/** @import {State, View} from './types.js' */
 import { beliefOf, partState } from '../draw/nodes.js';
 import { STATES } from '../events.gen.js';
 import { nodeNames, unplaced } from '../model/objects.js';
@@ -9,8 +10,6 @@ import { STYLES, cardWidth, columnCounts, measureGrid, placeGrid } from './node-
 import { LINE, PARTS } from './node-head.js';
 import { FOLD, foldPods, podCard, unfoldPods } from './pod-groups.js';
 
-/** @typedef {import('./types.js').State} State */
-/** @typedef {import('./types.js').View} View */
 /** @typedef {ReturnType<typeof describeNode>} Node */
 /** @typedef {{ style: keyof typeof STYLES, fold: number, shortensNames?: boolean, pitch?: number }} Step */
 

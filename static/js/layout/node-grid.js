@@ -1,12 +1,12 @@
 // @ts-check
 // Places nodes in columns, and the cards of their Pods inside them. Pure.
+/** @import {PodCard} from './pod-groups.js' */
+/** @import {Box} from './types.js' */
 import { widest } from '../draw/letters.js';
 import { LINE, layoutHead, layoutParts } from './node-head.js';
 import { LONGEST_NAME, SPACE, nameWidth, placeRows, placeTiles, tileWidth } from './pod-places.js';
 import { box } from './rhythm.js';
 
-/** @typedef {import('./pod-groups.js').PodCard} PodCard */
-/** @typedef {import('./types.js').Box} Box */
 /** @typedef {Parameters<typeof layoutHead>[0] & { cards: PodCard[], hasUsage: boolean }} Node */
 /** @typedef {(typeof STYLES)[keyof typeof STYLES] & { pitch?: number }} Style */
 

@@ -1,5 +1,7 @@
 // @ts-check
 // What the card of a Service shows: its endpoints as the API lists them, and what its clients experience. Pure.
+/** @import {State} from './types.js' */
+/** @import {TrafficSummary} from '../model/traffic-summary.js' */
 import { called } from '../words.js';
 import { STATES } from '../events.gen.js';
 import { tr, trn } from '../language.js';
@@ -9,9 +11,6 @@ import { edgeTone, latencyText, percentText, rateText } from '../model/service-t
 import { namespaceOf } from '../model/subjects.js';
 import { CLIENTS } from '../model/traffic-summary.js';
 import { isSystemObject } from './pod-groups.js';
-
-/** @typedef {import('./types.js').State} State */
-/** @typedef {import('../model/traffic-summary.js').TrafficSummary} TrafficSummary */
 
 /**
  * Counts the endpoints of each Service. The `dead` ones are listed as ready although their machine is off.

@@ -1,5 +1,6 @@
 // @ts-check
 // The strips below the nodes: Services, volumes, and the Pods that have no node yet. Pure.
+/** @import {State} from './types.js' */
 import { width } from '../draw/letters.js';
 import { whereabouts } from '../draw/volumes.js';
 import { tr } from '../language.js';
@@ -27,7 +28,6 @@ import { serviceCards } from './service-cards.js';
  * @property {string} [warning] Replaces the note where it fits.
  */
 /** @typedef {{ kind: string, subject: string, label: string, cards: Card[], isTransient?: boolean }} Strip */
-/** @typedef {import('./types.js').State} State */
 /** @typedef {ReturnType<typeof fillStrip>} StripBox */
 
 export const CARD_MARGIN = 8;

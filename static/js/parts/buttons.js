@@ -1,10 +1,9 @@
 // @ts-check
 // The buttons in the diagram that open and close a part of the control plane, and the one that replays an election.
+/** @import {Pen} from '../layout/types.js' */
 import { width } from '../draw/letters.js';
 import { tr } from '../language.js';
 import { CORNER } from '../layout/rhythm.js';
-
-/** @typedef {import('../layout/types.js').Pen} Pen */
 
 export const TOGGLE = 24;
 

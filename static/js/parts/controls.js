@@ -1,5 +1,6 @@
 // @ts-check
 // Binds the buttons and the menu that open and close parts of the diagram.
+/** @import {State} from '../layout/types.js' */
 import { html } from '../dom.js';
 import { tr } from '../language.js';
 import { nodeNames, unplaced } from '../model/objects.js';
@@ -7,8 +8,6 @@ import { called } from '../words.js';
 import { PART_NAMES } from './buttons.js';
 import { isDetail, workloadParts } from './names.js';
 import { closePart, openDetail, openPart } from './open.js';
-
-/** @typedef {import('../layout/types.js').State} State */
 
 const LISTED = 30; // of each kind; the inspector opens the others
 const REPLAY = { speed: 0.25, lead: 0.3 };

@@ -1,11 +1,10 @@
 // @ts-check
 // Ties an open workload, node or Pod to the rest of the diagram: to its nodes above, and to its Services below. Pure.
+/** @import {State} from '../layout/types.js' */
 import { CORNER } from '../layout/rhythm.js';
 import { related } from '../model/relations.js';
 import { matches } from '../model/subjects.js';
 import { workloadParts } from './names.js';
-
-/** @typedef {import('../layout/types.js').State} State */
 
 const NEAR = 16; // a line to a card that is farther away would cross another
 
