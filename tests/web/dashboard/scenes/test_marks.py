@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from tests.support.chromium import chromium
 from tests.support.web.dashboard.recorded_site import responses_of
 from tests.support.web.dashboard.scenes import clusters
-from tests.support.web.dashboard.scenes.sheet import SCENES, opened
+from tests.support.web.dashboard.scenes.sheet import SCENES, opened, record
 
 pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
@@ -26,3 +26,12 @@ def page_of(world, level):
 def test_the_application_view_names_a_broken_node_or_component(target, name):
     with page_of(clusters.after(clusters.two_tiers(), 5, f"kill {target}"), "traffic") as page:
         expect(page.locator("#application-incident:visible")).to_contain_text(name, ignore_case=True)
+
+
+def test_an_open_part_hides_its_marks_during_a_question():
+    responses = record(["open-node"])["open-node"]
+    with chromium(full_frame_rate=True, level="") as browser, opened(browser, SCENES["open-node"], responses) as page:
+        marks = page.locator("#part :is(.mark-tick, .mark-segment, .mark-ring):visible")
+        expect(marks).not_to_have_count(0)
+        page.evaluate("document.body.toggleAttribute('data-prediction')")
+        expect(marks).to_have_count(0)
