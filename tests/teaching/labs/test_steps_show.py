@@ -22,7 +22,7 @@ NEEDS = {
     r"\*\*PodDisruptionBudget|the diagram and the budget": {"card poddisruptionbudgets.policy"},
     r"Both Pods of `?web`? run on": {"card node"},
     r"what the quota counts|fit in the quota": {"card resourcequotas"},
-    r"who gets the CPU|use a whole CPU": {"field cpu"},
+    r"who gets the CPU": {"field cpu"},
     r"Each Pod has a \[\[term:readiness probe|Make the probe fail": {"field readinessProbe"},
     r"run every (minute|day)": {"field schedule"},
     r"\barrows?\b|\bred dots\b|requests in the diagram|users appear in the diagram": {

@@ -67,6 +67,7 @@ ANSWERS = {
     ("admin-kustomize", "patch", "begin"): r"Probe|listens",
     ("apps-ingress", "class", "begin"): r"available:",
     ("apps-network-policies", "deny", "end"): r"5678",
+    ("basics-probes", "limits", "end"): r"200m",
     ("basics-probes", "usage", "begin"): r"200m",
     ("basics-services", "dns", "begin"): r"clusterIP",
     ("basics-services", "node-port", "end"): r"nodePort",
