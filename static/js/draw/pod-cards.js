@@ -113,6 +113,6 @@ function drawRowText(pen, card) {
  */
 function drawName(pen, card, x, y, room) {
   const base = fit(card.base, room - nameWidth({ base: '', suffix: card.suffix }), BOLD);
-  pen.text('name', x, y, base, BOLD);
+  pen.text('name', x, y, base, BOLD, { textLength: card.suffix ? width(base, BOLD) : null });
   pen.text('suffix', x + width(base, BOLD) + 4, y, card.suffix, 'small mute');
 }

@@ -35,3 +35,12 @@ def test_an_open_part_hides_its_marks_during_a_question():
         expect(marks).not_to_have_count(0)
         page.evaluate("document.body.toggleAttribute('data-prediction')")
         expect(marks).to_have_count(0)
+
+
+def test_the_name_of_a_pod_keeps_its_distance_from_the_suffix():
+    world = clusters.two_tiers()
+    clusters.deploy(world, "little-filter", 1)
+    with page_of(clusters.after(world, 10), "components") as page:
+        name = page.locator(".pod-card > text", has_text="little-filter")
+        gap = name.evaluate("(name) => name.nextSibling.getBBox().x - name.getBBox().x - name.getBBox().width")
+        assert gap == pytest.approx(4, abs=1)
