@@ -6,7 +6,7 @@
 import { svg } from './dom.js';
 import { canonicalLevel, isApplication, levelFor, setLevel } from './level.js';
 import { setParts } from './parts/open.js';
-import { elementsFor, shape, spotsOf } from './spotlight.js';
+import { elementsFor, shape, spots, spotsOf } from './spotlight.js';
 
 const layer = svg('svg', { id: 'highlights', 'aria-hidden': 'true' });
 document.getElementById('spotlight').after(layer);
@@ -50,7 +50,8 @@ export function present({ level: named = '', highlight = [], parts = null, focus
 function draw() {
   if (!patterns.length && drawn === '[]') return;
   if (!isRevealed) reveal();
-  const found = spotsOf(patterns, layer).map((spot) => (isApplication() ? snug(spot) : spot));
+  const found = spotsOf(patterns, layer).map((spot) => (isApplication() ? snug(spot) : { ...spot, rx: 6 }));
+  layer.style.clipPath = isApplication() ? withoutBadges() : '';
   if (JSON.stringify(found) === drawn) return;
   drawn = JSON.stringify(found);
   layer.replaceChildren(...found.map((spot) => shape(spot, 'halo-ring')), ...found.map((spot) => shape(spot, 'highlight')));
@@ -58,6 +59,13 @@ function draw() {
 
 /** The Application view's cards stand close together, and lines end at their edges. */
 const snug = ({ x, y, width, height }) => ({ x: x + 3, y: y + 3, width: width - 6, height: height - 6, rx: 9 });
+
+/** A clip path that interrupts a ring at the badge and the port on a card's edge. */
+function withoutBadges() {
+  const badges = [...document.querySelectorAll('.app-incident > circle, .app-port')].map((badge) => badge.getBoundingClientRect());
+  const holes = spots(badges, layer.getBoundingClientRect()).map(({ x, y, width, height }) => `M${x} ${y}h${width}v${height}H${x}z`);
+  return `path(evenodd, "M0 0H${innerWidth}V${innerHeight}H0z${holes.join('')}")`;
+}
 
 /** Scroll the diagram to the first highlight, once for each step and level. */
 function reveal() {

@@ -12,6 +12,14 @@ from tests.support.web.dashboard.scenes import clusters
 from tests.support.web.dashboard.scenes.sheet import SCENES, opened, record
 
 pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
+HIGHLIGHT = """async (subject) => {
+  (await import('/static/js/presentation.js')).present({ highlight: [subject] });
+  document.getElementById('highlights').style.pointerEvents = 'all';
+}"""
+IS_COVERED = """(element) => {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return Boolean(document.elementFromPoint(x + width / 2, y + height / 2).closest('#highlights'));
+}"""
 
 
 @contextmanager
@@ -44,3 +52,11 @@ def test_the_name_of_a_pod_keeps_its_distance_from_the_suffix():
         name = page.locator(".pod-card > text", has_text="little-filter")
         gap = name.evaluate("(name) => name.nextSibling.getBBox().x - name.getBBox().x - name.getBBox().width")
         assert gap == pytest.approx(4, abs=1)
+
+
+def test_a_highlight_passes_behind_a_badge_and_a_port():
+    with page_of(clusters.lost_node(), "traffic") as page:
+        page.wait_for_selector(".app-incident")
+        page.evaluate(HIGHLIGHT, "service/default/*")
+        selectors = (".app-card > .room", ".app-incident > circle", ".app-port")
+        assert [page.locator(each).first.evaluate(IS_COVERED) for each in selectors] == [True, False, False]
