@@ -172,7 +172,7 @@ function drawLine(layer, key, { edge, points: fromLeft, mark, isReversed }, card
   const [source, target] = [cards.get(edge.source), cards.get(edge.target)];
   const curves = points.slice(1).map(({ x, y }, index) => {
     const from = points[index];
-    const bend = edge.source === edge.target ? x + ((mark.x - x) * 4) / 3 : (from.x + x) / 2;
+    const bend = points.length === 2 && from.x === x ? x + ((mark.x - x) * 4) / 3 : (from.x + x) / 2;
     return `C${bend} ${from.y} ${bend} ${y} ${x} ${y}`;
   });
   const d = `M${start.x} ${start.y}${curves.join('')}`;

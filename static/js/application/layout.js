@@ -7,6 +7,7 @@ import { boundsOf, compareNames, frameAround, groupBy, layOutConnected } from '.
 import { FOLD, fold } from './fold.js';
 import { layOutGrid } from './grid.js';
 import { FRAME, wrap } from './measure.js';
+import { layOutColumn } from './one-column.js';
 import { withPairs } from './pairs.js';
 import { sized } from './workload-card.js';
 
@@ -80,7 +81,9 @@ function leastFolded(graph, pane) {
     const next = fitted(graph, pane, folding);
     if (next.fits || inSight(next) > inSight(best) * WORTH_FOLDING) best = next;
   }
-  return best;
+  if (best.width <= pane.width || !hasSubjects) return best;
+  const column = inPane(withMessages(layOutColumn(graph)), pane, FOLD.nothing);
+  return column.fits ? column : best;
 }
 
 /** @type {(graph: Graph, pane: Pane, folding: number, before?: Fitted) => Fitted} */

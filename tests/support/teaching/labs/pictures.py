@@ -24,9 +24,16 @@ LAYOUT = Path(__file__).parents[4] / "static/js/application/layout.js"
 MEASURE = f"""
 import {{ readFileSync }} from 'node:fs';
 import {{ layOut }} from '{LAYOUT.as_uri()}';
-const layouts = JSON.parse(readFileSync(0, 'utf8')).map((each) => layOut(each, {{ width: 930, height: 270 }}));
+const layouts = JSON.parse(readFileSync(0, 'utf8')).map(([graph, pane]) => layOut(graph, pane));
 console.log(JSON.stringify(layouts.map(({{ fits, folding }}) => [fits, folding])));
 """
+WIDE, NARROW = {"width": 930, "height": 270}, {"width": 544, "height": 525}
+BESIDE_EDITOR = {
+    "basics-configuration": ("mount", "sub-path"),
+    "apps-gateways": ("https",),
+    "apps-network-policies": ("egress",),
+}
+"""The steps whose cards are too wide for a row in the narrow pane."""
 SHOWN = {
     ("07-a-rollout-gone-wrong", "Four that answer", "end"): r"readinessProbe.*<ticks",
     ("07-a-rollout-gone-wrong", "A slip of the finger", "end"): r"<slots 3 ready.* min. 3 available, max. 5>",
@@ -126,10 +133,13 @@ class Pictures:
     def _misfits(self) -> Iterator[str]:
         if not self.documents:
             return
-        documents = json.dumps(list(map(asdict, self.documents.values())))
+        cases = [(key, WIDE) for key in self.documents]
+        cases += [(key, NARROW) for key in self.documents if key[0] in BESIDE_EDITOR.get(self.lab, ())]
+        documents = json.dumps([(asdict(self.documents[key]), pane) for key, pane in cases])
         output = subprocess.check_output(["node", "--input-type=module", "-e", MEASURE], input=documents, text=True)
-        for (step, moment), (fits, folding) in zip(self.documents, json.loads(output), strict=True):
-            if not fits or (folding and step in self.steps):  # a traffic map only moves its figures into the cards
+        for ((step, moment), pane), (fits, folding) in zip(cases, json.loads(output), strict=True):
+            # A traffic map only moves its figures into the cards.
+            if not fits or (folding and step in self.steps and pane is WIDE):
                 yield f"{step} {'folds' if fits else 'scrolls'} at its {moment}"
 
 
