@@ -5,6 +5,8 @@ from html import escape
 from django import template
 from django.conf import settings
 from django.http import HttpRequest
+from django.templatetags.static import static
+from django.utils.html import format_html
 
 from core.simulator.engine.lifecycle import kubeconfigs
 from core.web.common.access.visitor import STUDENT, visitor_of
@@ -22,6 +24,13 @@ def export_line(name: str, request: HttpRequest) -> str:
     """Return the command that points kubectl at the cluster. A student or a remote user gets the downloaded file."""
     is_downloaded = remote_host(request) or visitor_of(request).name == STUDENT
     return f"export KUBECONFIG=~/Downloads/{name}.yaml" if is_downloaded else kubeconfigs.export_line(name)
+
+
+@register.simple_tag
+def icon(name: str) -> str:
+    """Return a decorative icon that links to a symbol of the vendored sprite."""
+    sprite = static("vendor/icons.svg")
+    return format_html('<svg class="icon" aria-hidden="true"><use href="{}#{}"></use></svg>', sprite, name)
 
 
 @register.simple_tag
