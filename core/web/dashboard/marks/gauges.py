@@ -78,7 +78,7 @@ def quota(view: ClusterView, obj: Obj) -> Iterator[Gauge]:
     for name, hard in (obj["spec"].get("hard") or {}).items():
         if used := obj.get("status", {}).get("used", {}).get(name):
             amounts, limit = [milli(each) for each in (used, refused.get(name)) if each], milli(hard)
-            bounds = [Bound(limit, tr("quota exceeded"), "bad")] if sum(amounts) > limit else []
+            bounds = [Bound(limit, tr("quota exceeded"))] if sum(amounts) > limit else []
             text, tone = tr("{count} of {total}", count=used, total=hard), "bad" if bounds else _tone(amounts[0], limit)
             segments, row = [Segment(each) for each in amounts], f"spec.hard.{name}"
             yield Gauge(segments, max(limit, sum(amounts)), bounds, label=name, text=text, tone=tone, row=row)
