@@ -27,7 +27,8 @@ export function drawPodCard(pen, node, card, now) {
   const classes = Object.entries(flags).flatMap(([flag, isSet]) => (isSet ? [flag] : []));
   const className = ['pod pod-card born', card.tone, ...classes].join(' ');
   const paint = (/** @type {Pen} */ inside) => {
-    drawBox(inside, card, toneOf(card));
+    const unused = card.isTile ? Math.max(0, card.lines - 1 - tileLines(card).length) * LINE : 0;
+    drawBox(inside, { ...card, y: card.y + unused, h: card.h - unused }, toneOf(card));
     if (word) inside.el('title', 'title', {}, `${name}: ${word}`);
     if (card.isGroup) drawMembers(inside, card);
     else drawShape(inside, card, now);
@@ -80,14 +81,20 @@ function statusLine(card, room, status = card.status, notes = card.notes) {
   return { text: fit(texts, room, style), style };
 }
 
+/** @type {(card: Card) => {text: string, style: string}[]} The lines below a tile's name. */
+function tileLines(card) {
+  const { w, lines } = card;
+  const rows = lines > 2 ? [statusLine(card, w, card.status, []), statusLine(card, w, '')] : [statusLine(card, w)];
+  return rows.filter(({ text }) => text);
+}
+
 /**
  * The text is above the shape, because the requests arrive from below.
  * @type {(pen: Pen, card: Card) => void}
  */
 function drawTileText(pen, card) {
   const { x, y, w, lines } = card;
-  const rows = lines > 2 ? [statusLine(card, w, card.status, []), statusLine(card, w, '')] : [statusLine(card, w)];
-  const below = rows.filter(({ text }) => text);
+  const below = tileLines(card);
   const top = y + (lines - below.length) * LINE - 4;
   drawName(pen, card, x + Math.max(0, w - nameWidth(card)) / 2, top, w);
   for (const [index, { text, style }] of below.entries())

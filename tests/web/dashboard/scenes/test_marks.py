@@ -13,7 +13,8 @@ from tests.support.web.dashboard.scenes.sheet import SCENES, opened, record
 
 pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
 HIGHLIGHT = """async (subject) => {
-  (await import('/static/js/presentation.js')).present({ highlight: [subject] });
+  const script = document.querySelector('script[src*=stage-page]');
+  (await import(new URL('presentation.js', script.src))).present({ highlight: [subject] });
   document.getElementById('highlights').style.pointerEvents = 'all';
 }"""
 IS_COVERED = """(element) => {
@@ -58,5 +59,14 @@ def test_a_highlight_passes_behind_a_badge_and_a_port():
     with page_of(clusters.lost_node(), "traffic") as page:
         page.wait_for_selector(".app-incident")
         page.evaluate(HIGHLIGHT, "service/default/*")
+        expect(page.locator("#highlights .highlight").first).to_be_visible()
         selectors = (".app-card > .room", ".app-incident > circle", ".app-port")
         assert [page.locator(each).first.evaluate(IS_COVERED) for each in selectors] == [True, False, False]
+
+
+def test_the_highlight_of_a_pod_keeps_clear_of_the_text_above_it():
+    with page_of(clusters.two_tiers(), "components") as page:
+        page.evaluate(HIGHLIGHT, "pod/default/web-*")
+        ring = page.locator("#highlights .highlight").first.bounding_box()
+        text = page.locator("#picture text", has_text="CPUs requested").first.bounding_box()
+        assert ring["y"] > text["y"] + text["height"] + 4
