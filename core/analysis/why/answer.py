@@ -58,6 +58,7 @@ class Clause(NamedTuple):
     message   the untranslated text that it quotes from a component or a log
     cited     the objects that it names
     is_implied  the next clause says the same, so only a summary needs this one
+    fields    the fields that decided; an empty path stands for the object's existence
     """
 
     text: str
@@ -67,6 +68,7 @@ class Clause(NamedTuple):
     cited: tuple[Address, ...] = ()
     mismatch: Mismatch | None = None
     is_implied: bool = False
+    fields: tuple[Field, ...] = ()
 
 
 class Next(NamedTuple):
@@ -132,9 +134,11 @@ def clause(
     message: str = "",
     cited: Iterable[Address] = (),
     mismatch: Mismatch | None = None,
+    fields: Iterable[Field] = (),
 ) -> Clause:
     """Return a clause. `text` is a sentence without its final period."""
-    return Clause(f"{text}.", verdict, Evidence(subject, what, at), message, tuple(cited), mismatch)
+    evidence = Evidence(subject, what, at)
+    return Clause(f"{text}.", verdict, evidence, message, tuple(cited), mismatch, fields=tuple(fields))
 
 
 holds, waits, fails = (partial(clause, verdict) for verdict in Verdict)
