@@ -41,6 +41,12 @@ def why(view: View, subject: Subject) -> Answer | None:
     return next((found for pod in pods for _, found in lasting_failures(view, pod)), None)
 
 
+def explain_call(view: View, call: FailedCall) -> Answer:
+    """Return what is known about one failed call."""
+    unknown = holds(tr("The call failed, but the current objects do not show why"), f"pod/{call.client}")
+    return _first(view, [call]) or Answer(connections.UNCONNECTED, (unknown,), call=call)
+
+
 def lasting_failures(view: View, pod: Obj) -> Iterator[tuple[FailedCall, Answer]]:
     """Yield the calls of a running Pod that keep failing, with their explanations."""
     series = () if is_finished(pod) or is_deleting(pod) else _series_of(view, pod, with_exec=True)
