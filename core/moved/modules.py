@@ -13,6 +13,7 @@ MOVED = {
     "analysis.incidents.impact.standing": "analysis.incidents.impact.cluster_state",
     "analysis.incidents.impact.telling": "analysis.incidents.impact.serialization",
     "analysis.incidents.predictions.prediction_server": "analysis.incidents.predictions.forecast",
+    "analysis.incidents.selection": "lib.kube.services",
     "analysis.incidents.undo_server": "simulator.jobs.server",
     "analysis.readmodel.explanations": "analysis.incidents.explanations",
     "analysis.readmodel.references": "analysis.references.names",

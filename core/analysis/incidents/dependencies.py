@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterator
 
 from core.analysis.incidents.inputs import ANY_NAMESPACE, NO_CREATION, NO_FIELD, Fields, is_quoted
-from core.analysis.incidents.objects import selects
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.kubernetes.controllers.network.endpointutil import ports_of
 from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.services import selects
 from core.linux.network.objects import ListedObjects
 from core.linux.network.policy import EGRESS, INGRESS, Peer, decide
 

@@ -23,7 +23,7 @@ from core.analysis.incidents.inputs import (
     missing,
     named,
 )
-from core.analysis.incidents.objects import JOBS, OWNER_RESOURCES, selects, workload_of
+from core.analysis.incidents.objects import JOBS, OWNER_RESOURCES, workload_of
 from core.analysis.incidents.onsets import QUIET_SECONDS, Onset, Outages, is_healthy, unhealthy_since
 from core.analysis.incidents.reference_inputs import of_clauses, of_references
 from core.analysis.incidents.requests import SERVICE, incoming
@@ -48,6 +48,7 @@ from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, annotations_of, condition, is_deleting, is_true, key_of
 from core.lib.kube.pods import container_statuses, is_mirror, node_of
 from core.lib.kube.resources import WORKLOADS
+from core.lib.kube.services import selects
 from core.lib.kube.storage import CLAIMS, CLASSES
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
 from core.lib.kube.wellknown import IS_DEFAULT_CLASS

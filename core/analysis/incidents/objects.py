@@ -5,8 +5,6 @@ from collections.abc import Iterator
 from core.analysis.incidents import deadlines
 from core.analysis.incidents.deadlines import NEVER, NOW, SETTLE_SECONDS, START_SECONDS, created
 from core.analysis.incidents.problem import Problem
-from core.analysis.incidents.selection import selects as selects
-from core.analysis.incidents.selection import template_of as template_of
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.readmodel.pod_states import queue_of
 from core.analysis.references.inputs import started_at
@@ -28,6 +26,7 @@ from core.lib.kube.objects import Key, Obj, condition, controller_of, is_deletin
 from core.lib.kube.pods import is_ready
 from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import CHATTER, REGISTRY, WORKLOADS
+from core.lib.kube.services import selects
 from core.lib.kube.storage import CLAIMS, is_bound
 from core.lib.kube.times import parse_timestamp
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS

@@ -19,7 +19,7 @@ from core.analysis.incidents.inputs import (
     missing,
     named,
 )
-from core.analysis.incidents.objects import JOBS, template_of, workload_of
+from core.analysis.incidents.objects import JOBS, workload_of
 from core.analysis.incidents.reference_inputs import DATA, of_references
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Kind
@@ -36,7 +36,7 @@ from core.kubernetes.apiserver.admission import limitranger
 from core.kubernetes.runtime.descriptions.parser import PREFIX
 from core.kubernetes.runtime.images import description_for
 from core.lib.kube.objects import Obj, annotations_of, is_true, key_of
-from core.lib.kube.pods import containers_of, is_mirror, node_of
+from core.lib.kube.pods import containers_of, is_mirror, node_of, template_of
 from core.lib.kube.quantities import compare
 from core.lib.kube.requests import AUTHENTICATED, SERVICE_ACCOUNTS
 from core.lib.kube.resources import WORKLOADS

@@ -5,12 +5,12 @@ from collections.abc import Collection, Iterator
 from core.analysis.incidents.changes import Action, Change
 from core.analysis.incidents.deadlines import replica_counts
 from core.analysis.incidents.objects import JOBS
-from core.analysis.incidents.selection import selects
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.why.subjects import OBJECT, RESOURCES
 from core.lib.kube.ingresses import INGRESSES, service_backends
 from core.lib.kube.objects import Key, Obj, controller_of, is_deleting, key_of
 from core.lib.kube.resources import WORKLOADS
+from core.lib.kube.services import selects
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
 
 WITH_PODS = (*WORKLOADS, "pods")

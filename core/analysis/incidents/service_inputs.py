@@ -20,7 +20,7 @@ from core.analysis.incidents.inputs import (
     missing,
     named,
 )
-from core.analysis.incidents.objects import OWNER_RESOURCES, pod_warn_at, selects
+from core.analysis.incidents.objects import OWNER_RESOURCES, pod_warn_at
 from core.analysis.incidents.pod_inputs import REPLICAS, configuration_text, has_started, of_program, source_of
 from core.analysis.incidents.reference_inputs import DATA
 from core.analysis.incidents.requests import SERVICE, incoming
@@ -43,6 +43,7 @@ from core.lib.kube.objects import Key, Obj, annotations_of, controller_of, key_o
 from core.lib.kube.pods import node_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.selectors import matches
+from core.lib.kube.services import selects
 from core.lib.kube.users import USERS
 from core.linux.kernel.processes import OOM_KILLED
 from core.linux.network.objects import POLICIES

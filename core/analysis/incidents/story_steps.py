@@ -9,7 +9,6 @@ from core.analysis.incidents.grouping import Incident, Origin
 from core.analysis.incidents.overload import overload_clauses
 from core.analysis.incidents.problem import Problem
 from core.analysis.incidents.requests import incoming
-from core.analysis.incidents.selection import selects
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, fails
 from core.analysis.why.endpoints import NO_ENDPOINT
@@ -21,6 +20,7 @@ from core.analysis.why.symptoms import NOT_READY
 from core.journal.traffic import is_failing
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import workload_of
+from core.lib.kube.services import selects
 from core.lib.language import tr
 
 STEPS_MAX = 5

@@ -18,8 +18,9 @@ from core.journal.traffic import WINDOW, failed_percent, is_failing
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.masking import MASK
-from core.lib.kube.objects import Obj, annotations_of, key_of, labels_of
+from core.lib.kube.objects import Obj, annotations_of, key_of
 from core.lib.kube.pods import is_finished, workload_of
+from core.lib.kube.services import selects
 from core.lib.kube.users import users_of
 from core.lib.language import Phrase, phrase
 from core.linux.network.objects import POLICIES
@@ -58,8 +59,7 @@ def pods_in(view: ClusterView, group: str) -> list[Obj]:
     if kind != "Service":
         return [pod for pod in pods if (key_of(pod).name == name if kind == "Pod" else workload_of(pod) == group)]
     service = view.objects.get("services", namespace, name)
-    selector = service["spec"].get("selector") if service else None
-    return [pod for pod in pods if selector and selector.items() <= labels_of(pod).items() and not is_finished(pod)]
+    return [pod for pod in pods if service and selects(service, pod) and not is_finished(pod)]
 
 
 def recent_failures(view: ClusterView, seconds: float = WINDOW) -> list[FailedCall]:

@@ -8,11 +8,11 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.inputs import Inputs, PodSource
 from core.analysis.references.model import Field, Kind, Path, Reference, State
 from core.analysis.references.names import CONFIGMAPS, SECRETS
-from core.kubernetes.controllers.network.endpointutil import selector_of
 from core.kubernetes.kubelet.environment import source_values
 from core.kubernetes.kubelet.pod.projected import projected_volumes, sources_of
 from core.lib.kube.objects import Obj, labels_of
 from core.lib.kube.secret_values import WORD
+from core.lib.kube.services import selects_labels
 from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import phrase
 
@@ -53,8 +53,7 @@ def host_references(
                 break
             value = " ".join(FULL_ADDRESS.findall(text)) if needs_address else text
             for service in services_in(pod.root.namespace, f"{name}={value}") if value else ():
-                selector = selector_of(service)
-                if not (selector and selector.items() <= labels_of(pod.pod).items()):
+                if not selects_labels(service, labels_of(pod.pod)):
                     paths.setdefault(Field.of("services", service), path)
         for found, path in paths.items():
             source = pod.field(path, found.name)

@@ -10,7 +10,8 @@ from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Container
 from core.kubernetes.scheduler.affinity import AffinityTerm
 from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
-from core.lib.kube.pods import container_statuses, node_of
+from core.lib.kube.pods import TEMPLATES, container_statuses, node_of
+from core.lib.kube.pods import template_of as pod_template
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.selectors import object_selector
 from core.lib.language import Phrase, phrase
@@ -149,13 +150,9 @@ class Inputs:
 
 def template_of(resource: str, workload: Obj) -> PodSource:
     """Return a workload's Pod template."""
-    path = ("spec", "jobTemplate", "spec", "template") if resource == "cronjobs.batch" else ("spec", "template")
-    template = workload
-    for key in path:
-        template = template.get(key) or {}
-    metadata = (template.get("metadata") or {}) | key_of(workload)._asdict()
-    pod = {"kind": "Pod", "metadata": metadata, "spec": template.get("spec") or {}}
-    return PodSource(Field.of(resource, workload, path), pod)
+    pod = pod_template(workload) | {"kind": "Pod"}
+    pod["metadata"] = pod["metadata"] | key_of(workload)._asdict()
+    return PodSource(Field.of(resource, workload, TEMPLATES.get(resource, ())), pod)
 
 
 def workload_selector(resource: str, workload: Obj) -> Obj | None:

@@ -6,10 +6,11 @@ from collections.abc import Iterator
 from core.analysis.readmodel.packet_ends import is_up
 from core.analysis.references.inputs import PODS, Inputs, PodSource, Verdict, started_at
 from core.analysis.references.model import DNS_METRICS, Field, Kind, Reference, State
-from core.kubernetes.controllers.network.endpointutil import is_headless, pods_behind, selector_of, target_port
+from core.kubernetes.controllers.network.endpointutil import is_headless, pods_behind, target_port
 from core.kubernetes.kubelet.prober import KINDS, port_of
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import container_statuses, is_mirror, node_of, serving_containers
+from core.lib.kube.services import selector_of
 from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import Phrase, phrase
 from core.linux.kernel.state import Listener

@@ -6,11 +6,12 @@ from difflib import get_close_matches
 from core.analysis.references.inputs import LABELS, PODS, Inputs, labels_field, template_of, workload_selector
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.kubernetes.apiserver.tables.columns import selector_text
-from core.kubernetes.controllers.network.endpointutil import pods_behind, selector_of
+from core.kubernetes.controllers.network.endpointutil import pods_behind
 from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 from core.lib.kube.pods import TEMPLATE_HASH, is_finished
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.selectors import matches
+from core.lib.kube.services import selector_of
 from core.lib.language import phrase
 from core.linux.network.objects import POLICIES
 from core.linux.network.policy import FIELDS, Peer, admits, rules_of

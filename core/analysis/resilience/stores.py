@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from core.lib.kube.objects import Obj
+from core.lib.kube.pods import template_of
 
 STATELESS_VOLUMES = {"name", "configMap", "downwardAPI", "emptyDir", "image", "projected", "secret"}
 EMBEDDED_DATABASE = re.compile(
@@ -59,13 +60,17 @@ def store_of(workload: Obj, configmaps: Sequence[Obj] = ()) -> Store | None:
     """Return the store that a workload runs. `configmaps` are those of its namespace."""
     if CLIENT.search(workload["metadata"]["name"]) or is_idle(workload):
         return None
-    found = [store for each in _pod_spec(workload)["containers"] if (store := _store_in(workload, each, configmaps))]
+    found = [
+        store
+        for each in template_of(workload)["spec"]["containers"]
+        if (store := _store_in(workload, each, configmaps))
+    ]
     return found[0]._replace(needs_majority=any(each.needs_majority for each in found)) if found else None
 
 
 def is_idle(workload: Obj) -> bool:
     """Return whether all containers only sleep, as those of a toolbox do."""
-    containers = _pod_spec(workload)["containers"]
+    containers = template_of(workload)["spec"]["containers"]
     return all(IDLE.search(" ".join(_command(each))) and not each.get("ports") for each in containers)
 
 
@@ -91,7 +96,7 @@ def _store_in(workload: Obj, container: Obj, configmaps: Sequence[Obj]) -> Store
     if product is None or CLIENT.search(container["name"]):
         return None
     name = workload["metadata"]["name"]
-    volumes = {each["name"]: each for each in _pod_spec(workload).get("volumes") or ()}
+    volumes = {each["name"]: each for each in template_of(workload)["spec"].get("volumes") or ()}
     ports = (str(each["containerPort"]) for each in container.get("ports") or ())
     text = "\n".join([name, container["name"], *ports, *settings_of(container, configmaps, volumes.values())])
     flags = re.I | re.M | re.S
@@ -108,11 +113,6 @@ def _store_in(workload: Obj, container: Obj, configmaps: Sequence[Obj]) -> Store
     )
     has_primary = product.has_primary and not COPY.search(name)
     return Store(container["name"], needs_majority, has_primary, not (is_persistent or is_expendable), volume)
-
-
-def _pod_spec(workload: Obj) -> Obj:
-    spec: Obj = workload["spec"].get("template", workload)["spec"]
-    return spec
 
 
 def _command(container: Obj) -> list[str]:

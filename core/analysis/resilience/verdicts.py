@@ -3,13 +3,13 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from core.analysis.incidents.selection import selects
 from core.analysis.resilience.faults.fault import Fault, about_images, listed
 from core.analysis.resilience.measuring.application import Application, Doubt, Target, label_of, name_of
 from core.analysis.resilience.measuring.run import Measurement
 from core.analysis.resilience.measuring.safeguards import has_pre_stop, is_probed
 from core.analysis.resilience.results import Figures, Row, Verdict
 from core.lib.kube.pods import workload_of
+from core.lib.kube.services import selects
 from core.lib.language import noted
 
 SEVERITY = (Verdict.SURVIVED, Verdict.NOT_JUDGED, Verdict.BLOCKED, Verdict.FAILED)

@@ -13,6 +13,7 @@ from core.analysis.why.questions import about
 from core.analysis.why.subjects import Subject, UnknownSubject, subject_at
 from core.analysis.why.symptoms import NOT_READY
 from core.analysis.why.view import View
+from core.lib.kube.pods import template_of
 from core.linux.network.topology import Walk
 
 DEPTH_MAX = 8  # things that one chain leads through
@@ -66,7 +67,7 @@ def answer_of(view: View, subject: Subject) -> Answer | None:
     found = next(filter(None, (question.why(view, subject) for question in about(subject))), None)
     if found is None or view.shows_commands or subject.kind not in ("pods", "jobs.batch"):
         return found
-    pod = subject.obj["spec"].get("template", subject.obj) | {"metadata": subject.obj["metadata"]}
+    pod = template_of(subject.obj) | {"metadata": subject.obj["metadata"]}
     return replace(found, clauses=tuple(without_commands(each, pod) for each in found.clauses))
 
 

@@ -15,10 +15,11 @@ from core.analysis.why.symptoms import Symptom
 from core.analysis.why.target_port import closed_port
 from core.analysis.why.view import View
 from core.kubernetes.controllers.network.endpointslice import RESOURCE as SLICES
-from core.kubernetes.controllers.network.endpointutil import pods_behind, ports_of, selector_of
+from core.kubernetes.controllers.network.endpointutil import pods_behind, ports_of
 from core.lib.kube.objects import Key, Obj, is_deleting, is_true, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.kube.resources import REGISTRY
+from core.lib.kube.services import selector_of, selects, selects_labels
 from core.lib.kube.wellknown import SERVICE_NAME
 from core.lib.language import marked, tr, trc
 
@@ -39,7 +40,7 @@ def why(view: View, service: Subject) -> Answer | None:
         is_intended = service.key == ("default", "kubernetes") or not view.objects.all("pods", service.key.namespace)
         return None if is_intended else answer(NO_ENDPOINT, fails(text, service.address, "spec", mismatch=mismatch))
     pods = [pod for pod in view.objects.all("pods", service.key.namespace) if not is_finished(pod)]
-    selected = sorted((pod for pod in pods if selector.items() <= labels_of(pod).items()), key=is_deleting)
+    selected = sorted((pod for pod in pods if selects(service.obj, pod)), key=is_deleting)
     if not selected:
         return _without_pods(view, service)
     ready = [pod for pod in pods_behind(service.obj, selected) if is_ready(pod) and not is_deleting(pod)]
@@ -110,7 +111,7 @@ def _unmatched(view: View, service: Subject, reference: Reference) -> Clause:
     text = tr("No Pod matches the selector {labels}", labels=written(selector))
     advice = tr("Create a workload whose Pods have these labels, or correct the selector.")
     near = tuple(each for each in reference.found if _may_be_meant(view, reference, each))
-    matching = [pod for pod in view.objects.all("pods") if selector.items() <= labels_of(pod).items()]
+    matching = [pod for pod in view.objects.all("pods") if selects_labels(service.obj, labels_of(pod))]
     if ended := [pod for pod in matching if key_of(pod).namespace == service.key.namespace]:
         return fails(
             tr("{pod} matches the selector, but its containers have exited", pod=key_of(ended[0]).name),

@@ -9,13 +9,13 @@ from core.analysis.why.formatting import short_list
 from core.analysis.why.policies import blocked, peer_of
 from core.analysis.why.view import View
 from core.journal.events import EdgeCount, Outcome
-from core.kubernetes.controllers.network.endpointutil import selector_of
 from core.lib.impairments import Links
 from core.lib.impairments.links import combined
 from core.lib.kube.failed_calls import FailedCall
-from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_finished, is_ready, node_of, workload_of
 from core.lib.kube.rates import parse_rate, rate_at
+from core.lib.kube.services import selects
 from core.lib.language import tr, trc
 from core.linux.network.servers import INGRESS
 from core.models import LOAD
@@ -24,13 +24,13 @@ from core.models import LOAD
 def pods_of(view: View, service: Obj) -> list[Obj]:
     """Return the Pods that a Service selects, ready or not."""
     pods = view.objects.all("pods", key_of(service).namespace)
-    return [pod for pod in pods if _selects(service, pod) and not is_finished(pod)]
+    return [pod for pod in pods if selects(service, pod) and not is_finished(pod)]
 
 
 def calls_of(view: View, pods: list[Obj]) -> list[EdgeCount]:
     """Return the calls of these Pods to Services. They can be counted under any Service that selects the Pods."""
     services = view.objects.all("services", key_of(pods[0]).namespace) if pods else []
-    sources = {f"Service/{key_of(service)}" for service in services if _selects(service, pods[0])}
+    sources = {f"Service/{key_of(service)}" for service in services if selects(service, pods[0])}
     return [edge for edge in view.recent_traffic.edges if edge.source in sources and edge.target.startswith("Service/")]
 
 
@@ -118,11 +118,6 @@ def missing_port(view: View, service: Obj) -> Iterator[Clause]:
 def service_ports(service: Obj) -> set[str]:
     """Return a Service's ports in the form `80/TCP`."""
     return {f"{each['port']}/{each.get('protocol', 'TCP')}" for each in service.get("spec", {}).get("ports") or ()}
-
-
-def _selects(service: Obj, pod: Obj) -> bool:
-    selector = selector_of(service)
-    return selector.items() <= labels_of(pod).items() if selector else False
 
 
 def _nodes(pods: list[Obj]) -> list[str]:

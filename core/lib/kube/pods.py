@@ -31,6 +31,13 @@ TEMPLATES: dict[str, tuple[str, ...]] = {
 }
 
 
+def template_of(obj: Obj) -> Obj:
+    """Return the `metadata` and `spec` of a workload's Pod template, or of a Pod itself."""
+    for field in ("jobTemplate", "template"):
+        obj = (obj.get("spec") or {}).get(field) or obj
+    return {"metadata": obj.get("metadata") or {}, "spec": obj.get("spec") or {}}
+
+
 def is_extended(resource: str) -> bool:
     """Whether somebody outside Kubernetes counts it, as `example.com/dongle` (v1helper.IsExtendedResourceName)."""
     domain, slash, _ = resource.partition("/")

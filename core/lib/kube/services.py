@@ -1,6 +1,8 @@
 """Facts about a Service that several packages need."""
 
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Obj, labels_of
+from core.lib.kube.pods import template_of
+from core.lib.kube.selectors import Labels
 
 HEADLESS = "None"  # the `clusterIP` of a headless Service
 
@@ -8,3 +10,21 @@ HEADLESS = "None"  # the `clusterIP` of a headless Service
 def has_virtual_ip(service: Obj) -> bool:
     """Return whether the Service has a cluster IP. Headless and ExternalName Services have none."""
     return (service.get("spec") or {}).get("clusterIP", "") not in ("", HEADLESS)
+
+
+def selector_of(service: Obj) -> dict[str, str]:
+    """Return the Service's Pod selector. It is empty for a Service without one, and for an ExternalName Service."""
+    spec = service["spec"]
+    return {} if spec.get("type") == "ExternalName" else spec.get("selector") or {}
+
+
+def selects(service: Obj, obj: Obj) -> bool:
+    """Return whether a Service selects a Pod, or the Pods of a workload."""
+    is_near = service["metadata"].get("namespace") == obj["metadata"].get("namespace")
+    return is_near and selects_labels(service, labels_of(template_of(obj)))
+
+
+def selects_labels(service: Obj, labels: Labels) -> bool:
+    """Return whether a Service selects the Pods with these labels in its namespace."""
+    selector = selector_of(service)
+    return bool(selector) and selector.items() <= labels.items()

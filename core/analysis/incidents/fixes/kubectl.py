@@ -5,8 +5,7 @@ from shlex import join
 
 from core.analysis.incidents.changes import fields_of
 from core.analysis.incidents.fixes.model import Operation, Verb
-from core.analysis.incidents.selection import template_of
-from core.lib.kube.pods import containers_of
+from core.lib.kube.pods import containers_of, template_of
 from core.lib.kube.requests import PatchType
 from core.lib.kube.resources import REGISTRY, WORKLOADS
 

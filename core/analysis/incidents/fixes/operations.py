@@ -7,14 +7,13 @@ from core.analysis.incidents.fixes.applying import Execute, recreation_manifest
 from core.analysis.incidents.fixes.model import Edit, Operation, Verb
 from core.analysis.incidents.objects import JOBS, pod_warn_at, workload_of
 from core.analysis.incidents.repairs import failing_objects
-from core.analysis.incidents.selection import template_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.names import FIELDS
 from core.lib.apimachinery.patches import apply_patch
 from core.lib.kube.errors import Invalid
 from core.lib.kube.manifests import configuration_of, merge_patch
 from core.lib.kube.objects import Obj, clone, controller_of, is_deleting, is_true, key_of
-from core.lib.kube.pods import container_statuses, is_finished, is_mirror
+from core.lib.kube.pods import container_statuses, is_finished, is_mirror, template_of
 from core.lib.kube.requests import DRY_RUN, PatchType, Request
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.secret_values import config_sources

@@ -9,8 +9,10 @@ from core.analysis.resilience.measuring.application import RESOURCES
 from core.analysis.resilience.measuring.safeguards import is_auxiliary
 from core.analysis.resilience.stores import CLIENT, EMBEDDED_DATABASE, STATELESS_VOLUMES, Store, settings_of, store_of
 from core.kubernetes.controllers.workloads.replicas import scaled
-from core.lib.kube.objects import Obj
-from core.lib.kube.selectors import matches, set_selector
+from core.lib.kube.objects import Obj, labels_of
+from core.lib.kube.pods import template_of
+from core.lib.kube.selectors import matches
+from core.lib.kube.services import selects_labels
 from core.terminal.kubectl.cli.kustomize.items import maps_at
 
 KINDS = ("Deployment", "StatefulSet", "DaemonSet")
@@ -49,7 +51,7 @@ class Workload:
     @property
     def pod_spec(self) -> Any:
         """The spec of its Pod template."""
-        return self.spec.get("template", self.obj)["spec"]
+        return template_of(self.obj)["spec"]
 
     @property
     def is_deployment(self) -> bool:
@@ -157,8 +159,7 @@ class Workload:
 
     def services(self) -> list[Obj]:
         """Return the Services that select its Pods."""
-        selecting = (obj for obj in self.neighbors("Service") if obj["spec"].get("selector"))
-        return [obj for obj in selecting if set_selector(obj["spec"]["selector"])(self._labels())]
+        return [obj for obj in self.neighbors("Service") if selects_labels(obj, self._labels())]
 
     def servers(self) -> list[tuple[Obj, int | str]]:
         """Return each container to which a Service forwards TCP, with the first such port."""
@@ -214,7 +215,7 @@ class Workload:
         return [port.get("targetPort") or port["port"] for port in ports if port.get("protocol") in (None, "TCP")]
 
     def _labels(self) -> Any:
-        return (self.spec.get("template", self.obj).get("metadata") or {}).get("labels") or {}
+        return labels_of(template_of(self.obj))
 
 
 def namespace_of(obj: Obj) -> str:

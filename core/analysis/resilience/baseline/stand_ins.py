@@ -5,6 +5,7 @@ from core.analysis.resilience.baseline.images import stand_ins_of
 from core.analysis.resilience.baseline.plan import Plan, spec_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.quantities import milli
+from core.lib.kube.services import selects_labels
 from core.lib.language import noted
 from core.simulator.jobs.runner import Runner
 from core.terminal.kubectl.cli.kustomize.items import maps_at
@@ -35,7 +36,7 @@ def declare_target_ports(runner: Runner, plan: Plan) -> None:
         port = first.get("targetPort") or first.get("port")
         for template in plan.templates() if selector and isinstance(port, int) and 0 < port < 1 << 16 else ():
             labels: Obj = next(maps_at(template.pod, "metadata.labels"), {})
-            if template.document.namespace != service.namespace or not selector.items() <= labels.items():
+            if template.document.namespace != service.namespace or not selects_labels(service.obj, labels):
                 continue
             declared = [each.get("containerPort") for each in maps_at(template.spec, "containers.ports")]
             containers = stand_ins_of(runner, template)

@@ -6,7 +6,6 @@ The first baseline assumes no calls, and sends users to each Service that is exp
 from collections import defaultdict
 from collections.abc import Iterable
 
-from core.analysis.incidents.objects import selects
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
@@ -23,7 +22,7 @@ from core.lib.kube.ingresses import INGRESSES, service_backends
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_ready, workload_of
 from core.lib.kube.rates import RATE_MAX
-from core.lib.kube.services import has_virtual_ip
+from core.lib.kube.services import has_virtual_ip, selects
 from core.lib.kube.times import parse_timestamp
 from core.lib.kube.users import GROUP, USERS, users_of
 from core.lib.language import noted

@@ -3,13 +3,14 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from core.analysis.incidents.selection import selects
 from core.analysis.resilience.faults.fault import Fault, about_images
 from core.analysis.resilience.faults.rollout import release
 from core.analysis.resilience.measuring.application import Application, Target, label_of
 from core.analysis.resilience.measuring.safeguards import always_passes, is_auxiliary
 from core.kubernetes.runtime.annotations import ANNOTATION
 from core.lib.kube.objects import Obj
+from core.lib.kube.pods import template_of
+from core.lib.kube.services import selects
 from core.lib.language import noted
 
 SETTING, NEVER = "start-seconds", "1000000000"
@@ -45,7 +46,7 @@ def _keeps_old_pods(workload: Obj) -> bool:
 
 
 def _containers(workload: Obj) -> list[Obj]:
-    return list(workload["spec"].get("template", workload)["spec"]["containers"])
+    return list(template_of(workload)["spec"]["containers"])
 
 
 def _serving_containers(application: Application, workload: Obj) -> list[Obj]:

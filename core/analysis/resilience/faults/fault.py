@@ -3,11 +3,11 @@
 from collections.abc import Callable, Hashable, Iterable
 from typing import NamedTuple, TypeVar
 
-from core.analysis.incidents.selection import selects
 from core.analysis.resilience.measuring.application import Application, Doubt, Target, name_of
 from core.analysis.resilience.results import Experiment
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import workload_of
+from core.lib.kube.services import selects
 from core.lib.language import noted
 
 T = TypeVar("T")

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator, Sequence
 
-from core.analysis.incidents.selection import selects
 from core.analysis.resilience.faults.fault import Fault, distinct, experiment, pod_signature
 from core.analysis.resilience.measuring.application import Application, Target
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_mirror, node_of, workload_of
+from core.lib.kube.services import selects
 from core.lib.kube.wellknown import HOSTNAME, ZONE
 from core.lib.language import noted
 

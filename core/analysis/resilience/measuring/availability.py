@@ -3,10 +3,10 @@
 from collections.abc import Collection
 from typing import NamedTuple
 
-from core.analysis.incidents.objects import selects
 from core.analysis.resilience.measuring.application import RESOURCES, name_of
 from core.lib.kube.objects import Obj, is_deleting
 from core.lib.kube.pods import is_finished, is_ready, node_of, serving_containers, workload_of
+from core.lib.kube.services import selects
 from core.linux.kernel.task import Pod
 from core.simulator.jobs.runner import Runner
 

@@ -2,13 +2,13 @@
 
 from collections import defaultdict
 
-from core.analysis.incidents.selection import selects
 from core.analysis.resilience.measuring.application import Application, Target
 from core.analysis.resilience.measuring.availability import PodState, Sample, failing_share
 from core.analysis.resilience.measuring.requests import RequestCounter, Series, figures_of_shares
 from core.analysis.resilience.measuring.safeguards import has_unknown_hook, ignores_readiness, pre_stop_hooks
 from core.analysis.resilience.results import Figures
 from core.lib.kube.pods import container_statuses, node_of
+from core.lib.kube.services import selects
 
 LAG = 2  # seconds between a failed call and the failure of the request that made it
 

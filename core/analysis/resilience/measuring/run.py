@@ -3,7 +3,6 @@
 from collections import defaultdict
 from dataclasses import dataclass, field, replace
 
-from core.analysis.incidents.objects import selects
 from core.analysis.resilience import injection
 from core.analysis.resilience.incidents import incident_of
 from core.analysis.resilience.measuring.application import Application, Target, label_of, name_of
@@ -15,8 +14,9 @@ from core.analysis.resilience.results import Experiment, Figures, Incident, Time
 from core.journal.traffic import totals_of
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj, annotations_of, controller_of, key_of, labels_of
-from core.lib.kube.pods import containers_of, grace_period, is_awaited, node_of, workload_of
+from core.lib.kube.pods import containers_of, grace_period, is_awaited, node_of, template_of, workload_of
 from core.lib.kube.selectors import matches
+from core.lib.kube.services import selects
 from core.lib.language import noted
 from core.simulator.engine.injection.node_drain import Drain
 from core.simulator.faults import NothingToDo
@@ -288,7 +288,7 @@ def _pod_label(pod: Obj) -> str:
 
 def _delays(workload: Obj) -> int:
     """Return the seconds that a workload's manifest allows for replacing one Pod."""
-    spec = workload["spec"].get("template", workload)["spec"]
+    spec = template_of(workload)["spec"]
     probes = [each[name] for each in containers_of(spec) for name in ("startupProbe", "readinessProbe") if name in each]
     starting = sum(
         each.get("initialDelaySeconds", 0) + each["periodSeconds"] * each["successThreshold"] for each in probes

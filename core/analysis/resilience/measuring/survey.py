@@ -4,7 +4,6 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
-from core.analysis.incidents.objects import selects
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.resilience.measuring.application import RESOURCES, Application, background_services, name_of
 from core.analysis.resilience.measuring.availability import Sample, sandboxes_of
@@ -16,6 +15,7 @@ from core.kubernetes.runtime.references import DOCKER_HUB
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, node_of, workload_of
+from core.lib.kube.services import selects
 from core.lib.kube.storage import CLAIMS, claimed_by, claims_of
 from core.linux.kernel.task import Task
 from core.linux.programs.assumptions import is_unknown_image

@@ -15,6 +15,7 @@ from core.lib.kube.aliases import aliases_of
 from core.lib.kube.customresources import CustomResource
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.pods import template_of
 from core.lib.kube.requests import APISERVER, Request, service_account
 from core.lib.kube.resources import CRDS, REGISTRY, Resource
 from core.lib.kube.times import timestamp
@@ -85,24 +86,23 @@ def _watchers(batch: Batch, resource: str, namespace: str) -> Iterator[Watcher]:
             if kind == "pods" and workload["metadata"].get("ownerReferences"):
                 continue
             if groups := _granted_groups(batch, workload, resource, namespace):
-                image = batch.kubelets.stand_in_image(_pod_spec(workload), key_of(workload).namespace, batch.find)
+                image = batch.kubelets.stand_in_image(
+                    template_of(workload)["spec"], key_of(workload).namespace, batch.find
+                )
                 yield Watcher(workload, image, groups != {"*"})
 
 
 def _granted_groups(batch: Batch, workload: Obj, resource: str, namespace: str) -> set[str]:
     """Return the API groups of the rules that let a workload watch or list a resource."""
     plural, _, group = resource.partition(".")
-    user = service_account(key_of(workload).namespace, _pod_spec(workload).get("serviceAccountName") or "default")
+    user = service_account(
+        key_of(workload).namespace, template_of(workload)["spec"].get("serviceAccountName") or "default"
+    )
     groups: set[str] = set()
     for rule in batch.authorizer.rules(user, namespace):
         if any(rule.allows_resource(verb, group, plural, "") for verb in ("watch", "list")):
             groups |= rule.groups
     return groups
-
-
-def _pod_spec(workload: Obj) -> Obj:
-    spec: Obj = workload["spec"].get("template", workload)["spec"]
-    return spec
 
 
 def _record_event(batch: Batch, request: Request, obj: Obj, message: str) -> None:

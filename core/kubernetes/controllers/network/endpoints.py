@@ -24,7 +24,6 @@ from core.kubernetes.controllers.network.endpointutil import (
     pods_behind,
     ports_of,
     publishes_unready,
-    selector_of,
     services_to_update,
     target_reference,
 )
@@ -32,6 +31,7 @@ from core.lib.kube.errors import NotFound
 from core.lib.kube.objects import Obj, annotations_of, is_deleting, labels_of
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.kube.requests import service_account
+from core.lib.kube.services import selector_of
 from core.lib.kube.times import timestamp
 from core.lib.kube.wellknown import LAST_APPLIED
 

@@ -23,7 +23,6 @@ from core.kubernetes.controllers.network.endpointutil import (
     pods_behind,
     ports_of,
     publishes_unready,
-    selector_of,
     services_to_update,
     target_reference,
 )
@@ -32,6 +31,7 @@ from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj, annotations_of, is_deleting, key_of, labels_of, owner_reference
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.kube.requests import Request, service_account
+from core.lib.kube.services import selector_of
 from core.lib.kube.times import timestamp
 from core.lib.kube.wellknown import MANAGED_BY, SERVICE_NAME, ZONE
 from core.lib.language import noted, noted_n

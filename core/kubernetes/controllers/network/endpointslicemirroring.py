@@ -11,10 +11,11 @@ from collections.abc import Iterator
 from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.calls import create_request, delete_request, update_request
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.network.endpointutil import TRIGGER_TIME, selector_of
+from core.kubernetes.controllers.network.endpointutil import TRIGGER_TIME
 from core.kubernetes.controllers.writes import send_ignoring_not_found
 from core.lib.kube.objects import Obj, annotations_of, is_deleting, key_of, labels_of, owner_reference
 from core.lib.kube.requests import Request, service_account
+from core.lib.kube.services import selector_of
 from core.lib.kube.wellknown import LAST_APPLIED, MANAGED_BY, SERVICE_NAME, SKIP_MIRROR
 from core.lib.language import noted_n
 

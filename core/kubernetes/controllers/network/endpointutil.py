@@ -14,6 +14,7 @@ from core.kubernetes.client import Informer
 from core.kubernetes.client.transport import WatchEvent
 from core.lib.kube.objects import Key, Obj, is_deleting, labels_of
 from core.lib.kube.pods import is_finished, is_ready, node_of, serving_containers
+from core.lib.kube.services import selector_of, selects_labels
 
 TRIGGER_TIME = "endpoints.kubernetes.io/last-change-trigger-time"
 HEADLESS = "service.kubernetes.io/headless"
@@ -31,12 +32,6 @@ class EndpointPort(NamedTuple):
         """Return the port as an entry of `ports` in Endpoints or an EndpointSlice."""
         entry: dict[str, Any] = {"name": self.name, "protocol": self.protocol, "port": self.port}
         return entry | {"appProtocol": self.app_protocol} if self.app_protocol else entry
-
-
-def selector_of(service: Obj) -> dict[str, str]:
-    """Return the Service's Pod selector. It is empty for a Service without one, and for an ExternalName Service."""
-    spec = service["spec"]
-    return {} if spec.get("type") == "ExternalName" else spec.get("selector") or {}
 
 
 def is_headless(service: Obj) -> bool:
@@ -117,9 +112,8 @@ def services_of(services: Informer, pods: Iterable[Obj | None]) -> list[Key]:
     for pod in pods:
         if pod is None:
             continue
-        labels = labels_of(pod).items()
+        labels = labels_of(pod)
         for service in services.by_index("namespace", pod["metadata"]["namespace"]):
-            selector = selector_of(service)
-            if selector and selector.items() <= labels:
+            if selects_labels(service, labels):
                 found[Key(service["metadata"]["namespace"], service["metadata"]["name"])] = None
     return list(found)

@@ -2,6 +2,7 @@
 
 from core.lib.kube.objects import key_of, labels_of
 from core.lib.kube.pods import workload_of
+from core.lib.kube.services import selects_labels
 from core.linux.network.objects import Objects, by_namespace
 
 REFRESH = 10.0  # virtual seconds after which a Pod's group is looked up again
@@ -35,10 +36,10 @@ class PodGroups:
         namespace, _, name = key.partition("/")
         if (pod := self._objects.get("pods", namespace, name)) is None:
             return []
-        labels = labels_of(pod).items()
+        labels = labels_of(pod)
         services = [
             f"Service/{key_of(service)}"
             for service in self._objects.find("services", by_namespace, namespace)
-            if (selector := service["spec"].get("selector")) and selector.items() <= labels
+            if selects_labels(service, labels)
         ]
         return services or [workload_of(pod)]

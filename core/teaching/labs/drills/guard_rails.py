@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from core.kubernetes.runtime.descriptions.configmaps import LAB, SHARED_NAMESPACE, Find, description_in
 from core.lib.kube.objects import Obj, annotations_of, is_deleting, key_of, labels_of
-from core.lib.kube.pods import containers_of, is_finished, is_ready
+from core.lib.kube.pods import containers_of, is_finished, is_ready, template_of
 from core.lib.kube.quantities import compare
 from core.lib.kube.selectors import matches
 from core.lib.kube.storage import claims_of
@@ -107,10 +107,8 @@ def sentence(rail: str, obj: Obj) -> str:
 
 def pod_spec(obj: Obj) -> Obj:
     """Return the spec of the Pods of a workload, or an empty one for any other object."""
-    outer = obj.get("spec") or {}
-    spec: Obj = (outer.get("jobTemplate") or {}).get("spec") or outer
-    found: Obj = spec if obj["kind"] == "Pod" else (spec.get("template") or {}).get("spec", {"containers": []})
-    return found
+    spec: Obj = template_of(obj)["spec"]
+    return spec if "containers" in spec else {"containers": []}
 
 
 def pods_of(workload: Obj, pods: Iterable[Obj]) -> list[Obj]:

@@ -5,7 +5,8 @@ import re
 from base64 import b64decode
 from collections.abc import Callable, Iterator, Sequence
 
-from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
+from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.services import selects
 from core.lib.kube.times import parse_timestamp
 from core.lib.kubeadm import paths
 from core.teaching.labs.drills.baseline import ListObjects, Setting
@@ -87,7 +88,7 @@ def _other_backends(objects: ListObjects, originals: Sequence[Obj], added: list[
     names = [key_of(obj).name for obj in originals if obj["kind"] == "Service"]
     names += [name for obj in objects("ingresses.networking.k8s.io") for name in values_of(obj["spec"], "name")]
     for service in (obj for obj in objects("services") if key_of(obj).name in names):
-        yield from (Setting("backends", obj["kind"], key_of(obj).name) for obj in added if _selects(service, obj))
+        yield from (Setting("backends", obj["kind"], key_of(obj).name) for obj in added if selects(service, obj))
 
 
 def _redirected_services(objects: ListObjects, originals: Sequence[Obj], workloads: list[Obj]) -> Iterator[Setting]:
@@ -95,18 +96,11 @@ def _redirected_services(objects: ListObjects, originals: Sequence[Obj], workloa
     services = {key_of(obj): obj for obj in originals if obj["kind"] == "Service"}
     for service in (obj for obj in objects("services") if key_of(obj) in services):
         key = key_of(service)
-        before = {key_of(obj) for obj in originals if obj["kind"] in RESOURCES and _selects(services[key], obj)}
-        now = {key_of(obj) for obj in workloads if _selects(service, obj)}
+        before = {key_of(obj) for obj in originals if obj["kind"] in RESOURCES and selects(services[key], obj)}
+        now = {key_of(obj) for obj in workloads if selects(service, obj)}
         is_paired = key in before and key in map(key_of, workloads)
         if is_paired and (key not in now or now - before):
             yield Setting("selectors", "Service", key_of(service).name)
-
-
-def _selects(service: Obj, workload: Obj) -> bool:
-    if service["spec"].get("type") == "ExternalName" or key_of(service).namespace != key_of(workload).namespace:
-        return False
-    selector, template = service["spec"].get("selector"), workload["spec"].get("template", workload)
-    return bool(selector and "metadata" in template and selector.items() <= labels_of(template).items())
 
 
 def _narrowed_quotas(objects: ListObjects, originals: Sequence[Obj]) -> Iterator[Setting]:

@@ -13,11 +13,11 @@ from core.analysis.references.calls import recent_failures
 from core.analysis.references.inputs import PODS, Inputs
 from core.analysis.references.model import Field, State
 from core.analysis.references.names import CONFIGMAPS, used_by
-from core.kubernetes.controllers.network.endpointutil import selector_of
 from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import workload_of
+from core.lib.kube.services import selector_of
 from core.lib.kube.wellknown import NAMESPACE_NAME
 
 HOST = re.compile(r"([\w-]+)(?:\.([\w-]+)(\.svc(?:\.cluster\.local)?)?)?")

@@ -10,11 +10,12 @@ from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PODS, Inputs, PodSource, template_of
 from core.analysis.references.model import Field, Reference
 from core.analysis.references.selectors import SELECTOR
-from core.kubernetes.controllers.network.endpointutil import selector_of, target_port
+from core.kubernetes.controllers.network.endpointutil import target_port
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
 from core.lib.kube.pods import is_finished, workload_of
 from core.lib.kube.resources import WORKLOADS
+from core.lib.kube.services import selector_of
 
 
 def selector(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:

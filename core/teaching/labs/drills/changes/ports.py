@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable, Sequence
 
-from core.lib.kube.objects import Obj, clone, is_deleting, key_of, labels_of
+from core.lib.kube.objects import Obj, clone, is_deleting, key_of
+from core.lib.kube.services import selects
 from core.teaching.labs.drills.changes.fields import field_values
 from core.teaching.labs.drills.changes.snapshot import Snapshot, Versions
 from core.teaching.labs.drills.guard_rails import PROBES, WORKLOADS, pod_spec
@@ -34,16 +35,11 @@ def _with_other_forms(original: Obj, pods: Sequence[Obj]) -> Obj:
                 handler["port"] = _other_form(handler.get("port", 0), [container])
     for port in obj["spec"].get("ports") or ():
         target = port.get("targetPort", port["port"])
-        forms = {_other_form(target, pod["spec"]["containers"]) for pod in pods if _selects(obj, pod)}
+        selected = (pod for pod in pods if selects(obj, pod) and not is_deleting(pod))
+        forms = {_other_form(target, pod["spec"]["containers"]) for pod in selected}
         if len(forms) == 1:
             port["targetPort"] = forms.pop()
     return obj
-
-
-def _selects(service: Obj, pod: Obj) -> bool:
-    selector = service["spec"].get("selector")
-    is_candidate = key_of(pod).namespace == key_of(service).namespace and not is_deleting(pod)
-    return bool(selector and is_candidate and selector.items() <= labels_of(pod).items())
 
 
 def _other_form(port: str | int, containers: Sequence[Obj]) -> str | int:

@@ -3,7 +3,8 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
-from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
+from core.lib.kube.objects import Obj, controller_of, key_of
+from core.lib.kube.services import selects
 from core.teaching.labs.drills.changes.entries import Entry
 from core.teaching.labs.drills.changes.snapshot import Versions
 
@@ -28,14 +29,8 @@ def application_pods(
     """
     scratch |= {each["metadata"]["uid"] for each in owners if _owner_uid(each) in scratch}
     own = [each for each in services if each["metadata"]["uid"] not in scratch]
-    return [pod for pod in pods if _owner_uid(pod) not in scratch or any(_selects(each, pod) for each in own)]
+    return [pod for pod in pods if _owner_uid(pod) not in scratch or any(selects(each, pod) for each in own)]
 
 
 def _owner_uid(obj: Obj) -> str:
     return str((controller_of(obj) or {}).get("uid", ""))
-
-
-def _selects(service: Obj, pod: Obj) -> bool:
-    selector = service["spec"].get("selector") or {}
-    is_near = key_of(service).namespace == key_of(pod).namespace
-    return bool(is_near and selector and selector.items() <= labels_of(pod).items())

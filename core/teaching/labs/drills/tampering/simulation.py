@@ -12,7 +12,7 @@ from core.kubernetes.runtime.records import Config
 from core.lib.kube.leniencies import OWN_PROGRAMS
 from core.lib.kube.objects import Key, Obj, annotations_of, controller_of, is_deleting, key_of
 from core.lib.kube.overwritten import before_overwrite
-from core.lib.kube.pods import runtime_uid
+from core.lib.kube.pods import runtime_uid, template_of
 from core.lib.kube.users import RESOURCES, USERS, users_of
 from core.lib.language import noted
 from core.simulator.engine.loop.host import Host
@@ -128,13 +128,9 @@ def is_description(obj: Obj) -> bool:
 
 def _settings(obj: Obj) -> set[tuple[str, str]]:
     """Return the simulator's annotations of a Pod, or of the Pod template of a workload."""
-    if obj["kind"] == "CronJob":
-        obj = obj["spec"]["jobTemplate"]["spec"]["template"]
-    elif obj["kind"] in (*REPLACED, "Deployment", "Job", "ReplicationController"):
-        obj = obj["spec"]["template"]
-    elif obj["kind"] != "Pod":
+    if obj["kind"] not in (*REPLACED, "CronJob", "Deployment", "Job", "Pod", "ReplicationController"):
         return set()
-    annotations = (obj.get("metadata") or {}).get("annotations") or {}
+    annotations = template_of(obj)["metadata"].get("annotations") or {}
     return {
         each for each in annotations.items() if each[0].startswith(ANNOTATION) and each[0].endswith(tuple(SETTINGS))
     }

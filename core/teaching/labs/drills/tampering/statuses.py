@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.kubernetes.controllers.network.endpointslice import MANAGER
-from core.kubernetes.controllers.network.endpointutil import selector_of
 from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 from core.lib.kube.overwritten import ENDPOINT_FIELDS, ENDPOINT_SLICES, before_overwrite, is_finished_by_client
 from core.lib.kube.pods import is_extended
+from core.lib.kube.services import selector_of
 from core.lib.kube.timerecord import FIELD, record_of
 from core.lib.kube.wellknown import MANAGED_BY, SERVICE_NAME
 from core.lib.language import noted

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator
 
-from core.analysis.incidents.selection import selects
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.resilience.measuring.application import Application, label_of, name_of
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_ready, workload_of
+from core.lib.kube.services import selects
 from core.lib.kube.wellknown import ZONE
 from core.lib.language import noted
 from core.teaching.labs.cel_context import mark

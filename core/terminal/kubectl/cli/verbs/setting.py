@@ -6,7 +6,7 @@ from fnmatch import fnmatchcase
 from core.lib.kube import quantities
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj, clone
-from core.lib.kube.pods import containers_of
+from core.lib.kube.pods import containers_of, template_of
 from core.terminal.kubectl.cli.invocation import Failed, Invocation, Output, raise_all
 from core.terminal.kubectl.cli.output import dry_run, report, send_difference
 from core.terminal.kubectl.cli.verbs.generators.common import parse_pairs
@@ -25,9 +25,7 @@ ONLY_SERVICES = "error: setting a selector is only supported for Services"
 
 def pod_spec(target: Target, obj: Obj) -> Obj:
     """Return the spec of a Pod or of a workload's template. Raises Failed."""
-    spec: Obj = obj.get("spec") or {}
-    for field in ("jobTemplate", "template"):
-        spec = spec[field].get("spec") or {} if field in spec else spec
+    spec: Obj = template_of(obj)["spec"]
     if "containers" not in spec:
         raise Failed(NO_TEMPLATE.format(row=target.row, name=target.name))
     return spec
