@@ -221,9 +221,10 @@ class SecretFilter:
         return {name: self._text(request[name], is_manifest=name.endswith("resource")) for name in names}
 
     def _failed_call(self, call: FailedCall) -> FailedCall:
-        if call.cause in (Cause.REFUSED, Cause.DROPPED):  # the target is a Service
-            return call
-        if call.cause == Cause.NO_RULE and call.client and self._uses_secret(call.client):
+        is_secret = call.client and (call.path or call.cause == Cause.NO_RULE) and self._uses_secret(call.client)
+        if call.cause in (Cause.REFUSED, Cause.DROPPED, Cause.NO_TLS, Cause.HTTP_ERROR):  # the target is a Service
+            return call._replace(path=MASK if is_secret else self._text(call.path), address=self._text(call.address))
+        if is_secret:
             return call._replace(target=MASK)
         return call._replace(target=self._text(call.target), namespace=self._text(call.namespace))
 

@@ -82,13 +82,14 @@ class RequestsCounted(JournalEvent):
 @dataclass(frozen=True, slots=True)
 class FailuresCounted(JournalEvent):
     """Calls failed between the virtual times `start` and `end`. `failures` has up to 60 rows, and 12 for one client:
-    client Pod, cause, target, server Pod, port, NetworkPolicies, user, verb, namespace, number, and whether an exec
-    command made the calls. The target is a name for `no-such-name`, `no-internet`, `dns-error`, `dns-timeout`,
-    `wrong-password`, `no-such-user` and `no-such-database`, an API resource for `forbidden`, a Service for `refused` and
-    `dropped`, and a host and path for `no-rule`, the 404 of an Ingress controller or a Gateway. `no-disruption` is a
-    refused eviction. If a client waits over 30 seconds to connect, each packet that a policy drops counts. Direct
-    queries, as with `dig`, are not counted. Under steady load, lookups, logins and API calls are only sampled. A target
-    can come from a Secret, so these entries stay on the server."""
+    client Pod, cause, target, server Pod, port, NetworkPolicies, user, verb, namespace, number, whether a user's command
+    made the calls, Ingress or Gateway, source address, destination address, HTTP status, and path. The target is a name
+    for `no-such-name`, `no-internet`, `dns-error`, `dns-timeout`, `wrong-password`, `no-such-user` and
+    `no-such-database`, an API resource for `forbidden`, a Service for `refused`, `dropped`, `no-tls` and `http-error`,
+    and a host and path for `no-rule`, the 404 of an Ingress controller or a Gateway. `no-disruption` is a refused
+    eviction. If a client waits over 30 seconds to connect, each packet that a policy drops counts. Under steady load,
+    lookups, logins, API calls and a server's 404 are only sampled, and other HTTP errors are left out. A target can come
+    from a Secret, so these entries stay on the server."""
 
     kind = "traffic.failures"
     untold = True

@@ -1,4 +1,4 @@
-"""A call that failed before an application could serve it. The kernel reports these, and the journal counts them."""
+"""A call that failed. The kernel reports these, and the journal counts them."""
 
 import re
 from enum import StrEnum
@@ -8,6 +8,7 @@ TEXT_MAX, MESSAGE_MAX = 253, 4096
 DENIAL = re.compile(
     r'User "([^"]+)" cannot (\w+) resource "([^"/]+)(/[^"]+)?" in API group "([^"]*)"(?: in the namespace "([^"]+)")?'
 )
+ABSOLUTE = "absolute"
 HOST = re.compile(r"\r\nhost: *([^\s:]+)", re.IGNORECASE)
 PATH = re.compile(r"\w+ (/[^\s?]*)")
 
@@ -23,6 +24,8 @@ class Cause(StrEnum):
     REFUSED = "refused"
     DROPPED = "dropped"
     NO_RULE = "no-rule"
+    NO_TLS = "no-tls"
+    HTTP_ERROR = "http-error"
     WRONG_PASSWORD = "wrong-password"
     NO_SUCH_USER = "no-such-user"
     NO_SUCH_DATABASE = "no-such-database"
@@ -35,8 +38,11 @@ class FailedCall(NamedTuple):
     target  the looked-up name, the API resource, the Service, or the host and path; it can come from a Secret
     port    the port of `pod`, or the port that the client asked for if the call led to no Pod
     policy  the NetworkPolicies that dropped the calls, separated by commas
-    verb    that of an API request; for a database login, the variable with the wrong value, if the program has one
-    is_exec the caller is a command of `kubectl exec`, and not the container's own program
+    verb    that of an API request; the wrong variable of a database login; `ABSOLUTE` for a lookup without search domains
+    is_exec the caller is a command of `kubectl exec` or of the workstation, and not a container's own program
+    via     the Ingress or Gateway that chose the Service, as `Kind/namespace/name`
+    source  the client's address as `policy` saw it;  address  the destination, if it is no Pod
+    path    what `pod` was asked for, or the host and path if a proxy itself responded with `status`
     """
 
     client: str
@@ -50,6 +56,11 @@ class FailedCall(NamedTuple):
     namespace: str = ""
     calls: int = 0
     is_exec: bool = False
+    via: str = ""
+    source: str = ""
+    address: str = ""
+    status: int = 0
+    path: str = ""
 
 
 def denied_call(client: str, message: str) -> FailedCall | None:
@@ -62,8 +73,16 @@ def denied_call(client: str, message: str) -> FailedCall | None:
     return FailedCall(client, Cause.FORBIDDEN, target, user=user, verb=verb, namespace=namespace)
 
 
-def unrouted_call(client: str, request: str) -> FailedCall:
-    """Return the call for an HTTP request that matches no rule of an Ingress controller or a Gateway."""
-    host, path = HOST.search(request[:MESSAGE_MAX]), PATH.match(request)
-    target = (host[1].lower() if host else "") + (path[1] if path else "/")
-    return FailedCall(client, Cause.NO_RULE, target[:TEXT_MAX])
+def request_path(request: str) -> str:
+    """Return the path of an HTTP request without its query, or nothing for other data."""
+    found = PATH.match(request[:TEXT_MAX])
+    return found[1] if found else ""
+
+
+def unrouted_call(client: str, request: str, status: int = 404, pod: str = "") -> FailedCall:
+    """Return the call for a request that an Ingress controller or a Gateway rejects. `pod` runs that proxy."""
+    host = HOST.search(request[:MESSAGE_MAX])
+    url = ((host[1].lower() if host else "") + (request_path(request) or "/"))[:TEXT_MAX]
+    if status == 404:
+        return FailedCall(client, Cause.NO_RULE, url, pod)
+    return FailedCall(client, Cause.HTTP_ERROR, "", status=status, path=url)

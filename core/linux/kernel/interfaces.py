@@ -82,12 +82,15 @@ class Route(NamedTuple):
     is_duplicated: bool = False
 
 
-def failed_connection(client: str, route: Route, outcome: str) -> FailedCall | None:
-    """Return the failed call if a connection was refused or dropped at a Service, a Pod or a NetworkPolicy."""
-    if outcome not in (REFUSED, TIMED_OUT) or not route.port or not (route.service or route.pod_name or route.policy):
+def failed_connection(client: str, route: Route, outcome: str, *, is_exec: bool = False) -> FailedCall | None:
+    """Return the failed call if a Service, a Pod or a NetworkPolicy refused or dropped it, or if a user typed it."""
+    is_stopped = outcome in (REFUSED, TIMED_OUT) and (route.service or route.pod_name or route.policy)
+    if not (route.port or route.via) or not (is_stopped or is_exec):
         return None
-    cause = Cause.REFUSED if outcome == REFUSED else Cause.DROPPED
-    return FailedCall(client, cause, route.service, route.pod_name, route.port, route.policy)
+    cause = Cause.REFUSED if outcome in (REFUSED, CLOSED) else Cause.DROPPED
+    call = FailedCall(client, cause, route.service, route.pod_name, route.port, route.policy, is_exec=is_exec)
+    source, address = route.source if route.policy else "", "" if route.pod_name else route.address
+    return call._replace(via=route.via, source=source, address=address)
 
 
 class Transit(NamedTuple):

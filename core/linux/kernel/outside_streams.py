@@ -57,17 +57,26 @@ class Stream:
 
 
 def connect(
-    kernel: KernelTables, route: Route, protocol: str = TCP, *, tls: str | None = None, weight: int = 1, mode: str = ""
+    kernel: KernelTables,
+    route: Route,
+    protocol: str = TCP,
+    *,
+    tls: str | None = None,
+    weight: int = 1,
+    mode: str = "",
+    is_exec: bool = False,
 ) -> Stream:
     """Open a connection along `route`, as for `kubectl port-forward`. Raises SystemCallError."""
     local = f"{route.source}:{32768 + kernel.outside.state.last_key % 28000}"
     connection = Connection(protocol, local, f"{route.address}:{route.port}", kernel.now, True, weight, tls)
-    connection.mode = mode
+    connection.mode, connection.is_exec = mode, is_exec
     kernel.catch_up(kernel.pods.get(route.pod, kernel.outside.pod))
     stream = Stream(kernel, OpenFile(SOCKET, connection=connection))
     try:
         sockets.establish(kernel, kernel.outside, stream.key, route)
-    except SystemCallError:
+    except SystemCallError as error:
+        if is_exec:
+            sockets.count_failure(kernel, kernel.outside, connection, route, error.errno)
         del kernel.outside.state.open_files[stream.key]
         raise
     return stream

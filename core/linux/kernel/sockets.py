@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from core.lib.kube.failed_calls import Cause
 from core.linux.kernel import capacity, processes, streams
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.interfaces import ICMP, TCP, Certificate, Forward, Route, failed_connection, outcome_of
@@ -64,7 +65,7 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
     client = task.state.open_files[key].connection
     assert client is not None
     client.service, client.builtin = route.service or client.service, route.builtin
-    client.via, client.policy = route.via, route.policy
+    client.via, client.policy, client.port, client.path = route.via, route.policy, route.port, ""
     client.delay += route.delay
     pod = kernel.pods.get(route.pod)
     client.pod = route.pod_name if pod is None else "" if pod is task.pod and not client.service else pod.name
@@ -105,13 +106,11 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
         kernel.schedule(server, thread, opens)
 
 
-def count_failure(
-    kernel: KernelTables, task: Task, client: Connection, route: Route, errno: int, *, is_exec: bool = False
-) -> None:
+def count_failure(kernel: KernelTables, task: Task, client: Connection, route: Route, errno: int) -> None:
     """Report a connection that could not be established, unless the rates of steady load include it."""
     is_steady = client.mode in (PROFILE, EXAMPLE) and client.protocol == TCP
-    if not is_steady and (call := failed_connection(task.pod.name, route, outcome_of(errno))):
-        kernel.network.count_failure(call._replace(is_exec=is_exec), client.weight)
+    if not is_steady and (call := failed_connection(task.pod.name, route, outcome_of(errno), is_exec=client.is_exec)):
+        kernel.network.count_failure(call, client.weight)
 
 
 def pass_to_builtin(kernel: KernelTables, client: Connection, route: Route) -> bool:
@@ -153,6 +152,15 @@ def _start_thread(
     processes.add(task, thread)
     kernel.schedule(task, thread, None if owner.stopped else kernel.now)
     return thread
+
+
+def handshake(kernel: KernelTables, task: Task, file: OpenFile) -> Certificate | None:
+    """Return the server's certificate. If the client needs one and gets none, its connection ends as a failure."""
+    certificate = certificate_of(kernel, file)
+    if certificate is None and file.connection is not None and file.connection.tls is not None:
+        file.eof = True
+        streams.count_rejection(kernel, task, file.connection, Cause.NO_TLS)
+    return certificate
 
 
 def certificate_of(kernel: KernelTables, file: OpenFile) -> Certificate | None:

@@ -3,6 +3,7 @@
 The peer can be in the same task, in another Pod, or outside the cluster (`outside.py`).
 """
 
+from core.lib.kube.failed_calls import Cause, FailedCall, request_path
 from core.linux.kernel import traces
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.errors import Errno, SystemCallError
@@ -14,6 +15,7 @@ from core.linux.kernel.tables import KernelTables
 from core.linux.kernel.task import Task
 
 STATUS_LINE = len("HTTP/1.1 200")
+INTERNAL_PATHS = "/cluster-viz/"  # requests that stand for another protocol, such as a database login
 
 
 def join(one: Task, one_key: str, other: Task, other_key: str) -> None:
@@ -55,6 +57,7 @@ def send(kernel: KernelTables, task: Task, key: str, data: str) -> None:
             client.request = (client.request + data)[: traces.REQUEST_MAX + 1]
         if client.mode != PROFILE and _is_intercepted(kernel, task, key, data):
             return
+        client.path = client.path or request_path(data)
     if file.connection is not None and file.connection.builtin and not file.eof:
         if len(file.connection.sent) + len(data) > STRING_MAX:
             raise SystemCallError(Errno.EPIPE)
@@ -231,6 +234,19 @@ def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str
     traces.add_connection(task, connection, exchange)
     if (connection.service or connection.pod) and connection.mode != PROFILE:
         kernel.network.count(exchange)
+    is_error = exchange.status == 404 if connection.mode else exchange.status >= traces.FIRST_ERROR
+    if is_error and connection.path and not connection.builtin and not connection.path.startswith(INTERNAL_PATHS):
+        count_rejection(kernel, task, connection, Cause.HTTP_ERROR)
+
+
+def count_rejection(kernel: KernelTables, task: Task, client: Connection, cause: Cause) -> None:
+    """Report a call that reached another Pod, and failed there. An example has no caller by which to mask its path."""
+    if client.pod and client.mode != PROFILE:
+        call = FailedCall(task.pod.name, cause, client.service, client.pod, client.port, is_exec=client.is_exec)
+        call = call._replace(
+            via=client.via, status=traces.status_of(client.head), path="" if client.mode else client.path
+        )
+        kernel.network.count_failure(call, client.weight)
 
 
 def _is_linked(kernel: KernelTables, task: Task, other: Task) -> bool:

@@ -1,10 +1,10 @@
 """The C library's resolver: looks a name up in /etc/hosts, and then asks the name servers of /etc/resolv.conf."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
-from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.failed_calls import ABSOLUTE, Cause, FailedCall
 from core.lib.kube.remembering import remembered
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.processes import EXEC
@@ -82,32 +82,42 @@ def find_host(system: System, name: str) -> Host | None:
     return _search(system, config, name)
 
 
-def _search(system: System, config: Config, name: str) -> Host | None:
-    """Ask for a name in each search domain. A failure counts once, and only if no domain has the name."""
+def lookup_counter(system: System, name: str, names: Sequence[str]) -> Callable[[Sequence[Response]], None]:
+    """Before you ask for `names`, get the function that takes the responses and reports a lookup without a result."""
     recorded = len(system.process.results)
 
-    def count(cause: Cause) -> None:
+    def count(responses: Sequence[Response]) -> None:
         # `once` would add a call that the stored processes of earlier releases have not recorded.
         is_replayed = len(system.process.results) == recorded
-        if not is_replayed:
-            call = FailedCall(system.task.pod.name, cause, name.lower().removesuffix("."))
+        if not is_replayed and not any(each.data("A") for each in responses):
+            verb = ABSOLUTE if len(names) == 1 else ""
+            call = FailedCall(system.task.pod.name, _cause_of(responses), name.lower().removesuffix("."), verb=verb)
             system.kernel.network.count_failure(call._replace(is_exec=system.origin == EXEC), system.process.weight)
 
+    return count
+
+
+def _search(system: System, config: Config, name: str) -> Host | None:
+    """Ask for a name in each search domain. A failure counts once, and only if no domain has the name."""
+    names = config.names_tried(name)
+    count = lookup_counter(system, name, names)
     try:
-        responses = _ask_in_turn(system, config, [("A", each) for each in config.names_tried(name)])
+        responses = _ask_in_turn(system, config, [("A", each) for each in names])
     except SystemCallError:
-        count(Cause.DNS_TIMEOUT)
+        count(())
         raise
     for response in responses:
         if addresses := response.data("A"):
             aliases = [record.name for record in response.answers if record.type == "CNAME"]
             return Host(response.answers[-1].name, aliases, addresses)
-    count(_cause_of(responses))
+    count(responses)
     explain_failure(system, responses)
     return None
 
 
 def _cause_of(responses: Sequence[Response]) -> Cause:
+    if not responses:
+        return Cause.DNS_TIMEOUT
     if any(response.needs_internet for response in responses):
         return Cause.NO_INTERNET
     return Cause.NO_SUCH_NAME if all(each.code in (NOERROR, NXDOMAIN) for each in responses) else Cause.DNS_ERROR

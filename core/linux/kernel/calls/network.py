@@ -176,6 +176,7 @@ class NetworkCalls(DescriptorCalls):
         attempts = [0, *(at for at in SYN_RETRIES if at < limit), *[limit] * bool(limit)]
         local = f"{source or self.address}:{FIRST_PORT + seed % PORTS}"
         connection = Connection(protocol, local, f"{address}:{port}", opened, True, self.process.weight, tls)
+        connection.is_exec = self.task.is_exec(self.process)
         self._trace_connection(connection, limit)
         fd = self._free_fd()
         key = self.task.add_file(OpenFile(SOCKET, readable=True, writable=True, connection=connection))
@@ -191,15 +192,14 @@ class NetworkCalls(DescriptorCalls):
         except SystemCallError as error:
             del self.task.state.open_files[key]
             later = [at for at in times if at > self.kernel.now and connection.mode != PROFILE]
-            is_exec = self.task.is_exec(self.process)
             if error.errno == Errno.ETIMEDOUT and later:
                 if route.policy and later[-1] - opened > LONG_WAIT:
-                    sockets.count_failure(self.kernel, self.task, connection, route, error.errno, is_exec=is_exec)
+                    sockets.count_failure(self.kernel, self.task, connection, route, error.errno)
                 self._block(wake=later[0])
             if error.errno == Errno.ECONNREFUSED and opened == self.kernel.now and self._is_about_to_run(route.pod):
                 self._block(wake=opened + 1)
             self._add_delay(connection.delay)
-            sockets.count_failure(self.kernel, self.task, connection, route, error.errno, is_exec=is_exec)
+            sockets.count_failure(self.kernel, self.task, connection, route, error.errno)
             streams.count(self.kernel, self.task, connection, outcome_of(error.errno))
             raise
         return self._install(key, fd), route
@@ -221,7 +221,7 @@ class NetworkCalls(DescriptorCalls):
         """Return the certificate of a new connection's server, or None if the server does not speak TLS."""
 
         def read() -> list[Any] | None:
-            found = sockets.certificate_of(self.kernel, self._file(fd))
+            found = sockets.handshake(self.kernel, self.task, self._file(fd))
             return None if found is None else list(found)
 
         fields = self.once(read, "handshake")

@@ -10,7 +10,7 @@ from core.linux.programs.clients.connecting import has_network_tools, look_up
 from core.linux.programs.clients.queries import TIMEOUT, query, question_of, server_of
 from core.linux.programs.dns_messages import NOERROR, NXDOMAIN, PORT, Response
 from core.linux.programs.options import fail, parse
-from core.linux.programs.resolver import ask, explain_failure, find_name, read_config
+from core.linux.programs.resolver import ask, explain_failure, find_name, lookup_counter, read_config
 
 OLD_BUSYBOX = re.compile(r"/busybox:1\.2[0-8]\b|/busyboxplus\b")
 LABELS = {"CNAME": "canonical name", "SRV": "service", "PTR": "name"}
@@ -42,7 +42,7 @@ def nslookup(system: System) -> int:
         return _old_applet(system, server, operands[0])
     if not has_network_tools(system):
         searched = [] if "." in name else [f"{name}.{domain}" for domain in config.searches]
-        return _applet(system, server, asked, searched or [name.removesuffix(".")])
+        return _applet(system, server, asked, name, searched or [name.removesuffix(".")])
     if (found := query(system, server, asked, config.names_tried(name))) is None:
         return 1
     system.print(f"Server:\t\t{given or server}\nAddress:\t{server}#{PORT}\n")
@@ -85,13 +85,17 @@ def _lines(name: str, response: Response) -> Iterator[str]:
             yield f"{each.name}\t{LABELS.get(each.type, each.type)} = {each.data}\n"
 
 
-def _applet(system: System, server: str, type: str, names: list[str]) -> int:
+def _applet(system: System, server: str, type: str, name: str, names: list[str]) -> int:
     """BusyBox asks for all search domains at once, and fails if any is unknown. It does not search a name with a dot."""
+    count = lookup_counter(system, name, names)
     try:
-        responses = ask(system, server, [(type, name) for name in names], TIMEOUT)
+        responses = ask(system, server, [(type, each) for each in names], TIMEOUT)
     except SystemCallError:
+        count(())
         system.print(";; connection timed out; no servers could be reached\n")
         return 1
+    if type == "A":
+        count(responses)
     explain_failure(system, responses)
     system.print(f"Server:\t\t{server}\nAddress:\t{server}:{PORT}\n")
     system.write("".join("".join(_lines(*each)) + "\n" for each in zip(names, responses, strict=True)))

@@ -8,7 +8,7 @@ from core.linux.kernel.interfaces import UDP
 from core.linux.programs.clients.connecting import look_up
 from core.linux.programs.dns_messages import NOERROR, PORT, Response, is_address, reverse_name
 from core.linux.programs.options import fail
-from core.linux.programs.resolver import Config, ask, explain_failure, is_name
+from core.linux.programs.resolver import Config, ask, explain_failure, is_name, lookup_counter
 
 TYPES = ("A", "AAAA", "CNAME", "SRV", "PTR", "TXT", "MX", "NS", "SOA")
 TIMEOUT, TRIES = 5.0, 3
@@ -44,6 +44,7 @@ def query(
     protocol: str = UDP,
 ) -> tuple[str, Response] | None:
     """Ask as BIND's tools do. Return the first name that exists or else the last, or None if the server is silent."""
+    count = lookup_counter(system, min(names, key=len), names)
     for _ in range(tries):
         try:
             responses = ask(system, server, [(type, name) for name in names], timeout, protocol)
@@ -51,9 +52,12 @@ def query(
             why = "timed out" if error.errno == Errno.ETIMEDOUT else str(error).lower()
             system.print(f";; communications error to {server}#{PORT}: {why}")
             continue
+        if type == "A":
+            count(responses)
         pairs = list(zip(names, responses, strict=True))
         found = next((each for each in pairs if each[1].code == NOERROR), pairs[-1])
         explain_failure(system, [found[1]])
         return found
+    count(())
     system.print(";; no servers could be reached\n")
     return None

@@ -159,7 +159,7 @@ class ClusterNetwork:
             return self._route(node.name, packet, draw)
         service = self._service(address)
         if service is None or service["spec"].get("clusterIP") == address:
-            return Route(Errno.ETIMEDOUT)
+            return Route(Errno.ETIMEDOUT, address=address, port=port)
         return self._route(self._entry_node(service, draw), packet, draw)
 
     def route_to_service(self, namespace: str, name: str, port: int, draw: random.Random) -> Route:
@@ -218,7 +218,7 @@ class ClusterNetwork:
         reply = self.servers.respond(connection, draw)
         is_sent = connection.mode != PROFILE and not isinstance(draw, Decisions)
         if is_sent and isinstance(reply, Reply) and (call := _rejected_call(origin, connection, reply)):
-            self.count_failure(call, connection.weight)
+            self.count_failure(call._replace(is_exec=connection.is_exec), connection.weight)
         return reply
 
     def certificate(self, connection: Connection) -> Certificate | None:
@@ -362,8 +362,8 @@ def _rejected_call(origin: Pod | None, connection: Connection, reply: Reply) -> 
     client, status = origin.name if origin else "", status_of(reply.data)
     if connection.builtin == API.name and status == HTTPStatus.FORBIDDEN:
         return denied_call(client, reply.data)
-    if connection.builtin in PROXIES and status == HTTPStatus.NOT_FOUND and connection.mode != EXAMPLE:
-        return unrouted_call(client, connection.sent)
+    if connection.builtin in PROXIES and status >= HTTPStatus.BAD_REQUEST and connection.mode != EXAMPLE:
+        return unrouted_call(client, connection.sent, status, connection.pod)
     return None
 
 

@@ -152,7 +152,7 @@ class Opener:
         if sandbox is None:
             raise ApiError(CANNOT_FORWARD.format(**words, why=SANDBOX_GONE.format(**words)))
         try:
-            route = Route(None, sandbox.id, "", LOCALHOST, target.port, LOCALHOST)
+            route = Route(None, sandbox.id, "", LOCALHOST, target.port, LOCALHOST, pod_name=sandbox.pod)
             return SocketStream(target.node, self._connect(route))
         except SystemCallError:
             raise ApiError(CANNOT_FORWARD.format(**words, why=REFUSED.format(**words))) from None
@@ -179,7 +179,7 @@ class Opener:
             socket = self._connect(route, target.tls)
         except SystemCallError as error:
             return FailedDial(DialResult(error.errno, error.notice))
-        certificate = sockets.certificate_of(kernel, socket.file)
+        certificate = sockets.handshake(kernel, kernel.outside, socket.file)
         return ExternalStream(socket, DialResult(certificate=None if certificate is None else list(certificate)))
 
     def _destination(self, target: ExternalDial) -> str:
@@ -196,7 +196,7 @@ class Opener:
         kernel = self.tasks.kernel
         if (pod := kernel.pods.get(route.pod)) is not None:
             kernel.enter(pod, self.now())
-        return outside.connect(kernel, route, tls=tls)
+        return outside.connect(kernel, route, tls=tls, is_exec=True)
 
 
 def _path(target: Attach | Exec, container: str) -> str:
