@@ -1,7 +1,6 @@
 """The tools with which probes and tests check a server: podcli, grpc_health_probe, pg_isready and the SQL clients."""
 
 import re
-from contextlib import suppress
 
 from core.lib.kube.go.flags import Syntax
 from core.linux.kernel.calls import System
@@ -88,13 +87,17 @@ def _psql(system: System) -> int:
     host, port = settings["host"], port_of(settings["port"]) or 5432
     if not host or host.startswith("/"):
         return standin.own_tool(system)
-    problem = _connection_problem(system, host, port, 127)
+    try:
+        why = psql.login_error(system, host, port, settings["user"], settings["password"])
+        problem = "" if why else _connection_problem(system, host, port, 127)
+    except web.FetchError as error:
+        problem = str(error)
     if "lookup" in problem:
         system.error(f'error: could not translate host name "{host}" to address: Name or service not known')
         return 2
     if problem:
         why = "Connection refused" if "refused" in problem else "Connection timed out"
-    elif not (why := psql.login_error(system, host, port, settings["user"], settings["password"])):
+    elif not why:
         return standin.own_tool(system)
     system.error(f'error: connection to server at "{host}", port {port} failed: {why}')
     return 2
@@ -104,9 +107,14 @@ def _mysql(system: System) -> int:
     words = [part for word in system.argv for part in ((word[:2], word[2:]) if word[:2] == "-h" else (word,)) if part]
     host = standin.option(words, "-h", "--host") or system.env.get("MYSQL_HOST", "")
     port = port_of(standin.option(words, "--port", "-P")) or 3306
-    if not host or host.startswith("/") or not (problem := _connection_problem(system, host, port, 127)):
+    is_local = not host or host.startswith("/")
+    try:
         if _is_denied(system, f"{host}:{port}"):
             return 1
+        problem = "" if is_local else _connection_problem(system, host, port, 127)
+    except web.FetchError as error:
+        problem = "" if is_local else str(error)
+    if not problem:
         if any(map(MAY_CREATE.search, words)) or not any(map(WITHOUT_INPUT.match, words)):
             logins.report_statements(system, f"{host}:{port}")
         return standin.own_tool(system)
@@ -122,11 +130,10 @@ def _is_denied(system: System, address: str) -> bool:
     user = standin.option(words, "-u", "--user") or "root"
     given = (word.removeprefix(flag) for word in words for flag in ("-p", "--password=") if word.startswith(flag))
     password = next(given, system.env.get("MYSQL_PWD", ""))
-    with suppress(web.FetchError):
-        if password and logins.is_denied(system, address, user, password):
-            client = "localhost" if address.startswith((":", "localhost:", "127.")) else system.address
-            log(system, f"ERROR 1045 (28000): Access denied for user '{user}'@'{client}' (using password: YES)")
-            return True
+    if password and logins.is_denied(system, address, user, password):
+        client = "localhost" if address.startswith((":", "localhost:", "127.")) else system.address
+        log(system, f"ERROR 1045 (28000): Access denied for user '{user}'@'{client}' (using password: YES)")
+        return True
     return False
 
 

@@ -7,6 +7,7 @@ from hashlib import sha256
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.leniencies import DATABASE_LOGINS
 from core.linux.kernel.calls import System
+from core.linux.kernel.calls.network import SYN_RETRIES
 from core.linux.kernel.calls.processes import EXEC
 from core.linux.kernel.encoding import to_bytes
 from core.linux.kernel.errors import SystemCallError
@@ -90,8 +91,13 @@ def report_statements(system: System, address: str) -> None:
 
 
 def is_denied(system: System, address: str, user: str, password: str) -> bool:
-    """In a client, return whether the server at `host:port` refuses a login. Raises FetchError."""
-    return _log_in(system, address, f"{user}:{password}", {DENIED: ""}) == DENIED
+    """In a client, return whether the server at `host:port` refuses a login. Raises FetchError if it cannot connect."""
+    try:
+        return _log_in(system, address, f"{user}:{password}", {DENIED: ""}, SYN_RETRIES[-1]) == DENIED
+    except web.FetchError as error:
+        if str(error).startswith("dial "):
+            raise
+        return False
 
 
 def reaches_database(system: System, variables: Mapping[str, str]) -> bool:
@@ -111,10 +117,12 @@ def reaches_database(system: System, variables: Mapping[str, str]) -> bool:
         return False
 
 
-def _log_in(system: System, address: str, login: str, refusals: Mapping[int, str]) -> int:
+def _log_in(
+    system: System, address: str, login: str, refusals: Mapping[int, str], timeout: float = CONNECT_SECONDS
+) -> int:
     """Return the server's status. `refusals` has the variable that is wrong for each status that refuses the login."""
     recorded = len(system.process.results)
-    status = web.fetch(system, address + LOGIN_PATH, "POST", login, CONNECT_SECONDS).status
+    status = web.fetch(system, address + LOGIN_PATH, "POST", login, timeout).status
     is_replayed = len(system.process.results) == recorded
     if status in refusals and not is_replayed:
         call = FailedCall(system.task.pod.name, CAUSES[status], address.partition(":")[0], verb=refusals[status])

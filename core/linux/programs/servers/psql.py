@@ -1,11 +1,10 @@
 """Where psql connects, and whether the server accepts its password."""
 
 import re
-from contextlib import suppress
 from urllib.parse import unquote
 
 from core.linux.kernel.calls import System
-from core.linux.programs.servers import logins, standin, web
+from core.linux.programs.servers import logins, standin
 
 SETTINGS = {"host": ("-h", "--host"), "port": ("-p", "--port"), "user": ("-U", "--username"), "password": ()}
 URI = re.compile(
@@ -34,10 +33,9 @@ def login_error(system: System, host: str, port: int, user: str, password: str) 
     """Return why the server refuses the login, or nothing. The official image trusts clients in its own Pod."""
     if host == "localhost" or host.startswith("127.") or (not password and _may_find_password(system)):
         return ""
-    with suppress(web.FetchError):
-        if logins.is_denied(system, f"{host}:{port}", user, password):
-            wrong = f'FATAL:  password authentication failed for user "{user}"'
-            return wrong if password else "fe_sendauth: no password supplied"
+    if logins.is_denied(system, f"{host}:{port}", user, password):
+        wrong = f'FATAL:  password authentication failed for user "{user}"'
+        return wrong if password else "fe_sendauth: no password supplied"
     return ""
 
 
