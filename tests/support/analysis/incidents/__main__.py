@@ -16,10 +16,18 @@ django.setup()
 # ruff: noqa: E402
 from core.models.schema import update_schema
 from core.simulator.engine.memory import GC_THRESHOLDS
-from tests.support.analysis.incidents.generator import run_trial
+from tests.support.analysis.incidents.decoys import decoys_in
+from tests.support.analysis.incidents.generator import blames_decoy, run_trial
 from tests.support.analysis.incidents.mistakes import MISTAKES, run_mistake
 from tests.support.analysis.incidents.readers import why
-from tests.support.analysis.incidents.report import columns_of, is_accurate, seeds_with_symptom, table, try_fix
+from tests.support.analysis.incidents.report import (
+    columns_of,
+    ignores_decoys,
+    is_accurate,
+    seeds_with_symptom,
+    table,
+    try_fix,
+)
 
 CHANGED = "changed"
 KINDS = (CHANGED, *MISTAKES)
@@ -43,7 +51,10 @@ def main() -> None:
     print(table(counts))
     for kind in options.kinds:
         print(f"All seeds of {kind}: {dict(verdicts[kind])}")
-    raise SystemExit(CHANGED in verdicts and not is_accurate(verdicts[CHANGED]))
+    all_counts, all_verdicts = (sum(each.values(), Counter[str]()) for each in (counts, verdicts))
+    print(f"{all_counts['misled']} of {seeds_with_symptom(all_verdicts)} cases blame or revert a harmless change.")
+    is_inaccurate = CHANGED in verdicts and not is_accurate(verdicts[CHANGED])
+    raise SystemExit(is_inaccurate or not ignores_decoys(all_counts, all_verdicts))
 
 
 def measure(kind: str, options: Namespace) -> tuple[Counter[str], Counter[str]]:
@@ -56,13 +67,18 @@ def measure(kind: str, options: Namespace) -> tuple[Counter[str], Counter[str]]:
         counts.update(columns_of(trial))
         facts = f"{len(trial.incidents)} incidents, {'harm' if trial.is_harmful else 'no harm'}"
         print(f"{kind} {seed} {trial.verdict} ({facts}, {process_time() - start:.1f} s): {trial.change}", flush=True)
-        if options.replay:
+        if options.replay or trial.verdict not in ("named", "harmless"):
             print(why(trial.world))
+        reverted = set[str]()
         if trial.is_harmful and trial.incidents and counts["searched"] < options.fixes:
+            decoys = decoys_in(trial.world)
             result, commands = try_fix(trial.world)
+            reverted = decoys - decoys_in(trial.world)
             counts.update(["searched", result])
-            shown = commands if options.replay or result == "wrong fix" else []
-            print(f"  {result}", *shown, sep="\n  ", flush=True)
+            shown = commands if options.replay or reverted or result == "wrong fix" else []
+            print(f"  {result}", *shown, *(f"reverted: {each}" for each in sorted(reverted)), sep="\n  ", flush=True)
+        counts["reverted"] += bool(reverted)
+        counts["misled"] += bool(reverted) or blames_decoy(trial, is_new=kind == "created")
         trial.world.cluster.delete()
         remaining = (
             options.harmful - seeds_with_symptom(verdicts) if kind == CHANGED else options.each - counts["harmful"]

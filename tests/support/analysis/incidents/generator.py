@@ -24,6 +24,7 @@ from core.terminal.kubectl.manifest.resources import row_of
 from core.terminal.workstation.virtual_shell import VirtualShell
 from core.web.dashboard import gallery
 from tests.support.analysis.incidents.clients import are_served
+from tests.support.analysis.incidents.decoys import MARK, unrelated_changes, with_harmless_fields, with_unused_service
 from tests.support.linux.kernel.load.shop import totals
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
@@ -74,8 +75,17 @@ def manifests(application: str) -> list[Obj]:
 
 @played_once
 def running(application: str, layout: str = "managed") -> World:
+    return _started(manifests(application), layout)
+
+
+@played_once
+def _with_decoys(application: str, layout: str) -> World:
+    return _started(with_unused_service(manifests(application)), layout)
+
+
+def _started(objects: list[Obj], layout: str) -> World:
     world = World(members=1, profile="classroom", layout=layout)
-    for obj in manifests(application):
+    for obj in objects:
         world.create(row_of(obj).name, obj | {"metadata": obj["metadata"] | {"namespace": "default"}})
     world.run(45)
     return world
@@ -84,12 +94,13 @@ def running(application: str, layout: str = "managed") -> World:
 def run_trial(seed: int) -> Trial:
     random = Random(seed)
     application, layout = APPLICATIONS[seed % 3], LAYOUTS[seed // 3 % 2]
-    world = running(application, layout)
+    world = _with_decoys(application, layout)
     for _ in range(2):
         harmless_change(world, random)
         world.run(random.uniform(2, 12))
         if found := incidents(view_of(world)):
             return Trial(world, f"{application} {layout}", "false alarm", found)
+    unrelated_changes(world, Random(f"decoys {seed}"), manifests(application))
     is_file = Random(f"file {seed}").random() < FILE_SHARE
     description = _damage_file(world, random) if is_file else random_change(world, random, manifests(application))
     change = f"{application} {layout}: {description}"
@@ -124,6 +135,13 @@ def blame(found: list[Incident]) -> str:
     if actors - {CULPRIT.name, None}:
         return "blamed another"
     return "named" if CULPRIT.name in actors else "unknown"
+
+
+def blames_decoy(trial: Trial, *, is_new: bool) -> bool:
+    """In a new application, the other of two objects that disagree is a wrong cause, but not an unrelated one."""
+    causes = (each.cause for each in trial.incidents if each.cause)
+    others = (each for cause in causes for each in (cause, *cause.related) if each.actor != CULPRIT.name)
+    return any(not is_new or each.before or each.name == MARK for each in others)
 
 
 def _has_symptom(world: World) -> bool:
@@ -183,9 +201,10 @@ def _edit(world: World, random: Random, obj: Obj) -> str:
     resource, name = row_of(obj).name, obj["metadata"]["name"]
     parent = stored = clone(world.get(resource, "default", name))
     for step in path[:-1]:
-        parent = parent[step] if step != 0 or "env" not in path else parent[-1]  # a harmless variable comes first
+        is_shifted = isinstance(step, int) and parent[0].get("name") == "RELEASE"  # a harmless variable comes first
+        parent = parent[step + 1 if is_shifted else step]
     parent[path[-1]] = random.choice(wrong_values(old))
-    world.api("update", resource, "default", name, stored, user=CULPRIT)
+    world.api("update", resource, "default", name, with_harmless_fields(stored), user=CULPRIT)
     return f"set {'.'.join(map(str, path))} of {obj['kind']} {name} to {parent[path[-1]]!r:.50}"
 
 
@@ -194,7 +213,7 @@ def _add_field(world: World, random: Random, obj: Obj) -> str:
         return ""
     field, name = random.choice(NEW_FIELDS), obj["metadata"]["name"]
     container = {"name": obj["spec"]["template"]["spec"]["containers"][0]["name"]} | field
-    patch = {"spec": {"template": {"spec": {"containers": [container]}}}}
+    patch = with_harmless_fields({"spec": {"template": {"spec": {"containers": [container]}}}})
     world.api("patch", row_of(obj).name, "default", name, patch, patch_type=PatchType.STRATEGIC, user=CULPRIT)
     return f"add {field} to {name}"
 
@@ -218,10 +237,8 @@ def _restrict(world: World, random: Random, obj: Obj) -> str:
 def _inject(world: World, random: Random, obj: Obj) -> str:
     if obj["kind"] != "Service":
         return ""
-    pod, service = (
-        f"pod/{key_of(random.choice(world.all('pods', 'default')))}",
-        f"service/default/{obj['metadata']['name']}",
-    )
+    pods = [each for each in world.all("pods", "default") if each["metadata"].get("ownerReferences")]
+    pod, service = f"pod/{key_of(random.choice(pods))}", f"service/default/{obj['metadata']['name']}"
     fault = random.choice(FAULTS).format(node=f"worker-{random.randint(1, 3)}", service=service, pod=pod)
     act(world.cluster, *fault.split(), by=CULPRIT.name, now=world.clock.now)
     return fault

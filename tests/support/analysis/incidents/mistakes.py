@@ -1,16 +1,23 @@
 """The kinds of seed other than one change to a running application. Each returns its world and a description."""
 
 from contextlib import suppress
+from copy import copy
 from functools import reduce
 from operator import getitem
 from random import Random
 
 from core.analysis.incidents.grouping import incidents
 from core.lib.kube.errors import ApiError
-from core.lib.kube.objects import Obj, clone, key_of
+from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.requests import ADMIN, PatchType
 from core.terminal.kubectl.manifest.resources import row_of
 from tests.support.analysis.incidents.clients import are_served
+from tests.support.analysis.incidents.decoys import (
+    add_client,
+    unrelated_changes,
+    with_harmless_fields,
+    with_unused_service,
+)
 from tests.support.analysis.incidents.generator import (
     CULPRIT,
     DEPLOYMENTS,
@@ -50,10 +57,16 @@ def _empty() -> World:
 @played_once
 def _running() -> World:
     world = _empty()
-    for obj in application():
+    for obj in with_unused_service(application()):
         create(world, obj)
     world.run(60)
     assert are_served(world)
+    return world
+
+
+def _after_decoys(random: Random) -> World:
+    world = _running()
+    unrelated_changes(world, copy(random), application())
     return world
 
 
@@ -63,12 +76,13 @@ def created(random: Random) -> tuple[World, str]:
     original, faulty, description = _faulty(world, random)
     for obj in objects:
         create(world, faulty if obj == original else obj, user=CULPRIT if obj == original else ADMIN)
+    add_client(world, objects)
     return world, description
 
 
 def recreated(random: Random) -> tuple[World, str]:
     """An object is deleted, and created again with a fault."""
-    world = _running()
+    world = _after_decoys(random)
     original, faulty, description = _faulty(world, random)
     world.api("delete", row_of(original).name, "default", original["metadata"]["name"], user=CULPRIT)
     world.run(random.uniform(0, 15))
@@ -78,7 +92,7 @@ def recreated(random: Random) -> tuple[World, str]:
 
 def delayed(random: Random) -> tuple[World, str]:
     """A change has no effect until someone else deletes the Pods."""
-    world = _running()
+    world = _after_decoys(random)
     text = world.get("configmaps", "default", "proxy")["data"]["default.conf"]
     old, new = random.choice([("80;", "80"), ("80", "8080"), ("//api", "//apl"), ("proxy_pass", "proxypass")])
     verb, resource, name, body = random.choice(
@@ -91,7 +105,8 @@ def delayed(random: Random) -> tuple[World, str]:
             ("create", "resourcequotas", "", manifest("ResourceQuota", "strict", "spec: {hard: {memory: 1Gi}}")),
         ]
     )
-    world.api(verb, resource, "default", name, body, patch_type=PatchType.MERGE, user=CULPRIT)
+    written = body and with_harmless_fields(body)
+    world.api(verb, resource, "default", name, written, patch_type=PatchType.MERGE, user=CULPRIT)
     world.run(seconds := random.choice([20, 70, 70, 330]))
     for pod in world.all("pods", "default"):
         if key_of(pod).name.startswith(SERVERS):
@@ -101,12 +116,13 @@ def delayed(random: Random) -> tuple[World, str]:
 
 def combined(random: Random) -> tuple[World, str]:
     """Two changes to different objects, each of which is an outage by itself."""
-    world, descriptions = _running(), []
+    world, descriptions = _after_decoys(random), []
     targets = [(resource, name) for resource in ("services", DEPLOYMENTS) for name in SERVERS]
     for resource, name in random.sample([*targets, ("", "web")], 2):
         if resource:
             patch = random.choice([text for each, text in OUTAGES if each == resource])
-            world.api("patch", resource, "default", name, fields(patch), patch_type=PatchType.MERGE, user=CULPRIT)
+            body = with_harmless_fields(fields(patch))
+            world.api("patch", resource, "default", name, body, patch_type=PatchType.MERGE, user=CULPRIT)
             descriptions.append(f"patch {resource} {name} with {patch}")
         else:
             create(world, policy("", name), user=CULPRIT)
@@ -121,7 +137,7 @@ def _faulty(world: World, random: Random) -> tuple[Obj, Obj, str]:
     places = [(obj, *each) for obj in servers for each in values_in(obj.get("spec", {}), ("spec",))]
     while True:
         original, path, old = random.choice(places)
-        faulty, draw = clone(original), random.random()
+        faulty, draw = with_harmless_fields(original), random.random()
         if draw < 0.08:
             host = random.choice(["wbe", "web-svc", "web.prod", "web:8080", "frontend"])
             return caller, client(host), f"the client calls {host}"

@@ -22,6 +22,8 @@ COLUMNS = (
     "wrong fix",
     "no commands",
     "no fix",
+    "reverted",
+    "misled",
 )
 
 
@@ -74,6 +76,10 @@ def is_accurate(verdicts: Counter[str]) -> bool:
     return (
         verdicts["named"] >= 0.9 * total and verdicts["blamed another"] <= 0.01 * total and not verdicts["false alarm"]
     )
+
+
+def ignores_decoys(counts: Counter[str], verdicts: Counter[str]) -> bool:
+    return counts["misled"] <= 0.01 * seeds_with_symptom(verdicts)
 
 
 def table(counts: dict[str, Counter[str]]) -> str:
