@@ -34,7 +34,7 @@ from core.analysis.why import dns, floods, saturation
 from core.analysis.why.answer import Answer
 from core.analysis.why.availability import active_instance
 from core.analysis.why.endpoints import NO_ENDPOINT
-from core.analysis.why.ingress import lacks_class
+from core.analysis.why.mismatches import broken_references
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.rollout import LOOPS
 from core.analysis.why.slow_service import AUTOSCALERS
@@ -169,7 +169,7 @@ def _references(view: ClusterView, subject: Subject) -> Iterator[Input]:
     yield from of_references(
         view, (subject.kind, *subject.key), Kind.BACKEND, Kind.CLASS, Kind.STORAGE_CLASS, Kind.VOLUME
     )
-    if subject.kind == INGRESSES and lacks_class(view.objects, subject.obj):
+    if subject.kind == INGRESSES and broken_references(view, subject.source, Kind.CLASS):
         yield fields(subject.kind, subject.obj, r"ingressClassName|ingress\.class", Weight.CITED)
     elif subject.kind in WEBHOOK_CONFIGURATIONS:
         yield fields(subject.kind, subject.obj, r"clientConfig\.service|failurePolicy")

@@ -11,7 +11,7 @@ from core.analysis.readmodel.secrecy import CLOSED, EXPLANATIONS
 from core.analysis.why.answer import Answer, Chain, Verdict, fails, waits, worst
 from core.analysis.why.availability import outage
 from core.analysis.why.chains import answers, ask, chain_of
-from core.analysis.why.slow_service import AUTOSCALERS
+from core.analysis.why.slow_service import AUTOSCALERS, time_spent
 from core.analysis.why.subjects import PACKET, Subject, UnknownSubject, address_of, subject_at
 from core.lib.kube.objects import controller_of, key_of
 from core.lib.kube.resources import WORKLOADS
@@ -35,6 +35,8 @@ def explain(view: ClusterView, address: str) -> Chain | None:
         raise NotKept(tr(NO_PAST_PACKETS))
     walk = packets.read(view, *packets.parts_of(subject)).walk if kind == PACKET else None
     chain = ask(view, address, walk)
+    if not chain and kind == "service" and (found := time_spent(view, subject_at(view, address))):
+        chain = Chain(found.symptom.asked(), found.clauses, ())
     return chain and _for_display(view, chain)
 
 

@@ -8,11 +8,13 @@ from core.analysis.incidents.problem import Problem
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.readmodel.pod_states import queue_of
 from core.analysis.references.inputs import started_at
+from core.analysis.references.model import Kind
 from core.analysis.why.chains import ask
 from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.cronjob import CRONJOBS
 from core.analysis.why.formatting import PODS_READY
-from core.analysis.why.ingress import ROUTES, broken_routes, lacks_class, missing_backend
+from core.analysis.why.ingress import ROUTES, broken_routes, missing_backend
+from core.analysis.why.mismatches import broken_references
 from core.analysis.why.rollout import LOOPS, SETS
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import address_of
@@ -206,7 +208,7 @@ def stuck_objects(view: ClusterView) -> Iterator[Problem]:
 
 def _routes(view: ClusterView) -> Iterator[Problem]:
     for ingress in view.objects.all(INGRESSES):
-        if lacks_class(view.objects, ingress):
+        if broken_references(view, (INGRESSES, *key_of(ingress)), Kind.CLASS):
             yield _problem(INGRESSES, ingress, tr("no controller"), deadlines.link_deadline(ingress))
     for resource in ROUTES:
         for route in (each for each in view.objects.all(resource) if resource != INGRESSES or each["spec"].get("tls")):

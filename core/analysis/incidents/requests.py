@@ -10,11 +10,13 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
 from core.analysis.why import target_port
+from core.analysis.why.calls.question import service_of
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.subjects import Subject
 from core.journal.events import EdgeCount, Outcome
 from core.journal.traffic import LATE_MAX, SLOW_MILLIS, WINDOW, is_failing, is_troubled, sum_of_edges
 from core.journal.traffic_text import latency_text
+from core.lib.kube.failed_calls import Cause
 from core.lib.kube.objects import Obj, condition, key_of
 from core.lib.kube.pods import is_ready
 from core.lib.language import tr
@@ -37,7 +39,7 @@ def request_problems(view: ClusterView) -> Iterator[Problem]:
         key=lambda edge: (edge.source.startswith(SERVICE), not is_failing(edge), bool(edge.source), -edge.millis)
     )
     for key in dict.fromkeys(edge.target.removeprefix(SERVICE) for edge in troubled):
-        if _is_one_command(view, key):
+        if _is_callers_problem(view, key):
             continue
         paths = (path for path in view.recent_traffic.paths if path.service == key and path.outcome != Outcome.SUCCESS)
         pods = tuple(sorted({f"pod/{path.pod}" for path in paths if path.pod}))
@@ -46,13 +48,18 @@ def request_problems(view: ClusterView) -> Iterator[Problem]:
         yield Problem(f"service/{key}", f"Service {key}", symptom, warn_at, Source.REQUESTS, pods)
 
 
-def _is_one_command(view: ClusterView, service: str) -> bool:
-    """Return whether the only failure is one connection from `kubectl exec`."""
-    troubled = sum_of_edges([edge for edge in incoming(view, service) if is_troubled(edge)])
-    if troubled.requests != 1:
-        return False
-    calls = [each for series in view.failure_series.values() for each in series if each.call.target == service]
-    return bool(calls) and all(each.call.is_exec and not each.is_lasting for each in calls)
+def _is_callers_problem(view: ClusterView, service: str) -> bool:
+    """Return whether the only failures are one typed call, or requests that RBAC or a proxy's rules reject."""
+    total = sum_of_edges([edge for edge in incoming(view, service) if is_troubled(edge)])
+    series = [each for own in view.failure_series.values() for each in own]
+    if total.failed == 1 and (calls := [each for each in series if service_of(view, each.call) == service]):
+        return all(each.call.is_exec and not each.is_lasting for each in calls)
+    cause = Cause.FORBIDDEN if service == "default/kubernetes" else Cause.NO_RULE
+    rejected = {(each.call.client, each.call.pod) for each in series if each.call.cause == cause}
+    failed = [path for path in view.recent_traffic.paths if path.service == service and path.outcome != Outcome.SUCCESS]
+    has_server = all(path.outcome == Outcome.ERROR and (path.pod or cause == Cause.FORBIDDEN) for path in failed)
+    is_rejected = has_server and all((path.client, path.pod) in rejected for path in failed)
+    return bool(failed) and is_rejected and total.millis < SLOW_MILLIS
 
 
 def _is_starting(view: ClusterView, key: str) -> bool:

@@ -1,6 +1,7 @@
 """The references of calls and lookups that happened: from the caller to its target, or to what refused it.
 
-A reference has no name, port or path that a Secret of the caller has. A name must also be in its manifest or ConfigMaps.
+A reference has no name, port or path that a Secret of the caller has.
+If the caller can read Secrets, a name must also be in its manifest or ConfigMaps, or have been typed.
 """
 
 import re
@@ -12,7 +13,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind, Reference, State
-from core.analysis.references.names import CONFIGMAPS, SECRETS, used_by
+from core.analysis.references.names import CONFIGMAPS, used_by
 from core.journal.events import FailuresCounted
 from core.journal.traffic import WINDOW, failed_percent, is_failing
 from core.lib.kube.failed_calls import Cause, FailedCall
@@ -20,6 +21,7 @@ from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, annotations_of, key_of
 from core.lib.kube.pods import is_finished, workload_of
+from core.lib.kube.secret_values import secret_names
 from core.lib.kube.services import selects
 from core.lib.kube.users import users_of
 from core.lib.language import Phrase, phrase
@@ -77,27 +79,28 @@ def failure_references(view: ClusterView, seconds: float = WINDOW) -> Iterator[t
     """Yield each failed call whose caller still exists, with its reference. Never show the call's own `target`."""
     for call in sorted(recent_failures(view, seconds)):
         callers = _existing(view, "pods", call.client) if call.client else (OUTSIDE,)
-        if callers and (describe := DESCRIBERS.get(call.cause)):
+        if callers and (call.port or not call.via) and (describe := DESCRIBERS.get(call.cause)):
             yield call, describe(view, call, Reference(Kind.CALL, callers[0], "", (), State.BROKEN))
 
 
-def lookup_reference(view: ClusterView, call: FailedCall) -> Reference:
-    """Return the reference of a failed lookup. If the name is in a ConfigMap, the source is that key.
+def caller_of(view: ClusterView, call: FailedCall) -> Obj | None:
+    """Return the Pod that made a call, or its last version."""
+    key = call.client.partition("/")[::2]
+    if (pod := view.objects.get("pods", *key)) or not call.client:
+        return pod
+    return next((each.obj for each in view.versions("pods", *key) if each.obj), None)
 
-    A name that is in no setting is the image's default, if the Pod has no access to Secrets.
-    """
-    reference = _lookup(view, call, _from_caller(call))
-    pod = view.objects.get(*reference.source.address)
-    if pod is None or reference.desired:
-        return reference
-    used = [each.rstrip("?").partition("/")[::2] for each in used_by(pod)]
-    for resource, name in used if reference.actual else ():
+
+def lookup_reference(view: ClusterView, call: FailedCall) -> Reference:
+    """Return the reference of a failed lookup. If the name is in a ConfigMap, the source is that key."""
+    reference, pod = _lookup(view, call, _from_caller(call)), caller_of(view, call)
+    for used in used_by(pod) if pod and reference.is_confidential and not call.is_exec else ():
+        resource, _, name = used.rstrip("?").partition("/")
         obj = view.objects.get(resource, reference.source.namespace, name) if resource == CONFIGMAPS else None
         for key, text in ((obj or {}).get("data") or {}).items():
             if _host_pattern(call).search(text):
                 return reference._replace(source=Field(resource, reference.source.namespace, name, ("data", key)))
-    is_public = SECRETS not in dict(used) and pod["spec"].get("serviceAccountName") == "default"
-    return reference._replace(actual=call.target) if is_public else reference
+    return reference
 
 
 def permission_text(view: ClusterView, call: FailedCall) -> str:
@@ -118,7 +121,7 @@ def _lookup(view: ClusterView, call: FailedCall, broken: Reference) -> Reference
     state = State.UNKNOWN if call.cause == Cause.NO_INTERNET else State.BROKEN
     unnamed = broken._replace(state=state, reason=LOOKUP_REASONS[call.cause])
     name = _host_pattern(call)
-    pod = view.objects.get(*broken.source.address) if call.client else None
+    pod = caller_of(view, call)
     if pod is None or MASK in view.secrets.masked(pod, call.target):
         return unnamed
     annotations = ((("metadata", "annotations", key), text, False) for key, text in annotations_of(pod).items())
@@ -128,7 +131,9 @@ def _lookup(view: ClusterView, call: FailedCall, broken: Reference) -> Reference
                 return unnamed._replace(actual=call.target, is_confidential=True)
             source = broken.source._replace(path=path, value=call.target)
             return unnamed._replace(source=source, desired=call.target, found=_namesakes(view, call))
-    return unnamed
+    is_public = not secret_names(pod) and pod["spec"].get("serviceAccountName") == "default"
+    is_shown = is_public or (call.is_exec and not view.secret_filter)
+    return unnamed._replace(actual=call.target, is_confidential=True) if is_shown else unnamed
 
 
 def _namesakes(view: ClusterView, call: FailedCall) -> tuple[Field, ...]:
@@ -140,7 +145,7 @@ def _namesakes(view: ClusterView, call: FailedCall) -> tuple[Field, ...]:
 
 def _denial(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
     is_resource = view.registry.find(call.target.partition("/")[0]) is not None
-    desired = f"{call.verb} {_masked(view, broken, call.target)}" if is_resource else call.verb
+    desired = f"{call.verb} {_masked(view, call, call.target)}" if is_resource else call.verb
     account = call.user.removeprefix("system:serviceaccount:").replace(":", "/")
     reason = phrase(
         "No role grants {user} the permission “{permission}” here.", user=account.rpartition("/")[2], permission=desired
@@ -150,7 +155,7 @@ def _denial(view: ClusterView, call: FailedCall, broken: Reference) -> Reference
 
 def _connection(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
     found = _existing(view, "services", call.target) or _existing(view, "pods", call.pod)
-    port = _masked(view, broken, call.port)
+    port = _masked(view, call, call.port)
     if call.policy:
         found = tuple(field for key in call.policy.split(",") for field in _existing(view, POLICIES, key))
         reason = phrase("No NetworkPolicy allows this connection to port {port}.", port=port)
@@ -162,7 +167,7 @@ def _connection(view: ClusterView, call: FailedCall, broken: Reference) -> Refer
 
 
 def _unrouted(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
-    host, slash, rest = _masked(view, broken, call.target).partition("/")
+    host, slash, rest = _masked(view, call, call.target).partition("/")
     unnamed = broken._replace(reason=phrase("The controller has no rule for this request, so it responds with 404."))
     for ingress in view.objects.all(INGRESSES):
         for index, rule in enumerate(ingress["spec"].get("rules") or ()):
@@ -173,8 +178,8 @@ def _unrouted(view: ClusterView, call: FailedCall, broken: Reference) -> Referen
     return unnamed
 
 
-def _masked(view: ClusterView, reference: Reference, value: object) -> str:
-    caller = view.objects.get(*reference.source.address) if reference.source.name else None
+def _masked(view: ClusterView, call: FailedCall, value: object) -> str:
+    caller = caller_of(view, call)
     return view.secrets.masked(caller, value) if caller else str(value)
 
 

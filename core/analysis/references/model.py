@@ -31,6 +31,7 @@ class Kind(StrEnum):
     POLICY_SELECTOR = "policy-selector"  # NetworkPolicy → labels of the Pods that it isolates
     POLICY_PEER = "policy-peer"  # peer in a NetworkPolicy's rule → labels of Pods
     BUDGET_SELECTOR = "budget-selector"  # PodDisruptionBudget → labels of Pods
+    SERVICE_NAME = "service-name"  # StatefulSet → its headless Service
     BACKEND = "backend"  # Ingress or HTTPRoute → port of a Service
     PARENT = "parent"  # HTTPRoute → Gateway
     CLASS = "class"  # Ingress or Gateway → its class

@@ -5,15 +5,16 @@ from functools import partial
 
 from core.analysis.references.inputs import Inputs
 from core.analysis.references.model import Field, Kind, Reference, State
-from core.lib.kube.aliases import aliases_of
+from core.lib.kube.addons import INGRESS
 from core.lib.kube.gateways import GATEWAY_CLASSES, GATEWAYS, HTTP_ROUTES, REFERENCE_GRANTS
 from core.lib.kube.gateways.classes import is_own_class
 from core.lib.kube.gateways.listeners import attach, gateway_of, listeners_of
 from core.lib.kube.gateways.references import Lookup, Problem, backend_problem, certificate_problem, target_of
 from core.lib.kube.gateways.specs import GATEWAY, ROUTE, spec_field
-from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES, backend_fields, class_of, is_backend_port, is_served
-from core.lib.kube.objects import Key
+from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES, backend_fields, class_of, is_backend_port
+from core.lib.kube.objects import Key, Obj
 from core.lib.language import phrase
+from core.linux.network.route_misses import controllers
 
 
 def backends(inputs: Inputs) -> Iterator[Reference]:
@@ -57,15 +58,27 @@ def parents(inputs: Inputs) -> Iterator[Reference]:
 
 def classes(inputs: Inputs) -> Iterator[Reference]:
     """Yield the classes of Ingresses and Gateways. A class that a simulated controller assumes need not exist."""
-    for ingress in inputs.sources(INGRESSES):
-        if name := class_of(ingress):
-            source = Field.of(INGRESSES, ingress, ("spec", "ingressClassName"), name)
-            is_assumed = is_served(ingress, partial(inputs.get, INGRESS_CLASSES, ""), aliases_of(inputs.get))
-            yield class_reference(inputs, Kind.CLASS, source, INGRESS_CLASSES, is_assumed=is_assumed)
+    yield from filter(None, (_ingress_class(inputs, each) for each in inputs.sources(INGRESSES)))
     for gateway in inputs.sources(GATEWAYS):
         name = spec_field(gateway, GATEWAY, "gatewayClassName")
         source = Field.of(GATEWAYS, gateway, ("spec", "gatewayClassName"), name)
         yield class_reference(inputs, Kind.CLASS, source, GATEWAY_CLASSES, is_assumed=is_own_class(inputs.get, name))
+
+
+def _ingress_class(inputs: Inputs, ingress: Obj) -> Reference | None:
+    """A class that exists is optional, because its controller may not be simulated."""
+    source = Field.of(INGRESSES, ingress, ("spec", "ingressClassName"), class_of(ingress))
+    proxies = partial(controllers, inputs.index, has_builtin=INGRESS not in inputs.view.cluster.missing_addons)
+    is_served = any(each.serves(ingress) for each in proxies())
+    reference = class_reference(inputs, Kind.CLASS, source, INGRESS_CLASSES, is_assumed=is_served)
+    if is_served:
+        return reference if source.value else None
+    if not reference.missing:
+        return reference._replace(is_optional=True).unmet(phrase("No ingress controller here serves this class."))
+    if not (reference.found or any(proxies())):
+        return reference._replace(missing=None).unmet(phrase("The cluster has no ingress controller. Install one."))
+    unset = reference._replace(missing=None).unmet(phrase("No class is set, so the controller ignores this Ingress."))
+    return reference if source.value else unset
 
 
 def class_reference(inputs: Inputs, kind: Kind, source: Field, resource: str, *, is_assumed: bool) -> Reference:

@@ -6,12 +6,12 @@ from difflib import get_close_matches
 from core.analysis.references.inputs import LABELS, PODS, Inputs, labels_field, template_of, workload_selector
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.kubernetes.apiserver.tables.columns import selector_text
-from core.kubernetes.controllers.network.endpointutil import pods_behind
+from core.kubernetes.controllers.network.endpointutil import is_headless, pods_behind
 from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 from core.lib.kube.pods import TEMPLATE_HASH, is_finished
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.selectors import matches
-from core.lib.kube.services import selector_of
+from core.lib.kube.services import selector_of, selects
 from core.lib.language import phrase
 from core.linux.network.objects import POLICIES
 from core.linux.network.policy import FIELDS, Peer, admits, rules_of
@@ -36,6 +36,16 @@ def services(inputs: Inputs) -> Iterator[Reference]:
         if pods and not endpoints:
             reference = reference.unmet(phrase("The selected Pods have no IP address yet."), State.WAITING)
         yield reference
+
+
+def service_names(inputs: Inputs) -> Iterator[Reference]:
+    """Yield each StatefulSet's `serviceName`. It is optional, unless a headless Service selects the Pods."""
+    for owner in (each for each in inputs.sources("statefulsets.apps") if each["spec"].get("serviceName")):
+        source = Field.of("statefulsets.apps", owner, ("spec", "serviceName"), owner["spec"]["serviceName"])
+        reference = inputs.by_name(Kind.SERVICE_NAME, source, ("services", source.namespace, source.value))
+        headless = filter(is_headless, inputs.all("services", source.namespace))
+        found = tuple(Field.of("services", each, (), key_of(each).name) for each in headless if selects(each, owner))
+        yield reference._replace(found=found, is_optional=not found) if reference.missing else reference
 
 
 def workloads(inputs: Inputs) -> Iterator[Reference]:

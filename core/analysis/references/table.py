@@ -39,6 +39,7 @@ TABLE = {
     Kind.POLICY_SELECTOR: Row(selectors.policies),
     Kind.POLICY_PEER: Row(selectors.peers),
     Kind.BUDGET_SELECTOR: Row(selectors.budgets),
+    Kind.SERVICE_NAME: Row(selectors.service_names),
     Kind.BACKEND: Row(routes.backends),
     Kind.PARENT: Row(routes.parents),
     Kind.CLASS: Row(routes.classes),

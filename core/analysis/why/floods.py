@@ -4,8 +4,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
+from core.analysis.references.model import Field
 from core.analysis.why import restarting, saturation
 from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, holds
+from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.containers import reported
 from core.analysis.why.request_paths import pods_named
 from core.analysis.why.saturation import Server
@@ -44,9 +46,9 @@ def why(view: View, subject: Subject) -> Answer | None:
         return answer(OVERLOADED, fails(tr("The API server cannot keep up with its requests"), API), because=API)
     if subject.address == API and (server := overloaded_api_server(view)):
         effect = holds(tr("kubectl, the controllers and the scheduler wait in the same queue"), f"{APISERVER}/")
-        return answer(OVERLOADED, *_limits(server), effect, _estimate(API), *_senders(view, API))
+        return answer(OVERLOADED, *_estimated(_limits(server)), effect, *_senders(view, API))
     if subject.address == DNS and (symptoms := dns_symptoms(view)):
-        return answer(OVERLOADED, *symptoms, _estimate(DNS), *_senders(view, DNS), *_search_list(view))
+        return answer(OVERLOADED, *_estimated(symptoms), *_senders(view, DNS), *_search_list(view))
     return None
 
 
@@ -56,7 +58,7 @@ def _why_restarting(view: View, pod: Subject) -> Answer | None:
     if not (is_coredns and any(_oom_kills(view, pod.obj)) and dns_symptoms(view)):
         return None
     found = restarting.why(view, pod)
-    return found and replace(found, because=DNS)
+    return found and replace(found, clauses=tuple(each._replace(mismatch=None) for each in found.clauses), because=DNS)
 
 
 def overloaded_api_server(view: View) -> Server | None:
@@ -74,7 +76,8 @@ def dns_symptoms(view: View) -> list[Clause]:
     pods = servers_of(view, DNS)
     kills = [each for pod in pods for each in _oom_kills(view, pod)]
     if kills and sum(each.rate for each in _rates(view, DNS)) >= QUERIES_COUNTED:
-        return [kills[0], holds(tr("CoreDNS needs memory for each query that it serves or queues"), DNS)]
+        memory = holds(tr("CoreDNS needs memory for each query that it serves or queues"), DNS)
+        return [kills[0]._replace(mismatch=None), memory]
     server = saturation.busiest(view, pods)
     return _limits(server) if server and server.is_overloaded and server.usage.arrivals else []
 
@@ -127,8 +130,9 @@ def _limits(server: Server) -> list[Clause]:
     return [*saturation.queue_clauses(server), *(saturation.cpu_clauses(server) if server.usage.cpu_limit else ())]
 
 
-def _estimate(service: str) -> Clause:
-    return holds(tr("The CPU time and the memory of a request are estimates of the simulator"), service)
+def _estimated(clauses: list[Clause]) -> list[Clause]:
+    note = tr("The CPU time and the memory of a request are estimates of the simulator")
+    return [*clauses[:-1], *(last._replace(text=f"{last.text} {note}.") for last in clauses[-1:])]
 
 
 def _senders(view: View, service: str) -> Iterator[Clause]:
@@ -150,4 +154,6 @@ def _search_list(view: View) -> Iterator[Clause]:
             "in the search domains",
             ndots=ndots,
         )
-        yield holds(text, f"pod/{key_of(pod)}", "spec.dnsConfig")
+        advice = tr("Send fewer queries: lower ndots in dnsConfig, end the name with a dot, or reuse connections.")
+        if str(ndots) not in ("0", "1"):
+            yield wrong_field(view, text, advice, Field.of("pods", pod, ("spec", "dnsConfig"), f"ndots:{ndots}"))

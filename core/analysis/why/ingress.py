@@ -1,33 +1,33 @@
 """Route broken: an Ingress, a Gateway or an HTTPRoute names something that does not exist, or lacks a rule."""
 
 from difflib import SequenceMatcher
-from functools import partial
+from http import HTTPStatus
 
-from core.analysis.references.model import Field, Kind, Reference
-from core.analysis.why.answer import Answer, Clause, Mismatch, answer, fails
+from core.analysis.references.model import Field, Kind, Reference, State
+from core.analysis.references.table import references_of
+from core.analysis.why.answer import Answer, Clause, answer
+from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.formatting import NAMED_MAX, short_list
 from core.analysis.why.mismatches import CORRECT_NAME, broken_references, field_text, reference_clause
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_WORKING, Symptom
 from core.analysis.why.view import Objects, View
-from core.lib.kube.aliases import aliases_of
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
-from core.lib.kube.ingresses import (
-    INGRESS_CLASSES,
-    INGRESSES,
-    REWRITE_TARGET,
-    backend_fields,
-    class_of,
-    is_served,
-    service_backends,
-)
+from core.lib.kube.ingresses import INGRESSES, REWRITE_TARGET, is_backend_port, service_backends
 from core.lib.kube.objects import Obj, annotations_of, key_of
 from core.lib.kube.users import users_of
 from core.lib.language import marked, tr
+from core.linux.network.objects import ListedObjects
+from core.linux.network.route_misses import closest_rule
 
 NO_BACKEND = Symptom(marked("Why does a route have no backend?"), marked("{subject} has a route without a backend"))
 UNROUTED = Symptom(marked("Why do requests get status 404?"), marked("{subject} has requests that match no rule"))
+NO_RULE = marked("No rule matches {request}. The closest is {route} (pathType: {kind}) in the {name}")
+NO_PATH = marked(
+    "The Ingress {ingress} passes the path {path} on to {name}, which has no such path and responds with 404"
+)
+REWRITE = marked("Set the annotation {name} to a path that the server has, or change the rule's path.")
 ROUTES = (INGRESSES, HTTP_ROUTES, GATEWAYS)
 
 
@@ -67,13 +67,34 @@ def _clause(view: View, reference: Reference) -> Clause:
         reference = reference._replace(found=tuple(fields[:NAMED_MAX]))
     if values := short_list([each.value for each in reference.found if each.value]):
         text += ". " + tr("Available: {names}", names=values)
+    if reference.kind == Kind.CLASS and not missing:
+        return reference_clause(view, reference, text, tr("Set ingressClassName to the class of a running controller."))
     advice = tr(CORRECT_NAME, name=missing.name) if missing else tr("Change one of the two objects so that they agree.")
     return reference_clause(view, reference, text, advice)
 
 
-def unrouted(view: View, call: FailedCall, caller: Obj) -> Answer | None:
-    """Explain a Pod's requests that match no rule."""
-    return _unrouted(view.secrets.masked(caller, call.target), view.objects.all(INGRESSES))
+def unrouted(view: View, call: FailedCall, caller: Obj | None = None) -> Answer | None:
+    """Explain a request to which the proxy itself responds, by the closest rule."""
+    url = call.target or call.path
+    if (rule := closest_rule(ListedObjects(view.objects.all), url)) is None:
+        return None
+    field, subject = (
+        Field.of(rule.resource, rule.obj, rule.path, rule.text),
+        address_of(rule.resource, key_of(rule.obj)),
+    )
+    kinds = (Kind.BACKEND,) if call.status else (Kind.CLASS, Kind.PARENT)
+    for reference in references_of(view, *kinds, sources=[field.address]):
+        if rule.has_host and reference.state == State.BROKEN:
+            return answer(NO_BACKEND if call.status else UNROUTED, _clause(view, reference), because=subject)
+    if call.status or (rule.has_host and rule.has_path):
+        return None
+    request, name = view.secrets.masked(caller, url) if caller else url, field_text(view, field._replace(path=()))
+    text = tr(NO_RULE, request=request, route=rule.text, kind=rule.path_type, name=name)
+    advice = tr("Correct the rule's host, path or pathType, or the client's URL.")
+    if not rule.has_host:
+        field = field._replace(path=(*rule.path[:3], "host") if rule.resource == INGRESSES else ("spec", "hostnames"))
+        advice = tr("The request's Host header must match the rule's host. Correct one of them.")
+    return answer(UNROUTED, wrong_field(view, text, advice, field, found=request), because=subject)
 
 
 def unrouted_users(view: View, ingress: Subject) -> Answer | None:
@@ -81,83 +102,31 @@ def unrouted_users(view: View, ingress: Subject) -> Answer | None:
     hosts = {rule.get("host", "") for rule in ingress.obj["spec"].get("rules") or ()}
     for call in (each.call for each in view.failure_series.get("", ()) if each.is_lasting):
         host, slash, path = call.target.partition("/")
-        if (
-            call.cause == Cause.NO_RULE
-            and hosts & {host, ""}
-            and slash + path in (each for _, each in users_of(ingress.obj))
-        ):
-            return _unrouted(call.target, [ingress.obj])
+        is_own = hosts & {host, ""} and slash + path in (each for _, each in users_of(ingress.obj))
+        if call.cause == Cause.NO_RULE and is_own:
+            return unrouted(view, call)
     return None
 
 
-def _unrouted(request: str, ingresses: list[Obj]) -> Answer | None:
-    rules = [(each, path, route) for each in ingresses for path, route, _ in backend_fields(each) if route != "*"]
-    if not rules:
+def at_backend(view: View, call: FailedCall, path: str) -> Clause | None:
+    """Explain an Ingress's backend that does not exist, or that does not have `path`."""
+    kind, namespace, name = call.via.split("/")
+    service = call.target.partition("/")[2]
+    if kind != "Ingress" or (ingress := view.objects.get(INGRESSES, namespace, name)) is None:
         return None
-    ingress, path, route = max(rules, key=lambda rule: SequenceMatcher(None, rule[2], request).ratio())
-    kind = ingress["spec"]["rules"][path[2]]["http"]["paths"][path[5]].get("pathType", "")
-    text = tr(
-        "No rule matches {request}. The closest is {route} (pathType: {kind}) in the Ingress {name}",
-        request=request,
-        route=route,
-        kind=kind,
-        name=key_of(ingress).name,
-    )
-    mismatch = Mismatch(
-        Field.of(INGRESSES, ingress, path[:-1], route),
-        route,
-        request,
-        advice=tr("Correct the rule's host, path or pathType, or the client's URL."),
-    )
-    subject = address_of(INGRESSES, key_of(ingress))
-    return answer(UNROUTED, fails(text, subject, "spec.rules", mismatch=mismatch), because=subject)
-
-
-def forwarded_path(view: View, service: Subject) -> Clause | None:
-    """Return the clause for an Ingress that passes on a path that the server lacks, if all its requests to it fail."""
-    for edge in view.recent_traffic.edges:
-        kind, _, key = edge.via.partition("/")
-        is_failing = kind == "Ingress" and edge.target == f"Service/{service.key}" and edge.failed == edge.requests
-        if is_failing and (ingress := view.objects.get(INGRESSES, *key.partition("/")[::2])):
-            return _forwarded(ingress, service.key.name)
-    return None
-
-
-def _forwarded(ingress: Obj, service: str) -> Clause | None:
     rewrite = annotations_of(ingress).get(REWRITE_TARGET)
-    for place, route, backend in backend_fields(ingress):
-        path = rewrite or "/" + route.partition("/")[2]
-        if backend.get("name") == service and path != "/":
-            text = tr(
-                "The Ingress {ingress} passes the path {path} on to {name}, which has no such path and responds with 404",
-                ingress=key_of(ingress).name,
-                path=path,
-                name=service,
-            )
-            advice = tr(
-                "Set the annotation {name} to a path that the server has, or change the rule's path.",
-                name=REWRITE_TARGET,
-            )
-            field = Field.of(
-                INGRESSES,
-                ingress,
-                ("metadata", "annotations", REWRITE_TARGET) if rewrite else (*place[:-1], "path"),
-                path,
-            )
-            return fails(
-                text,
-                address_of(INGRESSES, key_of(ingress)),
-                "spec.rules",
-                cited=[field.address],
-                mismatch=Mismatch(field, path, "", advice=advice),
-            )
+    references = references_of(view, Kind.BACKEND, sources=[(INGRESSES, namespace, name)])
+    for reference in (each for each in references if each.desired.startswith(f"{service}:")):
+        if reference.is_problem and not call.pod:
+            return _clause(view, reference)
+        passed = "/" + reference.source.value.partition("/")[2]
+        if call.status == HTTPStatus.NOT_FOUND and (rewrite or passed != "/"):
+            rule = reference.source._replace(path=(*reference.source.path[:-1], "path"), value=rewrite or passed)
+            note = rule._replace(path=("metadata", "annotations", REWRITE_TARGET))
+            text = tr(NO_PATH, ingress=name, path=path or rule.value, name=service)
+            fields = (note, rule) if rewrite else (rule, note)
+            return wrong_field(view, text, tr(REWRITE, name=REWRITE_TARGET), *fields)
     return None
-
-
-def lacks_class(objects: Objects, ingress: Obj) -> bool:
-    """Return whether an Ingress names a class that does not exist, and that no controller assumes."""
-    find_class = partial(objects.get, INGRESS_CLASSES, "")
-    return not is_served(ingress, find_class, aliases_of(objects.get)) and find_class(class_of(ingress)) is None
 
 
 def missing_backend(objects: Objects, ingress: Obj) -> tuple[str, str] | None:
@@ -167,7 +136,7 @@ def missing_backend(objects: Objects, ingress: Obj) -> tuple[str, str] | None:
         service = objects.get("services", key_of(ingress).namespace, name)
         if service is None:
             return name, tr("Service {name} not found", name=name)
-        desired, ports = port.get("number") or port.get("name"), service["spec"].get("ports")
-        if ports and not any(desired in (each["port"], each.get("name")) for each in ports):
+        desired, ports = port.get("number") or port.get("name", ""), service["spec"].get("ports")
+        if ports and not any(is_backend_port(each, desired) for each in ports):
             return name, tr("Service {name} has no port {port}", name=name, port=desired)
     return None

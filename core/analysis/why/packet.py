@@ -25,7 +25,7 @@ def why(view: View, packet: Subject) -> Answer | None:
     if walk is None or walk.verdict == WalkResult.ANSWERED:
         return None
     injected = list(impairments.clauses(walk.faults[-1:])) if walk.hops and walk.hops[-1].place == FAULT else []
-    clauses = [*place(walk, packet.address), *policies(walk), *cut(view, walk), *injected]
+    clauses = [*place(walk, packet.address), *blocking(walk.policies), *cut(view, walk), *injected]
     return answer(UNANSWERED, *clauses, because="" if walk.policies or injected else receiver(packet, walk))
 
 
@@ -49,11 +49,6 @@ def place(walk: Walk, address: str) -> tuple[Clause, ...]:
             for rule in last.rules[-1:]
         ),
     )
-
-
-def policies(walk: Walk) -> tuple[Clause, ...]:
-    """The NetworkPolicies that isolate the Pod for which the packet was dropped."""
-    return blocking(walk.policies)
 
 
 def blocking(names: Iterable[str]) -> tuple[Clause, ...]:

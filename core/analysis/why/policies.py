@@ -1,18 +1,39 @@
 """Why a NetworkPolicy drops a connection: what its rules allow, and what the connection has."""
 
+from collections.abc import Iterator
+from itertools import product
+
+from core.analysis.references.inputs import LABELS
 from core.analysis.references.model import Field
-from core.analysis.why.answer import Clause, Mismatch, fails
+from core.analysis.why.answer import Clause
+from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.formatting import short_list
 from core.analysis.why.view import View
 from core.kubernetes.apiserver.tables.columns import selector_text
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import TEMPLATE_HASH, workload_of
 from core.lib.kube.wellknown import JOB_UID
-from core.lib.language import tr
+from core.lib.language import marked, tr
 from core.linux.network.objects import POLICIES, ListedObjects
-from core.linux.network.policy import EGRESS, FIELDS, INGRESS, Peer, admits, decide, rules_of
+from core.linux.network.policy import (
+    EGRESS,
+    FIELDS,
+    INGRESS,
+    NearMiss,
+    Peer,
+    decide,
+    label_keys,
+    nearest_rule,
+    rules_of,
+)
 
 GENERATED_LABELS = (TEMPLATE_HASH, "controller-revision-hash", *JOB_UID)
+DROPS = marked("The NetworkPolicy {name} drops the connections from {client} to {server}")
+BLOCKS_DNS = marked("The NetworkPolicy {name} blocks the DNS queries of {pod}: no rule allows UDP port 53 of CoreDNS")
+ALLOWS_OTHERS = marked("Its {field} allows {allowed}, but not {found}")
+ALLOWS_NOTHING = marked("Its {field} has no rule for {found}")
+NEEDS_BOTH = marked("The rule {rule} lists this port, but a connection must also match the “{side}” of the same rule")
+UNUSED = marked("The NetworkPolicy {name} would allow them, but because of its {field}, it applies to no Pod")
 
 
 def peer_of(pod: Obj) -> Peer:
@@ -21,45 +42,48 @@ def peer_of(pod: Obj) -> Peer:
 
 
 def blocked(view: View, client: Peer, server: Peer, protocol: str, port: int) -> Clause | None:
-    """Return the clause for the policy that drops a connection between two Pods now, or None if none does."""
+    """Return the clause for the policy that drops a connection now, or None if none does."""
     objects = ListedObjects(view.objects.all)
     for direction, other in ((EGRESS, server), (INGRESS, client)):
         decision = decide(objects, direction, client, server, protocol, port)
-        if decision.is_allowed or not (client.pod and server.pod and other.pod):
+        if decision.is_allowed:
             continue
-        policies = [view.find(POLICIES, *key.split("/")) for key in decision.policies]
-        policy = max(policies, key=lambda each: _closeness(objects, each, direction, other))
-        field = Field.of(POLICIES, policy, ("spec", FIELDS[direction][0]))
-        shown = view.secrets.masked(client.pod, port) if client.pod.get("spec") else port
-        allowed = "; ".join(_rule_text(*each) for each in rules_of(policy, direction))
-        found = tr(
-            "{peers} on port {ports}",
-            peers=_pod_text(view, other.pod, field.namespace),
-            ports=f"{shown}/{protocol.upper()}",
-        )
-        ends = {"client": caller_name(client.pod), "server": caller_name(server.pod)}
-        text = tr(
-            "The NetworkPolicy {name} drops the connections from {client} to {server}", name=key_of(policy), **ends
-        )
-        values = {"field": f"spec.{field.path[-1]}", "allowed": allowed, "found": found}
-        detail = (
-            tr("Its {field} allows {allowed}, but not {found}", **values)
-            if allowed
-            else tr("Its {field} has no rule for {found}", **values)
-        )
-        advice = tr("This may be intended. If it is not, allow {found} in {field}.", **values)
-        cited = [(POLICIES, *key_of(each)) for each in policies]
-        mismatch = Mismatch(field, allowed, found, advice=advice)
-        return fails(
-            f"{text}. {detail}", f"object/{POLICIES}/{key_of(policy)}", values["field"], cited=cited, mismatch=mismatch
-        )
+        miss = nearest_rule(objects, direction, client, server, protocol, port)
+        peer = _pod_text(view, other.pod, key_of(miss.policy).namespace) if other.pod else other.address
+        shown = view.secrets.masked(client.pod, port) if client.pod else port
+        found = tr("{peers} on port {ports}", peers=peer, ports=f"{shown}/{protocol.upper()}")
+        pod, target = (caller_name(each.pod) if each.pod else each.address for each in (client, server))
+        name = key_of(miss.policy) if miss.has_pod else decision.policies[0]
+        text = tr(BLOCKS_DNS if protocol == "udp" else DROPS, name=name, pod=pod, client=pod, server=target)
+        field, detail, advice = _near_miss(miss, direction, found)
+        policies = [miss.policy, *(view.find(POLICIES, *key.split("/")) for key in decision.policies)]
+        fields = (each for policy in policies for each in _fields(policy, direction, client, server))
+        return wrong_field(view, f"{text}. {detail}", advice, field, *fields, found=found)
     return None
 
 
-def _closeness(objects: ListedObjects, policy: Obj, direction: str, other: Peer) -> tuple[bool, bool, bool]:
-    """The policy that was meant to allow a connection says more than one that denies everything."""
-    rules = [admits(objects, peers, key_of(policy).namespace, other) for _, peers in rules_of(policy, direction)]
-    return bool(rules), bool(policy["spec"].get("podSelector")), any(rules)
+def _near_miss(miss: NearMiss, direction: str, found: str) -> tuple[Field, str, str]:
+    """Return the field to edit, what rules the connection out, and the advice."""
+    (part, side), rules = FIELDS[direction], list(rules_of(miss.policy, direction))
+    allowed = "; ".join(_rule_text(*each) for each in rules)
+    values = {"field": f"spec.{part}", "allowed": allowed, "found": found}
+    if not miss.has_pod:
+        name = "podSelector" if direction in miss.policy["spec"]["policyTypes"] else "policyTypes"
+        field = Field.of(POLICIES, miss.policy, ("spec", name))
+        return field, tr(UNUSED, name=field.name, field=name), tr("Correct {field}.", field=f"spec.{name}")
+    text = tr(ALLOWS_OTHERS if allowed else ALLOWS_NOTHING, **values)
+    if miss.has_port and rules[miss.number][0].get("ports"):
+        text += ". " + tr(NEEDS_BOTH, rule=f"{part}[{miss.number}]", side=side)
+    advice = tr("This may be intended. If it is not, allow {found} in {field}.", **values)
+    return Field.of(POLICIES, miss.policy, ("spec", part), allowed), text, advice
+
+
+def _fields(policy: Obj, direction: str, *ends: Peer) -> Iterator[Field]:
+    for name in (FIELDS[direction][0], "podSelector", "policyTypes"):
+        yield Field.of(POLICIES, policy, ("spec", name))
+    for pod, key in product(filter(None, (each.pod for each in ends)), sorted(label_keys(policy, direction))):
+        yield Field.of("pods", pod, (*LABELS, key))
+        yield Field("namespaces", "", key_of(pod).namespace, (*LABELS, key))
 
 
 def caller_name(pod: Obj) -> str:

@@ -1,20 +1,15 @@
 """What an example request shows about a Service that the counts do not."""
 
 from collections.abc import Iterator
-from http import HTTPStatus
 
 from core.analysis.why.answer import Clause, fails, holds
-from core.analysis.why.ingress import forwarded_path
-from core.analysis.why.request_paths import service_ports
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.journal.events import Example, Outcome, RequestSampled, Span
 from core.journal.traffic import SLOW_MILLIS
 from core.journal.traffic_text import latency_text, result_text
 from core.lib.language import tr, trc
-from core.linux.programs.servers import logins
 
-SQL_PORTS = {"3306/TCP", "5432/TCP"}
 SHORT_TIMEOUT = 100_000  # microseconds; a server that needs longer is not yet slow
 AGE_MAX = 45.0  # seconds
 WALL_AGE_MAX = 6.0  # seconds of wall time, because a fast clock keeps fewer examples
@@ -36,10 +31,6 @@ def own_behavior(view: View, service: Subject, *, is_failing: bool) -> Iterator[
     own = sum(span.duration for span in request.spans if span.depth == 1 and span.kind in ("cpu", "delay"))
     if call := _failed_call(request):
         yield _call_clause(view, service, request, call)
-    elif is_failing and whole.status in logins.CAUSES and SQL_PORTS & service_ports(service.obj):
-        yield fails(tr("{name} refuses a client's login", name=name), *_proof(request))
-    elif is_failing and whole.status == HTTPStatus.NOT_FOUND and (forwarded := forwarded_path(view, service)):
-        yield forwarded
     elif is_failing and whole.status:
         text = tr("{name} itself responds with HTTP {status}; check its logs", name=name, status=whole.status)
         yield fails(text, *_proof(request))

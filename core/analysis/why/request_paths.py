@@ -3,21 +3,22 @@
 from collections.abc import Iterator
 from itertools import islice
 
+from core.analysis.readmodel.network_state import network
+from core.analysis.references.calls import caller_of
 from core.analysis.why import impairments, packet
 from core.analysis.why.answer import Clause, fails
-from core.analysis.why.formatting import short_list
 from core.analysis.why.policies import blocked, peer_of
 from core.analysis.why.view import View
 from core.journal.events import EdgeCount, Outcome
 from core.lib.impairments import Links
 from core.lib.impairments.links import combined
 from core.lib.kube.failed_calls import FailedCall
+from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_finished, is_ready, node_of, workload_of
 from core.lib.kube.rates import parse_rate, rate_at
 from core.lib.kube.services import selects
 from core.lib.language import tr, trc
-from core.linux.network.servers import INGRESS
 from core.models import LOAD
 
 
@@ -61,11 +62,14 @@ def dropping_policy(view: View, service: str, pods: list[Obj]) -> list[Clause]:
 
 def policy_clause(view: View, call: FailedCall) -> Clause | None:
     """Return the clause for the NetworkPolicy that would drop a call again."""
-    client, server = (view.objects.get("pods", *key.partition("/")[::2]) for key in (call.client, call.pod))
-    edges = (edge for edge in view.recent_traffic.edges if edge.policy and edge.target == f"Service/{call.target}")
-    is_proxied = any(edge.via.startswith("Ingress/") for edge in edges)
-    source = INGRESS.peer if is_proxied else peer_of(client) if client else None
-    return blocked(view, source, peer_of(server), "tcp", call.port) if source and server else None
+    client, server = caller_of(view, call), view.objects.get("pods", *call.pod.partition("/")[::2])
+    if call.pod and not server:
+        return None
+    is_direct = client is not None and not call.via and call.source in ("", peer_of(client).address or call.source)
+    source = peer_of(client) if client and is_direct else network(view).peer(call.source)
+    is_secret = client and MASK in view.secrets.masked(client, call.address)
+    target = peer_of(server) if server else network(view).peer(call.address)
+    return None if is_secret else blocked(view, source, target, "tcp", call.port)
 
 
 def injected_rate(view: View, target: str) -> int:
@@ -94,30 +98,6 @@ def dead_endpoints(view: View, service: str, pods: list[Obj]) -> Iterator[Clause
                 "Requests still went to {pod}, although its node {node} is down", pod=key_of(pod).name, node=node.node
             )
             yield fails(text, node.target, trc("a proof", "its machine"))
-
-
-def missing_port(view: View, service: Obj) -> Iterator[Clause]:
-    """Name a port that a Service has lost, if its failed requests reach no Pod. The counts do not have their ports."""
-    key, ports = key_of(service), service_ports(service)
-    failed = [
-        path for path in view.recent_traffic.paths if path.service == str(key) and path.outcome != Outcome.SUCCESS
-    ]
-    if not failed or not ports or any(path.pod for path in failed):
-        return
-    earlier = (service_ports(version.obj or {}) - ports for version in view.versions("services", *key))
-    if lost := next(filter(None, earlier), None):
-        text = tr(
-            "The Service {name} has no port {old} anymore, so requests to that port reach no Pod; its ports: {ports}",
-            name=key.name,
-            old=min(lost),
-            ports=short_list(sorted(ports)),
-        )
-        yield fails(text, f"service/{key}", "spec.ports")
-
-
-def service_ports(service: Obj) -> set[str]:
-    """Return a Service's ports in the form `80/TCP`."""
-    return {f"{each['port']}/{each.get('protocol', 'TCP')}" for each in service.get("spec", {}).get("ports") or ()}
 
 
 def _nodes(pods: list[Obj]) -> list[str]:

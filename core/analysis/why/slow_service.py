@@ -3,10 +3,12 @@
 from collections.abc import Iterable, Iterator
 from math import ceil
 
+from core.analysis.references.calls import LOOKUP_REASONS
 from core.analysis.why import dns, kept_connections, request_examples, request_paths, saturation
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
 from core.analysis.why.autoscaler import next_check
-from core.analysis.why.calls.question import at_service, unknown_host
+from core.analysis.why.calls import logins
+from core.analysis.why.calls.question import calls_from, calls_to, explain_first, results
 from core.analysis.why.saturation import Server
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
@@ -21,6 +23,8 @@ from core.lib.language import marked, tr, trc
 
 FAILING = Symptom(marked("Why are requests failing?"), marked("Requests to {subject} are failing"))
 SLOW = Symptom(marked("Why is it slow?"), marked("{subject} is slow"))
+TIME = SLOW._replace(question=marked("Where does the time go?"))
+NOTABLE_MILLIS = 50
 RETRY_SHARE = 0.2
 AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
 
@@ -34,25 +38,37 @@ def why(view: View, service: Subject) -> Answer | None:
     symptom = FAILING if any(map(is_failing, incoming)) else SLOW
     server = saturation.busiest(view, pods)
     causes = [*request_paths.obstacles(view, str(service.key), pods, total), *_overload(view, service, server, total)]
-    lookups = (
-        [*request_examples.failed_lookup(view, service), *request_paths.dns_faults(view, pods)] if total.failed else []
-    )
-    causes += [*lookups, *unknown_host(view, pods)] if lookups else []
     connections = kept_connections.of_service(view, str(service.key))
     uneven = [*kept_connections.uneven(view, connections, pods, server)]
-    causes += [*kept_connections.unreachable(connections), *uneven]
+    lookups = [*request_examples.failed_lookup(view, service), *request_paths.dns_faults(view, pods)]
+    lookups, failures = (lookups, calls_to(view, service, pods)) if total.failed else ([], [])
+    own = calls_from(view, pods, LOOKUP_REASONS if lookups else logins.REASONS)
+    recorded = explain_first(view, [*(call for call in failures if not call.policy), *own]) or answer(symptom)
+    causes += [*kept_connections.unreachable(connections), *uneven, *lookups]
     is_explained = total.policy or lookups or (uneven and server is not None and server.lacks_cpu)
     further = [] if is_explained else _further_cause(view, service, pods, server, total)
-    if not causes and not further:
-        causes += at_service(view, service, pods) or request_paths.missing_port(view, service.obj)
-    if not causes and not further:
-        causes += request_examples.own_behavior(view, service, is_failing=symptom is FAILING)
-    if not causes and not further:
-        further += _unready(pods)
-    because = further[0].evidence.subject if further else ""
-    found = answer(symptom, _figures(view, service, total), *causes, *further, because=because)
+    if not further:
+        causes += recorded.clauses
+        causes = causes or [*request_examples.own_behavior(view, service, is_failing=symptom is FAILING)]
+        further = [] if causes else [*_unready(pods)]
+    because = further[0].evidence.subject if further else recorded.because
+    steps = [*causes, *further] or results(view, failures[:1])
+    found = answer(symptom, _figures(view, service, total), *steps, because=because)
     is_waiting = not further and server is not None and server.lacks_workers
-    return dns.with_obstacle(view, pods[0], found) if pods and (lookups or is_waiting) else found
+    return (
+        dns.with_obstacle(view, pods[0], found) if pods and (lookups or is_waiting) and not recorded.clauses else found
+    )
+
+
+def time_spent(view: View, service: Subject) -> Answer | None:
+    """Say where the time goes in a Service that is not slow enough to be a problem."""
+    incoming = [edge for edge in view.recent_traffic.edges if edge.target == f"Service/{service.key}"]
+    if not incoming or (total := sum_of_edges(incoming)._replace(failed=0)).millis < NOTABLE_MILLIS:
+        return None
+    calls = request_paths.calls_of(view, request_paths.pods_of(view, service.obj))
+    waits = _dependency(view, service, [edge for edge in calls if edge.millis >= total.millis / 10], total)
+    own = request_examples.own_behavior(view, service, is_failing=False)
+    return answer(TIME, _figures(view, service, total), *(waits or own))
 
 
 def _percent(part: int, edge: EdgeCount) -> int:

@@ -88,7 +88,7 @@ class Proxy:
         if len(request.target) > TARGET_MAX:
             return page(414)
         pattern, ingresses = next(
-            ((each, found) for each in (*_patterns(host), "") if (found := self._serving(each))), ("", [])
+            ((each, found) for each in (*host_patterns(host), "") if (found := self._serving(each))), ("", [])
         )
         try:
             backend = self._match(pattern, ingresses, request, draw) or self._default(ingresses, request.target)
@@ -103,10 +103,10 @@ class Proxy:
 
     def tls_of(self, host: str) -> tuple[str, Obj] | None:
         """Return the namespace and the `tls` entry that covers a host."""
-        for pattern in _patterns(host):
+        for pattern in host_patterns(host):
             for ingress in self._serving(pattern):
                 for entry in ingress["spec"].get("tls") or ():
-                    if set(_patterns(host)) & set(entry.get("hosts") or ()):
+                    if set(host_patterns(host)) & set(entry.get("hosts") or ()):
                         return key_of(ingress).namespace, entry
         return None
 
@@ -137,7 +137,7 @@ class Proxy:
         uses_regex = any(each.get(REWRITE_TARGET) or each.get(USE_REGEX) in TRUE for each in notes)
         paths = sorted(_paths(host, ingresses), key=lambda each: (-len(each[0]), each[1].get("pathType") != "Exact"))
         for path, entry, ingress in paths:
-            groups = self._search(path, request.path) if uses_regex else _compare(path, entry, request.path)
+            groups = self._search(path, request.path) if uses_regex else compare_path(path, entry, request.path)
             if groups is not None:
                 target = from_text(annotations_of(ingress).get(REWRITE_TARGET, ""))
                 rewritten = _rewrite(target, groups, request) if target and target != path else request.target
@@ -222,7 +222,8 @@ def notice(message: str, status: int = 500) -> Response:
     return Response(status, (("Content-Type", "text/plain"),), f"cluster-viz: {message}\n")
 
 
-def _patterns(host: str) -> list[str]:
+def host_patterns(host: str) -> list[str]:
+    """Return the values of a rule's `host` that match a host."""
     return [host, f"*.{host.partition('.')[2]}"] if host and host != DEFAULT_BACKEND else []
 
 
@@ -239,7 +240,7 @@ def _paths(host: str, ingresses: Iterable[Obj]) -> Iterator[tuple[str, Obj, Obj]
                 yield from_text(entry.get("path") or "/"), entry, ingress
 
 
-def _compare(path: str, entry: Obj, asked: str) -> Sequence[str] | None:
+def compare_path(path: str, entry: Obj, asked: str) -> Sequence[str] | None:
     """Return no groups if the path matches, and otherwise None."""
     match entry.get("pathType"):
         case "Exact":

@@ -48,8 +48,7 @@ def resolv_conf(
     spec = pod["spec"]
     policy, config = spec.get("dnsPolicy") or "ClusterFirst", spec.get("dnsConfig") or {}
     servers, searches, options = _parsed("" if policy == "None" else of_node)
-    is_cluster_first = policy == "ClusterFirstWithHostNet" or (policy == "ClusterFirst" and not spec.get("hostNetwork"))
-    if is_cluster_first and cluster_dns:
+    if is_cluster_first(pod) and cluster_dns:
         servers, options = list(cluster_dns), {"ndots": str(NDOTS)}
         searches[:0] = search_domains(pod["metadata"]["namespace"], domain) if domain else ()
     servers = list(dict.fromkeys([*servers, *(config.get("nameservers") or ())]))[:NAMESERVERS_MAX]
@@ -60,6 +59,12 @@ def resolv_conf(
     if options:
         lines.append("options " + " ".join(f"{name}:{value}" if value else name for name, value in options.items()))
     return "".join(f"{line}\n" for line in lines)
+
+
+def is_cluster_first(pod: Obj) -> bool:
+    """Return whether a Pod gets the cluster's name server and search domains."""
+    policy = pod["spec"].get("dnsPolicy") or "ClusterFirst"
+    return policy == "ClusterFirstWithHostNet" or (policy == "ClusterFirst" and not pod["spec"].get("hostNetwork"))
 
 
 def _parsed(text: str) -> tuple[list[str], list[str], dict[str, str | None]]:

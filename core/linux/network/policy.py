@@ -49,6 +49,45 @@ def decide(objects: Objects, direction: str, source: Peer, target: Peer, protoco
     return Decision(not isolating, tuple(isolating))
 
 
+class NearMiss(NamedTuple):
+    """A rule by its `number`, or -1 for a policy without rules, and the conditions that a dropped connection meets."""
+
+    policy: Obj
+    number: int
+    has_pod: bool
+    has_peer: bool = False
+    has_port: bool = False
+
+
+def nearest_rule(objects: Objects, direction: str, source: Peer, target: Peer, protocol: str, port: int) -> NearMiss:
+    """Return the rule that comes closest to allowing a connection that `decide` drops."""
+    own, other = (target, source) if direction == INGRESS else (source, target)
+    assert own.pod is not None
+    namespace, misses = key_of(own.pod).namespace, []
+    for policy in objects.find(POLICIES, by_namespace, namespace):
+        if has_pod := isolates(policy, direction, own.pod):
+            misses.append(NearMiss(policy, -1, has_pod))
+        elif any(isolates(policy, direction, pod) for pod in objects.find("pods", by_namespace, namespace)):
+            continue  # it is meant for other Pods
+        for number, (rule, peers) in enumerate(rules_of(policy, direction)):
+            met = admits(objects, peers, namespace, other), _allows_port(rule, target, protocol, port)
+            if has_pod or all(met):
+                misses.append(NearMiss(policy, number, has_pod, *met))
+    return max(misses, key=lambda each: (each.has_peer + each.has_port, each.number >= 0, _is_specific(each.policy)))
+
+
+def _is_specific(policy: Obj) -> bool:
+    return bool(policy["spec"].get("podSelector"))
+
+
+def label_keys(policy: Obj, direction: str) -> set[str]:
+    """Return the labels of Pods and namespaces that a policy reads."""
+    entries = [policy["spec"], *(entry for _, peers in rules_of(policy, direction) for entry in peers)]
+    selectors = [entry.get(name) or {} for entry in entries for name in ("podSelector", "namespaceSelector")]
+    keys = {key for each in selectors for key in each.get("matchLabels") or ()}
+    return keys | {term["key"] for each in selectors for term in each.get("matchExpressions") or ()}
+
+
 def isolates(policy: Obj, direction: str, pod: Obj) -> bool:
     """Return whether a policy isolates a Pod of its own namespace."""
     spec = policy.get("spec") or {}

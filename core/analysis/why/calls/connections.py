@@ -1,54 +1,120 @@
-"""Why a connection is dropped or refused: a NetworkPolicy, or a port that the Service or the Pod does not have."""
+"""Why a call stopped where it did: at a NetworkPolicy, a proxy, a Service's rules, or a Pod's port."""
+
+from http import HTTPStatus
 
 from core.analysis.references.model import Field
-from core.analysis.why import dns
-from core.analysis.why.answer import Answer, Mismatch, answer, fails
+from core.analysis.why import dns, ingress
+from core.analysis.why.answer import Answer, Clause, answer, fails
+from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.calls.lookups import unanswered
+from core.analysis.why.endpoints import written
 from core.analysis.why.formatting import short_list
 from core.analysis.why.policies import caller_name
-from core.analysis.why.request_paths import policy_clause, service_ports
+from core.analysis.why.request_paths import pods_of, policy_clause
 from core.analysis.why.symptoms import Symptom
-from core.analysis.why.target_port import other_ports
+from core.analysis.why.unknown_image import listeners_of
 from core.analysis.why.view import View
-from core.kubernetes.controllers.network.endpointutil import is_headless
+from core.kubernetes.proxy.services import service_ports
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj, key_of
-from core.lib.kube.pods import is_ready
+from core.lib.kube.pods import is_ready, workload_of
+from core.lib.kube.services import selector_of, selects
 from core.lib.language import marked, tr
+from core.linux.kernel.interfaces import TCP
+from core.linux.kernel.task import ANY_ADDRESS
+from core.linux.network.addresses import is_loopback
+from core.linux.network.objects import SLICES, ListedObjects, nodes_by_address, services_by_address, slices_by_service
 
 UNCONNECTED = Symptom(marked("Why do connections fail?"), marked("{subject} has failing connections"))
+NO_PORT = marked("The Service {name} has no port {port}/TCP, which {caller} calls. Its spec.ports has {ports}")
+LOCAL_ONLY = marked("The Service {name} has {field}: Local, and the call came through a node without one of its Pods")
+DIRECT = marked("{caller} connects directly to port {port} of {pod}, which listens on {ports}")
+SELECTED = marked("The selector {labels} of the Service {name} also matches {pod}, which refuses port {port}")
 
 
 def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
-    """A Service without endpoints, or with a closed target port, has a problem of its own."""
+    """A Service without endpoints has a problem of its own."""
     if call.port == dns.PORT:
         return unanswered(view, caller)
-    if call.policy:
-        clause = policy_clause(view, call)
-        return answer(UNCONNECTED, clause) if clause else None
+    if call.status and not call.pod:
+        return ingress.unrouted(view, call, caller)
     service = view.objects.get("services", *call.target.partition("/")[::2])
     server = view.objects.get("pods", *call.pod.partition("/")[::2])
-    values = {"caller": caller_name(caller), "port": view.secrets.masked(caller, call.port)}
-    if service and not call.pod and f"{call.port}/TCP" not in service_ports(service):
-        ports = short_list(sorted(service_ports(service)))
+    if call.policy:
+        clause = policy_clause(view, call)
+    elif call.via and (not call.pod or call.status == HTTPStatus.NOT_FOUND):
+        clause = ingress.at_backend(view, call, view.secrets.masked(caller, call.path))
+    elif call.pod:
+        clause = _at_pod(view, call, caller, server, service) if server and is_ready(server) else None
+    else:
+        clause = _at_service(view, call, caller, service) if service else _at_address(view, call, caller)
+    return answer(UNCONNECTED, clause) if clause else None
+
+
+def _at_service(view: View, call: FailedCall, caller: Obj, service: Obj) -> Clause | None:
+    """Read the Service as kube-proxy does."""
+    ports = list(service_ports(service, ListedObjects(view.objects.all).find(SLICES, slices_by_service, call.target)))
+    values = {
+        "caller": caller_name(caller),
+        "port": view.secrets.masked(caller, call.port),
+        "name": key_of(service).name,
+    }
+    for port in (each for each in ports if each.protocol == TCP and call.port in (each.port, each.node_port)):
+        if call.address == port.cluster_ip and call.port != port.port:
+            continue
+        name = "internalTrafficPolicy" if call.address == port.cluster_ip else "externalTrafficPolicy"
+        if call.cause != Cause.DROPPED or service["spec"].get(name) != "Local" or not port.usable():
+            return None
+        text, advice = tr(LOCAL_ONLY, field=name, **values), tr("Use a node that has a Pod, or the policy Cluster.")
+        return wrong_field(view, text, advice, Field.of("services", service, ("spec", name), "Local"))
+    listed = short_list([f"{each.port}/{each.protocol.upper()}" for each in ports])
+    advice = tr("Change either the Service's port or the port that {caller} calls.", **values)
+    field = Field.of("services", service, ("spec", "ports"), listed)
+    return wrong_field(view, tr(NO_PORT, ports=listed, **values), advice, field, found=f"{values['port']}/TCP")
+
+
+def _at_pod(view: View, call: FailedCall, caller: Obj, server: Obj, service: Obj | None) -> Clause | None:
+    port, listeners = view.secrets.masked(caller, call.port), listeners_of(view, server)
+    values = {"caller": caller_name(caller), "port": port, "pod": key_of(server).name}
+    has_tls = any(each.tls and each.port == call.port for each in listeners)
+    if call.cause == Cause.NO_TLS and not has_tls:
+        text = tr("{caller} starts TLS, but reaches port {port} of {pod}, which serves no TLS", **values)
+        advice = tr("Use http://, or forward to a port on which the server has a certificate.")
+        field = Field.of("services", service, ("spec", "ports")) if service else Field.of("pods", server, ("spec",))
+        return wrong_field(view, text, advice, field)
+    if call.status == HTTPStatus.BAD_REQUEST and has_tls:
+        return fails(tr("Port {port} of {pod} expects TLS, and responds with HTTP 400", **values), f"pod/{call.pod}")
+    is_open = any(each.accepts(call.port) and not is_loopback(each.address) for each in listeners)
+    if call.cause != Cause.REFUSED or is_open or view.is_past or (call.pod == call.client and not service):
+        return None
+    if service is None:
+        ports = short_list([each.local.removeprefix(f"{ANY_ADDRESS}:") for each in listeners])
+        text = tr(DIRECT, ports=view.secrets.masked(server, ports), **values)
+        return fails(text, f"pod/{call.pod}", "spec.containers") if ports else None
+    others = (pod for pod in pods_of(view, service) if workload_of(pod) != workload_of(server))
+    is_served = any(each.accepts(call.port) for pod in others for each in listeners_of(view, pod))
+    if not (is_served and selects(service, server)):
+        return None
+    field = Field.of("services", service, ("spec", "selector"), written(selector_of(service)))
+    labels = (Field.of("pods", server, ("metadata", "labels", key)) for key in selector_of(service))
+    advice = tr("If {pod} is not one of its servers, narrow the selector or change that Pod's labels.", **values)
+    return wrong_field(view, tr(SELECTED, labels=field.value, name=field.name, **values), advice, field, *labels)
+
+
+def _at_address(view: View, call: FailedCall, caller: Obj) -> Clause | None:
+    """Explain a typed address that leads to no Service or Pod."""
+    objects, port = ListedObjects(view.objects.all), view.secrets.masked(caller, call.port)
+    for service in objects.find("services", services_by_address, call.address):
+        text = tr("A cluster IP works only inside the cluster. Use a node port, an Ingress or kubectl port-forward")
+        return fails(text, f"service/{key_of(service)}", "spec.type")
+    for node in objects.find("nodes", nodes_by_address, call.address) if call.cause == Cause.REFUSED else ():
+        ports = (each for service in view.objects.all("services") for each in service_ports(service, ()))
+        listed = short_list([f"{each.node_port} ({each.name})" for each in ports if each.node_port]) or "–"
         text = tr(
-            "The Service {name} has no port {port}/TCP, which {caller} calls. Its spec.ports has {ports}",
-            name=key_of(service).name,
-            ports=ports,
-            **values,
+            "Port {port} of the node is closed. The Services have these node ports: {ports}", port=port, ports=listed
         )
-        advice = tr("Change either the Service's port or the port that {caller} calls.", **values)
-        mismatch = Mismatch(
-            Field.of("services", service, ("spec", "ports"), ports), ports, f"{values['port']}/TCP", advice=advice
-        )
-        return answer(UNCONNECTED, fails(text, f"service/{call.target}", "spec.ports", mismatch=mismatch))
-    is_direct = call.cause == Cause.REFUSED and (service is None or is_headless(service)) and call.pod != call.client
-    if is_direct and server and is_ready(server) and (ports := other_ports(view, server, call.port)):
-        text = tr(
-            "{caller} connects directly to port {port} of {pod}, which listens on {ports}",
-            pod=key_of(server).name,
-            ports=ports,
-            **values,
-        )
-        return answer(UNCONNECTED, fails(text, f"pod/{call.pod}", "spec.containers"))
+        return fails(text, f"node/{key_of(node).name}")
+    if call.client and is_loopback(call.address):
+        text = tr("In a Pod, localhost is that Pod itself, and it does not listen on port {port}", port=port)
+        return fails(text, f"pod/{call.client}")
     return None

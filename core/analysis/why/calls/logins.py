@@ -3,7 +3,8 @@
 from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind
 from core.analysis.references.table import references_of
-from core.analysis.why.answer import Answer, Mismatch, answer, fails
+from core.analysis.why.answer import Answer, Evidence, answer
+from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.mismatches import editable_field, field_text
 from core.analysis.why.policies import caller_name
 from core.analysis.why.symptoms import Symptom
@@ -46,10 +47,8 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer:
             "{caller} does not set {variable}, so it uses the default", variable=call.verb, caller=caller_name(caller)
         )
     field = source or editable_field(view, pod._replace(path=("spec", "containers")))
-    mismatch = Mismatch(field, call.verb, "", advice=tr(advice))
-    return answer(
-        NO_LOGIN, fails(text, f"pod/{call.client}", "spec.containers", cited=[field.address], mismatch=mismatch)
-    )
+    clause = wrong_field(view, text, tr(advice), field._replace(value=call.verb))
+    return answer(NO_LOGIN, clause._replace(evidence=Evidence(f"pod/{call.client}", "spec.containers")))
 
 
 def _source(view: View, pod: PodSource, variable: str) -> Field | None:

@@ -1,27 +1,29 @@
 """Calls failing: a Pod's lookups, connections, logins or API requests keep failing."""
 
-import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import replace
 from functools import wraps
 
 from core.analysis.readmodel.failure_series import FailureSeries
-from core.analysis.references.calls import LOOKUP_REASONS
-from core.analysis.why import dns, ingress
-from core.analysis.why.answer import Answer, Clause, Verdict, holds
+from core.analysis.references.calls import LOOKUP_REASONS, caller_of, recent_failures
+from core.analysis.why import dns, endpoints, ingress, target_port
+from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, holds
 from core.analysis.why.calls import connections, logins, lookups, permissions
 from core.analysis.why.containers import reported
+from core.analysis.why.floods import API
 from core.analysis.why.request_paths import pods_named, pods_of
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
+from core.journal.traffic import LATE_MAX
 from core.kubernetes.controllers.network.endpointutil import is_headless
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, is_ready
-from core.lib.language import tr
+from core.lib.language import marked, tr
 from core.linux.kernel.processes import OOM_KILLED
+from core.linux.network.dns_misses import service_key
 
-CONNECTIONS = (Cause.REFUSED, Cause.DROPPED)
+CONNECTIONS = (Cause.REFUSED, Cause.DROPPED, Cause.NO_TLS, Cause.HTTP_ERROR)
 EXPLAINERS: dict[str, Callable[[View, FailedCall, Obj], Answer | None]] = {
     **dict.fromkeys(LOOKUP_REASONS, lookups.explain),
     **dict.fromkeys(CONNECTIONS, connections.explain),
@@ -29,46 +31,72 @@ EXPLAINERS: dict[str, Callable[[View, FailedCall, Obj], Answer | None]] = {
     Cause.FORBIDDEN: permissions.explain,
     Cause.NO_RULE: ingress.unrouted,
 }
-NSLOOKUP_ERROR = re.compile(r"can't (?:find|resolve) '?([a-z0-9-]+)")
+RESULTS: dict[str, str] = {
+    **LOOKUP_REASONS,
+    Cause.REFUSED: marked("{server} refused the connection."),
+    Cause.DROPPED: marked("{server} did not respond."),
+    Cause.HTTP_ERROR: marked("{server} itself responded to {path} with HTTP {status}."),
+    Cause.NO_RULE: marked("The controller has no rule for this request, so it responds with 404."),
+}
 SERIES_MAX = 12  # of one client that are examined
+Why = Callable[[View, Subject], Answer | None]
 
 
 def why(view: View, subject: Subject) -> Answer | None:
     """Explain the lasting failure of the calls from a Pod or a workload, or to a Service."""
     if subject.kind == "services":
-        return _first(view, (each.call for each in _series_to(view, subject) if each.is_lasting))
+        lasting = sorted(each.call for series in view.failure_series.values() for each in series if each.is_lasting)
+        return explain_first(view, (call for call in lasting if service_of(view, call) == str(subject.key)))
     pods = [subject.obj] if subject.kind == "pods" else pods_named(view, f"{subject.obj.get('kind')}/{subject.key}")
     return next((found for pod in pods for _, found in lasting_failures(view, pod)), None)
 
 
 def explain_call(view: View, call: FailedCall) -> Answer:
     """Return what is known about one failed call."""
-    unknown = holds(tr("The call failed, but the current objects do not show why"), f"pod/{call.client}")
-    return _first(view, [call]) or Answer(connections.UNCONNECTED, (unknown,), call=call)
+    found = explain_first(view, [call])
+    service = view.objects.get("services", *call.target.partition("/")[::2]) if call.cause in CONNECTIONS else None
+    subject = Subject(f"service/{call.target}", "services", obj=service or {})
+    if service and not found and not call.status:
+        found = target_port.why(view, subject) if call.pod else endpoints.why(view, subject)
+    found = found or answer(connections.UNCONNECTED, *results(view, [call]))
+    return replace(found, call=call)
+
+
+def results(view: View, calls: Iterable[FailedCall]) -> Iterator[Clause]:
+    """Say which server each call reached and what came back, for when no object explains that."""
+    for call in calls:
+        subject, caller = f"pod/{call.pod or call.client}" if call.pod or call.client else "", _caller(view, call)
+        if caller and call.cause in RESULTS:
+            address, path = (view.secrets.masked(caller, each) for each in (call.address, call.path))
+            server = (call.pod or call.target).partition("/")[2] or address or tr("Ingress controller")
+            text = tr(RESULTS[call.cause], server=server, path=path or "…", status=call.status)
+            yield fails(text.removesuffix("."), subject)
+        if not (caller and (call.status or call.cause == Cause.NO_INTERNET)):
+            yield holds(tr("The call failed, but the current objects do not show why"), subject)
 
 
 def lasting_failures(view: View, pod: Obj) -> Iterator[tuple[FailedCall, Answer]]:
     """Yield the calls of a running Pod that keep failing, with their explanations."""
     series = () if is_finished(pod) or is_deleting(pod) else _series_of(view, pod, with_exec=True)
     for call in sorted(each.call for each in series if each.is_lasting):
-        if not _is_optional(view, call, pod) and (found := _first(view, [call])):
+        if not _is_optional(view, call, pod) and (found := explain_first(view, [call])):
             yield call, found
 
 
-def with_calls(why: dns.Why) -> dns.Why:
+def with_calls(why: Why) -> Why:
     """Continue the explanation of a Pod that exits or is not ready with the call that failed."""
 
     @wraps(why)
     def continued(view: View, pod: Subject) -> Answer | None:
         found = why(view, pod)
-        if found is None or found.because or any(each.evidence.what == dns.PROOF for each in found.clauses):
+        if found is None or found.because:
             return found
         containers = list(reported(pod.obj))
         if any(each.last_end.get("reason") == OOM_KILLED for each in containers):
             return found
         has_exited = is_finished(pod.obj) or any(each.last_end for each in containers)
         calls = [each.call for each in _series_of(view, pod.obj) if has_exited or each.is_ongoing]
-        cause = _first(view, [*calls, *_direct_queries(view, pod, found)])
+        cause = explain_first(view, calls)
         if not cause and any(call.cause == Cause.NO_INTERNET for call in calls):
             return _without_internet(pod, found)
         return replace(found, clauses=(*found.clauses, *cause.clauses), because=cause.because) if cause else found
@@ -86,24 +114,29 @@ def _without_internet(pod: Subject, found: Answer) -> Answer:
     return replace(found, clauses=(*clauses, holds(text, pod.address, "spec")))
 
 
-def at_service(view: View, service: Subject, pods: list[Obj]) -> tuple[Clause, ...]:
-    """Return why calls to a Service fail, or else the logins of its Pods."""
-    own = (each for pod in pods for each in _series_of(view, pod) if each.call.cause in logins.REASONS)
-    found = _first(view, (each.call for each in (*_series_to(view, service), *own) if each.is_ongoing))
-    return found.clauses if found else ()
+def calls_to(view: View, service: Subject, pods: list[Obj]) -> list[FailedCall]:
+    """Return the recent failures at a Service or its Pods, the most frequent first."""
+    servers, is_api = {str(key_of(pod)) for pod in pods}, service.address == API
+    return [
+        call
+        for call in ([] if view.hidden else recent_failures(view, LATE_MAX))
+        if service_of(view, call) == str(service.key)
+        or (call.cause == Cause.NO_RULE and call.pod in servers)
+        or (call.cause == Cause.FORBIDDEN and is_api)
+    ][:SERIES_MAX]
 
 
-def unknown_host(view: View, pods: list[Obj]) -> tuple[Clause, ...]:
-    """Return why DNS does not know a name that these Pods look up."""
-    calls = (each.call for pod in pods for each in _series_of(view, pod) if each.is_ongoing)
-    found = _first(view, (call for call in calls if call.cause in lookups.UNKNOWN_NAME))
-    return found.clauses if found and not found.because else ()
+def calls_from(view: View, pods: list[Obj], causes: Collection[str]) -> Iterator[FailedCall]:
+    """Yield the calls of these Pods that keep failing in one of these ways."""
+    return (
+        each.call for pod in pods for each in _series_of(view, pod) if each.is_ongoing and each.call.cause in causes
+    )
 
 
 def service_of(view: View, call: FailedCall) -> str:
     """Return the Service that a connection or a login was for, as `namespace/name`. A DNS query counts for its client."""
     if call.cause in logins.REASONS:
-        return str(lookups.service_key(call.target, call.client.partition("/")[0]))
+        return str(service_key(call.target, call.client.partition("/")[0]))
     if call.cause not in CONNECTIONS or call.port == dns.PORT:
         return ""
     server = None if call.target else view.objects.get("pods", *call.pod.partition("/")[::2])
@@ -114,23 +147,22 @@ def service_of(view: View, call: FailedCall) -> str:
 
 
 def _series_of(view: View, pod: Obj, *, with_exec: bool = False) -> list[FailureSeries]:
-    series = view.failure_series.get(str(key_of(pod)), ())
+    series = (each for each in view.failure_series.get(str(key_of(pod)), ()) if not each.call.status)
     return [each for each in series if with_exec or not each.call.is_exec][:SERIES_MAX]
 
 
-def _series_to(view: View, service: Subject) -> list[FailureSeries]:
-    key = str(service.key)
-    return sorted(
-        each for series in view.failure_series.values() for each in series if service_of(view, each.call) == key
-    )
-
-
-def _first(view: View, calls: Iterable[FailedCall]) -> Answer | None:
+def explain_first(view: View, calls: Iterable[FailedCall]) -> Answer | None:
+    """Explain the first of these calls whose reason still holds."""
     for call in calls:
-        caller = view.objects.get("pods", *call.client.partition("/")[::2])
+        caller = _caller(view, call)
         if caller and call.cause in EXPLAINERS and (found := EXPLAINERS[call.cause](view, call, caller)):
-            return replace(found, call=call)
+            return replace(found, call=call) if view.objects.get("pods", *key_of(caller)) else found
     return None
+
+
+def _caller(view: View, call: FailedCall) -> Obj | None:
+    """A client that is no Pod has no settings."""
+    return caller_of(view, call) if call.client else {"metadata": {"name": tr("Client")}, "spec": {"containers": []}}
 
 
 def _is_optional(view: View, call: FailedCall, pod: Obj) -> bool:
@@ -139,11 +171,3 @@ def _is_optional(view: View, call: FailedCall, pod: Obj) -> bool:
         return False
     is_checked = all({"httpGet", "grpc"} & set(each.get("readinessProbe") or ()) for each in pod["spec"]["containers"])
     return (is_checked and is_ready(pod)) or any(path.pod == call.client for path in view.recent_traffic.paths)
-
-
-def _direct_queries(view: View, pod: Subject, found: Answer) -> Iterator[FailedCall]:
-    """The journal does not count the queries of nslookup, so take the name from the log and the command."""
-    labels = NSLOOKUP_ERROR.findall(" ".join(each.message for each in found.clauses))
-    for label in () if view.hidden else labels[:1]:
-        if written := re.search(rf"(?<![\w.-])(?:nslookup\W+)({label}(?:\.[\w-]+)*)", str(pod.obj["spec"])):
-            yield FailedCall(str(pod.key), Cause.NO_SUCH_NAME, written[1])

@@ -23,7 +23,7 @@ TARGET_FIRST = frozenset(
 """The kinds whose target is drawn on the left, so that values, ownership and requests all flow to the right."""
 WITHOUT_ROWS = frozenset({Kind.OWNER, Kind.RELEASE, Kind.DEFINITION, Kind.SCALE_TARGET, Kind.VOLUME})
 """The kinds that join whole cards, unless something is wrong."""
-ONLY_IF_BROKEN = frozenset({Kind.WORKLOAD_SELECTOR, Kind.PROBE, Kind.METRIC})
+ONLY_IF_BROKEN = frozenset({Kind.WORKLOAD_SELECTOR, Kind.PROBE, Kind.METRIC, Kind.SERVICE_NAME})
 KEYS: dict[str, str] = {Kind.CLAIM: "claimName:", Kind.QUOTA: "Pod:"}
 TONES: dict[str, Tone] = {State.WAITING: "wait", State.STALE: "wait", State.BROKEN: "bad"}
 STALE_LABELS: dict[str, str] = {Kind.VARIABLE: marked("read once, at the start"), Kind.MOUNT: marked("not synced")}
