@@ -102,15 +102,6 @@ RENAMED = {
         "decided": "unschedulable",
     },
     "analysis.why.rollout": {"Numbers": "ReplicaCounts", "numbers_of": "replica_counts"},
-    "analysis.why.scheduler_reasons": {
-        "unwanted": "node_affinity",
-        "taken": "host_port_conflict",
-        "full": "too_many_pods",
-        "apart": "pod_affinity",
-        "uneven": "topology_spread",
-        "far": "volume_node_conflict",
-        "APART": "POD_AFFINITY",
-    },
     "analysis.why.subjects": {"Thing": "Subject", "thing_at": "subject_at"},
     "analysis.why.symptoms": {
         "SILENT": "NOT_RESPONDING",

@@ -8,9 +8,10 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Address, Field, Kind, Path, Reference, State
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Container
-from core.kubernetes.scheduler.affinity import AffinityTerm
+from core.lib.kube.checks import LABELS as LABELS
+from core.lib.kube.checks import labels_field as labels_field
 from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
-from core.lib.kube.pods import TEMPLATES, container_statuses, node_of
+from core.lib.kube.pods import TEMPLATES, container_paths, container_statuses, node_of
 from core.lib.kube.pods import template_of as pod_template
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.selectors import object_selector
@@ -20,7 +21,7 @@ from core.linux.network.objects import ListedObjects, by_namespace
 from core.models.fields import load_json
 
 Verdict = tuple[State, Phrase | None, list[Field]]
-PODS, LABELS = "pods", ("metadata", "labels")
+PODS = "pods"
 UNTRACKED = frozenset({"events", "events.events.k8s.io", "leases.coordination.k8s.io"})
 """Resources that change all the time, and that do not invalidate the cache."""
 
@@ -38,9 +39,7 @@ class PodSource(NamedTuple):
 
     def containers(self) -> Iterator[tuple[Path, Obj]]:
         """Yield each container with its path, in the order of their start."""
-        for group in ("initContainers", "containers"):
-            for index, container in enumerate(self.pod["spec"].get(group) or ()):
-                yield ("spec", group, index), container
+        return container_paths(self.pod["spec"])
 
 
 class Inputs:
@@ -51,7 +50,6 @@ class Inputs:
         self.get, self.all = view.objects.get, cache(view.objects.all)
         self.index = ListedObjects(self.all)
         self.versions = cache(view.versions)
-        self.domains: dict[AffinityTerm, dict[str, list[Obj]]] = {}  # the matching Pods, by topology domain
         self.decoded: dict[tuple[Kind, Address], dict[str, str]] = {}  # the data of ConfigMaps and Secrets
         self.volumes = cache(lambda node: view.volumes(Disk(node)))
         self._rows = cache(view.container_rows)
@@ -165,12 +163,6 @@ def started_at(pod: Obj, name: str) -> str:
     """Return the timestamp of a running container's start, or else an empty string."""
     state = container_statuses(pod).get(name, {}).get("state") or {}
     return (state.get("running") or {}).get("startedAt") or ""
-
-
-def labels_field(resource: str, obj: Obj, keys: Collection[str]) -> Field:
-    """Return those of an object's labels that have one of these keys."""
-    text = ",".join(f"{key}={value}" for key, value in sorted(labels_of(obj).items()) if key in keys)
-    return Field.of(resource, obj, LABELS, text)
 
 
 def _by_label(pod: Obj) -> list[str]:

@@ -3,14 +3,12 @@
 from enum import StrEnum
 from typing import NamedTuple
 
-from core.lib.kube.objects import Obj
+from core.lib.kube.checks import Address as Address
+from core.lib.kube.checks import Field as Field
+from core.lib.kube.checks import Path as Path
 from core.lib.language import Phrase
 
 DNS_METRICS = ("kube-system", "kube-dns"), 9153  # closed only because CoreDNS's metrics are not simulated
-
-Path = tuple[str | int, ...]
-Address = tuple[str, str, str]
-"""An object's resource, such as `deployments.apps`, its namespace and its name."""
 
 
 class State(StrEnum):
@@ -62,26 +60,6 @@ class Kind(StrEnum):
     DEFINITION = "definition"  # custom resource → CustomResourceDefinition
     HOST = "host"  # setting of a Pod → the Service that it names
     CALL = "call"  # caller → its target, or what refused it
-
-
-class Field(NamedTuple):
-    """A place in an object, and its value as text. An empty `path` stands for the whole object."""
-
-    resource: str
-    namespace: str
-    name: str
-    path: Path = ()
-    value: str = ""
-
-    @classmethod
-    def of(cls, resource: str, obj: Obj, path: Path = (), value: str = "") -> "Field":
-        """Return a field of an existing object."""
-        return cls(resource, obj["metadata"].get("namespace", ""), obj["metadata"]["name"], path, value)
-
-    @property
-    def address(self) -> Address:
-        """The object that has the field."""
-        return self[:3]
 
 
 class Reference(NamedTuple):

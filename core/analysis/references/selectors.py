@@ -1,12 +1,13 @@
 """References from selectors to the labels of Pods."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from difflib import get_close_matches
 
 from core.analysis.references.inputs import LABELS, PODS, Inputs, labels_field, template_of, workload_selector
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.kubernetes.apiserver.tables.columns import selector_text
 from core.kubernetes.controllers.network.endpointutil import is_headless, pods_behind
+from core.lib.kube.checks import pod_labels
 from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 from core.lib.kube.pods import TEMPLATE_HASH, is_finished
 from core.lib.kube.resources import WORKLOADS
@@ -82,12 +83,6 @@ def peers(inputs: Inputs) -> Iterator[Reference]:
                 for index, entry in enumerate(entries):
                     if not entry.get("ipBlock"):
                         yield _peer(inputs, Field.of(POLICIES, policy, ("spec", rules, number, side, index)), entry)
-
-
-def pod_labels(pods: Iterable[Obj], selector: Obj) -> tuple[Field, ...]:
-    """Return the labels of each Pod that a selector asks about."""
-    keys = {*(selector.get("matchLabels") or ()), *(each.get("key") for each in selector.get("matchExpressions") or ())}
-    return tuple(labels_field(PODS, pod, keys) for pod in pods)
 
 
 def nearest_labels(inputs: Inputs, namespace: str, selector: Obj) -> tuple[Field, ...]:

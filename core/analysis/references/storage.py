@@ -5,9 +5,10 @@ from collections.abc import Iterator
 from core.analysis.references.inputs import Inputs
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.analysis.references.routes import class_reference
-from core.analysis.references.scheduling import NO_NODE, node_labels, terms_text
+from core.analysis.references.scheduling import NO_NODE
 from core.lib.kube.hostpaths import DIRECTORIES
-from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.nodeselectors import node_check
+from core.lib.kube.objects import Obj
 from core.lib.kube.storage import (
     CLAIMS,
     CLASSES,
@@ -18,7 +19,6 @@ from core.lib.kube.storage import (
     claims_of,
     class_of,
     is_bound,
-    is_reachable,
     phase_of,
 )
 from core.lib.kube.volumematching import best_match, is_reserved_for, mismatch
@@ -87,12 +87,12 @@ def nodes(inputs: Inputs) -> Iterator[Reference]:
     """Yield the node affinity of volumes."""
     for volume in inputs.sources(VOLUMES):
         if required := (volume["spec"].get("nodeAffinity") or {}).get("required"):
-            terms, every = required["nodeSelectorTerms"], inputs.all("nodes")
-            source = Field.of(VOLUMES, volume, ("spec", "nodeAffinity"), terms_text(terms))
-            matching = [node for node in every if is_reachable(volume, key_of(node).name, labels_of(node))]
-            found = tuple(node_labels(node, terms) for node in matching or every)
-            reference = Reference(Kind.VOLUME_NODE, source, source.value, found, State.MET)
-            yield reference if matching else reference.unmet(NO_NODE.format(selector=source.value))
+            terms, path = required["nodeSelectorTerms"], ("spec", "nodeAffinity")
+            checks = [node_check(Kind.VOLUME_NODE, path, terms, node) for node in inputs.all("nodes")]
+            met, text = [each for each in checks if each.is_met], checks[0].desired if checks else ""
+            found = tuple(each.found[0] for each in met or checks)
+            reference = Reference(Kind.VOLUME_NODE, Field.of(VOLUMES, volume, path, text), text, found, State.MET)
+            yield reference if met else reference.unmet(NO_NODE.format(desired=text))
 
 
 def _named_volume(inputs: Inputs, claim: Obj, name: str) -> Reference:

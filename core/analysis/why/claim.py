@@ -24,7 +24,6 @@ from core.lib.kube.storage import (
     MANY_NODES,
     NO_PROVISIONER,
     SELECTED_NODE,
-    VOLUMES,
     WAITS_FOR_CONSUMER,
     by_claim,
     claimed_by,
@@ -110,15 +109,6 @@ def _with_volumes(view: View, claim: Subject, failure: Clause, reference: Refere
             advice = tr("If this claim may use the volume's data, remove the volume's claimRef.")
         clause = fails(text, claim.address, CLASS, message=message, cited=[found.address])
         yield with_field(view, clause, field, reference.desired, found.value, advice, reference)
-
-
-def unreachable_volumes(view: View, claim: Obj) -> list[Reference]:
-    """Return the node affinities of the volumes that a claim has or could get, if none of them matches a node."""
-    names = [claim["spec"]["volumeName"]] if is_bound(claim) else []
-    if not names and (view.objects.get(CLASSES, "", class_of(claim)) or {}).get("provisioner") == NO_PROVISIONER:
-        names = [key_of(each).name for each in view.objects.all(VOLUMES) if volumematching.best_match([each], claim)]
-    broken = [each for name in names for each in broken_references(view, (VOLUMES, "", name), Kind.VOLUME_NODE)]
-    return broken if len(broken) == len(names) else []
 
 
 def without_class(view: View, claim: Subject) -> Answer | None:

@@ -1,6 +1,7 @@
 """Clauses that name a field, what it asks for, and what the cluster has instead."""
 
 import re
+from collections.abc import Iterable
 from difflib import SequenceMatcher
 
 from core.analysis.references.inputs import PODS, template_of
@@ -25,10 +26,6 @@ ADVICE: dict[str, str] = {
     Kind.VARIABLE: ADD_KEY,
     Kind.MOUNT: ADD_KEY,
     Kind.PROBE: marked("Point the probe at a port on which the container listens."),
-    Kind.NODE_AFFINITY: ADD_LABEL,
-    Kind.VOLUME_NODE: marked("Recreate the volume with a node affinity that matches a node."),
-    Kind.POD_AFFINITY: marked("Correct the rule, make it a preferred rule, or add the Pods or nodes that it needs."),
-    Kind.TOLERATION: marked("Add a toleration with the taint's key, value and effect, or remove the taint."),
     Kind.VOLUME: marked("Provide a volume that matches the claim, or recreate the claim to match a volume."),
 }
 
@@ -56,8 +53,7 @@ def with_reference(view: View, clause: Clause, reference: Reference | None, advi
     )
     cited = tuple(dict.fromkeys(each.address for each in (missing, *reference.found) if each))
     is_new = found and not re.search(rf" {re.escape(found)}[ ,.]", clause.text)
-    label = marked("Taints: {values}.") if reference.kind == Kind.TOLERATION else marked("Found instead: {values}.")
-    text = f"{clause.text} {tr(label, values=found)}" if is_new else clause.text
+    text = f"{clause.text} {tr('Found instead: {values}.', values=found)}" if is_new else clause.text
     wanted = missing.name if missing else reference.desired
     clause = clause._replace(text=text, cited=(*clause.cited, *cited))
     return with_field(view, clause, reference.source, wanted, found, advice or _advice(view, reference), reference)
@@ -130,6 +126,14 @@ def editable_field(view: View, field: Field) -> Field:
             template = template_of(row.name, obj)
             result = template.field(_template_path(pod, template.pod, field.path), field.value)
     return result
+
+
+def replica_fields(view: View, fields: Iterable[Field]) -> list[Field]:
+    """Return the fields that set the number of Pods, for the workloads of these Pods or templates."""
+    owners = dict.fromkeys(editable_field(view, each).address for each in fields)
+    return [
+        Field(*each, ("spec", key)) for each in owners if each[0] in WORKLOADS for key in ("replicas", "parallelism")
+    ]
 
 
 def _template_path(pod: Obj, template: Obj, path: Path) -> Path:

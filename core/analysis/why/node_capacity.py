@@ -1,66 +1,91 @@
-"""Compares a pending Pod's request with what the eligible nodes have free."""
+"""Explains a lack of capacity: what the eligible nodes have free, a lost node, or a rollout that needs a spare one."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
-from core.analysis.references.model import Reference
-from core.analysis.references.scheduling import FOUND_MAX
-from core.analysis.why.answer import Clause, fails, waits
+from core.analysis.references.model import Field, Reference
+from core.analysis.why.answer import Clause, Mismatch, fails, waits
 from core.analysis.why.formatting import amount, quantity_text
-from core.analysis.why.mismatches import with_field
-from core.analysis.why.subjects import Subject
+from core.analysis.why.mismatches import editable_field, replica_fields, with_field
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.view import View
-from core.kubernetes.scheduler.plugins.noderesources import INSUFFICIENT
-from core.lib.kube.pods import requests_of
+from core.journal.events import Intervened
+from core.kubernetes.controllers.workloads.deployment.sizes import limits
+from core.kubernetes.scheduler.diagnosis import Diagnosis, Outcome
+from core.kubernetes.scheduler.nodeinfo import NodeInfo
+from core.kubernetes.scheduler.plugins.noderesources import request_paths
+from core.kubernetes.scheduler.podinfo import PodInfo, pod_info
+from core.lib.kube.checks import FOUND_MAX
+from core.lib.kube.objects import controller_of, key_of
+from core.lib.kube.pods import workload_of
 from core.lib.kube.quantities import counts
-from core.lib.language import tr
+from core.lib.language import tr, trc
 
 ALLOCATABLE = "status.allocatable"
+MAX_UNAVAILABLE = "spec", "strategy", "rollingUpdate", "maxUnavailable"
 
 
-def insufficient_resource(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+def insufficient_resource(
+    view: View, pod: Subject, diagnosis: Diagnosis, outcome: Outcome, reference: Reference | None
+) -> Iterator[Clause]:
     """Yield the request, the most that a node has free, and whether waiting can help."""
-    resource = reason.removeprefix(INSUFFICIENT.format(resource=""))
-    requested = requests_of(pod.obj).get(resource, 0)
-    values = {"subject": pod.first, "amount": amount(resource, requested)}
-    if not view.objects.all("nodes"):
-        yield fails(tr("{subject} requests {amount}, but the cluster has no nodes", **values), "workers/", "nodes")
-    path = "status", "allocatable", resource
-    if (reference := next((each for each in references if each.found and each.found[0].path == path), None)) is None:
+    check, info, resource = outcome.check, pod_info(pod.obj), outcome.check.key
+    nodes = [diagnosis.cache.nodes[name] for name in outcome.checks]
+    workloads = {workload_of(each.pod): each for node in nodes for each in node.pods.values()}.values()
+    if resource == "pods":
+        replicas = replica_fields(view, (Field.of("pods", each.pod) for each in (info, *workloads)))
+        yield fails(
+            tr("Nodes have reached their maximum number of Pods"), f"node/{nodes[0].name}", "pods", fields=replicas
+        )
         return
-    most, node = max((counts({resource: each.value}).get(resource, 0), each.name) for each in reference.found)
-    if not reference.is_problem:
-        text = tr(
-            "{subject} requests {amount}; no node had that much free at the last attempt, but {node} does now",
-            node=node,
-            **values,
+    most, node = max((counts({resource: each.found[0].value})[resource], name) for name, each in outcome.checks.items())
+    size, largest = max((each.allocatable.get(resource, 0), each.name) for each in nodes)
+    requested, free, total = info.demand.amounts[resource], quantity_text(resource, most), amount(resource, size)
+    values = {"subject": pod.first, "amount": amount(resource, requested), "free": free}
+    text = tr("{subject} requests {amount}, but no node has more than {free} free", **values)
+    outlook = tr("Waiting will not help: no node has more than {amount} allocatable", amount=total)
+    if len(nodes) < len(diagnosis.cache.order):
+        text = tr("{subject} requests {amount}, but no eligible node has more than {free} free", **values)
+        outlook = tr("Waiting will not help: no eligible node has more than {amount} allocatable", amount=total)
+    advice, verdict = tr("Lower the request, or add a node that is large enough."), fails
+    fields = [pod.field_at(*path) for path in request_paths(info, resource)]
+    if size >= requested:
+        advice, verdict = tr("Lower the request, run fewer Pods, or add a node."), waits
+        outlook = tr(
+            "It would fit if other Pods left {node}, which has {amount} allocatable", node=largest, amount=total
         )
-        if not any(each.is_problem for each in references):
-            yield waits(text, f"node/{node}", ALLOCATABLE)
-        return
-    free = quantity_text(resource, most)
-    text = tr("{subject} requests {amount}, but no node has more than {free} free", free=free, **values)
-    is_restricted = len(reference.found) < min(len(view.objects.all("nodes")), FOUND_MAX)
-    if is_restricted:
-        text = tr("{subject} requests {amount}, but no eligible node has more than {free} free", free=free, **values)
-    size, largest = max((_allocatable(view, each.name, resource), each.name) for each in reference.found)
-    shown, total = (f"node/{largest}", ALLOCATABLE), amount(resource, size)
-    if size < requested:
-        advice = tr("Lower the request, or add a node that is large enough.")
-        outlook = fails(tr("Waiting will not help: no node has more than {amount} allocatable", amount=total), *shown)
-    else:
-        advice = tr("Lower the request, run fewer Pods, or add a node.")
-        outlook = waits(
-            tr("It would fit if other Pods left {node}, which has {amount} allocatable", node=largest, amount=total),
-            *shown,
-        )
-    failure = fails(text, f"node/{node}", ALLOCATABLE)
-    yield with_field(view, failure, reference.source, reference.desired, free, advice, reference)
-    if is_restricted and size < requested:
-        outlook = fails(
-            tr("Waiting will not help: no eligible node has more than {amount} allocatable", amount=total), *shown
-        )
-    yield outlook
+        fields += (Field.of("pods", each.pod, path) for each in workloads for path in request_paths(each, resource))
+        fields += replica_fields(view, fields)
+    failure = fails(text, f"node/{node}", ALLOCATABLE, fields=fields)
+    yield with_field(view, failure, pod.field_at(*check.path), check.desired, free, advice, reference)
+    yield verdict(outlook, f"node/{largest}", ALLOCATABLE)
 
 
-def _allocatable(view: View, node: str, resource: str) -> int:
-    return counts((view.find("nodes", "", node).get("status") or {}).get("allocatable")).get(resource, 0)
+def lost_nodes(view: View, pod: PodInfo, diagnosis: Diagnosis) -> Iterator[Clause]:
+    """Yield the terminated nodes on which the Pod would fit."""
+    for past in view.journal(Intervened, most=FOUND_MAX, verb="terminate"):
+        node = NodeInfo(past.event.target.removeprefix("node/"))
+        field = Field("nodes", "", node.name)
+        versions = () if view.objects.get(*field.address) else view.versions(*field.address)
+        if last := next(filter(None, (each.obj for each in versions)), None):
+            node.set_node(last | {"spec": {}})  # without the taints of its last minutes
+            if diagnosis.fits(pod, node):
+                text = tr("The cluster has lost the node {node}, on which the Pod would fit", node=node.name)
+                mismatch = Mismatch(field, "", "", advice=tr("Add a node to replace {node}.", node=node.name))
+                yield fails(text, "workers/", trc("a proof", "the event log"), mismatch=mismatch, fields=[field])
+
+
+def blocked_rollout(view: View, pod: PodInfo, diagnosis: Diagnosis) -> Iterator[Clause]:
+    """Yield the strategy of a Deployment that keeps all old Pods, if the new Pod would fit in the place of one."""
+    field = editable_field(view, Field.of("pods", pod.pod))._replace(path=MAX_UNAVAILABLE)
+    owner = view.find(*field.address)
+    if field.resource != "deployments.apps" or "rollingUpdate" not in owner["spec"].get("strategy", ()):
+        return
+    placed = [each for each in diagnosis.cache.pods.values() if workload_of(each.info.pod) == workload_of(pod.pod)]
+    if len(placed) < owner["spec"]["replicas"] or limits(owner).unavailable:
+        return
+    old = (each for each in placed if controller_of(each.info.pod) != controller_of(pod.pod))
+    if any(diagnosis.fits(pod, diagnosis.cache.nodes[each.node], each.info) for each in old):
+        text = tr("The rollout adds a Pod before it removes one, but the new Pod fits only in the place of an old one")
+        clause = fails(text, address_of(field.resource, key_of(owner)), "spec.strategy", fields=[field])
+        advice = tr("Set maxUnavailable to 1, so that the rollout removes an old Pod first.")
+        yield with_field(view, clause, field, "1", "0", advice)

@@ -2,12 +2,11 @@
 
 from collections.abc import Iterator
 
-from core.analysis.references.model import Kind
+from core.analysis.references.model import Field, Kind
 from core.analysis.references.table import references_of
 from core.analysis.why import preemption
 from core.analysis.why.answer import Answer, Next, answer, fails, holds, waits
 from core.analysis.why.availability import panel_of, unavailability_of
-from core.analysis.why.claim import unreachable_volumes
 from core.analysis.why.formatting import ago, short_list
 from core.analysis.why.mismatches import broken_references, with_field, with_reference
 from core.analysis.why.scheduler_reasons import TAINTED, explained
@@ -16,8 +15,7 @@ from core.analysis.why.symptoms import in_status
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import without_lease
 from core.journal.events import BackedOff, Decided
-from core.kubernetes.scheduler.messages import node_count_of, reasons_of
-from core.kubernetes.scheduler.plugins.noderesources import INSUFFICIENT
+from core.kubernetes.scheduler.messages import node_count_of
 from core.kubernetes.scheduler.queue import UNSCHEDULABLE_MAX
 from core.kubernetes.scheduler.scheduler import Scheduler
 from core.lib.kube.objects import Key, annotations_of, condition, is_deleting
@@ -26,7 +24,6 @@ from core.lib.kube.storage import CLAIMS, CLASSES, NO_PROVISIONER, SELECTED_NODE
 from core.lib.language import tr, trc, trn
 
 SCHEDULER = panel_of("scheduler")
-CONSTRAINTS = Kind.REQUEST, Kind.NODE_AFFINITY, Kind.POD_AFFINITY, Kind.TOLERATION
 PENDING = in_status("Pending")
 
 
@@ -51,6 +48,7 @@ def not_considered(view: View, pod: Subject) -> Answer | None:
             tr("{subject} is blocked by scheduling gates: {gates}", subject=pod.first, gates=names),
             pod.address,
             "spec.schedulingGates",
+            fields=[pod.field_at("spec", "schedulingGates")],
         )
         return answer(
             PENDING,
@@ -96,13 +94,9 @@ def unready_claim(view: View, pod: Subject) -> Answer | None:
             return answer(
                 PENDING, with_reference(view, fails(text, pod.address, "spec.volumes"), reference), then=later
             )
-        if unreachable := unreachable_volumes(view, claim):
-            return answer(
-                PENDING,
-                with_reference(
-                    view, fails(unreachable[0].message.removesuffix("."), pod.address, "spec.volumes"), unreachable[0]
-                ),
-            )
+        if is_deleting(claim):
+            text = tr("Its PersistentVolumeClaim {claim} is being deleted", claim=name)
+            return answer(PENDING, fails(text, address, fields=[Field.of(CLAIMS, claim)]), because=address)
         storage_class = view.objects.get(CLASSES, "", class_of(claim)) or {}
         waits_for_pod = storage_class.get("volumeBindingMode") == WAITS_FOR_CONSUMER
         if waits_for_pod and storage_class["provisioner"] == NO_PROVISIONER:
@@ -116,13 +110,14 @@ def unready_claim(view: View, pod: Subject) -> Answer | None:
                 ),
                 address,
                 "status.phase",
+                fields=[reference.source],
             )
             return answer(PENDING, unbound, because=address)
     return None
 
 
 def unschedulable(view: View, pod: Subject) -> Answer:
-    """Explain the reasons in the PodScheduled condition, starting with the one that rules out the most nodes."""
+    """Explain a Pod that the scheduler has rejected, or has not tried yet."""
     message = (condition(pod.obj, "PodScheduled") or {}).get("message", "")
     if not message:
         queued = waits(
@@ -133,23 +128,9 @@ def unschedulable(view: View, pod: Subject) -> Answer:
             SCHEDULER,
         )
         return answer(PENDING, queued)
-    reasons = sorted(reasons_of(message).items(), key=lambda row: -row[1])
-    references = references_of(view, *CONSTRAINTS, sources=[pod.source])
-    broken = [each for each in references if each.is_problem]
-    if any(each.kind == Kind.NODE_AFFINITY for each in broken):  # the scheduler has not checked the requests
-        paths = (each.source.path for each in broken)
-        reasons += [(INSUFFICIENT.format(resource=path[-1]), 0) for path in paths if "requests" in path]
-    found = (one for reason, count in reasons for one in explained(view, pod, reason, count, references))
-    clauses = list({one.text: one for one in found}.values())
-    if not clauses:
-        clauses.append(
-            fails(
-                tr("The scheduler found no suitable node: {message}", message=message.rstrip(".")),
-                pod.address,
-                "status.conditions",
-            )
-        )
-    because = clauses[0].evidence.subject if clauses[0].evidence.what == TAINTED else ""
+    text = tr("The scheduler found no suitable node: {message}", message=message.rstrip("."))
+    clauses = explained(view, pod) or [fails(text, pod.address, "status.conditions")]
+    because = next((each.evidence.subject for each in clauses if each.evidence.what == TAINTED), "")
     clauses += preemption.clauses(view, pod.obj)
     past = next(iter(view.journal(Decided, most=1, pod=str(pod.key))), None)
     if past is None:

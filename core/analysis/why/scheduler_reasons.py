@@ -1,142 +1,57 @@
-"""Explains the scheduler's reasons with the values from the table of references.
+"""Prints the scheduler's diagnosis of a pending Pod."""
 
-`REASONS` maps a part of a plugin's message to the function that explains it. Other messages are quoted.
-"""
+from collections.abc import Iterator
+from difflib import get_close_matches
 
-from collections.abc import Callable, Iterator, Sequence
-
-from core.analysis.references.model import Kind, Reference
-from core.analysis.why.answer import Clause, fails
+from core.analysis.references.inputs import Inputs, PodSource
+from core.analysis.references.model import Field, Reference
+from core.analysis.references.scheduling import reference_of
+from core.analysis.why.answer import Clause, fails, waits
 from core.analysis.why.formatting import short_list
-from core.analysis.why.mismatches import ADD_LABEL, with_field, with_reference
-from core.analysis.why.node_capacity import insufficient_resource
+from core.analysis.why.mismatches import ADD_LABEL, FOUND_MAX, replica_fields, with_field
+from core.analysis.why.node_capacity import blocked_rollout, insufficient_resource, lost_nodes
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
-from core.kubernetes.scheduler.plugins import (
-    interpodaffinity,
-    nodeaffinity,
-    nodeports,
-    nodeunschedulable,
-    podtopologyspread,
-)
-from core.kubernetes.scheduler.plugins.noderesources import INSUFFICIENT, TOO_MANY_PODS
-from core.kubernetes.scheduler.plugins.tainttoleration import UNTOLERATED
-from core.kubernetes.scheduler.plugins.volumebinding import NODE_CONFLICT
+from core.kubernetes.scheduler.diagnosis import Diagnosis, Outcome
+from core.kubernetes.scheduler.framework import Rule
+from core.kubernetes.scheduler.plugins.noderesources import insufficient_resources
+from core.kubernetes.scheduler.podinfo import pod_info
 from core.lib.kube import taints
+from core.lib.kube.checks import Check
 from core.lib.kube.controlplane import ROLE_LABEL
-from core.lib.kube.nodeselectors import is_wanted_node
-from core.lib.kube.objects import Obj, key_of
-from core.lib.kube.pods import host_ports
-from core.lib.kube.taints import first_untolerated, taints_of
-from core.lib.language import marked, tr, trn
+from core.lib.kube.grouping import group_by
+from core.lib.kube.objects import labels_of
+from core.lib.kube.storage import VOLUMES
+from core.lib.language import marked, tr
 
 TAINTED = "spec.taints"
-
-
-def explained(view: View, pod: Subject, reason: str, count: int, references: Sequence[Reference]) -> Iterator[Clause]:
-    """Explain a reason that rules out `count` nodes."""
-    explain = next((explain for part, explain in REASONS.items() if part in reason), None)
-    if explain is not None:
-        yield from explain(view, pod, reason, references)
-    else:
-        told = reason.removeprefix("node(s) ")
-        text = trn(
-            "{count} node is not suitable: {message}", "{count} nodes are not suitable: {message}", count, message=told
-        )
-        yield fails(text, pod.address, "status.conditions[PodScheduled]")
-
-
-def _broken(references: Sequence[Reference], key: str) -> Reference | None:
-    return next((each for each in references if each.is_problem and key in each.source.path), None)
-
-
-def tainted(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
-    """Yield each untolerated taint of the nodes that the Pod could otherwise use."""
-    found: dict[str, list[str]] = {}
-    for node in view.objects.all("nodes"):
-        taint = first_untolerated(taints_of(node), pod.obj["spec"].get("tolerations") or ())
-        if taint is not None and is_wanted_node(pod.obj["spec"], node):
-            found.setdefault(taint["key"], []).append(key_of(node).name)
-    for key, nodes in found.items():
-        text = tr(TAINTS.get(key, OTHER_TAINT), nodes=short_list(nodes), key=key, object=pod.it)
-        reference = (
-            None if key in TAINTS or (key == ROLE_LABEL and len(found) > 1) else _broken(references, "tolerations")
-        )
-        yield with_reference(view, fails(text, f"node/{nodes[0]}", TAINTED), reference)
-
-
-def node_affinity(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
-    """Yield the labels that the Pod requires of a node."""
-    if (reference := next((each for each in references if each.kind == Kind.NODE_AFFINITY), None)) is None:
-        return
-    values = {"subject": pod.first, "labels": reference.desired}
-    if not reference.is_problem:
-        fitting = [each.name for each in reference.found]
-        text = trn(
-            "{subject} requires a node with {labels}, and only {nodes} matches",
-            "{subject} requires a node with {labels}, and only {nodes} match",
-            len(fitting),
-            nodes=short_list(fitting),
-            **values,
-        )
-    else:
-        text = tr("{subject} requires a node with {labels}, and no node matches", **values)
-    clause = fails(text, pod.address, ".".join(map(str, reference.source.path)))
-    yield with_reference(view, clause, reference) if reference.is_problem else clause
-
-
-def host_port_conflict(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
-    """Yield the host ports that are in use."""
-    ports = short_list([str(port) for _, _, port in host_ports(pod.obj["spec"])])
-    text = tr("{subject} needs host port {ports}, which another Pod already uses", subject=pod.first, ports=ports)
-    advice = tr("Remove hostPort and use a Service, or run at most one such Pod on each node.")
-    yield with_reference(view, fails(text, pod.address, "hostPort"), _broken(references, "ports"), advice)
-
-
-def too_many_pods(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
-    """Report nodes that have reached their Pod limit."""
-    nodes = view.objects.all("nodes")
-    yield fails(
-        tr("Nodes have reached their maximum number of Pods"),
-        f"node/{key_of(nodes[0]).name}" if nodes else pod.address,
-        "pods",
-    )
-
-
-def pod_affinity(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
-    """Yield the Pod's affinity or anti-affinity rule, or that of other Pods."""
-    reference = _broken(references, "podAntiAffinity" if "anti-affinity" in reason else "podAffinity")
-    if reference and interpodaffinity.ERR_REASON_EXISTING_ANTI_AFFINITY not in reason:
-        yield with_reference(view, fails(reference.message.removesuffix("."), pod.address, "spec.affinity"), reference)
-        return
-    rule = next(words for part, words in POD_AFFINITY.items() if part in reason)
-    yield fails(tr(rule, subject=pod.first), pod.address, "spec.affinity")
-
-
-def topology_spread(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
-    """Yield the topology keys over which the Pod must be spread."""
-    rules: list[Obj] = pod.obj["spec"].get("topologySpreadConstraints") or []
-    keys = short_list([rule["topologyKey"] for rule in rules])
-    text = tr("{subject} would violate its topology spread constraint on {keys}", subject=pod.first, keys=keys)
-    advice = tr("Raise maxSkew, add nodes, or set whenUnsatisfiable to ScheduleAnyway.")
-    if "missing required label" in reason:
-        text = tr(
-            "{subject} has a topology spread constraint, but nodes lack the label {keys}", subject=pod.first, keys=keys
-        )
-        advice = tr(ADD_LABEL)
-    clause = fails(text, pod.address, "spec.topologySpreadConstraints")
-    yield with_field(view, clause, pod.field_at("spec", "topologySpreadConstraints"), keys, "", advice)
-
-
-def volume_node_conflict(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
-    """Report a volume that the remaining nodes cannot reach."""
-    yield fails(
-        tr("{subject} uses a volume whose node affinity excludes the remaining nodes", subject=pod.first),
-        pod.address,
-        "spec.volumes",
-    )
-
-
+CROWDING = Rule.ANTI_AFFINITY, Rule.EXISTING_ANTI_AFFINITY, Rule.HOST_PORT, Rule.EXCLUSIVE_CLAIM, Rule.SPREAD
+TEXTS: dict[str, str] = {
+    Rule.NODE_AFFINITY: marked("{subject} requires a node with {desired}, which rules out {nodes}"),
+    Rule.VOLUME_NODE: marked("The PersistentVolume {key} requires a node with {desired}, which rules out {nodes}"),
+    Rule.TOPOLOGY_LABEL: marked("{subject} uses the topologyKey {desired}, but these nodes lack the label: {nodes}"),
+    Rule.AFFINITY: marked("{subject} has an affinity to Pods with {desired}, but none shares its {key} with {nodes}"),
+    Rule.ANTI_AFFINITY: marked(
+        "{subject} has an anti-affinity to Pods with {desired} by {key}, which rules out {nodes}"
+    ),
+    Rule.EXISTING_ANTI_AFFINITY: marked("{subject} is kept off {nodes} by the anti-affinity of {pods}"),
+    Rule.HOST_PORT: marked("{subject} needs host port {desired}, which is in use on {nodes} by {pods}"),
+    Rule.EXCLUSIVE_CLAIM: marked("{subject} needs the ReadWriteOncePod claim {desired}, which {pods} already uses"),
+    Rule.REQUEST: marked("{subject} needs {key}={desired}, which is more than is free on {nodes}"),
+    Rule.SPREAD: marked("{subject} would violate its topology spread constraint on {key}. Pods per domain: {desired}"),
+    Rule.OTHER: marked("The scheduler rules out {nodes}: {desired}"),
+}
+ADVICE: dict[str, str] = {
+    Rule.NODE_AFFINITY: ADD_LABEL,
+    Rule.VOLUME_NODE: marked("Recreate the volume with a node affinity that matches a node that the Pod can use."),
+    Rule.TOPOLOGY_LABEL: ADD_LABEL,
+    Rule.AFFINITY: marked("Correct the rule, or start those Pods. By default, only Pods in the same namespace count."),
+    Rule.ANTI_AFFINITY: marked("Run fewer replicas, add nodes, or relax the rule and delete the Pods that have it."),
+    Rule.EXISTING_ANTI_AFFINITY: marked("Add a node, or replace the running Pods that have this rule."),
+    Rule.HOST_PORT: marked("Remove hostPort and use a Service, or run at most one such Pod on each node."),
+    Rule.EXCLUSIVE_CLAIM: marked("Give each Pod its own claim, or run only one Pod."),
+    Rule.SPREAD: marked("Add nodes to the emptiest domain, relax the constraint, or use ScheduleAnyway."),
+}
 TAINTS = {
     taints.NOT_READY: marked("New Pods cannot be scheduled on {nodes}: not ready"),
     taints.UNREACHABLE: marked("New Pods cannot be scheduled on {nodes}: unreachable"),
@@ -153,27 +68,81 @@ TAINTS = {
 """The meaning of the built-in taints."""
 OTHER_TAINT = marked("The taint {key} keeps {object} off {nodes}: the Pod has no matching toleration")
 
-POD_AFFINITY = {
-    interpodaffinity.ERR_REASON_AFFINITY: marked(
-        "{subject} has an affinity to Pods that run on none of the remaining nodes"
-    ),
-    interpodaffinity.ERR_REASON_ANTI_AFFINITY: marked(
-        "{subject} has an anti-affinity to Pods that run on all the remaining nodes"
-    ),
-    interpodaffinity.ERR_REASON_EXISTING_ANTI_AFFINITY: marked(
-        "{subject} is kept off the remaining nodes by the anti-affinity of Pods that run there"
-    ),
-}
-"""The sentences for inter-Pod rules that only fail together with another constraint."""
 
-REASONS: dict[str, Callable[[View, Subject, str, Sequence[Reference]], Iterator[Clause]]] = {
-    INSUFFICIENT.format(resource=""): insufficient_resource,
-    TOO_MANY_PODS: too_many_pods,
-    UNTOLERATED.partition("{")[0]: tainted,
-    nodeunschedulable.ERR_REASON_UNSCHEDULABLE: tainted,
-    nodeaffinity.ERR_REASON_POD: node_affinity,
-    nodeports.ERR_REASON: host_port_conflict,
-    podtopologyspread.ERR_REASON_CONSTRAINTS_NOT_MATCH: topology_spread,
-    NODE_CONFLICT: volume_node_conflict,
-    **dict.fromkeys(POD_AFFINITY, pod_affinity),
-}
+def explained(view: View, pod: Subject) -> list[Clause]:
+    """Explain the rules that no node passes, and those that ruled out other nodes."""
+    inputs, info = Inputs(view, None, reads_nodes=False), pod_info(pod.obj)
+    diagnosis = Diagnosis(inputs.get, inputs.all, inputs.all("pods"))
+    outcomes = list(diagnosis.outcomes(info))
+    unmet = {each.check.rule for each in outcomes if not each.passed}
+    if not unmet:
+        nodes = [each.name for each in diagnosis.cache.order if diagnosis.fits(info, each)][:1]
+        text = marked("No node was suitable at the last attempt, but {node} is now")
+        return [waits(tr(text, node=name), f"node/{name}") for name in nodes]
+    clauses: list[Clause] = []
+    for outcome in outcomes:
+        rule, nodes = outcome.check.rule, [name for name, check in outcome.checks.items() if not check.is_met]
+        if outcome.passed:  # a node that is too small anyway has decided nothing
+            nodes = [name for name in nodes if not insufficient_resources(info, diagnosis.cache.nodes[name])[1]]
+        if not nodes or (rule == Rule.EXISTING_ANTI_AFFINITY and Rule.ANTI_AFFINITY in unmet):
+            continue
+        reference = reference_of(inputs, PodSource(pod.field_at(), pod.obj), outcome)
+        if rule == Rule.TOLERATION:
+            is_relevant = not outcome.passed or unmet.isdisjoint({Rule.NODE_AFFINITY, Rule.VOLUME_NODE})
+            clauses += tainted(view, pod, outcome, nodes if is_relevant else [], reference)
+        elif rule == Rule.REQUEST and not outcome.passed:
+            clauses += insufficient_resource(view, pod, diagnosis, outcome, reference)
+        else:
+            clauses.append(_clause(view, pod, outcome, nodes, reference))
+    lost, rollout = list(lost_nodes(view, info, diagnosis)), list(blocked_rollout(view, info, diagnosis))
+    if lost or (rollout and Rule.REQUEST not in unmet):  # the Pod's rules are sound
+        clauses = [each._replace(mismatch=each.mismatch and each.mismatch._replace(advice="")) for each in clauses]
+    return [*lost, *rollout, *clauses]
+
+
+def _clause(view: View, pod: Subject, outcome: Outcome, nodes: list[str], reference: Reference | None) -> Clause:
+    check, checks = outcome.check, [outcome.checks[name] for name in nodes]
+    own = pod.field_at(*check.path)
+    fields = [field for each in checks for field in each.fields or each.found]
+    names = {"nodes": short_list(nodes), "pods": short_list(sorted({each.name for each in fields}))}
+    text = tr(TEXTS[check.rule], subject=pod.first, desired=check.desired, key=check.key, **names)
+    fields += [own, *replica_fields(view, [own, *fields] if check.rule in CROWDING else [])]
+    clause = fails(text, pod.address, ".".join(map(str, check.path[:2])), fields=fields)
+    if outcome.passed or check.rule not in ADVICE:
+        return clause
+    found = "" if check.rule in CROWDING else _nearest(view, check, reference)
+    if found:
+        clause = clause._replace(text=f"{clause.text} {tr('Found instead: {values}.', values=found)}")
+    if check.rule == Rule.VOLUME_NODE:
+        own = Field(VOLUMES, "", check.key, ("spec", "nodeAffinity"))
+    elif check.rule == Rule.EXISTING_ANTI_AFFINITY:
+        own = fields[0]
+    return with_field(view, clause, own, check.desired, found, tr(ADVICE[check.rule]), reference)
+
+
+def _nearest(view: View, check: Check, reference: Reference | None) -> str:
+    """Return the other values of the required labels, or else the node label with the most similar spelling."""
+    values = {each.value for each in (reference or check).found} - {"", check.desired}
+    if values or check.rule == Rule.AFFINITY:
+        return short_list(sorted(values), FOUND_MAX)
+    labels = {f"{key}={value}" for node in view.objects.all("nodes") for key, value in labels_of(node).items()}
+    return "".join(get_close_matches(check.desired, labels, n=1, cutoff=0.7))
+
+
+def tainted(
+    view: View, pod: Subject, outcome: Outcome, nodes: list[str], reference: Reference | None
+) -> Iterator[Clause]:
+    """Yield each untolerated taint. That of the control plane is a mistake only if the Pod has no other node."""
+    groups, own = group_by(nodes, lambda name: outcome.checks[name].key), pod.field_at("spec", "tolerations")
+    for key, names in sorted(groups.items(), key=lambda each: each[0] not in TAINTS):
+        taint = outcome.checks[names[0]].found[0].value
+        text = tr(TAINTS.get(key, OTHER_TAINT), nodes=short_list(names), key=taint, object=pod.it)
+        fields = [field for name in names for field in outcome.checks[name].fields]
+        clause = fails(text, f"node/{names[0]}", TAINTED, fields=fields)
+        if key not in TAINTS and (key != ROLE_LABEL or (len(groups) == 1 and not outcome.passed)):
+            written = ", ".join(each for each in outcome.check.desired.split(", ") if each.split(":")[0] not in TAINTS)
+            advice = tr("Add a toleration with the taint's key, value and effect, or remove the taint.")
+            if written:
+                clause = clause._replace(text=f"{clause.text} {tr('It tolerates only {taints}.', taints=written)}")
+            clause = with_field(view, clause, own, written, taint, advice, None if outcome.passed else reference)
+        yield clause

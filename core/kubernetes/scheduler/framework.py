@@ -11,9 +11,9 @@ expensive. PreBind and Bind, which call the API server, are coroutines. Permit c
 scheduling.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from enum import StrEnum
+from enum import StrEnum, auto
 from functools import partial
 from typing import Any, ClassVar
 
@@ -21,8 +21,27 @@ from core.kubernetes.client import Client
 from core.kubernetes.scheduler.events import Interest
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo
+from core.lib.kube.checks import Check
 
 SCORE_MAX = 100
+REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+
+
+class Rule(StrEnum):
+    """What a Filter plugin checks. A diagnosis applies the rules in this order."""
+
+    NODE_AFFINITY = auto()
+    VOLUME_NODE = auto()
+    TOLERATION = auto()
+    TOPOLOGY_LABEL = auto()
+    AFFINITY = auto()
+    ANTI_AFFINITY = auto()
+    EXISTING_ANTI_AFFINITY = auto()
+    HOST_PORT = auto()
+    EXCLUSIVE_CLAIM = auto()
+    REQUEST = auto()
+    SPREAD = auto()
+    OTHER = auto()
 
 
 class Code(StrEnum):
@@ -106,6 +125,10 @@ class Filter(Plugin):
     def filter_for(self, state: CycleState, pod: PodInfo) -> Callable[[NodeInfo], Status | None]:
         """Return `filter` as a function of the node alone. Override this to reuse the results of earlier cycles."""
         return partial(self.filter, state, pod)
+
+    def checks(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Iterable[Check]:
+        """Return the fields that `filter` compares. If none of them explains a rejection, a diagnosis quotes it."""
+        return ()
 
 
 class PostFilter(Plugin):

@@ -29,10 +29,3 @@ def node_count_of(message: str) -> int:
     """Return N from the message `0/N nodes are available`, or 0 for any other message."""
     found = re.match(r"0/(\d{1,9}) nodes are available", message)
     return int(found[1]) if found else 0
-
-
-def reasons_of(message: str) -> dict[str, int]:
-    """Parse a FailedScheduling message into its reasons, each with its number of nodes."""
-    listed = re.match(r"\d+/\d+ nodes are available: (\d.+?)\.(?: |$)", message)
-    found = re.findall(r"(\d+) (.+?)(?=, \d+ |$)", listed[1]) if listed else ()
-    return {reason: int(count) for count, reason in found}

@@ -10,6 +10,7 @@ from typing import Any
 
 import orjson
 
+from core.lib.kube.checks import LABELS, Check, Field, Path, labels_field
 from core.lib.kube.objects import Obj, labels_of
 from core.lib.kube.remembering import remembered
 from core.lib.kube.selectors import COMPARING, Labels, LabelTest, requirement
@@ -73,3 +74,22 @@ def is_wanted_node(spec: Obj, node: Obj) -> bool:
     return required is None or any(
         term.matches(labels, node["metadata"]["name"]) for term in node_terms(required["nodeSelectorTerms"])
     )
+
+
+def node_check(rule: str, path: Path, terms: list[Obj], node: Obj) -> Check:
+    """Compare a node with the terms of a node selector. The check finds the labels that they ask about, or the name."""
+    name = node["metadata"]["name"]
+    requirements = [[*(term.get("matchExpressions") or ()), *(term.get("matchFields") or ())] for term in terms]
+    desired = " | ".join(",".join(map(_requirement_text, term)) for term in requirements)
+    keys = sorted({each.get("key", "") for term in requirements for each in term})
+    found = Field.of("nodes", node, (), name) if keys == ["metadata.name"] else labels_field("nodes", node, keys)
+    is_met = any(term.matches(labels_of(node), name) for term in node_terms(terms))
+    labels = tuple(Field.of("nodes", node, (*LABELS, key)) for key in keys)
+    return Check(rule, path, desired, (found,), is_met, fields=labels)
+
+
+def _requirement_text(requirement: Obj) -> str:
+    key, operator, values = requirement.get("key"), requirement.get("operator"), requirement.get("values") or []
+    if operator == "In" and len(values) == 1:
+        return f"{key}={values[0]}"
+    return f"{key} {operator} ({','.join(values)})".removesuffix(" ()")

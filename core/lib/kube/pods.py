@@ -5,6 +5,7 @@ Reference: kubernetes `pkg/api/v1/pod`, component-helpers `resource/helpers.go`,
 
 from collections.abc import Iterator
 
+from core.lib.kube.checks import Path
 from core.lib.kube.objects import Obj, annotations_of, condition, controller_of, is_true, key_of, labels_of
 from core.lib.kube.quantities import Amounts, amounts, compare, counts, increase, write_like
 from core.lib.kube.wellknown import CONFIG_HASH, MIRROR
@@ -99,6 +100,13 @@ def containers_of(spec: Obj) -> Iterator[Obj]:
     """Init containers, then containers."""
     yield from spec.get("initContainers") or ()
     yield from spec.get("containers") or ()
+
+
+def container_paths(spec: Obj) -> Iterator[tuple[Path, Obj]]:
+    """Yield the same containers, each with its path in the Pod."""
+    for group in ("initContainers", "containers"):
+        for index, container in enumerate(spec.get(group) or ()):
+            yield ("spec", group, index), container
 
 
 def is_sidecar(container: Obj) -> bool:

@@ -76,3 +76,18 @@ def set_selector(wanted: Labels) -> LabelTest:
 def matches(selector: Mapping[str, Any] | None, labels: Labels) -> bool:
     """Whether a LabelSelector object selects `labels`."""
     return object_selector(selector)(labels)
+
+
+def selector_text(selector: Mapping[str, Any] | None) -> str:
+    """A label selector as one line, as `kubectl get` prints it, ordered by key: `a=1,b in (x,y),!c`."""
+    parts = [f"{key}={value}" for key, value in sorted(((selector or {}).get("matchLabels") or {}).items())]
+    for rule in (selector or {}).get("matchExpressions") or ():
+        key, values = rule["key"], ",".join(sorted(rule.get("values") or ()))
+        match rule["operator"]:
+            case "Exists":
+                parts.append(key)
+            case "DoesNotExist":
+                parts.append(f"!{key}")
+            case operator:
+                parts.append(f"{key} {operator.lower()} ({values})")
+    return ",".join(sorted(parts, key=lambda part: part.lstrip("!").replace("=", " ").partition(" ")[0])) or "<none>"

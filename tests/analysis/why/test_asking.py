@@ -13,7 +13,6 @@ from core.analysis.why.questions import QUESTIONS
 from core.analysis.why.rollout import LOOPS as KEPT_UP
 from core.analysis.why.subjects import UnknownSubject, named
 from core.analysis.why.text_output import as_text
-from core.kubernetes.scheduler.messages import fit_error, reasons_of
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import REGISTRY
@@ -114,12 +113,6 @@ def test_terminal_has_a_line_for_each_clause_and_each_proof() -> None:
     ]
     assert lines[-1].startswith("  → In ")
     assert as_text("etcd", ask(moment, "etcd/")) == "etcd: nothing is pending or failing"
-
-
-def test_reasons_of_the_scheduler_are_read_as_they_were_written() -> None:
-    reasons = {"Insufficient cpu": 3, "node(s) had untolerated taint {node.kubernetes.io/unreachable: }": 12}
-    assert reasons_of(f"{fit_error(15, reasons)} preemption: 0/15 nodes are available: 15 Not helpful.") == reasons
-    assert reasons_of("0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims.") == {}
 
 
 def test_questions_are_about_things_that_exist() -> None:

@@ -8,11 +8,12 @@ from core.analysis.why.chains import ask
 from core.journal.events import BackedOff, Decided, Intervened
 from core.lib.kube.objects import Obj
 from core.lib.kube.taints import DISK_PRESSURE, UNREACHABLE
+from core.lib.kube.wellknown import HOSTNAME, ZONE
 from tests.support.analysis.why.asked import asked
 from tests.support.analysis.why.phrases import expected_phrases
 from tests.support.builders import PodBuilder, make_node, make_pod
-from tests.support.volumes import claiming, make_claim, make_class
-from tests.support.web.dashboard.scene import NOW, past, scene
+from tests.support.volumes import claiming, make_claim, make_class, make_volume
+from tests.support.web.dashboard.scene import NOW, past, scene, stamp
 
 POD = "pod/default/web"
 
@@ -62,19 +63,19 @@ PENDING: dict[str, tuple[list[Obj], dict[str, Any], tuple[str, ...], str]] = {
     "what there is by now": (
         [tried(make_pod("web").asks(cpu="2"), "1 Insufficient cpu"), NODE],
         {},
-        ("It requests 2 CPU; no node had that much free at the last attempt, but worker-1 does now.",),
+        ("No node was suitable at the last attempt, but worker-1 is now.",),
         "waits",
     ),
     "without a node": (
-        [tried(make_pod("web").asks(cpu="2"), "1 Insufficient cpu")],
+        [tried(make_pod("web"))],
         {},
-        ("but the cluster has no nodes",),
+        ("The scheduler found no suitable node: 0/0 nodes are available",),
         "fails",
     ),
     "by a label": (
         [tried(make_pod("web").selects(disk="ssd"), "1 node(s) didn't match Pod's node affinity/selector"), NODE],
         {},
-        ("It requires a node with disk=ssd, and no node matches.",),
+        ("It requires a node with disk=ssd, which rules out worker-1.",),
         "fails",
     ),
     "by a taint of its own": (
@@ -83,7 +84,7 @@ PENDING: dict[str, tuple[list[Obj], dict[str, Any], tuple[str, ...], str]] = {
             make_node("worker-1").taint("team", "a").obj(),
         ],
         {},
-        ("The taint team keeps it off worker-1: the Pod has no matching toleration.",),
+        ("The taint team=a:NoSchedule keeps it off worker-1: the Pod has no matching toleration.",),
         "fails",
     ),
     "by a dead node": (
@@ -108,54 +109,6 @@ PENDING: dict[str, tuple[list[Obj], dict[str, Any], tuple[str, ...], str]] = {
         ],
         {},
         ("New Pods cannot be scheduled on worker-1: disk pressure.",),
-        "fails",
-    ),
-    "by a port": (
-        [tried(make_pod("web").host_port(80), "1 node(s) didn't have free ports for the requested pod ports"), NODE],
-        {},
-        ("It needs host port 80, which another Pod already uses.",),
-        "fails",
-    ),
-    "by numbers": (
-        [tried(make_pod("web"), "1 Too many pods"), NODE],
-        {},
-        ("Nodes have reached their maximum number of Pods.",),
-        "fails",
-    ),
-    "by its neighbours": (
-        [tried(make_pod("web"), "1 node(s) didn't match pod anti-affinity rules"), NODE],
-        {},
-        ("It has an anti-affinity to Pods that run on all the remaining nodes.",),
-        "fails",
-    ),
-    "by its friends": (
-        [tried(make_pod("web"), "1 node(s) didn't match pod affinity rules"), NODE],
-        {},
-        ("It has an affinity to Pods that run on none of the remaining nodes.",),
-        "fails",
-    ),
-    "by rules of others": (
-        [tried(make_pod("web"), "1 node(s) didn't satisfy existing pods anti-affinity rules"), NODE],
-        {},
-        ("It is kept off the remaining nodes by the anti-affinity of Pods that run there.",),
-        "fails",
-    ),
-    "by spreading": (
-        [tried(make_pod("web").spread("zone"), "1 node(s) didn't match pod topology spread constraints"), NODE],
-        {},
-        ("It would violate its topology spread constraint on zone.",),
-        "fails",
-    ),
-    "by its data": (
-        [tried(make_pod("web"), "1 node(s) didn't match PersistentVolume's node affinity"), NODE],
-        {},
-        ("It uses a volume whose node affinity excludes the remaining nodes.",),
-        "fails",
-    ),
-    "by what is rare": (
-        [tried(make_pod("web"), "1 node(s) had no available volume zone"), NODE],
-        {},
-        ("1 node is not suitable: had no available volume zone.",),
         "fails",
     ),
     "to make room": (
@@ -214,12 +167,6 @@ PENDING: dict[str, tuple[list[Obj], dict[str, Any], tuple[str, ...], str]] = {
         ("It needs the PersistentVolumeClaim data, which is not bound yet.", "Its StorageClass fast does not exist"),
         "fails",
     ),
-    "in words we do not know": (
-        [tried(make_pod("web")), NODE],
-        {},
-        ("The scheduler found no suitable node: 0/0 nodes are available",),
-        "fails",
-    ),
 }
 
 TAINTS = {
@@ -251,6 +198,102 @@ def test_pending_pod_says_what_it_needs(
     assert worst == verdict
 
 
+def web():
+    return make_pod("web").label("app", "web")
+
+
+def other():
+    return make_pod("other").label("app", "web").on("worker-1")
+
+
+def bound(mode="ReadWriteOnce", **meta):
+    return make_claim(
+        mode=mode, volumeName="disk", meta={"annotations": {"pv.kubernetes.io/bind-completed": "yes"}} | meta
+    )
+
+
+ZONAL = make_volume() | {"metadata": {"name": "disk", "labels": {ZONE: "b"}}}
+RULES = {
+    "port": (
+        web().host_port(80),
+        [other().host_port(80).obj(), NODE],
+        "It needs host port 80/TCP, which is in use on worker-1 by other.",
+    ),
+    "slots": (web(), [make_node().offers(pods="0").obj()], "Nodes have reached their maximum number of Pods."),
+    "anti-affinity": (
+        web().apart(HOSTNAME, app="web"),
+        [other().obj(), NODE],
+        "It has an anti-affinity to Pods with app=web by kubernetes.io/hostname, which rules out worker-1. See",
+        "Run fewer replicas, add nodes, or relax the rule",
+    ),
+    "affinity": (
+        web().near(HOSTNAME, app="wbe"),
+        [other().obj(), NODE],
+        "has an affinity to Pods with app=wbe, but none shares its",
+        "Found instead: app=web",
+    ),
+    "topology key": (
+        web().near("host", app="web"),
+        [other().obj(), NODE],
+        "topologyKey host, but these nodes lack the",
+    ),
+    "rule of others": (
+        web(),
+        [other().apart(HOSTNAME, app="web").obj(), NODE],
+        "It is kept off worker-1 by the anti-affinity of other.",
+        "replace the running Pods that have this rule",
+    ),
+    "spread": (
+        web().spread(HOSTNAME),
+        [other().obj(), NODE, make_node("worker-2").cordoned().obj()],
+        "worker-2: cordoned",
+        "Pods per domain: worker-2=0, worker-1=1",
+        "Add nodes to the emptiest domain",
+    ),
+    "spelling": (
+        web().selects(disktype="ssd"),
+        [make_node().label("disk-type", "ssd").obj()],
+        "instead: disk-type=ssd",
+    ),
+    "toleration": (
+        web().tolerates("team", "Equal", "b"),
+        [make_node().taint("team", "a").obj()],
+        "tolerates only team=b",
+    ),
+    "two resources": (
+        web().asks(cpu="2", memory="2Gi"),
+        [make_node("a").offers(memory="1Gi").obj(), other().asks(cpu="3").obj(), NODE],
+        "cpu=2, which is more than is free on worker-1",
+        "no eligible node has more than 1Gi free",
+    ),
+    "exclusive claim": (
+        claiming(web()),
+        [claiming(other()).obj(), NODE, bound("ReadWriteOncePod"), make_volume()],
+        "needs the ReadWriteOncePod claim data, which other already uses",
+        "Give each Pod its own claim",
+    ),
+    "deleted claim": (claiming(web()), [NODE, bound(deletionTimestamp=stamp(5))], "data is being deleted"),
+    "other plugin": (
+        claiming(web()),
+        [make_node().zone("a").obj(), bound(), ZONAL],
+        "The scheduler rules out node-1: node(s) had no available volume zone",
+    ),
+}
+
+
+@pytest.mark.parametrize("name", RULES)
+def test_the_plugins_give_the_reason_whatever_the_message_says(name):
+    pod, objects, *parts = RULES[name]
+    chain = ask(scene(tried(pod), *objects), POD)
+    assert [part for part in parts if part not in str(chain)] == [], [each.text for each in chain.clauses]
+
+
+def test_a_cordon_does_not_decide_for_a_pod_that_is_too_large():
+    nodes = NODE, make_node("worker-2").cordoned().obj()
+    chain = ask(scene(tried(web().asks(cpu="64"), "1 node(s) were unschedulable"), *nodes), POD)
+    assert [field.path[-2:] for each in chain.clauses for field in each.fields] == [("requests", "cpu")]
+
+
 def test_claim_that_waits_for_the_pod_is_no_reason() -> None:
     """The scheduler has to choose first, so the reason is with the nodes."""
     waiting = make_claim(storageClassName="standard"), make_class("standard", "WaitForFirstConsumer")
@@ -268,7 +311,7 @@ def test_pod_whose_node_affinity_matches_no_node_says_so() -> None:
     required = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": terms}}
     pod["spec"]["affinity"] = {"nodeAffinity": required}
     text, _ = asked(scene(pod, NODE), POD)
-    assert "It requires a node with disk Exists, and no node matches." in text
+    assert "It requires a node with disk Exists, which rules out worker-1." in text
 
 
 @pytest.mark.parametrize("message", ["no nodes available to schedule pods", "binding rejected", "1/x"])
@@ -282,7 +325,4 @@ def test_a_message_without_a_number_of_nodes_is_quoted(message):
 __all__ = ["expected_phrases"]  # a fixture
 PHRASES = {
     "test_pending_pod_says_what_it_needs[for another scheduler]": ["Remove schedulerName, or run that scheduler."],
-    "test_pending_pod_says_what_it_needs[by spreading]": [
-        "Raise maxSkew, add nodes, or set whenUnsatisfiable to ScheduleAnyway."
-    ],
 }

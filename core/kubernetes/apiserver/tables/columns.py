@@ -4,12 +4,13 @@ A column is a row of data with one function, so that a resource's table is a tup
 priority 1 are those that `kubectl get -o wide` adds.
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Any
 
 from core.kubernetes.apiserver.tables.durations import since
 from core.lib.kube.objects import Obj
+from core.lib.kube.selectors import selector_text as selector_text
 
 NONE = "<none>"
 UNSET = "<unset>"
@@ -92,24 +93,6 @@ def first_of(values: list[str], limit: int = 3, separator: str = ",") -> str:
 def labels_text(labels: Any) -> str:
     """A map of labels as `a=1,b=2`."""
     return joined(f"{key}={value}" for key, value in sorted(labels.items())) if labels else NONE
-
-
-OPERATORS = {"In": "in", "NotIn": "notin"}
-
-
-def selector_text(selector: Mapping[str, Any] | None) -> str:
-    """A label selector as one line, as `kubectl get` prints it, ordered by key: `a=1,b in (x,y),!c`."""
-    parts = [f"{key}={value}" for key, value in sorted(at(selector, "matchLabels", default={}).items())]
-    for rule in at(selector, "matchExpressions", default=()):
-        key, values = rule["key"], ",".join(sorted(rule.get("values") or ()))
-        match rule["operator"]:
-            case "Exists":
-                parts.append(key)
-            case "DoesNotExist":
-                parts.append(f"!{key}")
-            case operator:
-                parts.append(f"{key} {OPERATORS[operator]} ({values})")
-    return joined(sorted(parts, key=lambda part: part.lstrip("!").replace("=", " ").partition(" ")[0]))
 
 
 NAME = Column("Name", field("metadata", "name"), format="name", description="Name must be unique within a namespace.")

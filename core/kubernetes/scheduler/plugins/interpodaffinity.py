@@ -8,12 +8,14 @@ Upstream: `pkg/scheduler/framework/plugins/interpodaffinity`. Ours reads cached 
 the terms of existing Pods once for each template.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import islice
 
 from core.kubernetes.scheduler.affinity import EVERYTHING, AffinityTerm, Selector
 from core.kubernetes.scheduler.events import ASSIGNED_POD, NODE, THIS_POD, Action, Interest
 from core.kubernetes.scheduler.framework import (
+    REQUIRED,
     SCORE_MAX,
     SKIP,
     Code,
@@ -21,12 +23,17 @@ from core.kubernetes.scheduler.framework import (
     Filter,
     PreFilter,
     PreScore,
+    Rule,
     Score,
     Status,
 )
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo
+from core.lib.kube.checks import FOUND_MAX, LABELS, Check, Field, pod_labels
+from core.lib.kube.pods import node_of
+from core.lib.kube.selectors import selector_text
+from core.lib.kube.wellknown import HOSTNAME
 
 ERR_REASON_EXISTING_ANTI_AFFINITY = "node(s) didn't satisfy existing pods anti-affinity rules"
 ERR_REASON_AFFINITY = "node(s) didn't match pod affinity rules"
@@ -91,6 +98,40 @@ class InterPodAffinity(PreFilter, Filter, PreScore, Score):
         if any(labels.get(key) == value for key, value in counts.forbidden):
             return self.EXISTING
         return None
+
+    def checks(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Iterator[Check]:
+        """Run the filter for each term alone, and find the Pods in the node's domain that the term concerns."""
+        counts: PreFilterState = state.data[self.name]
+        for index, entry in enumerate(counts.affinity):
+            yield self._check(pod, node, index, PreFilterState(affinity=[entry], is_first=counts.is_first))
+        if node_of(pod.pod):
+            counts = PreFilterState(anti_affinity=[(term, {}) for term, _ in counts.anti_affinity])
+        for index, entry in enumerate(counts.anti_affinity):
+            yield self._check(pod, node, index, PreFilterState(anti_affinity=[entry]))
+        for key, _ in sorted(counts.forbidden & node.labels.items()):
+            terms = (
+                Field.of("pods", other.pod, ("spec", "affinity", "podAntiAffinity", REQUIRED, index))
+                for other in self._neighbors(node, key)
+                for index, term in enumerate(other.affinity.anti_required if other.affinity else ())
+                if term.topology_key == key and self._matches(term, pod)
+            )
+            yield Check(Rule.EXISTING_ANTI_AFFINITY, LABELS, key, tuple(islice(terms, FOUND_MAX)), key=key)
+
+    def _check(self, pod: PodInfo, node: NodeInfo, index: int, alone: PreFilterState) -> Check:
+        ((term, values),) = alone.affinity or alone.anti_affinity
+        rule, name = (Rule.AFFINITY, "podAffinity") if alone.affinity else (Rule.ANTI_AFFINITY, "podAntiAffinity")
+        key, path = term.topology_key, ("spec", "affinity", name, REQUIRED, index)
+        is_met = self.filter(CycleState({self.name: alone}), pod, node) is None
+        if not is_met and key not in node.labels:
+            return Check(Rule.TOPOLOGY_LABEL, path, key, (Field("nodes", "", node.name, (*LABELS, key)),))
+        selector = pod.spec["affinity"][name][REQUIRED][index].get("labelSelector") or {}
+        pods = (each.pod for each in self._neighbors(node, key) if self._matches(term, each))
+        found = pod_labels(islice(pods, min(values.get(node.labels.get(key, ""), 0), FOUND_MAX)), selector)
+        return Check(rule, path, selector_text(selector), found, is_met, key)
+
+    def _neighbors(self, node: NodeInfo, key: str) -> Iterator[PodInfo]:
+        nodes = [node] if key == HOSTNAME else self.handle.cache.order
+        return (pod for each in nodes if each.labels.get(key) == node.labels.get(key) for pod in each.pods.values())
 
     def pre_score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Status | None:
         """Sum the affinity weights of the incoming Pod and of existing Pods for each topology domain."""

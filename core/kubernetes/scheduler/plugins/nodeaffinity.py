@@ -3,16 +3,18 @@
 Upstream: `pkg/scheduler/framework/plugins/nodeaffinity`. Ours has no `addedAffinity` argument.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from core.kubernetes.scheduler.events import NODE, THIS_POD, Action, ClusterEvent, Interest
 from core.kubernetes.scheduler.framework import (
+    REQUIRED,
     SKIP,
     Code,
     CycleState,
     Filter,
     PreFilter,
     PreScore,
+    Rule,
     Score,
     Status,
     default_normalize_score,
@@ -20,6 +22,8 @@ from core.kubernetes.scheduler.framework import (
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo
+from core.lib.kube.checks import Check
+from core.lib.kube.nodeselectors import node_check
 from core.lib.kube.objects import labels_of
 
 ERR_REASON_POD = "node(s) didn't match Pod's node affinity/selector"
@@ -63,6 +67,15 @@ class NodeAffinity(PreFilter, Filter, PreScore, Score):
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
         """Reject a node unless it matches the Pod's `nodeSelector` and one of its required affinity terms."""
         return None if is_matched(pod, node.labels, node.name) else self.REJECTED
+
+    def checks(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Iterator[Check]:
+        """Compare the node with the `nodeSelector`, and with the required terms."""
+        if labels := [{"key": key, "operator": "In", "values": [value]} for key, value in pod.node_selector]:
+            terms = [{"matchExpressions": labels}]
+            yield node_check(Rule.NODE_AFFINITY, ("spec", "nodeSelector"), terms, node.node or {})
+        if pod.node_required is not None:
+            terms = pod.spec["affinity"]["nodeAffinity"][REQUIRED]["nodeSelectorTerms"]
+            yield node_check(Rule.NODE_AFFINITY, ("spec", "affinity", "nodeAffinity"), terms, node.node or {})
 
     def pre_score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Status | None:
         """Skip scoring if the Pod has no preferred node affinity."""

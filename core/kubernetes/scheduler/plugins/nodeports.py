@@ -4,13 +4,16 @@ Upstream: `pkg/scheduler/framework/plugins/nodeports`. Our queueing hint compare
 and addresses.
 """
 
+from collections.abc import Iterator
+
 from core.kubernetes.scheduler.events import ASSIGNED_POD, NODE, Action, ClusterEvent, Interest
-from core.kubernetes.scheduler.framework import SKIP, Code, CycleState, Filter, PreFilter, Status
+from core.kubernetes.scheduler.framework import SKIP, Code, CycleState, Filter, PreFilter, Rule, Status
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo
+from core.lib.kube.checks import Check, Field
 from core.lib.kube.objects import Obj
-from core.lib.kube.pods import host_ports
+from core.lib.kube.pods import container_paths, host_ports
 
 ERR_REASON = "node(s) didn't have free ports for the requested pod ports"
 
@@ -40,3 +43,15 @@ class NodePorts(PreFilter, Filter):
         if any(node.has_conflict(*port) for port in pod.host_ports):
             return self.REJECTED
         return None
+
+    def checks(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Iterator[Check]:
+        """Yield the first host port that is in use, with the Pods that have it."""
+        for _, protocol, port in [each for each in pod.host_ports if node.has_conflict(*each)][:1]:
+            users = tuple(field for other in node.pods.values() for field in _port_fields(other, port))
+            yield Check(Rule.HOST_PORT, next(_port_fields(pod, port)).path, f"{port}/{protocol}", users)
+
+
+def _port_fields(pod: PodInfo, port: int) -> Iterator[Field]:
+    for path, container in container_paths(pod.spec):
+        if any(each.get("hostPort") == port for each in container.get("ports") or ()):
+            yield Field.of("pods", pod.pod, (*path, "ports"), str(port))

@@ -8,15 +8,19 @@ Upstream: `pkg/scheduler/framework/plugins/noderesources`. Ours has no MostAlloc
 strategy.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from decimal import Decimal
+from functools import lru_cache
 
 from core.kubernetes.scheduler.events import ASSIGNED_POD, NODE, THIS_POD, Action, ClusterEvent, Interest
-from core.kubernetes.scheduler.framework import SCORE_MAX, SKIP, Code, CycleState, Filter, PreScore, Score, Status
+from core.kubernetes.scheduler.framework import SCORE_MAX, SKIP, Code, CycleState, Filter, PreScore, Rule, Score, Status
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo
-from core.kubernetes.scheduler.resources import CPU, MEMORY
-from core.lib.kube.quantities import counts
+from core.kubernetes.scheduler.resources import CPU, MEMORY, PODS
+from core.lib.kube.checks import Check, Field, Path
+from core.lib.kube.pods import container_paths, node_of
+from core.lib.kube.quantities import counts, parse, write, write_size
 
 TOO_MANY_PODS = "Too many pods"
 INSUFFICIENT = "Insufficient {resource}"
@@ -34,6 +38,19 @@ def insufficient_resources(pod: PodInfo, node: NodeInfo) -> tuple[list[str], boo
             reasons.append(INSUFFICIENT.format(resource=resource))
             unresolvable = unresolvable or request > capacity
     return reasons, unresolvable
+
+
+def request_paths(pod: PodInfo, resource: str) -> list[Path]:
+    """Return the fields in which a Pod requests a resource, starting with the largest request."""
+    places = (*container_paths(pod.spec), (("spec",), pod.spec))
+    requests = {path: ((each.get("resources") or {}).get("requests") or {}).get(resource) for path, each in places}
+    paths = sorted(filter(requests.get, requests), key=lambda path: -parse(requests[path] or "0"))
+    return [(*path, "resources", "requests", resource) for path in paths]
+
+
+@lru_cache(maxsize=1024)
+def _quantity(resource: str, amount: int) -> str:
+    return write(Decimal(amount) / 1000) if resource == "cpu" else write_size(amount)
 
 
 def _could_fit(pod: PodInfo, event: ClusterEvent) -> bool:
@@ -64,6 +81,19 @@ class NodeResourcesFit(Filter, Score):
     def filter_for(self, state: CycleState, pod: PodInfo) -> Callable[[NodeInfo], Status | None]:
         """Return the filter with its results cached by node, and shared among Pods with the same requests."""
         return self.handle.cache.memo.memoize((self.name, *pod.demand.amounts.items()), super().filter_for(state, pod))
+
+    def checks(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Iterator[Check]:
+        """Compare each request with what is free. For a Pod on the node, the check finds the allocatable amount."""
+        reasons, _ = insufficient_resources(pod, node)
+        if TOO_MANY_PODS in reasons:
+            limit = Field("nodes", "", node.name, ("status", "allocatable", PODS), "0")
+            yield Check(Rule.REQUEST, ("spec",), "1", (limit,), key=PODS)
+        for name, amount in pod.demand.amounts.items():
+            free = node.allocatable.get(name, 0) - (0 if node_of(pod.pod) else node.requested.get(name, 0))
+            found = Field("nodes", "", node.name, ("status", "allocatable", name), _quantity(name, max(free, 0)))
+            path = next(iter(request_paths(pod, name)), ("spec",))
+            is_met = INSUFFICIENT.format(resource=name) not in reasons
+            yield Check(Rule.REQUEST, path, _quantity(name, amount), (found,), is_met, name)
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
         """Score each node with the LeastAllocated strategy, with equal weights for CPU and memory."""

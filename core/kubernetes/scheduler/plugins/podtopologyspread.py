@@ -9,7 +9,7 @@ default constraints cannot be configured.
 """
 
 import math
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -23,6 +23,7 @@ from core.kubernetes.scheduler.framework import (
     Filter,
     PreFilter,
     PreScore,
+    Rule,
     Score,
     Status,
 )
@@ -30,6 +31,7 @@ from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.plugins.nodeaffinity import is_matched
 from core.kubernetes.scheduler.podinfo import PodInfo
+from core.lib.kube.checks import FOUND_MAX, LABELS, Check, Field
 from core.lib.kube.taints import first_untolerated
 from core.lib.kube.wellknown import HOSTNAME, ZONE
 
@@ -113,6 +115,20 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
             if spread.values.get(value, 0) + spread.adds - spread.least > spread.constraint.max_skew:
                 return self.SKEWED
         return None
+
+    def checks(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Iterator[Check]:
+        """Run the filter for each constraint alone. A skewed one reports the Pods per domain, the emptiest first."""
+        for spread in state.data[self.name]:
+            key, path = spread.constraint.key, ("spec", "topologySpreadConstraints")
+            status = self.filter(CycleState({self.name: [spread]}), pod, node)
+            found = (Field("nodes", "", node.name, (*LABELS, key)),)
+            if status is self.UNLABELLED:
+                yield Check(Rule.TOPOLOGY_LABEL, path, key, found)
+            elif status:
+                domains = sorted(spread.values, key=spread.values.get)[:FOUND_MAX]
+                counts = ", ".join(f"{name}={spread.values[name]}" for name in domains)
+                limits = f"maxSkew={spread.constraint.max_skew}, minDomains={spread.constraint.min_domains}"
+                yield Check(Rule.SPREAD, path, f"{counts} ({limits})", found, key=key)
 
     def pre_score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Status | None:
         """Count the matching Pods by domain, for each ScheduleAnyway constraint or default constraint."""

@@ -7,7 +7,7 @@ Upstream: `pkg/scheduler/framework/plugins/tainttoleration`. Ours skips scoring 
 PreferNoSchedule taint.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from core.kubernetes.scheduler.events import NODE, THIS_POD, Action, ClusterEvent, Interest
 from core.kubernetes.scheduler.framework import (
@@ -16,13 +16,17 @@ from core.kubernetes.scheduler.framework import (
     CycleState,
     Filter,
     PreScore,
+    Rule,
     Score,
     Status,
     default_normalize_score,
 )
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
+from core.kubernetes.scheduler.plugins.nodeunschedulable import TAINT
 from core.kubernetes.scheduler.podinfo import PodInfo
+from core.lib.kube.checks import Check, Field
+from core.lib.kube.objects import Obj
 from core.lib.kube.taints import PREFER_NO_SCHEDULE, first_untolerated, tolerates
 
 UNTOLERATED = "node(s) had untolerated taint {{{key}: {value}}}"
@@ -52,6 +56,16 @@ class TaintToleration(Filter, PreScore, Score):
         reason = UNTOLERATED.format(key=taint["key"], value=taint.get("value") or "")
         return Status(Code.UNRESOLVABLE, (reason,), self.name)
 
+    def checks(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Iterator[Check]:
+        """Yield the first untolerated taint, or else all taints. A cordon counts before its taint is set."""
+        taints = node.hard_taints or ((TAINT,) if node.unschedulable else ())
+        taint = first_untolerated(taints, pod.tolerations) or {}
+        if text := ", ".join(map(_taint_text, [taint] if taint else taints)):
+            found = Field("nodes", "", node.name, ("spec", "taints"), text)
+            fields = found, found._replace(path=("spec", "unschedulable"))
+            desired, key = ", ".join(map(_taint_text, pod.tolerations)), taint.get("key", "")
+            yield Check(Rule.TOLERATION, ("spec", "tolerations"), desired, (found,), not taint, key, fields)
+
     def pre_score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Status | None:
         """Skip scoring if no node has a PreferNoSchedule taint."""
         return None if any(node.soft_taints for node in nodes) else SKIP
@@ -69,3 +83,8 @@ class TaintToleration(Filter, PreScore, Score):
     def normalize(self, state: CycleState, nodes: Sequence[NodeInfo], scores: list[int]) -> list[int]:
         """Invert the counts, so that a node without untolerated taints scores 100."""
         return default_normalize_score(scores, reverse=True)
+
+
+def _taint_text(taint: Obj) -> str:
+    name = f"{taint.get('key') or '*'}={taint.get('value') or ''}".removesuffix("=")
+    return f"{name}:{taint.get('effect') or ''}".removesuffix(":")

@@ -9,14 +9,27 @@ Upstream: `pkg/scheduler/framework/plugins/volumebinding`. Both keep the Pod ass
 Upstream waits in PreBind. Ours requeues the Pod until its claims are bound, and does not track storage capacity.
 """
 
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from core.kubernetes.client import Client
 from core.kubernetes.scheduler.events import NODE, VOLUME, Action, Interest
-from core.kubernetes.scheduler.framework import SKIP, Code, CycleState, Filter, PreBind, PreFilter, Reserve, Status
+from core.kubernetes.scheduler.framework import (
+    SKIP,
+    Code,
+    CycleState,
+    Filter,
+    PreBind,
+    PreFilter,
+    Reserve,
+    Rule,
+    Status,
+)
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo
+from core.lib.kube.checks import Check
+from core.lib.kube.nodeselectors import node_check
 from core.lib.kube.objects import Obj, annotations_of, is_deleting
 from core.lib.kube.storage import (
     CLAIMS,
@@ -122,6 +135,18 @@ class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
             elif not self._can_provision(claim, node):
                 return self._rejected(BIND_CONFLICT)
         return None
+
+    def checks(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Iterator[Check]:
+        """Compare a rejected node with the node affinity of each volume that the Pod has, or could get elsewhere."""
+        needs: PodVolumes = state.data[self.name]
+        if self.filter(state, pod, node) is None:
+            return
+        unmatched = (each for each in needs.waiting if each["metadata"]["name"] not in needs.found.get(node.name, ()))
+        for volume in (*needs.volumes, *(best_match(self.handle.every(VOLUMES), each) for each in unmatched)):
+            if volume and not is_reachable(volume, node.name, node.labels):
+                terms = volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"]
+                check = node_check(Rule.VOLUME_NODE, ("spec", "volumes"), terms, node.node or {})
+                yield check._replace(key=volume["metadata"]["name"])
 
     def reserve(self, state: CycleState, pod: PodInfo, node: str) -> Status | None:
         """Reserve the PersistentVolumes that were matched on `node`, so that no other Pod selects them."""

@@ -4,11 +4,14 @@ Upstream: `pkg/scheduler/framework/plugins/volumerestrictions`. Ours omits the c
 in-tree drivers, which are not simulated.
 """
 
+from collections.abc import Iterator
+
 from core.kubernetes.scheduler.events import ASSIGNED_POD, VOLUME, Action, Interest
-from core.kubernetes.scheduler.framework import SKIP, Code, CycleState, Filter, PreFilter, Status
+from core.kubernetes.scheduler.framework import SKIP, Code, CycleState, Filter, PreFilter, Rule, Status
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo
+from core.lib.kube.checks import Check, Field
 from core.lib.kube.storage import CLAIMS, ONE_POD_ONLY
 
 IN_USE = (
@@ -38,6 +41,13 @@ class VolumeRestrictions(PreFilter, Filter):
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
         """Reject every node if another Pod uses one of this Pod's ReadWriteOncePod claims."""
         return self.REJECTED if state.data[self.name] else None
+
+    def checks(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Iterator[Check]:
+        """Yield each ReadWriteOncePod claim that is in use, with the Pod that uses it."""
+        for key in (each for each in pod.claims if self._is_exclusive(*each.split("/", 1))):
+            users = (each.info.pod for each in self.handle.cache.pods.values() if key in each.info.claims)
+            found = tuple(Field.of("pods", each, ("spec", "volumes")) for each in users)
+            yield Check(Rule.EXCLUSIVE_CLAIM, ("spec", "volumes"), key.partition("/")[2], found, not found)
 
     def _is_exclusive(self, namespace: str, name: str) -> bool:
         claim = self.handle.lookup(CLAIMS, namespace, name)

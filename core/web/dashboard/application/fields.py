@@ -6,6 +6,7 @@ from itertools import islice
 from typing import Any
 
 from core.analysis.references.model import Path
+from core.kubernetes.scheduler.framework import REQUIRED
 from core.lib.apimachinery.podsecurity.labels import PREFIX as POD_SECURITY
 from core.lib.kube.objects import Obj
 from core.lib.language import tr
@@ -145,7 +146,7 @@ def field_row(path: Path, value: Any) -> Row:
     """Return the row of a field. A well-known structure, such as a route or an RBAC rule, fits one row."""
     names = [step for step in path if isinstance(step, str)]
     is_nested = len(names) > 1 and names[0] != "data" and names[-2] not in ("spec", "labels", "parameters")
-    is_qualified = is_nested and names[-1] in ("name", "key", "value")
+    is_qualified = is_nested and names[-1] in ("name", "key", "value", REQUIRED)
     name = names[-2] if is_qualified else names[-1]
     short = SHORT_KEYS.get(".".join(names[-2:])) or SHORT_KEYS.get(name, name)
     key, note = f"{name if names[0] == 'data' else short}:", ""

@@ -1,0 +1,48 @@
+"""The explanation of a refusal has the fields that decided, and the object that almost fits."""
+
+import pytest
+
+from core.analysis.incidents.grouping import incidents
+from core.analysis.incidents.story import story_of
+from core.analysis.why.chains import ask
+from core.analysis.why.subjects import named
+from core.lib.kube.wellknown import HOSTNAME
+from core.web.dashboard.application.fields import field_row
+from tests.support.analysis.incidents.fix_cases import play, workload
+from tests.support.builders import make_pod
+from tests.support.simulator.engine.faults import fault
+from tests.support.traffic.clusters import view_of
+from tests.support.world import World
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def story_in(world):
+    view = view_of(world)
+    return story_of(view, incidents(view)[0])
+
+
+def test_a_rollout_without_a_spare_node_needs_max_unavailable():
+    web = workload("Deployment", "web")
+    web["spec"]["replicas"] = 3
+    web["spec"]["template"]["spec"]["affinity"] = make_pod().apart(HOSTNAME, app="web").spec["affinity"]
+    world = play(World(members=1, workers=3), web, 20, "set image deploy/web nginx=nginx:1.28", 100)
+    story = story_in(world)
+    assert story.advice == "Set maxUnavailable to 1, so that the rollout removes an old Pod first."
+    assert "The rollout adds a Pod before it removes one" in story.summary
+    assert "Found instead" not in str(story.steps)
+    assert field_row(story.mismatches[-1].field.path, "app=web").key == "podAntiAffinity:"
+    world.patch("deployments.apps", "default", "web", {"spec": {"strategy": {"rollingUpdate": {"maxUnavailable": 1}}}})
+    assert ask(view_of(play(world, 60)), named("deployment/web")) is None
+
+
+def test_a_lost_node_is_named_only_if_the_pod_would_fit_there():
+    web = workload("Deployment", "web", resources={"requests": {"cpu": "1500m"}})
+    web["spec"]["replicas"] = 6
+    world = play(World(members=1, workers=3), web, 20)
+    fault(world, "terminate node/worker-3")
+    story = story_in(play(world, 180))
+    assert story.advice == "Add a node to replace worker-3."
+    assert "The cluster has lost the node worker-3" in story.summary
+    play(world, workload("Deployment", "big", resources={"requests": {"cpu": "64"}}), 5)
+    assert "has lost" not in str(ask(view_of(world), named("deployment/big")))
