@@ -15,25 +15,26 @@ ALWAYS, NEVER = "", "(?!)"
 
 
 class Product(NamedTuple):
-    """`image` matches an image's name. `majority` and `no_data` are searched in a container's names and settings."""
+    """`image` matches an image's name. `no_data` is searched in a container's names and settings.
+
+    Set `needs_majority` only if that is the whole rule, whatever the settings and however a member leaves.
+    """
 
     image: str
-    majority: str = NEVER
     no_data: str = NEVER
+    needs_majority: bool = False
     has_primary: bool = False
 
 
 PRODUCTS = (
-    Product("zookeeper|clickhouse-keeper|etcd|consul|cockroach(db)?|minio|rabbitmq|redpanda|rqlite", ALWAYS),
-    Product("vault|openbao", r"storage\W+raft", no_data=r"storage\W+(?!raft|file|inmem)\w+\W*\{", has_primary=True),
-    Product("kafka", r"process.roles\W[^\n]*controller"),
-    Product("nats", r"jetstream|^--?js$", no_data=r"\A(?!.*(jetstream|^--?js$))"),
-    Product("(elastic|open)search", r"\A(?!.*node.(master\W+false|roles[=:](?![^\n]*(master|manager))))", "coordinat"),
-    Product("galera|xtradb-cluster", ALWAYS),
-    Product("mongo(db)?", ALWAYS, has_primary=True),
-    Product("sentinel", ALWAYS, no_data=ALWAYS),
-    Product("redis|valkey|keydb", r"^(\S*-)?sentinel$|^26379$", r"allkeys-|--appendonly\s+no", has_primary=True),
-    Product("mysql|mariadb|percona", r"wsrep.cluster|group.replication", has_primary=True),
+    Product("zookeeper|clickhouse-keeper|etcd|consul|rqlite", needs_majority=True),
+    Product("vault|openbao", r"storage\W+(?!raft|file|inmem)\w+\W*\{", has_primary=True),
+    Product("nats", r"\A(?!.*(jetstream|^--?js$))"),
+    Product("(elastic|open)search", "coordinat"),
+    Product("sentinel", ALWAYS),
+    Product("redis|valkey|keydb", r"allkeys-|--appendonly\s+no", has_primary=True),
+    Product("cockroach(db)?|galera|kafka|minio|rabbitmq|redpanda|xtradb-cluster"),
+    Product("mongo(db)?|mysql|mariadb|percona", has_primary=True),
     Product(r"postgres(ql)?|postgis|pgvector|timescaledb|spilo|patroni|mssql", has_primary=True),
     Product("cassandra|scylla|clickhouse|couchdb|influxdb|meilisearch|neo4j|qdrant|solr"),
 )
@@ -60,12 +61,8 @@ def store_of(workload: Obj, configmaps: Sequence[Obj] = ()) -> Store | None:
     """Return the store that a workload runs. `configmaps` are those of its namespace."""
     if CLIENT.search(workload["metadata"]["name"]) or is_idle(workload):
         return None
-    found = [
-        store
-        for each in template_of(workload)["spec"]["containers"]
-        if (store := _store_in(workload, each, configmaps))
-    ]
-    return found[0]._replace(needs_majority=any(each.needs_majority for each in found)) if found else None
+    stores = (_store_in(workload, each, configmaps) for each in template_of(workload)["spec"]["containers"])
+    return next(filter(None, stores), None)
 
 
 def is_idle(workload: Obj) -> bool:
@@ -97,20 +94,16 @@ def _store_in(workload: Obj, container: Obj, configmaps: Sequence[Obj]) -> Store
         return None
     name = workload["metadata"]["name"]
     volumes = {each["name"]: each for each in template_of(workload)["spec"].get("volumes") or ()}
-    ports = (str(each["containerPort"]) for each in container.get("ports") or ())
-    text = "\n".join([name, container["name"], *ports, *settings_of(container, configmaps, volumes.values())])
-    flags = re.I | re.M | re.S
-    is_clustered = workload["kind"] == "StatefulSet" or "sentinel" in name
-    needs_majority = is_clustered and re.search(product.majority, text, flags) is not None
+    text = "\n".join([name, container["name"], *settings_of(container, configmaps, volumes.values())])
+    needs_majority = product.needs_majority and workload["kind"] == "StatefulSet"
     mounts = container.get("volumeMounts") or ()
     is_persistent = any(
         each["name"] not in volumes or volumes[each["name"]].keys() - STATELESS_VOLUMES for each in mounts
     )
     data = (each["name"] for each in mounts if "data" in each["name"] or not NOT_DATA.search(each["mountPath"]))
     volume = next((each for each in data if "emptyDir" in volumes.get(each, ())), "")
-    is_expendable = (
-        COPY.search(name) or re.search(product.no_data, text, flags) or (IN_MEMORY.search(image) and not volume)
-    )
+    is_cache = COPY.search(name) or (IN_MEMORY.search(image) and not volume)
+    is_expendable = is_cache or re.search(product.no_data, text, re.I | re.M | re.S)
     has_primary = product.has_primary and not COPY.search(name)
     return Store(container["name"], needs_majority, has_primary, not (is_persistent or is_expendable), volume)
 

@@ -19,7 +19,8 @@ UNAVAILABLE = noted("Partly or wholly down, judged by the state of the Pods: {na
 NO_MAJORITY = noted("Without a majority of its members: {names}.")
 LOST_DATA = noted("The data of {names} is lost, because it is not on a persistent volume.")
 LEFT_DATA = noted("The data of {names} stays behind on the old node, because it is on a hostPath volume.")
-UNCERTAIN = noted("{names} may lose a primary or a majority. Failover is not simulated.")
+UNCERTAIN = noted("{names} loses a member. Replication and failover are not simulated.")
+LOST_COPY = noted("A member of {names} loses its data, which no persistent volume keeps. Replication is not simulated.")
 UNKNOWN_HOOK = noted("The preStop hook of {names} is not simulated, so its effect is unknown.")
 ASSUMED_CALL = noted("The report assumes that each request to {services} needs {service}.")
 INCOMPLETE = noted("Short of working Pods at the end: {names}.")
@@ -163,8 +164,8 @@ def _may_be_worse(application: Application, target: Target, measured: Measuremen
 
 
 def _unknowns(application: Application, measured: Measurement) -> list[str]:
-    reasons = _about(UNHEALTHY, application, application.unhealthy), _about(UNCERTAIN, application, measured.uncertain)
-    return list(filter(None, reasons))
+    unknowns = {UNHEALTHY: application.unhealthy, LOST_COPY: measured.lost_copies, UNCERTAIN: measured.uncertain}
+    return [reason for message, names in unknowns.items() if (reason := _about(message, application, names))]
 
 
 def _reason(application: Application, target: Target, measured: Measurement) -> str:

@@ -332,3 +332,4 @@
 - "the server is busy with other predictions; try again in a moment"
 - "the server is too busy for a prediction; try again in a moment"
 - "the simulation ended without a result; try fewer workloads, or see the server log"
+- "{names} may lose a primary or a majority. Failover is not simulated."

@@ -9,6 +9,7 @@ from core.analysis.resilience.measuring.run import Measurement, measure
 from core.analysis.resilience.measuring.survey import survey
 from core.analysis.resilience.results import FIRST_BASELINE, Options, Verdict
 from core.analysis.resilience.verdicts import row_of
+from tests.support.analysis.resilience.designs import DISK
 from tests.support.analysis.resilience.objects import GRACEFUL, PROBE, WEB, manifests, service, workload
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -32,9 +33,28 @@ def run(objects, key, target="", calls=None, images=None, **options):
     return row_of(fault, application, runs), [measured for _, measured in runs]
 
 
-def members(image, replicas, **spec):
-    container = GRACEFUL | {"image": f"acme/{image}:1"}
-    return [workload("db", "StatefulSet", container, replicas=replicas, serviceName="db"), service("db", **spec)]
+def members(image, replicas, volume=None, **spec):
+    container = GRACEFUL | {"image": f"acme/{image}:1", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
+    claims = {"volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": DISK}]}
+    storage = {"pod": {"volumes": [{"name": "data", **volume}]}} if volume else claims
+    return [
+        workload("db", "StatefulSet", container, replicas=replicas, serviceName="db", **storage),
+        service("db", **spec),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("image", "volume", "fault"),
+    [
+        ("kafka", {"emptyDir": {}}, "rollout"),
+        ("etcd", {"emptyDir": {}}, "rollout"),
+        ("etcd", {"hostPath": {"path": "/srv"}}, "drain"),
+    ],
+)
+def test_a_store_that_loses_the_data_of_a_member_does_not_pass(image, volume, fault):
+    row, _ = run(members(image, 3, volume), fault)
+    assert row.verdict == Verdict.NOT_JUDGED
+    assert row.reason.startswith("A member of StatefulSet db loses its data")
 
 
 def test_two_members_lose_their_majority_and_their_requests():
@@ -51,6 +71,8 @@ def test_two_members_lose_their_majority_and_their_requests():
         ("zookeeper", 3, {}, Verdict.SURVIVED),
         ("ledger", 2, {}, Verdict.NOT_JUDGED),
         ("ledger", 3, {}, Verdict.SURVIVED),
+        ("mariadb-galera", 2, {}, Verdict.NOT_JUDGED),
+        ("kafka", 3, {}, Verdict.NOT_JUDGED),
         ("postgres", 3, {}, Verdict.NOT_JUDGED),
     ],
 )

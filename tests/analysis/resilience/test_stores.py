@@ -15,29 +15,24 @@ def workload(image, name="app", kind="StatefulSet", mount="", source="emptyDir",
 
 
 @pytest.mark.parametrize(
-    ("image", "config", "needs_majority"),
+    ("image", "needs_majority"),
     [
-        ("zookeeper:3.9", "", True),
-        ("registry:5000/confluentinc/cp-zookeeper:7@sha256:00", "", True),
-        ("cockroachdb/cockroach:v24", "", True),
-        ("bitnami/mariadb-galera", "", True),
-        ("mariadb:11", "", False),
-        ("hashicorp/vault", 'storage "raft" {}', True),
-        ("hashicorp/vault", 'storage "consul" {}', False),
-        ("apache/kafka", "process.roles=broker,controller", True),
-        ("apache/kafka", "process.roles=broker\ncontroller.quorum.voters=1@c", False),
-        ("nats:2", "jetstream {}", True),
-        ("nats:2", "", False),
-        ("elasticsearch:8", "", True),
-        ("elasticsearch:8", "node.roles: [data, master]", True),
-        ("elasticsearch:8", "node.roles: [data]", False),
-        ("redis:7", "", False),
-        ("bitnami/redis-sentinel", "", True),
+        ("zookeeper:3.9", True),
+        ("registry:5000/confluentinc/cp-zookeeper:7@sha256:00", True),
+        ("quay.io/coreos/etcd:v3.5", True),
+        ("cockroachdb/cockroach:v24", False),
+        ("bitnami/mariadb-galera", False),
+        ("mariadb:11", False),
+        ("hashicorp/vault", False),
+        ("apache/kafka", False),
+        ("nats:2", False),
+        ("elasticsearch:8", False),
+        ("redis:7", False),
+        ("bitnami/redis-sentinel", False),
     ],
 )
-def test_which_stores_need_a_majority(image, config, needs_majority):
-    configmap = {"metadata": {"name": "c"}, "data": {"file": config}}
-    assert store_of(workload(image), [configmap]).needs_majority == needs_majority
+def test_which_stores_are_judged_by_their_majority(image, needs_majority):
+    assert store_of(workload(image)).needs_majority == needs_majority
 
 
 @pytest.mark.parametrize(

@@ -23,6 +23,7 @@ class Outages:
         self.without_majority: set[str] = set()  # the stores and their Services, now
         self.lost_majority: set[str] = set()
         self.lost_data: set[str] = set()
+        self.lost_copies: set[str] = set()
         self.uncertain: set[str] = set()
         self.unknown_hooks: set[str] = set()
         self._first = self._sample = first
@@ -117,17 +118,16 @@ class Outages:
 
     def _check_members(self, name: str) -> None:
         store = self.application.stores.get(name)
-        voters = (name, f"{name}-arbiter")  # MongoDB's arbiter votes from a StatefulSet of its own
-        members = sum(len(self._first.pods_of(each)) for each in voters)
-        serving = sum(pod.is_serving for each in voters for pod in self._sample.pods_of(each))
+        members = len(self._first.pods_of(name))
+        serving = sum(pod.is_serving for pod in self._sample.pods_of(name))
         if members < 2 or serving >= members:
             return
-        may_elect = name.startswith("StatefulSet/") and (store or self.application.stand_ins[name])
+        may_elect = name.startswith("StatefulSet/") and self.application.stand_ins[name]
         is_minority = 2 * serving <= members
         if store and store.needs_majority and is_minority:
             self.lost_majority.add(name)
             self.without_majority |= {name, *self.application.services_of(name)}
-        elif (may_elect and (is_minority or (store and store.has_primary))) or self._is_controller(name):
+        elif (store and not store.needs_majority) or (may_elect and is_minority) or self._is_controller(name):
             self.uncertain.add(name)
 
     def _is_controller(self, name: str) -> bool:
@@ -136,19 +136,21 @@ class Outages:
         return is_client and name.startswith("Deployment/") and not self.application.services_of(name)
 
     def _check_data(self, name: str) -> None:
-        """A ready member of a StatefulSet has copied the data from the others. Any other Pod has the only copy."""
+        """A ready member of a StatefulSet may have copied the data from the others. Any other Pod has the only copy."""
+        is_replicated = name.startswith("StatefulSet/") and len(self._first.pods_of(name)) > 1
+        lost = self.lost_copies if is_replicated else self.lost_data
         if name in self.application.host_paths:
             nodes = {node_of(pod.obj) for pod in self._first.pods_of(name)}
             if any(pod.is_serving and node_of(pod.obj) not in nodes for pod in self._sample.pods_of(name)):
-                self.lost_data.add(name)
+                lost.add(name)
         if name not in self._copies or not self.application.stores[name].is_ephemeral:
             return
-        members, present = len(self._first.pods_of(name)), self._data_of(name)
-        is_replicated = name.startswith("StatefulSet/") and members > 1
-        if len(self._copies[name] & present.keys()) < (members / 2 if is_replicated else members):
+        present = self._data_of(name)
+        if self._copies[name].isdisjoint(present):
             self.lost_data.add(name)
-        if is_replicated:
-            self._copies[name] |= {key for key, pod in present.items() if pod.is_serving}
+        elif self._copies[name].difference(present):
+            lost.add(name)
+        self._copies[name] |= {key for key, pod in present.items() if pod.is_serving}
 
     def _data_of(self, name: str) -> dict[str, PodState]:
         """Return the Pods by the ID of what holds their data. An emptyDir outlasts a container."""

@@ -41,7 +41,7 @@ class Measurement:
     blocking      the workloads to which the blockers belong
     workloads     the failures that each workload has caused itself, if any
     lost_majority the stores that had no majority at some time;  lost_data  those whose data was deleted
-    uncertain     the workloads that may have lost a primary or a majority
+    uncertain     the workloads that may have lost a primary or a majority;  lost_copies  those that lost a member's data
     unknown_hooks the workloads whose Pods stopped at once, because their preStop hook is not simulated
     """
 
@@ -64,6 +64,7 @@ class Measurement:
     unknown_hooks: tuple[str, ...] = ()
     latency_ms: int = 0  # the mean of the users' requests during a delay
     blocking: tuple[str, ...] = ()
+    lost_copies: tuple[str, ...] = ()
 
 
 def measure(runner: Runner, application: Application, target: Target) -> Measurement:
@@ -176,6 +177,7 @@ class Run:
             workloads=workloads,
             lost_majority=tuple(sorted(self.outages.lost_majority)),
             lost_data=tuple(sorted(self.outages.lost_data)),
+            lost_copies=tuple(sorted(self.outages.lost_copies)),
             uncertain=tuple(sorted(self.outages.uncertain - self.outages.lost_majority)),
             unknown_hooks=tuple(sorted(self.outages.unknown_hooks)),
         )

@@ -115,15 +115,13 @@ def _attached(runner: Runner, pods: list[Obj]) -> Iterator[str]:
 
 
 def _host_paths(runner: Runner, application: Application) -> Iterator[str]:
-    """A PersistentVolume with a node affinity keeps its Pod with the data. The members of a StatefulSet copy theirs."""
+    """A PersistentVolume with a node affinity keeps its Pod with the data."""
     volumes = (each for each in runner.all("persistentvolumes") if "nodeAffinity" not in each["spec"])
     claims = {claimed_by(each) for each in volumes if "hostPath" in each["spec"]}
     for pod in application.own_pods:
         name, spec = workload_of(pod), pod["spec"]
         store = application.stores.get(name)
-        if not store or (
-            not name.startswith("Deployment/") and application.workloads[name]["spec"].get("replicas") != 1
-        ):
+        if not store or store.is_ephemeral:
             continue
         local = {each["name"] for each in spec.get("volumes", ()) if "hostPath" in each}
         local |= {volume for volume, claim in claims_of(pod).items() if f"{key_of(pod).namespace}/{claim}" in claims}
