@@ -3,7 +3,7 @@
 The copies are created in the caller's database, which should be an in-memory one.
 """
 
-from collections.abc import Generator
+from collections.abc import Generator, Iterator
 from dataclasses import replace
 
 from core.analysis.resilience.advice.trials import advise
@@ -12,12 +12,14 @@ from core.analysis.resilience.baseline.worst_placement import preference_assumpt
 from core.analysis.resilience.digest import digest_of
 from core.analysis.resilience.findings.attribution import diagnose
 from core.analysis.resilience.manifests import Document, Manifests
+from core.analysis.resilience.measuring.application import label_of
 from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options, Progress, Report, Row
 from core.analysis.resilience.start_fix import start_fix_of
 from core.analysis.resilience.table import WORKERS_MAX, Table, extra_faults
 from core.lib.language import noted
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 
+DATA_DIRECTORY = noted("The report assumes that {workload} keeps its data in {paths}.")
 ASSUMPTIONS = (
     noted("An unknown image starts at once, and finishes its open requests when it stops."),
     noted("Any ready replica can answer any request. Leader elections, replication and failover are not simulated."),
@@ -56,10 +58,21 @@ def analyze(
         rows=tuple(table.rows.values()),
         findings=tuple(findings) if has_findings else None,
         extra_rows=tuple(table.extra_rows),
-        assumptions=(*baseline.assumptions, *(general if table.rows else ())),
+        assumptions=(
+            *baseline.assumptions,
+            *baseline.redact.notes(_about_stores(table)),
+            *(general if table.rows else ()),
+        ),
         untested=baseline.untested,
         start_incident=baseline.start_incident,
         start_fix=start_fix_of(manifests, baseline, options),
         has_calculated_failures=any(each.application.assumed or each.measured.lost_majority for each in table.results),
         digest=digest_of(baseline.objects, baseline.redact),
     )
+
+
+def _about_stores(table: Table) -> Iterator[Assumption]:
+    for run in table.results:
+        for name, store in run.application.stores.items():
+            if store.paths and store.directory not in store.paths:
+                yield Assumption(DATA_DIRECTORY.format(workload=label_of(name), paths=", ".join(store.paths)))

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from core.kubernetes.runtime.images import PullError, resolve
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import template_of
 
@@ -55,6 +56,8 @@ class Store(NamedTuple):
     has_primary: bool
     is_ephemeral: bool
     volume: str
+    paths: tuple[str, ...]  # the persistent mounts that can hold the data
+    directory: str  # empty if unknown
 
 
 def store_of(workload: Obj, configmaps: Sequence[Obj] = ()) -> Store | None:
@@ -96,16 +99,33 @@ def _store_in(workload: Obj, container: Obj, configmaps: Sequence[Obj]) -> Store
     volumes = {each["name"]: each for each in template_of(workload)["spec"].get("volumes") or ()}
     text = "\n".join([name, container["name"], *settings_of(container, configmaps, volumes.values())])
     needs_majority = product.needs_majority and workload["kind"] == "StatefulSet"
-    mounts = container.get("volumeMounts") or ()
-    is_persistent = any(
-        each["name"] not in volumes or volumes[each["name"]].keys() - STATELESS_VOLUMES for each in mounts
-    )
+    directory = "" if IN_MEMORY.search(image) else _data_directory(container, text)
+    mounts = [each for each in container.get("volumeMounts") or () if _overlaps(each["mountPath"], directory)]
+    stateless = {key for key, each in volumes.items() if each.keys() <= STATELESS_VOLUMES}
+    paths = tuple(each["mountPath"] for each in mounts if each["name"] not in stateless)
     data = (each["name"] for each in mounts if "data" in each["name"] or not NOT_DATA.search(each["mountPath"]))
     volume = next((each for each in data if "emptyDir" in volumes.get(each, ())), "")
     is_cache = COPY.search(name) or (IN_MEMORY.search(image) and not volume)
     is_expendable = is_cache or re.search(product.no_data, text, re.I | re.M | re.S)
     has_primary = product.has_primary and not COPY.search(name)
-    return Store(container["name"], needs_majority, has_primary, not (is_persistent or is_expendable), volume)
+    return Store(container["name"], needs_majority, has_primary, not (paths or is_expendable), volume, paths, directory)
+
+
+def _data_directory(container: Obj, settings: str) -> str:
+    """Return PGDATA or the image's volume, unless a command, a Secret or a configuration file could override it."""
+    is_configured = any(each["mountPath"].startswith("/etc/my") for each in container.get("volumeMounts") or ())
+    if _command(container) or is_configured or any(each.get("secretRef") for each in container.get("envFrom") or ()):
+        return ""
+    if variable := re.search(r"^PGDATA=(/[\w./-]+$)?", settings, re.M):
+        return variable[1] or ""
+    try:
+        return next(reversed(resolve(container["image"]).volumes), "")
+    except PullError:
+        return ""
+
+
+def _overlaps(path: str, other: str) -> bool:
+    return all(a == b for a, b in zip(re.findall("[^/]+", path), re.findall("[^/]+", other), strict=False))
 
 
 def _command(container: Obj) -> list[str]:

@@ -4,6 +4,8 @@ import pytest
 
 from core.analysis.resilience.stores import is_idle, store_of
 
+CLAIM = {"mount": "/data", "source": "persistentVolumeClaim"}
+
 
 def workload(image, name="app", kind="StatefulSet", mount="", source="emptyDir", **container):
     container |= {"name": "main", "image": image, "volumeMounts": [{"name": "v", "mountPath": mount}] * bool(mount)}
@@ -55,6 +57,14 @@ def test_clients_with_the_image_of_a_store_are_no_stores():
         (workload("postgres:16", mount="/var/run/postgresql"), True, ""),
         (workload("postgres:16", mount="/var/lib/postgresql/data"), True, "v"),
         (workload("postgres:16", mount="/var/lib/postgresql/data", source="persistentVolumeClaim"), False, ""),
+        (workload("postgres:16", **CLAIM), True, ""),
+        (workload("mysql:8", **CLAIM), True, ""),
+        (workload("mongo:7", **CLAIM), False, ""),
+        (workload("mysql:8", args=["--datadir=/data"], **CLAIM), False, ""),
+        (workload("postgres:16", env=[{"name": "PGDATA", "value": "/data/pg"}], **CLAIM), False, ""),
+        (workload("postgres:16", env=[{"name": "PGDATA", "value": "/database"}], **CLAIM), True, ""),
+        (workload("postgres:16", env=[{"name": "PGDATA", "value": "$(ROOT)/pg"}], **CLAIM), False, ""),
+        (workload("postgres:16", envFrom=[{"secretRef": {"name": "db"}}], **CLAIM), False, ""),
         (workload("redis", mount="/data"), True, "v"),
         (workload("redis", "cache", mount="/data"), False, "v"),
         (workload("redis", mount="/tmp"), False, ""),

@@ -1,0 +1,39 @@
+"""A report claims only what its runs have shown."""
+
+import pytest
+
+from tests.support.analysis.resilience.designs import DISK, avoidable, named, report_of
+from tests.support.analysis.resilience.objects import GRACEFUL, service, workload
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+RECREATE = {"type": "Recreate"}
+
+
+def database(image="postgres:16", path="/var/lib/postgresql/data", mode="", container=GRACEFUL, **spec):
+    """With an access mode, the volume is local to worker-1."""
+    env = [{"name": "POSTGRES_PASSWORD", "value": "open-sesame"}, {"name": "PGPORT", "value": "8080"}]
+    mounts = [{"name": "data", "mountPath": path, "subPath": "db"}]
+    pod = {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]}
+    objects = [
+        workload("db", container=container | {"image": image, "env": env, "volumeMounts": mounts}, pod=pod, **spec),
+        service("db"),
+    ]
+    objects[1]["spec"]["ports"][0]["port"] = 5432
+    if not mode:
+        return [*objects, named("v1", "PersistentVolumeClaim", "data", **DISK)]
+    rule = {"key": "kubernetes.io/hostname", "operator": "In", "values": ["worker-1"]}
+    local = {
+        "local": {"path": "/mnt"},
+        "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [rule]}]}},
+    }
+    shared = {"storageClassName": "manual", "accessModes": [mode]}
+    volume = named("v1", "PersistentVolume", "data", capacity={"storage": "1Gi"}, **local, **shared)
+    return [*objects, volume, named("v1", "PersistentVolumeClaim", "data", **DISK | shared)]
+
+
+@pytest.mark.parametrize(("image", "is_known"), [("postgres:16", True), ("acme/postgres:1", False)])
+def test_a_claim_beside_the_data_directory_gives_a_finding_or_an_assumption(image, is_known):
+    report = report_of(database(image, "/data", strategy=RECREATE), "rollout")
+    assert ("ephemeral-data" in [each.weakness for each in avoidable(report)]) == is_known
+    assert ("assumes that Deployment db keeps its data in /data." in str(report.assumptions)) != is_known
