@@ -81,7 +81,7 @@ def test_independent_database_servers_are_not_replicas():
 @pytest.mark.parametrize(("objects", "weakness"), [(REDIS, "stops-first"), (server("wordpress"), "strategy")])
 def test_a_defective_release_with_recreate_is_not_blamed_on_replicas(objects, weakness):
     values = SINGLE | {"spec.strategy": {"type": "Recreate"}}
-    assert weaknesses(changed(objects, APP, values), "bad-release") == [weakness]
+    assert [each.weakness for each in report_of(changed(objects, APP, values), "bad-release").findings] == [weakness]
 
 
 def test_a_missing_hook_explains_the_errors_of_a_stalled_release():

@@ -37,3 +37,17 @@ def test_a_claim_beside_the_data_directory_gives_a_finding_or_an_assumption(imag
     report = report_of(database(image, "/data", strategy=RECREATE), "rollout")
     assert ("ephemeral-data" in [each.weakness for each in avoidable(report)]) == is_known
     assert ("assumes that Deployment db keeps its data in /data." in str(report.assumptions)) != is_known
+
+
+@pytest.mark.parametrize(("mode", "container"), [("ReadWriteMany", GRACEFUL), ("ReadWriteOnce", {})])
+def test_two_servers_on_one_directory_are_not_judged(mode, container):
+    report = report_of(database(mode=mode, container=container), "rollout")
+    assert (report.rows[0].verdict, report.findings) == ("not-judged", ())
+    assert "Recreate" in report.rows[0].reason
+    assert report.rows[0].reason in [each.text for each in report.assumptions]
+
+
+def test_recreate_is_a_cost_of_a_single_store():
+    report = report_of(database(strategy=RECREATE), "rollout", "bad-release")
+    assert [(each.weakness, each.impact) for each in report.findings] == [("stops-first", "unavoidable")]
+    assert "keeps its data in" not in str(report.assumptions)

@@ -11,6 +11,7 @@ from core.lib.language import noted
 
 RELEASE = "resilience.cluster-viz.dev/release"
 SHARED_DISK = noted("The old and new Pods of {workload} share a ReadWriteOnce volume, which works only on one node.")
+TWO_SERVERS = noted("A rollout of {workload} can corrupt its data, because two servers open it. Use strategy Recreate.")
 
 
 def targets(application: Application) -> Iterator[Target]:
@@ -18,6 +19,10 @@ def targets(application: Application) -> Iterator[Target]:
     for name, workload in application.workloads.items():
         title = noted("{workload} is rolled out", workload=label_of(name))
         target = release(name, workload, title, {})
+        is_rolling = workload["spec"].get("strategy", {}).get("type") == "RollingUpdate"
+        if is_rolling and (store := application.stores.get(name)) and store.paths and name not in application.attached:
+            doubt = Doubt(TWO_SERVERS.format(workload=label_of(name)))
+            target = replace(target, doubt=doubt, doubt_if_failed=doubt)
         yield replace(target, rollout=name, doubt=target.doubt or _shared_disk(application, name))
 
 

@@ -8,7 +8,7 @@ from core.analysis.resilience.advice.workloads import Workload, workloads_of
 from core.analysis.resilience.findings.failures import Failure, failures_in
 from core.analysis.resilience.findings.fields import Field
 from core.analysis.resilience.findings.sentences import EVENTS, cost_of
-from core.analysis.resilience.findings.weaknesses import UNAVOIDABLE, WEAKNESSES, Weakness
+from core.analysis.resilience.findings.weaknesses import COSTS, WEAKNESSES, Weakness
 from core.analysis.resilience.manifests import Document
 from core.analysis.resilience.results import Finding, Impact
 from core.analysis.resilience.table import Result
@@ -65,7 +65,7 @@ def _finding(workload: Workload, failure: Failure, weakness: Weakness, document:
     return Finding(
         workload=failure.workload,
         weakness=weakness.key,
-        impact=Impact.UNAVOIDABLE if weakness.key == UNAVOIDABLE.key else failure.impact,
+        impact=Impact.UNAVOIDABLE if weakness.key in COSTS else failure.impact,
         subject=document.key,
         path=field.path,
         file=document.file,

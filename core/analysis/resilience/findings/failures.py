@@ -85,7 +85,7 @@ class Failure:
 
 def failures_in(runs: Iterable[Result]) -> list[Failure]:
     """Return the failures of the workloads that the report counts."""
-    judged = (run for run in runs if not run.target.doubt_if_failed)
+    judged = (run for run in runs if not run.target.doubt_if_failed or run.measured.lost_data or run.measured.blocking)
     return [each for run in judged for each in _failures(run) if each.workload not in run.application.unrelated]
 
 

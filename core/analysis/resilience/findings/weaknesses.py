@@ -13,6 +13,7 @@ from core.lib.language import noted
 FAILING = (Impact.NO_RECOVERY, Impact.OUTAGE, Impact.BRIEF_ERRORS)
 BLOCKED = (Impact.BLOCKED,)
 DISRUPTIONS = (*LOSSES, *DRAINS, "crash")
+COSTS = ("unavoidable", "stops-first")  # a sound design has these too
 DEPENDENCIES = ("lost-dependency", "slow-dependency")
 HANDOVER = ("readiness-probe", "pre-stop")  # a hook alone works only for a server that starts as fast as a stand-in
 REPLICATION = ("replicas", "spread", "add-budget", *HANDOVER)
@@ -176,6 +177,14 @@ WEAKNESSES = (
         no_patch=noted("No patch: add a third member, also in the store's own configuration."),
     ),
     Weakness(
+        "stops-first",
+        noted("A rollout of {name} stops its only Pod before the new one is ready."),
+        fields.strategy,
+        RELEASES,
+        lambda workload, _: workload.is_single and workload.is_stateful and workload.max_unavailable,
+        no_patch=noted("No patch: this is the safe order for a Pod with data. Be ready to roll back."),
+    ),
+    Weakness(
         "unknown-replicas",
         noted("The autoscaler of {name} is not simulated, so the report assumes one replica."),
         fields.replicas,
@@ -221,14 +230,6 @@ WEAKNESSES = (
         lambda workload, _: workload.is_single,
         remedies=REPLICATION,
         no_patch=RUNS_ALONE,
-    ),
-    Weakness(
-        "stops-first",
-        noted("A rollout of {name} stops its only Pod before the new one is ready."),
-        fields.strategy,
-        ("bad-release",),
-        lambda workload, _: workload.is_single and workload.is_stateful and workload.max_unavailable,
-        no_patch=noted("No patch: this is the safe order for a Pod with data. Be ready to roll back."),
     ),
     Weakness(
         "shared-claim",
