@@ -51,3 +51,8 @@ def test_recreate_is_a_cost_of_a_single_store():
     report = report_of(database(strategy=RECREATE), "rollout", "bad-release")
     assert [(each.weakness, each.impact) for each in report.findings] == [("stops-first", "unavoidable")]
     assert "keeps its data in" not in str(report.assumptions)
+
+
+def test_the_worst_zone_runs_without_the_node_fault():
+    report = report_of([workload("web", replicas=3), service("web")], "zone", rate=5)
+    assert [(each.weakness, each.faults) for each in avoidable(report)] == [("no-spreading", ("worst-zone",))]

@@ -18,10 +18,11 @@ from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options
 from core.kubernetes.scheduler.podinfo import PodInfo, pod_info
 from core.lib.kube.errors import ApiError
 from core.lib.kube.grouping import group_by
-from core.lib.kube.objects import Obj, annotations_of, clone, key_of
+from core.lib.kube.objects import Obj, annotations_of, clone, key_of, labels_of
 from core.lib.kube.pods import is_ready, node_of, workload_of
 from core.lib.kube.requests import Request
 from core.lib.kube.storage import CLAIMS, SELECTED_NODE, by_claim, is_bound
+from core.lib.kube.wellknown import ZONE
 from core.lib.language import noted
 from core.simulator.engine.analysis.whatif import detached_scheduler
 from core.simulator.faults import NothingToDo, UnknownTarget
@@ -52,6 +53,9 @@ def worst_placement(baseline: Baseline, options: Options) -> Baseline | None:
         plan = Plan([Document(clone(obj)) for obj in baseline.objects], is_live=True)
         if not has_moved or Startup(runner, plan).wait():
             raise PlacementFailed
+        if options.faults and "node" not in options.faults:  # then no node's loss stands for that of its zone
+            nodes = [each for each in runner.all("nodes") if f"node/{key_of(each).name}" in targets]
+            targets |= {f"zone/{labels_of(each).get(ZONE)}" for each in nodes}
         packed = tuple(sorted({workload_of(pod) for pod, _ in moves}))
         return replace(baseline, checkpoint=runner.state(), packed=packed, packed_targets=tuple(sorted(targets)))
 
