@@ -28,7 +28,6 @@ IMPACTS: dict[Impact, tuple[str, Literal["bad", "wait", "gone"]]] = {
     Impact.BRIEF_ERRORS: (marked("brief errors"), "wait"),
     Impact.UNAVOIDABLE: (marked("unavoidable"), "gone"),
 }
-NAMES_MAX = 4  # of the workloads in a row
 
 
 class Cell(NamedTuple):
@@ -162,11 +161,16 @@ def _doubt(finding: Finding, report: Report, other: Report) -> str:
     return ""
 
 
-def affected(row: Row) -> str:
-    """Name the workloads that the fault harms, for any of its targets."""
-    names = [name.partition("/")[2].removeprefix("default/") for name in row.workloads]
-    rest = " " + tr("and {count} more", count=len(names) - NAMES_MAX) if len(names) > NAMES_MAX else ""
-    return tr("affects {names}", names=", ".join(names[:NAMES_MAX]) + rest) if names else ""
+def row_figures(row: Row) -> tuple[str, str, str]:
+    """Return the failed requests, the outage and the recovery. A figure that understates another target is a dash."""
+    figures = row.figures
+    is_understated = figures.uncounted_s and any(each.failed > figures.failed for each in row.targets.values())
+    is_unfinished = row.verdict == Verdict.BLOCKED and figures.recovery_s is not None
+    return (
+        "-" if is_understated else number(figures.failed),
+        duration(figures),
+        "-" if is_unfinished else recovery(figures),
+    )
 
 
 def cell(row: Row) -> Cell:

@@ -48,10 +48,6 @@ class Result:
     bar: int
     is_extra: bool = False
 
-    def affected(self) -> str:
-        """Name the workloads that the fault harms."""
-        return presentation.affected(self.row)
-
     def severity(self) -> tuple[int, ...]:
         """Return a key by which the worst result is the greatest."""
         row, figures = self.row, self.row.figures
@@ -72,7 +68,7 @@ class Result:
 
     def figures(self) -> tuple[str, str, str]:
         """Return the failed requests, the outage and the recovery."""
-        return _figures(self.row.figures)
+        return presentation.row_figures(self.row)
 
     def breakdowns(self) -> list[tuple[str, list[tuple[str, ...]]]]:
         """Return the figures by Service and by target, where there are several."""

@@ -192,7 +192,7 @@ Patch 1: Run more replicas.
 {DIFF}
 FAULT             FAILED  OUTAGE  RECOVERY  RESULT
 node              17,469   350 s     350 s  A node fails: all requests fail
-zone                   0  no end      none  Zone: does not recover (affects shop/db)
+zone                   0  no end      none  Zone: does not recover
 """
 
 
@@ -276,3 +276,10 @@ print(KUBECTL)
 def test_the_benchmark_recognizes_every_row_and_no_progress():
     assert all(ROW.search(table_row(replace(NODE, verdict=verdict))) for verdict in Verdict)
     assert not ROW.search(f"[1/2] Starting the application\n{HEADER}\n")
+
+
+def test_a_row_leaves_out_a_figure_that_understates_another_target():
+    uncounted = replace(NODE, figures=Figures(outage_s=360, uncounted_s=360), targets={"node/a": NODE.figures})
+    blocked = replace(NODE, verdict=Verdict.BLOCKED, blockers=("Pod db",))
+    assert table_row(uncounted).split()[1:4] == ["-", "360", "s"]
+    assert table_row(blocked).split()[1:5] == ["100", "45", "s", "-"]

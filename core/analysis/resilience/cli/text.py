@@ -34,11 +34,11 @@ def table_row(row: Row, *, in_seconds: bool = False) -> str:
         return COLUMNS.format(fault, "-", "-", "-", f"{row.title}: {result}" if name else result)
     figures = row.figures
     title = row.title if row.verdict == Verdict.SURVIVED else row.target_title or row.title
-    recovery = "none" if figures.recovery_s is None else presentation.seconds(figures.recovery_s)
-    outage = presentation.seconds(figures.outage_s) if in_seconds else presentation.duration(figures)
-    if affected := presentation.affected(row):
-        result += f" ({affected})"
-    return COLUMNS.format(fault, presentation.number(figures.failed), outage, recovery, f"{title}: {result}")
+    failed, outage, recovery = presentation.row_figures(row)
+    outage = presentation.seconds(figures.outage_s) if in_seconds else outage
+    return COLUMNS.format(
+        fault, failed, outage, "none" if figures.recovery_s is None else recovery, f"{title}: {result}"
+    )
 
 
 def report_lines(
