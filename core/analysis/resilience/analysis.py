@@ -26,6 +26,7 @@ ASSUMPTIONS = (
     noted(
         "The table of faults holds for the scheduler's placement, which can be better than your manifests guarantee."
     ),
+    noted("A restarted Pod needs no manual step, such as unsealing Vault."),
     noted("A lost node does not return, and nobody rolls a release back. Jobs and CronJobs are not tested."),
     noted("The built-in DNS server, ingress controller and load balancers never fail."),
 )

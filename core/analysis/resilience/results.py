@@ -26,7 +26,7 @@ class Verdict(StrEnum):
 
 
 class Impact(StrEnum):
-    """What a weakness costs, from worst to least. `UNAVOIDABLE` is the least that Kubernetes allows."""
+    """What a weakness costs, from worst to least. `UNAVOIDABLE` is the least with this number of replicas."""
 
     DATA_LOSS = "data-loss"
     NO_RECOVERY = "no-recovery"

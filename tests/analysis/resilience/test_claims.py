@@ -56,3 +56,9 @@ def test_recreate_is_a_cost_of_a_single_store():
 def test_the_worst_zone_runs_without_the_node_fault():
     report = report_of([workload("web", replicas=3), service("web")], "zone", rate=5)
     assert [(each.weakness, each.faults) for each in avoidable(report)] == [("no-spreading", ("worst-zone",))]
+
+
+def test_an_image_to_describe_is_named_without_the_registry_of_stand_ins():
+    report = report_of([workload("web", container={"image": "backend:latest"}), service("web")], "spike")
+    assert report.rows[0].images == ("backend:latest",)
+    assert "needs no manual step" in str(report.assumptions)

@@ -17,13 +17,13 @@ from django.core.management import CommandError, call_command
 from bench.resilience import ROW
 from core.analysis.resilience.cli.files import read_report
 from core.analysis.resilience.cli.text import HEADER, table_row
-from core.analysis.resilience.results import Assumption, Figures, Incident, Report, Row, StartFix, Verdict
+from core.analysis.resilience.results import Assumption, Figures, Impact, Incident, Report, Row, StartFix, Verdict
 from core.management.commands import resilience
 from core.management.commands.resilience import Command
 from tests.support.analysis.resilience.advice.examples import WEB
 from tests.support.machine import ROOT
 from tests.support.upgrade.clusters import FIXTURES
-from tests.support.web.reports.samples import DIFF, WITH_FINDINGS
+from tests.support.web.reports.samples import DIFF, SINGLE, WITH_FINDINGS
 
 DRAIN = Row("drain", "Drain", Verdict.SURVIVED)
 NODE = Row("node", "Node", Verdict.FAILED, figures=Figures(requests=1000, failed=100, outage_s=45))
@@ -185,7 +185,7 @@ Deployment web (patch 1):
   web.yaml:6: [outage] web has one replica. It stops for 350 s. Three help.
   web.yaml:6: [outage, worst placement] web is not spread. It stops for 350 s. Three help.
 
-The least that Kubernetes allows:
+The least with this number of replicas:
   Deployment web: A third fails for 50 s.
 
 Patch 1: Run more replicas.
@@ -283,3 +283,9 @@ def test_a_row_leaves_out_a_figure_that_understates_another_target():
     blocked = replace(NODE, verdict=Verdict.BLOCKED, blockers=("Pod db",))
     assert table_row(uncounted).split()[1:4] == ["-", "360", "s"]
     assert table_row(blocked).split()[1:5] == ["100", "45", "s", "-"]
+
+
+def test_a_met_objective_says_that_it_ignores_lost_data(run, capsys):
+    finding = replace(SINGLE, impact=Impact.DATA_LOSS, text="db has no volume.")
+    assert run("--max-outage 60", rows=(NODE,), findings=(finding,)) == 0
+    assert capsys.readouterr().out.endswith("The objective is met. Objectives ignore lost data: db has no volume.\n")

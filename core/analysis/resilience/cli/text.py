@@ -91,7 +91,7 @@ def _findings(report: Report, *, is_piped: bool) -> Iterator[str]:
         numbers = "".join(f" (patch {number})" for number, each in enumerate(patches, 1) if each.diff in diffs)
         yield from _section(f"{label}{numbers}:", (line for each in findings for line in _finding(each)))
     yield from _section("Untested:", map(located, report.untested))
-    yield from _section("The least that Kubernetes allows:", presentation.unavoidable(report))
+    yield from _section("The least with this number of replicas:", presentation.unavoidable(report))
     for number, advice in enumerate(patches, 1):
         if is_piped:
             yield from _remedy(number, advice, report)
@@ -117,7 +117,10 @@ def _timelines(report: Report) -> Iterator[str]:
 def objective_result(objective: Objective, report: Report, *, is_piped: bool = False) -> Iterator[str]:
     """Yield whether the objective is met, and what misses it."""
     if objective.is_met(report):
-        yield "The objective is met."
+        lost = [each.text for each in report.findings or () if each.impact == "data-loss"]
+        yield (
+            f"The objective is met. Objectives ignore lost data: {' '.join(lost)}" if lost else "The objective is met."
+        )
         return
     yield "The objective is missed."
     missed = objective.missed(report)

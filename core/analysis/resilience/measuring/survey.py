@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.resilience.baseline.images import REGISTRY
 from core.analysis.resilience.measuring.application import RESOURCES, Application, background_services, name_of
 from core.analysis.resilience.measuring.availability import Sample, sandboxes_of
 from core.analysis.resilience.measuring.copies import temporary_copy
@@ -202,7 +203,8 @@ def _is_database(task: Task) -> bool:
 
 
 def _images(tasks: Iterable[Task]) -> tuple[str, ...]:
-    return tuple(sorted({task.spec.image.removeprefix(f"{DOCKER_HUB}/").removeprefix("library/") for task in tasks}))
+    images = (task.spec.image.removeprefix(f"{REGISTRY}/").removeprefix(f"{DOCKER_HUB}/") for task in tasks)
+    return tuple(sorted({image.removeprefix("library/") for image in images}))
 
 
 def _roles(runner: Runner, pod: Obj) -> set[str]:
