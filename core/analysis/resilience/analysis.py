@@ -48,7 +48,7 @@ def analyze(
     manifests = source if isinstance(source, Manifests) else None
     documents = manifests.documents if manifests else list(map(Document, baseline.objects))
     has_findings = options.baseline != FIRST_BASELINE
-    diagnoses = diagnose(documents, table.results) if has_findings or options.advice else []
+    diagnoses = diagnose(documents, table.results, baseline.redact) if has_findings or options.advice else []
     findings = [each.finding for each in diagnoses]
     if options.advice:
         findings = yield from advise(manifests, table, diagnoses)

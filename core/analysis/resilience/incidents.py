@@ -5,13 +5,14 @@ from dataclasses import replace
 from functools import partial
 
 from core.analysis.incidents.detection import detect, with_cached_reads
-from core.analysis.incidents.explanations import explanation_of
+from core.analysis.incidents.explanations import explanation_of, steps_of
 from core.analysis.incidents.grouping import incidents, is_noticed_first
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.resilience.manifests.model import Document
 from core.analysis.resilience.redaction import HIDDEN
 from core.analysis.resilience.results import Assumption, Incident
+from core.analysis.why.chains import chain_of
 from core.analysis.why.mismatches import path_text
 from core.journal.traffic import counted_between
 from core.lib.kube.masking import MASK
@@ -43,6 +44,17 @@ def incident_of(runner: Runner, subjects: Collection[str] = (), documents: Seque
     fields = [each.mismatch.field for each in explanation_of(view, first).clauses if each.mismatch]
     place = note_at(documents, fields[-1].address, path_text(fields[-1].path)) if fields else Assumption("")
     return replace(incident, advice=advice, file=place.file, line=place.line)
+
+
+def cause_of(view: ClusterView, subjects: Sequence[str]) -> dict[str, str]:
+    """Return the explanation of the first subject that has one, by language."""
+    found = {}
+    for code in LANGUAGES:
+        with speaking(code):
+            if chain := next(filter(None, (chain_of(steps_of(view, each)) for each in subjects)), None):
+                texts = (each.text for each in chain.clauses if not (each.is_implied or _names_experiment(each.text)))
+                found[code] = " ".join(texts).replace(MASK, HIDDEN)
+    return found
 
 
 def note_at(documents: Sequence[Document], address: tuple[str, str, str], path: str, text: str = "") -> Assumption:

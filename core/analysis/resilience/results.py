@@ -210,6 +210,7 @@ class Finding:
     is_worst_placement: bool = False
     experiment: Experiment | None = None
     advice: Advice | None = None
+    cause: dict[str, str] = field(default_factory=dict)  # of a lasting or unexplained failure, by language
 
 
 @dataclass(frozen=True, slots=True)

@@ -333,3 +333,8 @@
 - "the server is too busy for a prediction; try again in a moment"
 - "the simulation ended without a result; try fewer workloads, or see the server log"
 - "{names} may lose a primary or a majority. Failover is not simulated."
+- "{name} has one replica, which a StatefulSet does not replace until you delete its lost node or Pod."
+- "No patch: more replicas help only if the application replicates its data."
+- "{name} has one replica, whose disk stays attached to a lost node until you delete that node or the Pod."
+- "{name} has a failure that no known weakness explains."
+- "No patch: see the fault's incident."

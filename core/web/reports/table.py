@@ -8,7 +8,7 @@ from django.utils.safestring import mark_safe
 
 from core.analysis.resilience import comparison, presentation
 from core.analysis.resilience.results import Advice, Experiment, Figures, Finding, Incident, Report, Row, Verdict
-from core.lib.language import marked, tr
+from core.lib.language import language, marked, tr
 
 BAR_MIN, BAR_MAX, BAR_ENDLESS = 4, 90, 120  # pixels
 SCALE_MIN = 60  # seconds of the longest bar, so that a short outage never looks long
@@ -141,6 +141,7 @@ def _finding(report: Report, finding: Finding) -> dict[str, Any]:
     return {
         "finding": finding,
         "index": (report.findings or ()).index(finding),
+        "cause": finding.cause.get(language(), ""),
         "impact": presentation.impact(finding),
         "tone": presentation.IMPACTS[finding.impact][1],
         "location": presentation.location(finding),

@@ -1,7 +1,12 @@
 """A report claims only what its runs have shown."""
 
 import pytest
+from django.utils.html import escape
 
+from core.analysis.resilience.cli.text import report_lines
+from core.analysis.resilience.results import Report
+from core.lib.language import speaking
+from core.web.reports.document import html
 from tests.support.analysis.resilience.designs import DISK, avoidable, named, report_of
 from tests.support.analysis.resilience.objects import GRACEFUL, service, workload
 
@@ -62,3 +67,20 @@ def test_an_image_to_describe_is_named_without_the_registry_of_stand_ins():
     report = report_of([workload("web", container={"image": "backend:latest"}), service("web")], "spike")
     assert report.rows[0].images == ("backend:latest",)
     assert "needs no manual step" in str(report.assumptions)
+
+
+def test_a_lasting_failure_states_its_cause_and_does_not_blame_the_replicas():
+    report = report_of(database(mode="ReadWriteOnce"), "drain", rate=5)
+    (finding,) = Report.from_json(report.to_json()).findings
+    assert (finding.impact, finding.path) == ("no-recovery", "")
+    assert "affinity" in " ".join(report_lines(report, None, has_timelines=False))
+    assert finding.cause["de"] != finding.cause["en"]
+    with speaking("de"):
+        assert escape(finding.cause["de"]) in html(report)
+
+
+def test_a_rollout_that_a_quota_blocks_blames_neither_a_pod_nor_the_claim():
+    report = report_of([*database(), named("v1", "ResourceQuota", "tight", hard={"pods": "1"})], "rollout", rate=5)
+    (finding,) = report.findings
+    assert (report.rows[0].blockers, finding.path) == (("Deployment db",), "")
+    assert "tight" in finding.cause["en"]

@@ -44,7 +44,7 @@ def test_one_trial_gives_a_patch_to_each_server_beside_a_database(monkeypatch):
 
 def test_a_finding_names_the_disk_that_prevents_a_recovery():
     (finding,) = report_of(DATABASE, "node").findings
-    assert "disk stays attached" in finding.text
+    assert "attached" in finding.cause["en"]
 
 
 def test_a_row_does_not_blame_one_rollout_for_the_block_of_another():

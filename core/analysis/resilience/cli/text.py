@@ -99,7 +99,8 @@ def _findings(report: Report, *, is_piped: bool) -> Iterator[str]:
 
 
 def _finding(finding: Finding) -> list[str]:
-    text = f"[{presentation.impact(finding)}] {finding.text} {finding.cost} {finding.outcome}"
+    sentences = filter(None, (finding.text, finding.cost, finding.cause.get("en"), finding.outcome))
+    text = f"[{presentation.impact(finding)}] {' '.join(sentences)}"
     line = located(Assumption(text, finding.file, finding.line))
     return textwrap.wrap(line, WIDTH - 2, subsequent_indent="  ", break_long_words=False, break_on_hyphens=False)
 

@@ -1,6 +1,6 @@
 """Groups the failures of each workload by their weakness. Pure."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -25,7 +25,9 @@ class Diagnosis(NamedTuple):
     failures: list[Failure]
 
 
-def diagnose(documents: Sequence[Document], runs: Iterable[Result]) -> list[Diagnosis]:
+def diagnose(
+    documents: Sequence[Document], runs: Iterable[Result], redact: Callable[[str], str] = str
+) -> list[Diagnosis]:
     """Return one diagnosis for each weakness of each workload, worst first."""
     workloads = workloads_of([each.obj for each in documents])
     found: dict[tuple[str, str], Diagnosis] = {}
@@ -35,7 +37,11 @@ def diagnose(documents: Sequence[Document], runs: Iterable[Result]) -> list[Diag
             continue
         weakness, field = _cause(workload, failure)
         document = next((each for each in documents if each.obj is field.obj), Document(field.obj))
-        first = Diagnosis(_finding(workload, failure, weakness, document, field), weakness, [])
+        finding = _finding(workload, failure, weakness, document, field)
+        if finding.impact in (Impact.NO_RECOVERY, Impact.BLOCKED) or weakness.key == "unexplained":
+            cause = failure.run.measured.causes.get(failure.workload, {})
+            finding = replace(finding, cause={code: redact(text) for code, text in cause.items()})
+        first = Diagnosis(finding, weakness, [])
         found.setdefault((failure.workload, weakness.key), first).failures.append(failure)
     return sorted(map(_with_faults, found.values()), key=lambda each: list(Impact).index(each.finding.impact))
 
@@ -52,6 +58,8 @@ def _as_deployed(failure: Failure) -> Workload:
 
 def _cause(workload: Workload, failure: Failure) -> tuple[Weakness, Field]:
     rows = (each for each in WEAKNESSES if not each.faults or failure.run.fault in each.faults)
+    if failure.impact == Impact.NO_RECOVERY and failure.is_unstarted and not failure.has_lost_majority:
+        rows = (each for each in rows if Impact.BLOCKED in each.impacts)  # only these keep a new Pod from starting
     fitting = (each for each in rows if failure.impact in each.impacts and each.when(workload, failure))
     return next((each, field) for each in fitting if (field := each.field(workload)))
 

@@ -43,6 +43,11 @@ class Failure:
         return self.workload in self.run.measured.lost_majority
 
     @property
+    def is_unstarted(self) -> bool:
+        """Whether a sound replacement for one of its Pods never started."""
+        return self.workload in self.run.measured.unstarted and not self.run.target.defect
+
+    @property
     def is_down(self) -> bool:
         """Whether the workload stopped as a whole."""
         return self.figures.outage_share >= DOWN_SHARE

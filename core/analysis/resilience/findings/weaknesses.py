@@ -118,7 +118,7 @@ WEAKNESSES = (
         noted("The new Pod of {name} needs the ReadWriteOnce volume that the old one holds."),
         fields.strategy,
         ("rollout",),
-        lambda workload, _: workload.is_deployment and fields.exclusive_claim(workload),
+        lambda workload, failure: failure.is_unstarted and workload.is_deployment and fields.exclusive_claim(workload),
         BLOCKED,
         ("recreate",),
     ),
@@ -127,7 +127,7 @@ WEAKNESSES = (
         noted("The Pods of {name} must run apart, so this cluster has no place for an extra one."),
         fields.anti_affinity,
         ("rollout",),
-        lambda workload, _: workload.is_deployment and not workload.max_unavailable,
+        lambda workload, failure: failure.is_unstarted and workload.is_deployment and not workload.max_unavailable,
         BLOCKED,
         ("stop-first", *HANDOVER),
     ),
@@ -153,6 +153,7 @@ WEAKNESSES = (
         noted("{name} can run in only one zone."),
         partial(fields.pinned, suffixes=("/zone",)),
         ("zone",),
+        impacts=FAILING + BLOCKED,
         no_patch=NEEDS_PLACE,
     ),
     Weakness(
@@ -193,25 +194,6 @@ WEAKNESSES = (
     ),
     Weakness(
         "one-replica",
-        noted("{name} has one replica, which a StatefulSet does not replace until you delete its lost node or Pod."),
-        fields.replicas,
-        LOSSES,
-        lambda workload, _: workload.is_single and workload.obj["kind"] == "StatefulSet",
-        no_patch=noted("No patch: more replicas help only if the application replicates its data."),
-    ),
-    Weakness(
-        "one-replica",
-        noted(
-            "{name} has one replica, whose disk stays attached to a lost node until you delete that node or the Pod."
-        ),
-        fields.replicas,
-        ("node",),
-        lambda workload, failure: workload.is_single and failure.workload in failure.run.application.attached,
-        (Impact.NO_RECOVERY,),
-        no_patch=noted("No patch: more replicas help only if they share or replicate its data."),
-    ),
-    Weakness(
-        "one-replica",
         noted("{name} has one replica."),
         fields.replicas,
         DISRUPTIONS + RELEASES,
@@ -236,6 +218,7 @@ WEAKNESSES = (
         noted("The Pods of {name} share a ReadWriteOnce volume, which keeps them on one node."),
         fields.exclusive_claim,
         LOSSES + DRAINS,
+        lambda workload, _: not workload.is_single,
         impacts=FAILING + BLOCKED,
         no_patch=noted("No patch: use a ReadWriteMany volume, or a volume for each Pod."),
     ),
@@ -323,9 +306,9 @@ WEAKNESSES = (
     ),
     Weakness(
         "unexplained",
-        noted("{name} has a failure that no known weakness explains."),
+        noted("{name} does not tolerate this fault."),
         fields.whole,
         impacts=tuple(Impact),
-        no_patch=noted("No patch: see the fault's incident."),
+        no_patch=noted("No patch: the report blames no field."),
     ),
 )

@@ -1,16 +1,18 @@
 """Injects one fault into a copy, and observes each second until the application has recovered or stays broken."""
 
 from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 
 from core.analysis.resilience import injection
-from core.analysis.resilience.incidents import incident_of
-from core.analysis.resilience.measuring.application import Application, Target, label_of, name_of
+from core.analysis.resilience.incidents import cause_of, incident_of, view_of
+from core.analysis.resilience.measuring.application import RESOURCES, Application, Target, label_of, name_of
 from core.analysis.resilience.measuring.availability import PodState, Sample
 from core.analysis.resilience.measuring.outages import Outages
 from core.analysis.resilience.measuring.requests import RequestCounter, figures_of
 from core.analysis.resilience.measuring.timeline import Timeline
 from core.analysis.resilience.results import Experiment, Figures, Incident, TimelineEntry
+from core.analysis.why.subjects import address_of
 from core.journal.traffic import totals_of
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj, annotations_of, controller_of, key_of, labels_of
@@ -65,6 +67,8 @@ class Measurement:
     latency_ms: int = 0  # the mean of the users' requests during a delay
     blocking: tuple[str, ...] = ()
     lost_copies: tuple[str, ...] = ()
+    unstarted: tuple[str, ...] = ()  # the workloads that end with a Pending Pod, or with none
+    causes: dict[str, dict[str, str]] = field(default_factory=dict)  # by workload and language
 
 
 def measure(runner: Runner, application: Application, target: Target) -> Measurement:
@@ -105,6 +109,7 @@ class Run:
         self.racing: set[str] = set()
         self.incomplete: list[str] = []
         self.incident: Incident | None = None
+        self.causes: dict[str, dict[str, str]] = {}
         self.has_defect_run = False
         self.second = self.recovered_at = self.failing_seconds = 0
 
@@ -130,6 +135,7 @@ class Run:
             self.failing_seconds += 1
             if self.failing_seconds in EXPLAINED_AFTER:
                 self.incident = self._current_incident() or self.incident
+                self.causes |= self._causes(self.incomplete)
 
     def is_over(self) -> bool:
         """Return whether nothing more is to be expected."""
@@ -178,9 +184,25 @@ class Run:
             lost_majority=tuple(sorted(self.outages.lost_majority)),
             lost_data=tuple(sorted(self.outages.lost_data)),
             lost_copies=tuple(sorted(self.outages.lost_copies)),
+            unstarted=tuple(filter(self._is_unstarted, self.workloads)),
+            causes=self.causes | self._causes(() if has_recovered else affected),
             uncertain=tuple(sorted(self.outages.uncertain - self.outages.lost_majority)),
             unknown_hooks=tuple(sorted(self.outages.unknown_hooks)),
         )
+
+    def _causes(self, workloads: Iterable[str]) -> dict[str, dict[str, str]]:
+        """The run's incident can be about another workload, so each gets its own explanation."""
+        found = {}
+        for name in self.application.workloads.keys() & workloads:
+            own = address_of(RESOURCES[name.partition("/")[0]], key_of(self.application.workloads[name]))
+            nodes = [f"node/{node_of(pod.obj)}" for pod in self._awaited() if pod.workload == name]
+            services = [f"service/{each}" for each in sorted(self.application.services_of(name))]
+            found[name] = cause_of(view_of(self.runner), [own, *nodes, *services])
+        return found
+
+    def _is_unstarted(self, workload: str) -> bool:
+        phases = [pod.obj["status"].get("phase") for pod in self.sample.pods_of(workload)]
+        return not phases or "Pending" in phases
 
     def _is_down(self, name: str, obj: Obj) -> bool:
         return name.removeprefix("Service/") in self.outages.without_majority or not self.sample.is_available(name, obj)
@@ -236,7 +258,7 @@ class Run:
     def _blockers(self) -> set[str]:
         if self.target.rollout:
             waiting = [pod for pod in self.sample.pods_of(self.target.rollout) if not pod.is_serving]
-            return {_pod_label(pod.obj) for pod in (waiting or self._awaited())[:1]}
+            return {_pod_label(waiting[0].obj)} if waiting else {label_of(pod.workload) for pod in self._awaited()}
         blockers = set(map(_pod_label, self._bare_pods()))
         for pod in self._awaited():
             budgets = [] if pod.is_deleting else self._budgets_of(pod.obj)
