@@ -77,5 +77,5 @@ def _about_stores(table: Table) -> Iterator[Assumption]:
         for name, store in run.application.stores.items():
             if store.paths and store.directory not in store.paths:
                 yield Assumption(DATA_DIRECTORY.format(workload=label_of(name), paths=", ".join(store.paths)))
-        if run.target.rollout and run.target.doubt_if_failed:  # its row may show another workload
-            yield Assumption(run.target.doubt_if_failed.reason)
+        if run.target.rollout and run.measured.replaced and run.target.doubt:  # its row may show another workload
+            yield Assumption(run.target.doubt.reason)

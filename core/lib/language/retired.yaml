@@ -338,3 +338,4 @@
 - "{name} has one replica, whose disk stays attached to a lost node until you delete that node or the Pod."
 - "{name} has a failure that no known weakness explains."
 - "No patch: see the fault's incident."
+- "the new Pod cannot start if it is scheduled to another node."

@@ -55,6 +55,7 @@ def test_two_servers_on_one_directory_are_not_judged(mode, container):
 def test_recreate_is_a_cost_of_a_single_store():
     report = report_of(database(strategy=RECREATE), "rollout", "bad-release")
     assert [(each.weakness, each.impact) for each in report.findings] == [("stops-first", "unavoidable")]
+    assert report.rows[0].unjudged == ()
     assert "keeps its data in" not in str(report.assumptions)
 
 

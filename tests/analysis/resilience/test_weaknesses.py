@@ -97,10 +97,14 @@ def test_a_claim_that_blocks_a_rollout_gets_the_recreate_strategy(is_lucky):
         f"{CONTAINER}.volumeMounts": [{"name": "data", "mountPath": "/data"}],
     }
     objects = [*changed(server("web"), APP, values), named("v1", "PersistentVolumeClaim", "data", **DISK)]
-    (finding,) = report_of(objects, "rollout", advice=True, nodes=3 if is_lucky else 6).findings
-    assert finding.cost.endswith("if it is scheduled to another node.") == is_lucky
-    assert (finding.weakness, finding.advice.remedy) == ("claim-blocks-rollout", "recreate")
-    assert finding.outcome.startswith("With the patch, it stops for")
+    report = report_of(objects, "rollout", advice=True, nodes=3 if is_lucky else 6)
+    if is_lucky:
+        assert (report.rows[0].verdict, report.findings) == ("not-judged", ())
+        assert "share a ReadWriteOnce volume" in str(report.assumptions)
+    else:
+        (finding,) = report.findings
+        assert (finding.weakness, finding.advice.remedy) == ("claim-blocks-rollout", "recreate")
+        assert finding.outcome.startswith("With the patch, it stops for")
 
 
 def test_a_bare_pod_is_a_finding_unless_it_is_idle():

@@ -19,11 +19,13 @@ def targets(application: Application) -> Iterator[Target]:
     for name, workload in application.workloads.items():
         title = noted("{workload} is rolled out", workload=label_of(name))
         target = release(name, workload, title, {})
-        is_rolling = workload["spec"].get("strategy", {}).get("type") == "RollingUpdate"
-        if is_rolling and (store := application.stores.get(name)) and store.paths and name not in application.attached:
+        surges = workload["spec"].get("strategy", {}).get("rollingUpdate", {}).get("maxSurge", 0) not in (0, "0%")
+        if surges and name in application.stores and application.stores[name].paths:
             doubt = Doubt(TWO_SERVERS.format(workload=label_of(name)))
             target = replace(target, doubt=doubt, doubt_if_failed=doubt)
-        yield replace(target, rollout=name, doubt=target.doubt or _shared_disk(application, name))
+        elif surges or workload["spec"].get("replicas") != 1 or application.is_first_baseline:
+            target = replace(target, doubt=target.doubt or _shared_disk(application, name))
+        yield replace(target, rollout=name)
 
 
 def _shared_disk(application: Application, name: str) -> Doubt | None:

@@ -4,8 +4,6 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from math import ceil
 
-from core.analysis.resilience.advice.workloads import Workload
-from core.analysis.resilience.findings.fields import pinned
 from core.analysis.resilience.results import Figures, Impact
 from core.analysis.resilience.table import Result
 from core.lib.kube.objects import key_of, labels_of
@@ -100,18 +98,8 @@ def _failures(run: Result) -> Iterator[Failure]:
         yield Failure(name, run, _impact(figures), figures)
     for name in measured.lost_data:
         yield Failure(name, run, Impact.DATA_LOSS, measured.workloads.get(name, Figures()))
-    for name in measured.blocking or _blocked_elsewhere(run):
+    for name in measured.blocking:
         yield Failure(name, run, Impact.BLOCKED, Figures())
-
-
-def _blocked_elsewhere(run: Result) -> list[str]:
-    """Return the Deployment whose rollout has finished only because the new Pod landed on the node with its disk."""
-    name = run.target.rollout
-    if not (name.startswith("Deployment/") and run.target.experiment and name in run.application.attached):
-        return []
-    workload = Workload(run.application.workloads[name], [])
-    is_placed = pinned(workload) or "podAffinity" in workload.pod_spec.get("affinity", ())
-    return [] if workload.max_unavailable or is_placed else [name]
 
 
 def _at_entries(run: Result) -> dict[str, Figures]:

@@ -45,8 +45,6 @@ def effect_of(failure: Failure | None) -> str:
     if failure.impact == Impact.DATA_LOSS:
         is_left = failure.workload in failure.run.application.host_paths
         return noted("it starts on another node without its data.") if is_left else noted("the data is lost.")
-    if failure.impact == Impact.BLOCKED and not failure.run.measured.blocking:
-        return noted("the new Pod cannot start if it is scheduled to another node.")
     if failure.impact == Impact.BLOCKED:
         return (
             noted("the old Pods are never replaced.") if failure.run.target.rollout else noted("the drain is blocked.")

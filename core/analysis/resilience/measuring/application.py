@@ -75,7 +75,6 @@ class Application:
     unrelated   the workloads and Services that no row counts: idle ones, and those outside `Options.services`
     host_paths  the stores whose data stays behind when a Pod moves to another node
     delegating  the workloads that may ask the API server to authorize their clients, which no simulated program does
-    attached    the workloads with a disk that can move, but that only one node can mount at a time
     """
 
     workloads: dict[str, Obj]
@@ -103,7 +102,6 @@ class Application:
     unrelated: set[str] = field(default_factory=set)
     stores: dict[str, Store] = field(default_factory=dict)
     delegating: set[str] = field(default_factory=set)
-    attached: set[str] = field(default_factory=set)
     host_paths: set[str] = field(default_factory=set)
 
     @property

@@ -101,18 +101,10 @@ def _survey(
         for name, obj in workloads.items()
         if (store := store_of({**obj, "kind": name.partition("/")[0]}, runner.all("configmaps", key_of(obj).namespace)))
     }
-    application = replace(application, is_first_baseline=False, stores=stores, attached=set(_attached(runner, own)))
+    application = replace(application, is_first_baseline=False, stores=stores)
     delegating = {workload_of(pod) for pod in own if "system:auth-delegator" in _roles(runner, pod)}
     application = replace(application, delegating=delegating, host_paths=set(_host_paths(runner, application)))
     return _limited(_with_calls(application, counter, calls), options.services)
-
-
-def _attached(runner: Runner, pods: list[Obj]) -> Iterator[str]:
-    volumes = (each for each in runner.all("persistentvolumes") if each["spec"]["accessModes"] == ["ReadWriteOnce"])
-    disks = {claimed_by(each) for each in volumes if not each["spec"].keys() & {"hostPath", "local", "nfs"}}
-    for pod in pods:
-        if any(f"{key_of(pod).namespace}/{claim}" in disks for claim in claims_of(pod).values()):
-            yield workload_of(pod)
 
 
 def _host_paths(runner: Runner, application: Application) -> Iterator[str]:
@@ -122,11 +114,11 @@ def _host_paths(runner: Runner, application: Application) -> Iterator[str]:
     for pod in application.own_pods:
         name, spec = workload_of(pod), pod["spec"]
         store = application.stores.get(name)
-        if not store or store.is_ephemeral:
+        if not store:
             continue
         local = {each["name"] for each in spec.get("volumes", ()) if "hostPath" in each}
         local |= {volume for volume, claim in claims_of(pod).items() if f"{key_of(pod).namespace}/{claim}" in claims}
-        mounts = maps_at(spec, "containers.volumeMounts")
+        mounts = (each for each in maps_at(spec, "containers.volumeMounts") if each["mountPath"] in store.paths)
         if any(each["name"] in local and not NOT_DATA.search(each["mountPath"]) for each in mounts):
             yield name
 
