@@ -61,11 +61,6 @@ class Result(NamedTuple):
         return _hits(self.application, self.target, [workload])
 
 
-def rows(baseline: Baseline, options: Options, workers: int = WORKERS_MAX) -> Generator[Progress | Row, None, None]:
-    """Yield the row of each selected fault as soon as it is known. The result does not depend on `workers`."""
-    yield from Table(baseline, options, workers).run()
-
-
 def extra_faults(baseline: Baseline, options: Options) -> list[str]:
     """Return the keys of the extra rows. Without replicas, they would only repeat the others."""
     if options.baseline == FIRST_BASELINE or all(obj["spec"].get("replicas", 1) < 2 for obj in baseline.objects):

@@ -14,7 +14,7 @@ from core.analysis.resilience.measuring.application import Doubt, Target
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.survey import survey
 from core.analysis.resilience.results import DEFAULT_NODES, Figures, Objective, Options, Report, Row, Verdict
-from core.analysis.resilience.table import rows
+from core.analysis.resilience.table import WORKERS_MAX, Table
 from core.analysis.resilience.verdicts import row_of
 from tests.support.analysis.resilience.objects import GRACEFUL, PROBE, WEB, manifests, service, workload
 
@@ -186,7 +186,9 @@ def test_a_run_without_evidence_is_not_judged():
 def test_a_second_run_and_a_replay_give_the_same_failures():
     options = Options(faults=("drain",))
     baseline = deploy(manifests([workload("web", container={}), service("web")]), options)
-    first, second = (row for _ in range(2) for row in rows(baseline, options) if isinstance(row, Row))
+    first, second = (
+        row for _ in range(2) for row in Table(baseline, options, WORKERS_MAX).run() if isinstance(row, Row)
+    )
     assert first == second
     runner = replay(baseline.checkpoint, first.experiment)
     counts = runner.counts(baseline.checkpoint.time, runner.now())

@@ -9,7 +9,7 @@ from core.analysis.incidents.predictions.forecast import PlannedFault, last_esti
 from core.analysis.resilience.baseline import Baseline
 from core.analysis.resilience.measuring.copies import restored
 from core.analysis.resilience.results import Options
-from core.analysis.resilience.table import rows
+from core.analysis.resilience.table import Table
 from core.lib.kube.objects import Key
 from core.teaching.labs.drills.setup import set_up
 from core.teaching.labs.game_days.budget import Objective
@@ -30,7 +30,7 @@ def test_lost_node_fails_the_same_requests():
     script = read_script("test", f"> kubectl scale deployment api --replicas=3\n> load service/default/api {RATE}")
     state = set_up(beginning, script, 1, START).state
 
-    *_, row = rows(Baseline(state, workloads=("Deployment/default/api",)), Options(faults=("node",)), workers=1)
+    *_, row = Table(Baseline(state, workloads=("Deployment/default/api",)), Options(faults=("node",)), workers=1).run()
 
     objective = Objective(50, 999, SECONDS, RATE)
     step = replace(
