@@ -12,6 +12,7 @@ from django.test import Client
 from django.urls import reverse
 
 from core.analysis.resilience.results import FIRST_BASELINE
+from core.lib.kube import requests
 from core.models import ExperimentRun, LabRun, SavedCheckpoint
 from core.simulator.engine.history import forks
 from core.simulator.jobs import positions
@@ -29,8 +30,9 @@ from core.teaching.labs.loading.registry import GAME_DAYS
 from core.teaching.labs.parsing.fields import BadLab
 from core.teaching.labs.runner import checks
 from core.teaching.labs.runner.script import read_script
-from core.teaching.labs.runner.virtual_cluster import START
+from core.teaching.labs.runner.virtual_cluster import START, VirtualCluster
 from core.teaching.labs.runs.lab_run import LabSession
+from tests.support.analysis.resilience import objects
 from tests.support.soak import cases
 from tests.support.teaching.labs.game_days.runs import Learner
 
@@ -149,6 +151,26 @@ def test_application_with_a_database_and_a_job_can_pass():
     )
     result = measured(state)
     assert (result.problems, result.missed, result.cpu) == ((), [], 600)
+
+
+@pytest.mark.long
+@pytest.mark.django_db(transaction=True)
+def test_stores_that_a_report_does_not_judge_keep_their_verdict():
+    copy = VirtualCluster.restore(empty())
+    for name, kind, replicas, volume in (
+        ("kafka", "StatefulSet", 2, {"emptyDir": {}}),
+        ("couchdb", "Deployment", 1, {"hostPath": {"path": "/srv"}}),
+    ):
+        container = objects.GRACEFUL | {
+            "volumeMounts": [{"name": "data", "mountPath": "/data"}],
+            "resources": {"requests": {"cpu": "100m", "memory": "64Mi"}},
+        }
+        store = objects.workload(name, kind, container, {"volumes": [{"name": "data", **volume}]}, replicas=replicas)
+        copy.execute(requests.Request("create", f"{kind.lower()}s.apps", "default", body=store))
+        copy.execute(requests.Request("create", "services", "default", body=objects.service(name)))
+    copy.run(60)
+    result = measured(copy.state(), {"rollout": 0})
+    assert (result.problems, result.missed, result.outages) == ((), [], {"rollout": 0})
 
 
 @pytest.mark.long
