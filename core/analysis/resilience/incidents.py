@@ -47,13 +47,13 @@ def incident_of(runner: Runner, subjects: Collection[str] = (), documents: Seque
 
 
 def cause_of(view: ClusterView, subjects: Sequence[str]) -> dict[str, str]:
-    """Return the explanation of the first subject that has one, by language."""
+    """Return the explanations of the subjects as one text, by language."""
     found = {}
     for code in LANGUAGES:
         with speaking(code):
-            if chain := next(filter(None, (chain_of(steps_of(view, each)) for each in subjects)), None):
-                texts = (each.text for each in chain.clauses if not (each.is_implied or _names_experiment(each.text)))
-                found[code] = " ".join(texts).replace(MASK, HIDDEN)
+            chains = filter(None, (chain_of(steps_of(view, each)) for each in subjects))
+            texts = dict.fromkeys(each.text for chain in chains for each in chain.clauses if not each.is_implied)
+            found[code] = " ".join(text for text in texts if not _names_experiment(text)).replace(MASK, HIDDEN)
     return found
 
 

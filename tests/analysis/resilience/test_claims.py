@@ -81,7 +81,11 @@ def test_a_lasting_failure_states_its_cause_and_does_not_blame_the_replicas():
 
 
 def test_a_rollout_that_a_quota_blocks_blames_neither_a_pod_nor_the_claim():
-    report = report_of([*database(), named("v1", "ResourceQuota", "tight", hard={"pods": "1"})], "rollout", rate=5)
+    secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key"}, "stringData": {"key": "quota"}}
+    report = report_of(
+        [*database(), named("v1", "ResourceQuota", "tight", hard={"pods": "1"}), secret], "rollout", rate=5
+    )
     (finding,) = report.findings
     assert (report.rows[0].blockers, finding.path) == (("Deployment db",), "")
     assert "tight" in finding.cause["en"]
+    assert " quota" not in finding.cause["en"]

@@ -1,6 +1,6 @@
 """Groups the failures of each workload by their weakness. Pure."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -10,6 +10,7 @@ from core.analysis.resilience.findings.fields import Field
 from core.analysis.resilience.findings.sentences import EVENTS, cost_of
 from core.analysis.resilience.findings.weaknesses import COSTS, WEAKNESSES, Weakness
 from core.analysis.resilience.manifests import Document
+from core.analysis.resilience.redaction import Redactor
 from core.analysis.resilience.results import Finding, Impact
 from core.analysis.resilience.table import Result
 from core.lib.language import noted
@@ -25,9 +26,7 @@ class Diagnosis(NamedTuple):
     failures: list[Failure]
 
 
-def diagnose(
-    documents: Sequence[Document], runs: Iterable[Result], redact: Callable[[str], str] = str
-) -> list[Diagnosis]:
+def diagnose(documents: Sequence[Document], runs: Iterable[Result], redact: Redactor) -> list[Diagnosis]:
     """Return one diagnosis for each weakness of each workload, worst first."""
     workloads = workloads_of([each.obj for each in documents])
     found: dict[tuple[str, str], Diagnosis] = {}
@@ -39,8 +38,7 @@ def diagnose(
         document = next((each for each in documents if each.obj is field.obj), Document(field.obj))
         finding = _finding(workload, failure, weakness, document, field)
         if finding.impact in (Impact.NO_RECOVERY, Impact.BLOCKED) or weakness.key == "unexplained":
-            cause = failure.run.measured.causes.get(failure.workload, {})
-            finding = replace(finding, cause={code: redact(text) for code, text in cause.items()})
+            finding = replace(finding, cause={code: redact(text) for code, text in failure.cause.items()})
         first = Diagnosis(finding, weakness, [])
         found.setdefault((failure.workload, weakness.key), first).failures.append(failure)
     return sorted(map(_with_faults, found.values()), key=lambda each: list(Impact).index(each.finding.impact))

@@ -9,6 +9,7 @@ from core.analysis.resilience.table import Result
 from core.lib.kube.objects import key_of, labels_of
 from core.lib.kube.pods import node_of, workload_of
 from core.lib.kube.wellknown import ZONE
+from core.lib.language import LANGUAGES
 
 LOSSES, DRAINS, RELEASES = ("node", "zone"), ("drain", "drain-all"), ("rollout", "bad-release")
 BRIEF_S = 5  # seconds' worth of a workload's requests
@@ -39,6 +40,14 @@ class Failure:
     def has_lost_majority(self) -> bool:
         """Whether the workload is a store that had too few members."""
         return self.workload in self.run.measured.lost_majority
+
+    @property
+    def cause(self) -> dict[str, str]:
+        """The explanation by language. For a failure that has ended, it is that of the run's incident."""
+        if not (incident := self.run.measured.incident) or self.impact in (Impact.NO_RECOVERY, Impact.BLOCKED):
+            return self.run.measured.causes.get(self.workload, {})
+        tables = {code: incident.translations.get(code, {}) for code in LANGUAGES}
+        return {code: " ".join(each.get(text, text) for text in incident.explanation) for code, each in tables.items()}
 
     @property
     def is_unstarted(self) -> bool:

@@ -1,7 +1,6 @@
 """Injects one fault into a copy, and observes each second until the application has recovered or stays broken."""
 
 from collections import defaultdict
-from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 
 from core.analysis.resilience import injection
@@ -109,7 +108,6 @@ class Run:
         self.racing: set[str] = set()
         self.incomplete: list[str] = []
         self.incident: Incident | None = None
-        self.causes: dict[str, dict[str, str]] = {}
         self.has_defect_run = False
         self.second = self.recovered_at = self.failing_seconds = 0
 
@@ -135,7 +133,6 @@ class Run:
             self.failing_seconds += 1
             if self.failing_seconds in EXPLAINED_AFTER:
                 self.incident = self._current_incident() or self.incident
-                self.causes |= self._causes(self.incomplete)
 
     def is_over(self) -> bool:
         """Return whether nothing more is to be expected."""
@@ -184,25 +181,24 @@ class Run:
             lost_majority=tuple(sorted(self.outages.lost_majority)),
             lost_data=tuple(sorted(self.outages.lost_data)),
             lost_copies=tuple(sorted(self.outages.lost_copies)),
-            unstarted=tuple(filter(self._is_unstarted, self.workloads)),
-            causes=self.causes | self._causes(() if has_recovered else affected),
+            unstarted=tuple(name for name in self.workloads if self._pending(name) or not self.sample.pods_of(name)),
+            causes={name: self._cause(name) for name in self.workloads if name in affected and not has_recovered},
             uncertain=tuple(sorted(self.outages.uncertain - self.outages.lost_majority)),
             unknown_hooks=tuple(sorted(self.outages.unknown_hooks)),
         )
 
-    def _causes(self, workloads: Iterable[str]) -> dict[str, dict[str, str]]:
+    def _cause(self, name: str) -> dict[str, str]:
         """The run's incident can be about another workload, so each gets its own explanation."""
-        found = {}
-        for name in self.application.workloads.keys() & workloads:
+        subjects = [f"node/{node_of(pod.obj)}" for pod in self._awaited() if pod.workload == name]
+        if subjects or name in self.incomplete:
             own = address_of(RESOURCES[name.partition("/")[0]], key_of(self.application.workloads[name]))
-            nodes = [f"node/{node_of(pod.obj)}" for pod in self._awaited() if pod.workload == name]
-            services = [f"service/{each}" for each in sorted(self.application.services_of(name))]
-            found[name] = cause_of(view_of(self.runner), [own, *nodes, *services])
-        return found
+            subjects += [*self._pending(name)[:1], own]
+        services = [f"service/{each}" for each in sorted(self.application.services_of(name))]
+        return cause_of(view_of(self.runner), subjects or services)
 
-    def _is_unstarted(self, workload: str) -> bool:
-        phases = [pod.obj["status"].get("phase") for pod in self.sample.pods_of(workload)]
-        return not phases or "Pending" in phases
+    def _pending(self, name: str) -> list[str]:
+        pods = (pod.obj for pod in self.sample.pods_of(name))
+        return [f"pod/{name_of(pod)}" for pod in pods if pod["status"].get("phase") == "Pending"]
 
     def _is_down(self, name: str, obj: Obj) -> bool:
         return name.removeprefix("Service/") in self.outages.without_majority or not self.sample.is_available(name, obj)

@@ -14,6 +14,7 @@ from core.analysis.resilience.findings.failures import failures_in
 from core.analysis.resilience.manifests import read_files
 from core.analysis.resilience.measuring.application import Target
 from core.analysis.resilience.measuring.run import Measurement
+from core.analysis.resilience.redaction import Redactor
 from core.analysis.resilience.results import FIRST_BASELINE, Figures, Incident, Options, Row, Verdict
 from core.analysis.resilience.table import NOT_PLACED, Result, Table
 from tests.support.analysis.resilience.advice.examples import budget, web
@@ -47,7 +48,7 @@ def offered(monkeypatch, after, copy=BASELINE):
     monkeypatch.setattr(trials, "deploy", lambda *_: copy)
     monkeypatch.setattr(trials, "Table", lambda *_, **__: table_of(after))
     manifests, table = manifests_of(web()), table_of([run("crash", 100), run("drain")])
-    items = trials.advise(manifests, table, diagnose(manifests.documents, table.results))
+    items = trials.advise(manifests, table, diagnose(manifests.documents, table.results, Redactor()))
     return [advice.remedy for item in items if isinstance(item, Row) for advice in item.advice]
 
 
@@ -106,5 +107,5 @@ def test_a_worst_placement_that_cannot_be_built_proves_no_gain():
 
 
 def test_a_failure_in_a_spike_is_about_capacity():
-    (diagnosis,) = diagnose(manifests_of(web()).documents, [run("spike", 100)])
+    (diagnosis,) = diagnose(manifests_of(web()).documents, [run("spike", 100)], Redactor())
     assert diagnosis.finding.weakness == "capacity"
