@@ -52,6 +52,7 @@ def analyze(
     findings = [each.finding for each in diagnoses]
     if options.advice:
         findings = yield from advise(manifests, table, diagnoses)
+    stores = baseline.redact.notes(_about_stores(table))
     general = [*(preference_assumptions(baseline) if extra else ()), *map(Assumption, ASSUMPTIONS)]
     yield Report(
         options=replace(options, nodes=baseline.nodes, zones=baseline.zones),
@@ -59,11 +60,7 @@ def analyze(
         rows=tuple(table.rows.values()),
         findings=tuple(findings) if has_findings else None,
         extra_rows=tuple(table.extra_rows),
-        assumptions=(
-            *baseline.assumptions,
-            *baseline.redact.notes(_about_stores(table)),
-            *(general if table.rows else ()),
-        ),
+        assumptions=(*baseline.assumptions, *stores, *(general if table.rows else ())),
         untested=baseline.untested,
         start_incident=baseline.start_incident,
         start_fix=start_fix_of(manifests, baseline, options),

@@ -166,11 +166,8 @@ def row_figures(row: Row) -> tuple[str, str, str]:
     figures = row.figures
     is_understated = figures.uncounted_s and any(each.failed > figures.failed for each in row.targets.values())
     is_unfinished = row.verdict == Verdict.BLOCKED and figures.recovery_s is not None
-    return (
-        "-" if is_understated else number(figures.failed),
-        duration(figures),
-        "-" if is_unfinished else recovery(figures),
-    )
+    failed = "-" if is_understated else number(figures.failed)
+    return failed, duration(figures), "-" if is_unfinished else recovery(figures)
 
 
 def cell(row: Row) -> Cell:

@@ -16,14 +16,11 @@ ALWAYS, NEVER = "", "(?!)"
 
 
 class Product(NamedTuple):
-    """`image` matches an image's name. `no_data` is searched in a container's names and settings.
-
-    Set `needs_majority` only if that is the whole rule, whatever the settings and however a member leaves.
-    """
+    """`image` matches an image's name. `no_data` is searched in a container's names and settings."""
 
     image: str
     no_data: str = NEVER
-    needs_majority: bool = False
+    needs_majority: bool = False  # only if that is the whole rule, whatever the settings and however a member leaves
     has_primary: bool = False
 
 

@@ -36,9 +36,8 @@ def table_row(row: Row, *, in_seconds: bool = False) -> str:
     title = row.title if row.verdict == Verdict.SURVIVED else row.target_title or row.title
     failed, outage, recovery = presentation.row_figures(row)
     outage = presentation.seconds(figures.outage_s) if in_seconds else outage
-    return COLUMNS.format(
-        fault, failed, outage, "none" if figures.recovery_s is None else recovery, f"{title}: {result}"
-    )
+    recovery = "none" if figures.recovery_s is None else recovery
+    return COLUMNS.format(fault, failed, outage, recovery, f"{title}: {result}")
 
 
 def report_lines(
@@ -118,10 +117,8 @@ def _timelines(report: Report) -> Iterator[str]:
 def objective_result(objective: Objective, report: Report, *, is_piped: bool = False) -> Iterator[str]:
     """Yield whether the objective is met, and what misses it."""
     if objective.is_met(report):
-        lost = [each.text for each in report.findings or () if each.impact == "data-loss"]
-        yield (
-            f"The objective is met. Objectives ignore lost data: {' '.join(lost)}" if lost else "The objective is met."
-        )
+        lost = " ".join(each.text for each in report.findings or () if each.impact == "data-loss")
+        yield f"The objective is met. Objectives ignore lost data: {lost}" if lost else "The objective is met."
         return
     yield "The objective is missed."
     missed = objective.missed(report)
