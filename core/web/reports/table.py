@@ -8,17 +8,12 @@ from django.utils.safestring import mark_safe
 
 from core.analysis.resilience import comparison, presentation
 from core.analysis.resilience.results import Advice, Experiment, Figures, Finding, Incident, Report, Row, Verdict
-from core.lib.language import language, marked, tr
+from core.lib.language import language, tr
 
 BAR_MIN, BAR_MAX, BAR_ENDLESS = 4, 90, 120  # pixels
 SCALE_MIN = 60  # seconds of the longest bar, so that a short outage never looks long
 DIFF_TONES = {"+": "tone-ok", "-": "tone-bad"}
 
-DETECTION = marked(
-    "Kubernetes needs up to 50 s to notice a lost node, and sends requests to its Pods until then. "
-    "Clients that retry can hide that."
-)
-DETECTION_MAX = 60  # seconds; a longer outage has another cause
 LABS = {
     **dict.fromkeys(("node", "zone"), "when-a-node-dies"),
     **dict.fromkeys(("rollout", "bad-release"), "a-rollout-gone-wrong"),
@@ -82,11 +77,6 @@ class Result:
     def remedies(self) -> list[dict[str, Any]]:
         """Return the row's advice."""
         return [_remedy(advice) for advice in self.row.advice]
-
-    def remaining(self) -> str:
-        """Explain the failures that no advice prevents."""
-        shortest = min([self.row.figures.outage_s, *(advice.after.outage_s for advice in self.row.advice)])
-        return tr(DETECTION) if self.row.fault in ("node", "zone") and 0 < shortest <= DETECTION_MAX else ""
 
     def lab(self) -> str:
         """Return the name of the lab that teaches this fault, if any."""

@@ -142,11 +142,6 @@ def test_one_reason_spans_both_runs():
     assert html(ONE_REPLICA, ONE_REPLICA).count('colspan="2"') == 1
 
 
-def test_the_detection_time_explains_only_a_short_outage():
-    assert "What remains" in html(THREE_REPLICAS)
-    assert "What remains" not in html(ONE_REPLICA)
-
-
 def test_the_file_loads_nothing_and_links_only_to_itself():
     page = html(WITH_FINDINGS, ONE_REPLICA)
     assert not re.search(r"<script|<form|src=|url\(|@import", page)
