@@ -71,6 +71,7 @@ def test_a_missing_safeguard_gives_the_finding_for_its_field(case):
     assert finding.subject.startswith(kind if values else APP)
     assert finding.is_worst_placement == (weakness == "no-spreading")
     assert ("does not delay its own shutdown" in finding.text) == (weakness == "no-pre-stop")
+    assert ("volumes exist" in str(finding.advice)) == ((design, weakness) == ("quorum", "no-spreading"))
     has_patch = weakness not in WITHOUT_PATCH and design != "database"
     assert bool(finding.advice) == has_patch, finding.outcome
     assert finding.outcome.startswith("With " if has_patch else "No patch: ")

@@ -16,6 +16,8 @@ from core.analysis.resilience.results import Advice, Figures, Finding, Impact, O
 from core.analysis.resilience.table import NOT_PLACED, WORST, Table
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj
+from core.lib.kube.pods import workload_of
+from core.lib.kube.storage import claims_of
 from core.lib.language import noted
 
 TRYING = noted("Trying remedies")
@@ -144,6 +146,9 @@ class Trial:
         """Return the patch with the workload's own figures for one row."""
         remedies = [REMEDIES[each] for each in self.remedies]
         before, after = self._worst(self.before, key), self._worst(self.after, key)
+        pods = self.before.results[0].application.pods
+        has_volumes = any(claims_of(pod) for pod in pods if workload_of(pod) == self.workload)
+        caveats = (REMEDIES[each].caveat for each in self.remedies if each != "spread" or has_volumes)
         return Advice(
             remedy="+".join(self.remedies),
             title=remedies[0].title,
@@ -154,7 +159,7 @@ class Trial:
             after=after.figures if after else Figures(),
             form=self.patch.form,
             also=tuple(remedy.title for remedy in remedies[1:]),
-            notes=tuple(filter(None, (*(remedy.caveat for remedy in remedies), self.patch.note))),
+            notes=tuple(filter(None, (*caveats, self.patch.note))),
         )
 
     def _worst(self, table: Table, key: str) -> Failure | None:
