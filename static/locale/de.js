@@ -6,7 +6,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "not ready": "nicht bereit",
 "{percent} % of requests fail": "{percent} % der Anfragen scheitern",
 "hidden": "verborgen",
-"and {count} more": "und {count} weitere",
 "blocked": "gesperrt",
 "{count} node": [
 "{count} Node",
@@ -99,6 +98,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{count} Pod",
 "{count} Pods"
 ],
+"and {count} more": "und {count} weitere",
 "cordoned": "gesperrt",
 "of a volume\u0004leaving {node}": "verlässt {node}",
 "no endpoints": "keine Endpoints",
