@@ -16,7 +16,7 @@ from core.web.dashboard.api.operations import OPERATIONS
 from tests.support.compare.faults import outcomes
 from tests.support.compare.nodes import recordings
 from tests.support.compare.resilience import recordings as outages
-from tools.docs import cli, decision_index, glossary, journal_events, questions, script_commands
+from tools.docs import cli, decision_index, glossary, journal_events, questions, resilience_tables, script_commands
 from tools.docs.packages import ROOT, as_table
 
 __all__ = ["ROOT", "WRITTEN"]
@@ -33,7 +33,13 @@ def command_line(text: str) -> str:
 
 
 def resilience(text: str) -> str:
-    """docs/reference/resilience.md with the outages on a real cluster."""
+    """docs/reference/resilience.md with the faults and the weaknesses."""
+    text = section(text, "faults", resilience_tables.faults())
+    return section(text, "weaknesses", resilience_tables.weaknesses())
+
+
+def real_outages(text: str) -> str:
+    """docs/internals/testing.md with the outages on a real cluster."""
     return section(text, "real outages", outages.as_table())
 
 
@@ -122,6 +128,7 @@ WRITTEN: dict[str, Callable[[str], str]] = {
     "docs/reference/scripts.md": scripts,
     "docs/releases/leniencies.md": leniencies,
     "docs/upgrading.md": releases,
+    "docs/internals/testing.md": real_outages,
     "docs/reference/resilience.md": resilience,
     "docs/reference/concepts.md": concepts,
     "docs/reference/symptoms.md": symptoms,

@@ -80,6 +80,7 @@ def test_only_the_release_notes_and_the_upgrade_page_name_a_release():
     names = re.findall(r"^\| ([^|]+) \| [0-9a-f]{7,} \|", notes.read_text(), re.MULTILINE)
     release = re.compile(rf"(?<![\w.])({'|'.join(map(re.escape, names))})\b")
     allowed = {notes, ROOT / "CHANGELOG.md", *(ROOT / "docs" / "releases").glob("*.md")}
+    allowed.add(ROOT / "docs/reference/accuracy.md")  # a blind result describes one release
     found = {path: release.findall(CODE.sub("", path.read_text())) for path in DOCUMENTS if path not in allowed}
     assert {path: named for path, named in found.items() if named} == {}
 
