@@ -16,6 +16,7 @@ from core.linux.programs.servers import web
 from core.linux.programs.servers.lifecycle import publish, published
 
 LOGIN_PATH, DENIED, NO_USER, NO_DATABASE = "/cluster-viz/login", 401, 407, 424
+VERIFIED = 202  # 200 only means that the server cannot check the login
 STATEMENTS_PATH = "/cluster-viz/statements"
 CAUSES = {DENIED: Cause.WRONG_PASSWORD, NO_USER: Cause.NO_SUCH_USER, NO_DATABASE: Cause.NO_SUCH_DATABASE}
 DATABASE_MARK = "/"  # begins the line with the only database
@@ -68,7 +69,7 @@ def status_of_login(system: System, body: str) -> int:
     databases = [line.removeprefix(DATABASE_MARK) for line in lines if line.startswith(DATABASE_MARK)]
     is_refused = database and databases and not (is_accepted and database in (*databases, "mysql"))
     if not is_refused or apply_leniency(system, DATABASE_LOGINS):
-        return 200
+        return VERIFIED if is_accepted else 200
     return NO_DATABASE if is_accepted else DENIED if is_known else NO_USER
 
 
@@ -93,11 +94,14 @@ def report_statements(system: System, address: str) -> None:
 def is_denied(system: System, address: str, user: str, password: str) -> bool:
     """In a client, return whether the server at `host:port` refuses a login. Raises FetchError if it cannot connect."""
     try:
-        return _log_in(system, address, f"{user}:{password}", {DENIED: ""}, SYN_RETRIES[-1]) == DENIED
+        status = _log_in(system, address, f"{user}:{password}", {DENIED: ""}, SYN_RETRIES[-1])
     except web.FetchError as error:
         if str(error).startswith("dial "):
             raise
         return False
+    if status == VERIFIED:
+        system.once(lambda: system.write_notice("the login succeeded, but the server runs no queries"), "notice")
+    return status == DENIED
 
 
 def reaches_database(system: System, variables: Mapping[str, str]) -> bool:

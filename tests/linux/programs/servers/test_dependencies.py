@@ -16,6 +16,8 @@ def test_mysql_refuses_a_wrong_password(image):
     denied = server.exec("mysql", "-uroot", "-pguess", "-e", "select 1")
     assert (denied.status, denied.err[:52]) == (1, "ERROR 1045 (28000): Access denied for user 'root'@'l")
     assert "not simulated" in server.exec("mysql", "-h", "127.0.0.1", "-u", "blog", "--password=word").err
+    assert server.exec("mysql", "-psecret", "-e", "select 1").err.count("the login succeeded") == 1
+    assert "succeeded" not in server.exec("mysql", "-uother", "-psecret", "-e", "select 1").err
 
 
 @pytest.mark.parametrize(
@@ -25,7 +27,7 @@ def test_mysql_refuses_a_wrong_password(image):
         ("psql postgresql://blog:guess@$DB:5432/blog", "", "password authentication failed"),
         ('psql "host=$DB user=blog password=guess"', "", "password authentication failed"),
         ("psql -h $DB -U blog", "", "no password supplied"),
-        ("PGPASSWORD=w@rd psql --host=$DB -U blog", "", "not simulated"),
+        ("PGPASSWORD=w@rd psql --host=$DB -U blog", "", "the login succeeded"),
         ("psql postgres://blog:w%40rd@$DB", "", "not simulated"),
         ("PGPASSWORD=guess psql -h localhost -U blog", "", "not simulated"),
         ("PGPASSWORD=guess psql -h $DB -U blog", "trust", "not simulated"),
