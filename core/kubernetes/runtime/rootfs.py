@@ -52,6 +52,8 @@ def fallback_program(
     """
     directory, _, name = command.rpartition("/")
     is_listed = any(command.startswith(f"{each}/") for each in complete)
+    if image.known and " " in command:  # a program name that includes its arguments
+        return None
     if image.known and not is_listed and directory.endswith("bin") and is_omitted(image.application, command):
         return OWN_BINARY if name == image.program and is_stand_in(image) else NOT_SIMULATED
     if not name or "has" in image.application:
