@@ -2,13 +2,12 @@
 
 from collections.abc import Iterator
 
-from core.analysis.references.inputs import PODS, Inputs, PodSource, workload_selector
+from core.analysis.references.inputs import PODS, Inputs, workload_selector
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.analysis.references.names import SECRETS
 from core.kubernetes.controllers.workloads.autoscaler.calculator import CalculationError, calculate_requests
 from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
 from core.lib.kube.objects import Obj, annotations_of, controller_of, key_of, labels_of
-from core.lib.kube.pods import serving_containers
 from core.lib.kube.resources import CRDS, WORKLOADS
 from core.lib.language import phrase
 
@@ -73,28 +72,14 @@ def definitions(inputs: Inputs) -> Iterator[Reference]:
 
 
 def _metric(source: Field, metric: Obj, pods: list[Obj]) -> Reference:
-    name, only = metric["name"], metric.get("container", "")
-    lacking = [pod for pod in pods if not _has_request(pod, name, only)]
-    found = tuple(
-        Field.of(PODS, pod, (*path, "resources", "requests", name), _request(container, name))
-        for pod in lacking or pods
-        for path, container in PodSource(Field.of(PODS, pod), pod).containers()
-        if only in ("", container["name"]) and container in serving_containers(pod["spec"])
-    )
-    reference = Reference(Kind.METRIC, source, f"requests.{name}", found, State.MET)
+    name, lacking = metric["name"], []
+    for pod in pods:
+        try:
+            list(calculate_requests([pod], name, metric.get("container", "")))
+        except CalculationError as error:
+            lacking.append(Field.of(PODS, pod, error.path))
+    reference = Reference(Kind.METRIC, source, f"requests.{name}", tuple(lacking), State.MET)
     return reference.unmet(phrase("A container has no request for {name}.", name=name)) if lacking else reference
-
-
-def _has_request(pod: Obj, resource: str, container: str) -> bool:
-    try:
-        list(calculate_requests([pod], resource, container))
-    except CalculationError:
-        return False
-    return True
-
-
-def _request(container: Obj, resource: str) -> str:
-    return str(((container.get("resources") or {}).get("requests") or {}).get(resource, ""))
 
 
 def _by_release(secret: Obj) -> list[str]:

@@ -23,6 +23,9 @@ from core.lib.kube.resources import REGISTRY
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
 
+NO_REQUEST = marked(
+    "A container of {pod} has no {resource} request, so the autoscaler cannot calculate its utilization"
+)
 NOT_SCALING = Symptom(marked("Why is it not scaling?"), marked("{subject} is not scaling"))
 AT_MAXIMUM = Symptom(marked("Why is it not scaling up?"), marked("{subject} is not scaling up"))
 STABILIZING = Symptom(marked("Why has it not scaled yet?"), marked("{subject} has not scaled yet"))
@@ -118,18 +121,12 @@ def _failure(view: View, scaler: Subject, kind: str, found: Obj) -> Clause:
             is_known = view.registry.find(reference.missing.resource)
             advice = "" if is_known else tr("Correct the apiVersion and kind of the scale target.")
             return with_reference(view, fails(text, *shown, message=message), reference, advice)
-        for field in (each for each in reference.found if not each.value):
-            text = tr(
-                "Container {container} of {pod} has no {resource} request, so the autoscaler cannot "
-                "calculate its utilization",
-                container=view.find(*field.address)["spec"][field.path[1]][field.path[2]]["name"],
-                pod=field.name,
-                resource=field.path[-1],
-            )
-            advice = tr("Set this request in each container.")
-            return with_field(
-                view, fails(text, *shown, message=message), field, reference.desired, "", advice, reference
-            )
+        if not (field := reference.found[0]).path:
+            text = tr("The metric names a container that {pod} does not have", pod=field.name)
+            return with_field(view, fails(text, *shown), reference.source, "", "", tr("Correct the container's name."))
+        clause = fails(tr(NO_REQUEST, pod=field.name, resource=field.path[-1]), *shown, fields=[reference.source])
+        advice = tr("Set this request in each container.")
+        return with_field(view, clause._replace(message=message), field, reference.desired, "", advice, reference)
     if "did not receive metrics" in message:
         return fails(tr("Its Pods have no metrics yet: they have just started or are not ready"), *shown)
     failure = fails(quoted(capitalized(message.rstrip("."))), *shown, message=message)

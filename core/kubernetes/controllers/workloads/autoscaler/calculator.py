@@ -10,8 +10,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from math import ceil
 
+from core.lib.kube.checks import Path
 from core.lib.kube.objects import Obj, condition, is_deleting
-from core.lib.kube.pods import is_finished, lasting_containers, phase_of, resources_of
+from core.lib.kube.pods import container_paths, is_finished, lasting_containers, phase_of, resources_of
 from core.lib.kube.quantities import milli
 from core.lib.kube.times import parse_timestamp
 
@@ -30,6 +31,10 @@ NO_CONTAINER = "container {container} not found in Pod {pod}"
 
 class CalculationError(Exception):
     """A replica count cannot be calculated, for example because metrics or resource requests are missing."""
+
+    def __init__(self, message: str, path: Path = ()) -> None:
+        super().__init__(message)
+        self.path = path  # of the request that a Pod lacks
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,11 +171,12 @@ def _is_warming_up(pod: Obj, metric: PodMetric, now: float) -> bool:
 
 def calculate_requests(pods: Iterable[Obj], resource: str, only: str) -> Iterator[tuple[str, int]]:
     """Yield each Pod's name and its request, or that of the container `only`. Raises CalculationError if it has none."""
+    request = "resources", "requests", resource
     for pod in pods:
         name, of_pod = pod["metadata"]["name"], (pod["spec"].get("resources") or {}).get("requests")
         if of_pod and not only:
             if resource not in of_pod:
-                raise CalculationError(NO_POD_REQUEST.format(resource=resource, pod=name))
+                raise CalculationError(NO_POD_REQUEST.format(resource=resource, pod=name), ("spec", *request))
             yield name, milli(resources_of(pod["spec"])[resource])
             continue
         chosen = [each for each, _ in lasting_containers(pod) if only in ("", each["name"])]
@@ -179,5 +185,6 @@ def calculate_requests(pods: Iterable[Obj], resource: str, only: str) -> Iterato
         asked = [(each["name"], ((each.get("resources") or {}).get("requests") or {}).get(resource)) for each in chosen]
         for container, amount in asked:
             if amount is None:
-                raise CalculationError(NO_REQUEST.format(resource=resource, container=container, pod=name))
+                path = next(path + request for path, each in container_paths(pod["spec"]) if each["name"] == container)
+                raise CalculationError(NO_REQUEST.format(resource=resource, container=container, pod=name), path)
         yield name, sum(milli(amount) for _, amount in asked if amount is not None)
