@@ -1,18 +1,14 @@
-"""References from workloads to ResourceQuotas.
+"""References from workloads to ResourceQuotas. One is broken only while the controller reports that quota's refusal."""
 
-The verdict is the admission plugin's own, as the workload's controller reports it, because admission can change a Pod
-before the quota is checked.
-"""
-
-import re
 from collections.abc import Iterator
 
 from core.analysis.references.inputs import PODS, Inputs, template_of
 from core.analysis.references.model import Field, Kind, Reference, State
-from core.kubernetes.apiserver.admission.resourcequota import QUOTAS
+from core.kubernetes.apiserver.admission.limitranger import with_defaults
+from core.kubernetes.apiserver.admission.resourcequota import QUOTAS, exceeded, unspecified
 from core.lib.kube.events import about, failed_creation
 from core.lib.kube.objects import Obj, condition, key_of
-from core.lib.kube.quantities import write_like
+from core.lib.kube.quantities import amounts, write_like
 from core.lib.kube.quota import in_scope, usage
 from core.lib.kube.resources import REGISTRY
 from core.lib.language import phrase
@@ -22,24 +18,26 @@ def quotas(inputs: Inputs) -> Iterator[Reference]:
     """Yield what one Pod of a workload takes of each limit. The found value is `used/hard`."""
     for resource, workload in inputs.workloads:
         for quota in inputs.all(QUOTAS, key_of(workload).namespace):
-            template, quota_name = template_of(resource, workload), key_of(quota).name
-            taken = usage(REGISTRY[PODS], template.pod) if in_scope(quota, template.pod) else {}
-            refusal = "".join(re.findall(rf"quota: {re.escape(quota_name)}([,:] .*)", _refusal(inputs, workload)))
-            for name, hard in ((quota.get("spec") or {}).get("hard") or {}).items():
-                requested = re.search(rf"[ ,]{re.escape(name)}=([^,]+)", refusal)
-                is_unspecified = f" {name} for:" in refusal
-                if not (requested or is_unspecified or name in taken):
-                    continue
-                amount = write_like(taken[name], hard) if name in taken else ""
-                desired = f"{name}={requested[1] if requested else amount}".removesuffix("=")
-                used = ((quota.get("status") or {}).get("used") or {}).get(name, "0")
-                found = Field.of(QUOTAS, quota, ("spec", "hard", name), f"{used}/{hard}")
-                reference = Reference(Kind.QUOTA, template.field(("spec",), desired), desired, (found,), State.MET)
-                if is_unspecified:
+            template, hard = template_of(resource, workload), (quota.get("spec") or {}).get("hard") or {}
+            pod = with_defaults(template.pod, inputs.all("limitranges", key_of(workload).namespace))
+            taken, used = usage(REGISTRY[PODS], pod), (quota.get("status") or {}).get("used") or {}
+            enforced = hard if has_refused(quota, _refusal(inputs, workload)) else {}
+            missing, over = unspecified(enforced, pod), exceeded(enforced, amounts(used), taken)
+            for name in (each for each in hard if (each in taken or each in missing) and in_scope(quota, pod)):
+                desired = name if name in missing else f"{name}={write_like(taken[name], hard[name])}"
+                found = Field.of(QUOTAS, quota, ("spec", "hard", name), f"{used.get(name, '0')}/{hard[name]}")
+                source = template.field(next(iter(missing.get(name, {}).values()), ("spec",)), desired)
+                reference = Reference(Kind.QUOTA, source, desired, (found,), State.MET)
+                if name in missing:
                     reference = reference.unmet(phrase("The quota requires each container to set {name}.", name=name))
-                elif requested and f"{name}={hard}" in refusal.partition("limited: ")[2].split(","):
+                elif name in over:
                     reference = reference.unmet(phrase("Another Pod would exceed the quota for {name}.", name=name))
                 yield reference
+
+
+def has_refused(quota: Obj, message: str) -> bool:
+    """Return whether a message of the API server is the refusal of this quota."""
+    return any(f" quota: {key_of(quota).name}{end} " in message for end in ",:")
 
 
 def _refusal(inputs: Inputs, workload: Obj) -> str:

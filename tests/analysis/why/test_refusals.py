@@ -46,3 +46,11 @@ def test_a_lost_node_is_named_only_if_the_pod_would_fit_there():
     assert "The cluster has lost the node worker-3" in story.summary
     play(world, workload("Deployment", "big", resources={"requests": {"cpu": "64"}}), 5)
     assert "has lost" not in str(ask(view_of(world), named("deployment/big")))
+
+
+def test_a_full_quota_blocks_a_rollout():
+    steps = "create quota q --hard=pods=1", workload("Deployment", "web"), 20, "rollout restart deploy/web", 5
+    view = view_of(play(World(members=1, workers=1), *steps))
+    clause = ask(view, named("deployment/web")).clauses[-1]
+    assert "A rollout needs quota for an extra Pod" in clause.mismatch.advice
+    assert {("spec", "hard", "pods"), ("spec", "strategy")} <= {each.path for each in clause.fields}

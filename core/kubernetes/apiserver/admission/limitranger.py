@@ -4,18 +4,20 @@ claims.
 Reference: plugin/pkg/admission/limitranger/admission.go, whose sentences these are.
 """
 
-from collections.abc import Iterator, Mapping
-from decimal import Decimal
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import product
 from typing import Any
 
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
 from core.kubernetes.apiserver.processing.batch import Batch
-from core.lib.kube.objects import Obj
-from core.lib.kube.pods import resources_of
+from core.lib.kube.checks import Check, Field, Path
+from core.lib.kube.objects import Obj, clone
+from core.lib.kube.pods import container_paths, resources_of
 from core.lib.kube.quantities import amounts, parse, write
 from core.lib.language import noted
 
 ANNOTATION = "kubernetes.io/limit-ranger"
+CLAIM = "PersistentVolumeClaim"
 SET = "LimitRanger plugin set: "
 
 ABOVE_MAX = "maximum {name} usage per {type} is {bound}, but limit is {given}"
@@ -54,14 +56,13 @@ class LimitRanger(Plugin):
 
     def validate(self, attempt: Attempt, batch: Batch) -> str | None:
         """Reject an object that violates a LimitRange, and list every violation."""
-        wrong: list[str] = []
-        asked = False
-        for limit_range in batch.all("limitranges", attempt.namespace):
-            asked = True
-            wrong += _violations(attempt, limit_range)
+        ranges, spec = list(batch.all("limitranges", attempt.namespace)), (attempt.obj or {}).get("spec") or {}
+        is_claim = attempt.row.name != "pods"
+        is_unchanged = is_claim and attempt.old and attempt.old["spec"].get("resources") == spec.get("resources")
+        wrong = [] if is_unchanged else [check.rule for each in ranges for check in violations(spec, each)]
         if wrong:
             raise attempt.forbidden(wrong[0] if len(wrong) == 1 else f"[{', '.join(wrong)}]")
-        return noted("within limits") if asked else None
+        return noted("within limits") if ranges else None
 
 
 def _items(limit_range: Obj, kind: str) -> Iterator[Mapping[str, Any]]:
@@ -102,44 +103,54 @@ def _set_defaults(spec: dict[str, Any], limit_range: Obj) -> list[str]:
     return said
 
 
-def _violations(attempt: Attempt, limit_range: Obj) -> list[str]:
-    assert attempt.obj is not None
-    spec = attempt.obj.get("spec") or {}
-    wrong: list[str] = []
-    if attempt.row.name == "persistentvolumeclaims":
-        if attempt.old is not None and attempt.old["spec"].get("resources") == spec.get("resources"):
-            return wrong
-        asked = amounts((spec.get("resources") or {}).get("requests"))
-        for item in _items(limit_range, "PersistentVolumeClaim"):
-            wrong += _check(item, "PersistentVolumeClaim", asked, asked)
-        return wrong
-    for item in _items(limit_range, "Container"):
-        for _, container in _containers(spec):
-            alone = {"containers": [container]}
-            wrong += _check(item, "Container", resources_of(alone, "requests"), resources_of(alone, "limits"))
-    for item in _items(limit_range, "Pod"):
-        wrong += _check(item, "Pod", resources_of(spec, "requests"), resources_of(spec, "limits"))
-    return wrong
+def with_defaults(pod: Obj, ranges: Iterable[Obj]) -> Obj:
+    """Return a copy of a Pod with the default requests and limits."""
+    pod = clone(pod)
+    for limit_range in ranges:
+        _set_defaults(pod["spec"], limit_range)
+    return pod
 
 
-def _check(
-    item: Mapping[str, Any], kind: str, requests: Mapping[str, Decimal], limits: Mapping[str, Decimal]
-) -> Iterator[str]:
+def violations(spec: Obj, limit_range: Obj) -> Iterator[Check]:
+    """Yield the bounds that the spec of a Pod or a claim violates. The rule of each is the API server's message."""
+    containers = sorted(container_paths(spec), key=lambda each: each[0])
+    parts: dict[str, list[tuple[Path, Obj]]] = {
+        "Container": [(path, {"containers": [each]}) for path, each in containers],
+        "Pod": [(path, spec) for path, _ in containers[:1]],
+        CLAIM: [] if containers else [(("spec",), spec)],
+    }
+    for kind, places in parts.items():
+        for item, (path, part) in product(_items(limit_range, kind), places):
+            index = limit_range["spec"]["limits"].index(item)
+            for key, name, message in _check(item, kind, part):
+                bound = Field.of("limitranges", limit_range, ("spec", "limits", index, key, name), str(item[key][name]))
+                side = "requests" if key == "min" or kind == CLAIM else "limits"
+                yield Check(message, (*path, "resources", side, name), "", (bound,))
+
+
+def _check(item: Mapping[str, Any], kind: str, spec: Obj) -> Iterator[tuple[str, str, str]]:
+    if kind == CLAIM:
+        requests = limits = amounts((spec.get("resources") or {}).get("requests"))
+    else:
+        requests, limits = resources_of(spec, "requests"), resources_of(spec, "limits")
+    for name, bound in (item.get("default") or {}).items():
+        if requests.get(name, 0) > parse(bound) == limits.get(name):  # validation rejects such a Pod first
+            yield "default", name, f"must be less than or equal to {name} limit"
     for name, bound in sorted((item.get("min") or {}).items()):
         given = requests.get(name)
         if given is None:
-            yield NO_REQUEST.format(name=name, type=kind, bound=bound)
+            yield "min", name, NO_REQUEST.format(name=name, type=kind, bound=bound)
         elif given < parse(bound):
-            yield BELOW_MIN.format(name=name, type=kind, bound=bound, given=write(given))
+            yield "min", name, BELOW_MIN.format(name=name, type=kind, bound=bound, given=write(given))
     for name, bound in sorted((item.get("max") or {}).items()):
         given = limits.get(name)
         if given is None:
-            yield NO_LIMIT.format(name=name, type=kind, bound=bound)
+            yield "max", name, NO_LIMIT.format(name=name, type=kind, bound=bound)
         elif given > parse(bound):
-            yield ABOVE_MAX.format(name=name, type=kind, bound=bound, given=write(given))
+            yield "max", name, ABOVE_MAX.format(name=name, type=kind, bound=bound, given=write(given))
     for name, bound in sorted((item.get("maxLimitRequestRatio") or {}).items()):
         request, limit = requests.get(name), limits.get(name)
         if not request:
-            yield NO_RATIO.format(name=name, type=kind, bound=bound)
+            yield "maxLimitRequestRatio", name, NO_RATIO.format(name=name, type=kind, bound=bound)
         elif limit is not None and limit / request > parse(bound):
-            yield RATIO.format(name=name, type=kind, bound=bound, given=limit / request)
+            yield "maxLimitRequestRatio", name, RATIO.format(name=name, type=kind, bound=bound, given=limit / request)

@@ -7,11 +7,13 @@ Reference: apiserver `pkg/admission/plugin/resourcequota`, pkg/quota/v1/evaluato
 """
 
 from decimal import Decimal
+from itertools import product
 
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
 from core.kubernetes.apiserver.processing.batch import Batch
+from core.lib.kube.checks import Path
 from core.lib.kube.objects import Obj, clone
-from core.lib.kube.pods import containers_of, resources_of
+from core.lib.kube.pods import container_paths, resources_of
 from core.lib.kube.quantities import Amounts, parse, write_like
 from core.lib.kube.quota import counted_by, in_scope, total, usage
 from core.lib.kube.requests import BY_INSTRUCTOR, Request
@@ -51,8 +53,9 @@ class ResourceQuota(Plugin):
         obj, old = attempt.obj, attempt.old
         if obj is None or not in_scope(quota, obj):
             return False
-        if attempt.row.name == "pods" and old is None:
-            _require(quota, hard, attempt, obj)
+        if attempt.row.name == "pods" and old is None and (missing := unspecified(hard, obj)):
+            text = "; ".join(f"{name} for: {','.join(sorted(paths))}" for name, paths in sorted(missing.items()))
+            raise attempt.forbidden(MUST_SPECIFY.format(quota=quota["metadata"]["name"], missing=text))
         before = usage(attempt.row, old) if old is not None and in_scope(quota, old) else {}
         taken = {
             name: more
@@ -62,8 +65,7 @@ class ResourceQuota(Plugin):
         if not taken:
             return False
         used = _used(quota, hard, batch)
-        over = sorted(name for name, more in taken.items() if used[name] + more > parse(hard[name]))
-        if over:
+        if over := exceeded(hard, used, taken):
             raise attempt.forbidden(
                 EXCEEDED.format(
                     quota=quota["metadata"]["name"],
@@ -92,22 +94,23 @@ def _used(quota: Obj, hard: dict[str, str], batch: Batch) -> Amounts:
     return total(quota, {row: batch.all(row.name, namespace) for row in counted_by(hard, batch.registry)})
 
 
-def _require(quota: Obj, hard: dict[str, str], attempt: Attempt, pod: Obj) -> None:
-    """A quota on CPU or memory requires every container to specify it, unless the pod sets resources as a whole."""
+def exceeded(hard: dict[str, str], used: Amounts, taken: Amounts) -> list[str]:
+    """Return the limits that have less left than a write takes."""
+    return sorted(name for name in hard if taken.get(name) and used.get(name, 0) + taken[name] > parse(hard[name]))
+
+
+def unspecified(hard: dict[str, str], pod: Obj) -> dict[str, dict[str, Path]]:
+    """For each limit on CPU or memory, return the fields that containers lack, unless the Pod has its own resources."""
     spec = pod.get("spec") or {}
     if any((spec.get("resources") or {}).get(side) for side in ("requests", "limits")):
-        return
-    missing: dict[str, list[str]] = {}
-    for container in containers_of(spec):
-        alone = {"containers": [container]}
-        said = {f"requests.{name}" for name in resources_of(alone, "requests")}
-        said |= {f"limits.{name}" for name in resources_of(alone, "limits")} | set(resources_of(alone, "requests"))
-        for name in hard:
-            if name.removeprefix("requests.").removeprefix("limits.") in ("cpu", "memory") and name not in said:
-                missing.setdefault(name, []).append(str(container.get("name")))
-    if missing:
-        text = "; ".join(f"{name} for: {','.join(sorted(names))}" for name, names in sorted(missing.items()))
-        raise attempt.forbidden(MUST_SPECIFY.format(quota=quota["metadata"]["name"], missing=text))
+        return {}
+    missing: dict[str, dict[str, Path]] = {}
+    for name, (path, container) in product(hard, container_paths(spec)):
+        side = "limits" if name.startswith("limits.") else "requests"
+        resource = name.removeprefix(f"{side}.")
+        if resource in ("cpu", "memory") and resource not in resources_of({"containers": [container]}, side):
+            missing.setdefault(name, {})[str(container.get("name"))] = *path, "resources", side, resource
+    return missing
 
 
 def _list(names: list[str], amounts: Amounts, hard: dict[str, str]) -> str:

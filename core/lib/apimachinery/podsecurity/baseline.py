@@ -67,13 +67,13 @@ def added_capabilities(pod: Pod, allowed: frozenset[str]) -> str:
 def host_namespaces(pod: Pod) -> Violation | None:
     """The Pod shares no namespace with its node."""
     shared = [f"{name}=true" for name in ("hostNetwork", "hostPID", "hostIPC") if pod.spec.get(name)]
-    return Violation("host namespaces", ", ".join(shared)) if shared else None
+    return Violation("host namespaces", ", ".join(shared), shared[0].partition("=")[0]) if shared else None
 
 
 def host_paths(pod: Pod) -> Violation | None:
     """The Pod mounts no directory of its node."""
     names = [volume.get("name", "") for volume in pod.spec.get("volumes") or () if "hostPath" in volume]
-    return Violation("hostPath volumes", listed("volume", names)) if names else None
+    return Violation("hostPath volumes", listed("volume", names), "volumes") if names else None
 
 
 def host_ports(pod: Pod) -> Violation | None:
@@ -81,7 +81,7 @@ def host_ports(pod: Pod) -> Violation | None:
     names, ports = _found(pod, lambda container: (port.get("hostPort") for port in container.get("ports") or ()))
     if not names:
         return None
-    return Violation("hostPort", f"{uses('container', names)} {plural('hostPort', ports)} {', '.join(ports)}")
+    return Violation("hostPort", f"{uses('container', names)} {plural('hostPort', ports)} {', '.join(ports)}", "ports")
 
 
 def probe_hosts(pod: Pod) -> Violation | None:
@@ -97,7 +97,7 @@ def probe_hosts(pod: Pod) -> Violation | None:
     if pod.minor < 34 or not names:
         return None
     detail = f"{uses('container', sorted(names))} {listed('probe or lifecycle host', hosts)}"
-    return Violation("probe or lifecycle host", detail)
+    return Violation("probe or lifecycle host", detail, "")
 
 
 def privileged(pod: Pod) -> Violation | None:

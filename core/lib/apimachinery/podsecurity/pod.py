@@ -12,6 +12,7 @@ class Violation(NamedTuple):
 
     reason: str
     detail: str
+    key: str = "securityContext"  # in the spec of the Pod, or in the containers that `detail` names
 
 
 class Pod:

@@ -37,7 +37,7 @@ def volume_types(pod: Pod) -> Violation | None:
     names = [volume.get("name", "") for volume in volumes]
     types = sorted({key for volume in volumes for key in volume} - {"name"})
     detail = f"{uses('volume', names)} {plural('restricted volume type', types)} {quoted(types)}"
-    return Violation("restricted volume types", detail)
+    return Violation("restricted volume types", detail, "volumes")
 
 
 def run_as_non_root(pod: Pod) -> Violation | None:
