@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from core.analysis.references.model import Field, Kind
 from core.analysis.references.table import references_of
 from core.analysis.why import preemption
-from core.analysis.why.answer import Answer, Next, answer, fails, holds, waits
+from core.analysis.why.answer import Answer, Next, Verdict, answer, fails, holds, waits
 from core.analysis.why.availability import panel_of, unavailability_of
 from core.analysis.why.formatting import ago, short_list
 from core.analysis.why.mismatches import broken_references, with_field, with_reference
@@ -21,7 +21,7 @@ from core.kubernetes.scheduler.scheduler import Scheduler
 from core.lib.kube.objects import Key, annotations_of, condition, is_deleting
 from core.lib.kube.pods import is_finished, node_of
 from core.lib.kube.storage import CLAIMS, CLASSES, NO_PROVISIONER, SELECTED_NODE, WAITS_FOR_CONSUMER, class_of, is_bound
-from core.lib.language import tr, trc, trn
+from core.lib.language import marked, tr, trc, trn
 
 SCHEDULER = panel_of("scheduler")
 PENDING = in_status("Pending")
@@ -44,27 +44,14 @@ def not_considered(view: View, pod: Subject) -> Answer | None:
     spec, ours = pod.obj["spec"], Scheduler.scheduler_name
     if gates := spec.get("schedulingGates"):
         names = short_list([gate["name"] for gate in gates])
-        gated = waits(
-            tr("{subject} is blocked by scheduling gates: {gates}", subject=pod.first, gates=names),
-            pod.address,
-            "spec.schedulingGates",
-            fields=[pod.field_at("spec", "schedulingGates")],
-        )
-        return answer(
-            PENDING,
-            gated,
-            then=Next(tr("the scheduler considers the Pod once its scheduling gates are removed"), None, SCHEDULER),
-        )
+        text = tr("{subject} is blocked by scheduling gates: {gates}", subject=pod.first, gates=names)
+        gated = waits(text, pod.address, "spec.schedulingGates", fields=[pod.field_at("spec", "schedulingGates")])
+        later = Next(tr("the scheduler considers the Pod once its scheduling gates are removed"), None, SCHEDULER)
+        return answer(PENDING, gated, then=later)
     if (name := spec.get("schedulerName", ours)) != ours:
-        other = tr(
-            "{subject} specifies the scheduler {name}, so the default scheduler ignores it",
-            subject=pod.first,
-            name=name,
-        )
-        clause, advice = (
-            fails(other, pod.address, "spec.schedulerName"),
-            tr("Remove schedulerName, or run that scheduler."),
-        )
+        text = marked("{subject} specifies the scheduler {name}, so the default scheduler ignores it")
+        clause = fails(tr(text, subject=pod.first, name=name), pod.address, "spec.schedulerName")
+        advice = tr("Remove schedulerName, or run that scheduler.")
         return answer(PENDING, with_field(view, clause, pod.field_at("spec", "schedulerName"), name, ours, advice))
     return None
 
@@ -102,16 +89,8 @@ def unready_claim(view: View, pod: Subject) -> Answer | None:
         if waits_for_pod and storage_class["provisioner"] == NO_PROVISIONER:
             waits_for_pod = not broken_references(view, (CLAIMS, *key), Kind.VOLUME)
         if not is_bound(claim) and (not waits_for_pod or SELECTED_NODE in annotations_of(claim)):
-            unbound = fails(
-                tr(
-                    "{subject} needs the PersistentVolumeClaim {claim}, which is not bound yet",
-                    subject=pod.first,
-                    claim=name,
-                ),
-                address,
-                "status.phase",
-                fields=[reference.source],
-            )
+            text = marked("{subject} needs the PersistentVolumeClaim {claim}, which is not bound yet")
+            unbound = fails(tr(text, subject=pod.first, claim=name), address, "status.phase", fields=[reference.source])
             return answer(PENDING, unbound, because=address)
     return None
 
@@ -130,13 +109,12 @@ def unschedulable(view: View, pod: Subject) -> Answer:
         return answer(PENDING, queued)
     text = tr("The scheduler found no suitable node: {message}", message=message.rstrip("."))
     clauses = explained(view, pod) or [fails(text, pod.address, "status.conditions")]
-    because = next((each.evidence.subject for each in clauses if each.evidence.what == TAINTED), "")
+    failures = (each.evidence for each in clauses if each.verdict == Verdict.FAILS)
+    because = next((each.subject for each in failures if each.what == TAINTED), "")
     clauses += preemption.clauses(view, pod.obj)
     past = next(iter(view.journal(Decided, most=1, pod=str(pod.key))), None)
-    if past is None:
-        return answer(PENDING, *clauses, then=next_try(view, pod, None), because=because)
-    if not (total := node_count_of(message)):
-        return answer(PENDING, *clauses, then=next_try(view, pod, past.age), because=because)
+    if past is None or not (total := node_count_of(message)):
+        return answer(PENDING, *clauses, then=next_try(view, pod, past.age if past else None), because=because)
     looked = trn(
         "The scheduler checked {count} node {ago}, and it was not suitable",
         "The scheduler checked {count} nodes {ago}, and none was suitable",

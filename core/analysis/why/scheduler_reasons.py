@@ -6,7 +6,7 @@ from difflib import get_close_matches
 from core.analysis.references.inputs import Inputs, PodSource
 from core.analysis.references.model import Field, Reference
 from core.analysis.references.scheduling import reference_of
-from core.analysis.why.answer import Clause, fails, waits
+from core.analysis.why.answer import Clause, Verdict, fails, holds, waits
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import ADD_LABEL, FOUND_MAX, replica_fields, with_field
 from core.analysis.why.node_capacity import blocked_rollout, insufficient_resource, lost_nodes
@@ -50,7 +50,7 @@ ADVICE: dict[str, str] = {
     Rule.EXISTING_ANTI_AFFINITY: marked("Add a node, or replace the running Pods that have this rule."),
     Rule.HOST_PORT: marked("Remove hostPort and use a Service, or run at most one such Pod on each node."),
     Rule.EXCLUSIVE_CLAIM: marked("Give each Pod its own claim, or run only one Pod."),
-    Rule.SPREAD: marked("Add nodes to the emptiest domain, relax the constraint, or use ScheduleAnyway."),
+    Rule.SPREAD: marked("Add nodes to the emptiest domain, or relax maxSkew, minDomains or nodeTaintsPolicy."),
 }
 TAINTS = {
     taints.NOT_READY: marked("New Pods cannot be scheduled on {nodes}: not ready"),
@@ -97,7 +97,7 @@ def explained(view: View, pod: Subject) -> list[Clause]:
     lost, rollout = list(lost_nodes(view, info, diagnosis)), list(blocked_rollout(view, info, diagnosis))
     if lost or (rollout and Rule.REQUEST not in unmet):  # the Pod's rules are sound
         clauses = [each._replace(mismatch=each.mismatch and each.mismatch._replace(advice="")) for each in clauses]
-    return [*lost, *rollout, *clauses]
+    return [*lost, *rollout, *sorted(clauses, key=lambda each: each.verdict == Verdict.HOLDS)]
 
 
 def _clause(view: View, pod: Subject, outcome: Outcome, nodes: list[str], reference: Reference | None) -> Clause:
@@ -138,8 +138,9 @@ def tainted(
         taint = outcome.checks[names[0]].found[0].value
         text = tr(TAINTS.get(key, OTHER_TAINT), nodes=short_list(names), key=taint, object=pod.it)
         fields = [field for name in names for field in outcome.checks[name].fields]
-        clause = fails(text, f"node/{names[0]}", TAINTED, fields=fields)
-        if key not in TAINTS and (key != ROLE_LABEL or (len(groups) == 1 and not outcome.passed)):
+        is_usual = key == ROLE_LABEL and (len(groups) > 1 or outcome.passed)
+        clause = (holds if is_usual else fails)(text, f"node/{names[0]}", TAINTED, fields=fields)
+        if key not in TAINTS and not is_usual:
             written = ", ".join(each for each in outcome.check.desired.split(", ") if each.split(":")[0] not in TAINTS)
             advice = tr("Add a toleration with the taint's key, value and effect, or remove the taint.")
             if written:

@@ -6,6 +6,7 @@ import pytest
 
 from core.analysis.why.chains import ask
 from core.journal.events import BackedOff, Decided, Intervened
+from core.lib.kube.controlplane import ROLE_LABEL
 from core.lib.kube.objects import Obj
 from core.lib.kube.taints import DISK_PRESSURE, UNREACHABLE
 from core.lib.kube.wellknown import HOSTNAME, ZONE
@@ -258,7 +259,7 @@ RULES = {
     "toleration": (
         web().tolerates("team", "Equal", "b"),
         [make_node().taint("team", "a").obj()],
-        "tolerates only team=b",
+        "It tolerates only team=b",
     ),
     "two resources": (
         web().asks(cpu="2", memory="2Gi"),
@@ -286,6 +287,12 @@ def test_the_plugins_give_the_reason_whatever_the_message_says(name):
     pod, objects, *parts = RULES[name]
     chain = ask(scene(tried(pod), *objects), POD)
     assert [part for part in parts if part not in str(chain)] == [], [each.text for each in chain.clauses]
+
+
+def test_the_taint_of_the_control_plane_comes_last_and_is_no_failure():
+    objects = NODE, other().asks(cpu="3").obj(), make_node("control").taint(ROLE_LABEL).obj()
+    first, *_, last = ask(scene(tried(web().asks(cpu="2")), *objects), POD).clauses
+    assert (first.evidence.subject, last.evidence.subject, last.verdict) == ("node/worker-1", "node/control", "holds")
 
 
 def test_a_cordon_does_not_decide_for_a_pod_that_is_too_large():
