@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from core.analysis.references.model import Field, Kind, Path, Reference
+from core.analysis.references.model import Field, Kind, Reference
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, holds, waits
 from core.analysis.why.availability import panel_of, unavailability_of
 from core.analysis.why.formatting import quoted
@@ -13,7 +13,7 @@ from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.kubernetes.controllers.volumes.binding import LOST, PENDING
 from core.kubernetes.controllers.volumes.forcedetach import UNMOUNT_WAIT
-from core.lib.kube import addons, volumematching
+from core.lib.kube import addons
 from core.lib.kube.hostpaths import DIRECTORIES, refusal
 from core.lib.kube.objects import Obj, annotations_of, is_deleting, is_true, key_of
 from core.lib.kube.pods import is_finished, node_of, phase_of
@@ -24,13 +24,14 @@ from core.lib.kube.storage import (
     MANY_NODES,
     NO_PROVISIONER,
     SELECTED_NODE,
+    VOLUMES,
     WAITS_FOR_CONSUMER,
     by_claim,
     claimed_by,
     class_of,
     is_bound,
 )
-from core.lib.kube.volumematching import mismatch
+from core.lib.kube.volumematching import is_reserved_for, nearest, obstacles
 from core.lib.language import marked, tr, trc
 from core.lib.language.durations import span
 
@@ -39,13 +40,6 @@ VOLUME_LOST = Symptom(marked("Why is it Lost?"), marked("{subject} is Lost"))
 NOT_FREE = Symptom(marked("Why can the Pod not use it?"), marked("{subject} is not available to the Pod that needs it"))
 CLOUD = "cloud-controller-manager"
 PHASE, CLASS = "status.phase", "spec.storageClassName"
-FIELDS: dict[str, Path] = {
-    volumematching.TOO_SMALL: ("resources", "requests", "storage"),
-    volumematching.OTHER_CLASS: ("storageClassName",),
-    volumematching.OTHER_VOLUME_MODE: ("volumeMode",),
-    volumematching.OTHER_ACCESS_MODE: ("accessModes",),
-}
-"""The field of a claim's spec for each message of the volume controller."""
 
 
 def why(view: View, claim: Subject) -> Answer | None:
@@ -81,34 +75,30 @@ def why(view: View, claim: Subject) -> Answer | None:
 
 
 def _with_volumes(view: View, claim: Subject, failure: Clause, reference: Reference) -> Iterator[Clause]:
-    """Compare a claim with the nearest unbound volume. A class need not exist if a volume has its name."""
-    volumes = [(each, view.find(*each.address)) for each in reference.found]
-    volumes.sort(key=lambda each: (class_of(each[1]) != class_of(claim.obj), bool(claimed_by(each[1]))))
+    """Compare a claim with the nearest volume. A class need not exist if a volume has its name."""
+    volume, name = nearest(view.objects.all(VOLUMES), claim.obj), class_of(claim.obj)
+    failure = failure._replace(fields=(Field(CLASSES, "", name, ("provisioner",)),) if name else ())
     if missing := broken_references(view, claim.source, Kind.STORAGE_CLASS):
         yield with_reference(view, failure, missing[0])
-    elif not volumes or class_of(volumes[0][1]) != class_of(claim.obj):
+    elif not volume or class_of(volume) != name:
         key = "accessModes" if failure.evidence.what == "spec.accessModes" else "storageClassName"
         advice = tr(
             "Create a matching volume, or recreate the claim with a class and access mode that can be provisioned."
         )
         yield with_field(view, failure, claim.field_at("spec", key), reference.desired, "", advice, reference)
-    for found, volume in volumes[:1]:
-        message, advice = mismatch(volume, claim.obj), tr(ADVICE[Kind.VOLUME])
-        field = claim.field_at("spec", *FIELDS.get(message, ("selector",)))
-        text = tr(
-            "The claim requests {wanted}, and the PersistentVolume {name} offers {found}",
-            wanted=reference.desired,
-            name=found.name,
-            found=found.value,
-        )
-        if not message and (other := claimed_by(volume)):
-            text = tr(
-                "The PersistentVolume {name} is still reserved for the claim {claim}", name=found.name, claim=other
-            )
-            field = Field(*found.address, ("spec", "claimRef"))
-            advice = tr("If this claim may use the volume's data, remove the volume's claimRef.")
-        clause = fails(text, claim.address, CLASS, message=message, cited=[found.address])
-        yield with_field(view, clause, field, reference.desired, found.value, advice, reference)
+    if volume and (other := claimed_by(volume)) and not is_reserved_for(volume, claim.obj):
+        field = Field.of(VOLUMES, volume, ("spec", "claimRef"))
+        text = tr("The PersistentVolume {name} is still reserved for the claim {claim}", name=field.name, claim=other)
+        advice = tr("If this claim may use the volume's data, remove the volume's claimRef.")
+        if phase_of(volume) == "Bound":
+            field, advice = claim.field_at(), tr("A volume binds to only one claim. Create another volume.")
+        yield with_field(view, fails(text, claim.address, CLASS), field, reference.desired, other, advice, reference)
+    for check in obstacles(volume, claim.obj) if volume else ():
+        (found,), field = check.found, claim.field_at(*check.path)
+        text = marked("The claim requests {key} {desired}, but the PersistentVolume {name} has {found}")
+        text = tr(text, key=check.path[-1], desired=check.desired or '""', name=found.name, found=found.value or '""')
+        clause = fails(text, claim.address, CLASS, message=check.rule, cited=[found.address], fields=[found])
+        yield with_field(view, clause, field, check.desired, found.value, tr(ADVICE[Kind.VOLUME]), reference)
 
 
 def without_class(view: View, claim: Subject) -> Answer | None:
@@ -161,45 +151,22 @@ def provisioning(view: View, claim: Subject) -> Answer:
         later = Next(
             tr("the claim is bound once you create a matching PersistentVolume"), None, "controller/persistentvolume"
         )
-        return answer(
-            UNBOUND,
-            fails(
-                tr("Its StorageClass has no dynamic provisioning, and no available PersistentVolume matches it"), *shown
-            ),
-            then=later,
-        )
+        text = tr("Its StorageClass has no dynamic provisioning, and no available PersistentVolume matches it")
+        return answer(UNBOUND, fails(text, *shown), then=later)
     if provisioner in DIRECTORIES:
         return _waits_for_directory(view, claim, provisioner)
     if provisioner not in DISK_PROVISIONERS or addons.CLOUD in view.status.get("without", ()):
-        return answer(
-            UNBOUND,
-            fails(
-                tr(
-                    "Its StorageClass uses the provisioner {provisioner}, which does not run in this cluster",
-                    provisioner=provisioner,
-                ),
-                *shown,
-            ),
-        )
+        text = marked("Its StorageClass uses the provisioner {provisioner}, which does not run in this cluster")
+        return answer(UNBOUND, fails(tr(text, provisioner=provisioner), *shown))
     if modes := sorted(MANY_NODES & set(claim.obj["spec"]["accessModes"])):
         text = tr("It requests {modes}, but a disk can be attached to only one node at a time", modes=", ".join(modes))
         return answer(UNBOUND, fails(text, claim.address, "spec.accessModes"))
     if unavailability := unavailability_of(view, CLOUD):
-        return answer(
-            UNBOUND,
-            fails(tr("Its disk is not being provisioned: {silence}", silence=unavailability), unavailability.subject),
-            because=unavailability.subject,
-        )
+        text = tr("Its disk is not being provisioned: {silence}", silence=unavailability)
+        return answer(UNBOUND, fails(text, unavailability.subject), because=unavailability.subject)
     later = Next(tr("the claim is bound once the disk exists"), None, "controller/csi-provisioner")
-    return answer(
-        UNBOUND,
-        waits(
-            tr("The cloud provider is provisioning its disk"),
-            "controller/csi-provisioner",
-            trc("a proof", "its recent activity"),
-        ),
-        then=later,
-    )
+    text = tr("The cloud provider is provisioning its disk")
+    return answer(UNBOUND, waits(text, later.subject, trc("a proof", "its recent activity")), then=later)
 
 
 def attached_elsewhere(view: View, claim: Subject) -> Answer | None:

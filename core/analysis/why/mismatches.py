@@ -13,8 +13,8 @@ from core.analysis.why.subjects import address_of
 from core.analysis.why.view import View
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.lib.kube.objects import Key, Obj, controller_of, key_of
-from core.lib.kube.resources import WORKLOADS
-from core.lib.kube.storage import CLAIMS
+from core.lib.kube.resources import WORKLOADS, home_of
+from core.lib.kube.storage import CLAIMS, VOLUMES
 from core.lib.language import marked, tr
 
 FOUND_MAX = 5
@@ -27,6 +27,17 @@ ADVICE: dict[str, str] = {
     Kind.MOUNT: ADD_KEY,
     Kind.PROBE: marked("Point the probe at a port on which the container listens."),
     Kind.VOLUME: marked("Provide a volume that matches the claim, or recreate the claim to match a volume."),
+}
+SIMILAR_KINDS: dict[str, Iterable[str]] = {
+    **dict.fromkeys((Kind.VARIABLE, Kind.MOUNT), ("configmaps", "secrets")),
+    Kind.CLAIM: (VOLUMES,),
+    Kind.SCALE_TARGET: ("deployments.apps", "statefulsets.apps", "replicasets.apps"),
+}
+OTHER_KIND = marked("To use that object, set the kind to {kind} and the apiVersion to {version}.")
+KIND_ADVICE = {
+    "Secret": marked("A Secret has this name. Use secretRef, secretKeyRef or a secret volume."),
+    "ConfigMap": marked("A ConfigMap has this name. Use configMapRef, configMapKeyRef or a configMap volume."),
+    "PersistentVolume": marked("A Pod cannot name a PersistentVolume. Name a claim that is bound to it."),
 }
 
 
@@ -52,6 +63,9 @@ def with_reference(view: View, clause: Clause, reference: Reference | None, advi
         short_list(list(dict.fromkeys(filter(None, _found(view, reference)))), FOUND_MAX),
     )
     cited = tuple(dict.fromkeys(each.address for each in (missing, *reference.found) if each))
+    if missing and (other := _of_other_kind(view, reference.kind, missing)):
+        found = f"{other['kind']} {missing.name}"
+        advice = tr(KIND_ADVICE.get(other["kind"], OTHER_KIND), kind=other["kind"], version=other["apiVersion"])
     is_new = found and not re.search(rf" {re.escape(found)}[ ,.]", clause.text)
     text = f"{clause.text} {tr('Found instead: {values}.', values=found)}" if is_new else clause.text
     wanted = missing.name if missing else reference.desired
@@ -83,6 +97,11 @@ def _claim_template_field(view: View, field: Field) -> Field | None:
             if is_origin and template["spec"].get(field.path[1]) == claim["spec"].get(field.path[1]):
                 return Field.of("statefulsets.apps", owner, ("spec", "volumeClaimTemplates", index, *field.path))
     return None
+
+
+def _of_other_kind(view: View, kind: str, missing: Field) -> Obj | None:
+    places = ((each, home_of(each, missing.namespace), missing.name) for each in SIMILAR_KINDS.get(kind, ()))
+    return next(filter(None, (view.objects.get(*each) for each in places)), None)
 
 
 def _found(view: View, reference: Reference) -> list[str]:

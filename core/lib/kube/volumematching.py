@@ -5,12 +5,13 @@ first consumer. Reference: component-helpers `storage/volume/pv_helpers.go` (Fin
 (checkVolumeSatisfyClaim), index.go.
 """
 
-from collections.abc import Container, Iterable
+from collections.abc import Container, Iterable, Iterator
 
+from core.lib.kube.checks import LABELS, Check, Field, labels_field
 from core.lib.kube.objects import Obj, is_deleting, labels_of
 from core.lib.kube.quantities import compare, parse
-from core.lib.kube.selectors import matches
-from core.lib.kube.storage import class_of, is_reachable
+from core.lib.kube.selectors import matches, selector_text
+from core.lib.kube.storage import VOLUMES, claimed_by, class_of, is_reachable, phase_of
 
 BEING_DELETED = 'the volume is marked for deletion "{name}"'
 TOO_SMALL = "requested PV is too small"
@@ -21,18 +22,44 @@ OTHER_ACCESS_MODE = "incompatible accessMode"
 
 def mismatch(volume: Obj, claim: Obj) -> str:
     """Why the volume does not do for the claim; '' when it does. Labels are not asked: a claim may name its volume."""
-    has, wants = volume["spec"], claim["spec"]
     if is_deleting(volume):
         return BEING_DELETED.format(name=volume["metadata"]["name"])
-    if compare(has["capacity"]["storage"], wants["resources"]["requests"]["storage"]) < 0:
-        return TOO_SMALL
+    return next((each.rule for each in obstacles(volume, claim)), "")
+
+
+def obstacles(volume: Obj, claim: Obj) -> Iterator[Check]:
+    """Yield the fields in which a volume does not fit a claim. The rule is the controller's message, if it has one."""
+
+    def check(rule: str, key: str, desired: object, found: object, *path: str) -> Check:
+        field = Field.of(VOLUMES, volume, path or ("spec", key), str(found))
+        return Check(rule, ("spec", *key.split(".")), str(desired), (field,))
+
+    has, wants = volume["spec"], claim["spec"]
+    size, request = has["capacity"]["storage"], wants["resources"]["requests"]["storage"]
+    mode, desired_mode = has.get("volumeMode", "Filesystem"), wants.get("volumeMode", "Filesystem")
+    access, desired_access = has.get("accessModes") or (), wants.get("accessModes") or ()
+    if compare(size, request) < 0:
+        yield check(TOO_SMALL, "resources.requests.storage", request, size, "spec", "capacity")
     if class_of(volume) != class_of(claim):
-        return OTHER_CLASS
-    if has.get("volumeMode", "Filesystem") != wants.get("volumeMode", "Filesystem"):
-        return OTHER_VOLUME_MODE
-    if not set(wants.get("accessModes") or ()) <= set(has.get("accessModes") or ()):
-        return OTHER_ACCESS_MODE
-    return ""
+        yield check(OTHER_CLASS, "storageClassName", class_of(claim), class_of(volume))
+    if mode != desired_mode:
+        yield check(OTHER_VOLUME_MODE, "volumeMode", desired_mode, mode)
+    if not set(desired_access) <= set(access):
+        yield check(OTHER_ACCESS_MODE, "accessModes", ",".join(desired_access), ",".join(access))
+    if (selector := wants.get("selector")) and not matches(selector, labels_of(volume)):
+        labels = labels_field(VOLUMES, volume, labels_of(volume)).value
+        yield check("", "selector", selector_text(selector), labels, *LABELS)
+
+
+def nearest(volumes: Iterable[Obj], claim: Obj) -> Obj | None:
+    """Return the volume with the fewest obstacles. Another claim's volume counts only if it has none."""
+    ranked = []
+    for volume in volumes:
+        count = len(list(obstacles(volume, claim)))
+        is_taken = bool(claimed_by(volume)) and not is_reserved_for(volume, claim)
+        if not is_deleting(volume) and is_taken != bool(count):
+            ranked.append((class_of(volume) != class_of(claim), phase_of(volume) == "Bound", count, volume))
+    return min(ranked, key=lambda each: each[:3])[3] if ranked else None
 
 
 def is_reserved_for(volume: Obj, claim: Obj) -> bool:
@@ -65,12 +92,7 @@ def best_match(
                 return volume
         elif not reserved_only and _is_free(volume) and volume["metadata"]["name"] not in taken:
             free.append(volume)
-    selector = claim["spec"].get("selector")
-    fitting = [
-        volume
-        for volume in free
-        if not mismatch(volume, claim) and (selector is None or matches(selector, labels_of(volume)))
-    ]
+    fitting = [volume for volume in free if not is_deleting(volume) and not any(obstacles(volume, claim))]
     return min(fitting, key=_extravagance, default=None)
 
 

@@ -181,7 +181,7 @@ def mapping(text):
 def world_with(cases):
     world = World()
     for namespace in cases:
-        labels = {"pod-security.kubernetes.io/enforce": namespace} if namespace == "restricted" else {}
+        labels = {"pod-security.kubernetes.io/enforce": namespace} if namespace in ("baseline", "restricted") else {}
         world.create("namespaces", {"metadata": {"name": namespace, "labels": labels}})
     for namespace, (_, _, objects, _, _) in cases.items():
         for resource, name, body in (each.split(" ", 2) for each in objects):
@@ -210,6 +210,83 @@ def test_each_mistake_is_explained_with_its_field_and_advice():
         text, _ = asked(view, subject)
         assert [part for part in CASES[name][-1] if part not in text] == [], text
         assert any(each.mismatch and each.mismatch.advice for each in ask(view, subject).clauses), text
+
+
+def volume_case(name, claim, volume, *parts, objects=()):
+    own = VOLUME % (name, "5Gi", f"storageClassName: {name}, {volume}")
+    return case("", *parts, pod=USES_CLAIM, objects=[own, *objects, CLAIM % ("ReadWriteOnce", claim)])
+
+
+POLICY = (
+    "validatingadmissionpolicies.admissionregistration.k8s.io team spec: {validations: [{expression: "
+    "\"request.namespace != 'policy'\"}], matchConstraints: "
+    "{resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}}",
+    "validatingadmissionpolicybindings.admissionregistration.k8s.io b spec: {policyName: team, validationActions: [Deny]}",
+)
+METRIC = (
+    "metrics: [{type: ContainerResource, containerResource: "
+    "{name: cpu, container: main, target: {type: Utilization, averageUtilization: 50}}}], maxReplicas"
+)
+DEFAULTS = "limitranges small spec: {limits: [{type: Container, default: {cpu: 500m}}]}"
+NEAR_MISSES = {
+    "secret": case(
+        "envFrom: [{configMapRef: {name: login}}]", "A Secret has this name. Use secretRef", objects=[SECRET]
+    ),
+    "map": case(
+        MOUNT,
+        "A ConfigMap has this name",
+        pod="volumes: [{name: v, secret: {secretName: settings}}]",
+        objects=[SETTINGS],
+    ),
+    "volume": case("", "cannot name a PersistentVolume", pod=USES_CLAIM, objects=[VOLUME % ("data", "1Gi", "")]),
+    "kind": case(
+        "", "set the kind to Deployment", objects=[SCALER.replace("Deployment", "StatefulSet") % "web"], kind="hpa"
+    ),
+    "container": case(
+        "", "The metric names a container that", objects=[SCALER.replace("maxReplicas", METRIC) % "web"], kind="hpa"
+    ),
+    "block": volume_case(
+        "block", "storageClassName: block, volumeMode: Block", "", "volumeMode Block, but", "has Filesystem"
+    ),
+    "labels": volume_case(
+        "labels", "storageClassName: labels, selector: {matchLabels: {a: b}}", "", "selector a=b, but"
+    ),
+    "taken": volume_case(
+        "taken",
+        "storageClassName: taken",
+        "",
+        "A volume binds to only one claim",
+        objects=[CLAIM.replace("data", "a") % ("ReadWriteOnce", "storageClassName: taken")],
+    ),
+    "defaults": case(
+        "resources: {requests: {cpu: 1}}", "default.cpu=500m", "Set both the request and the limit", objects=[DEFAULTS]
+    ),
+    "quota": case(
+        "",
+        "limits.cpu=500m",
+        "spec.hard.limits.cpu in",
+        objects=[DEFAULTS, "resourcequotas q spec: {hard: {limits.cpu: 100m}}"],
+    ),
+    "baseline": case("", "enforces this Pod Security level. See spec.template.spec.hostPID", pod="hostPID: true"),
+    "class": case(
+        "",
+        "Found instead: high",
+        pod="priorityClassName: hihg",
+        objects=["priorityclasses.scheduling.k8s.io high value: 1"],
+    ),
+    "policy": case("", "in ValidatingAdmissionPolicy team", "Change the template as the error says", objects=POLICY),
+    "probe": case("image: rabbitmq, readinessProbe: {exec: {command: ['rabbitmq-diagnostics -q ping']}}", "not found"),
+}
+
+
+def test_the_object_that_almost_fits_is_shown_with_what_decides():
+    view, lacking = view_of(world_with(NEAR_MISSES)), {}
+    for name, (*_, kind, parts) in NEAR_MISSES.items():
+        subject = named(f"{kind}/{name}/web")
+        text, _ = asked(view, subject)
+        if not all(part in str(ask(view, subject)) for part in parts):
+            lacking[name] = text
+    assert not lacking, "\n".join(map(str, lacking.items()))
 
 
 def test_a_crash_loop_has_one_explanation_in_every_phase():
@@ -241,7 +318,7 @@ def test_the_wording_of_rarer_mistakes():
     elsewhere = "{required: {nodeSelectorTerms: [{matchExpressions: [{key: rack, operator: Exists}]}]}}"
     volumes = {"reserved": "claimRef: {namespace: default, name: old, uid: a}", "far": f"nodeAffinity: {elsewhere}"}
     cases = {
-        "target": case("", objects=[SCALER.replace("Deployment", "Deploy") % "web"], kind="hpa"),
+        "target": case("", objects=[SCALER.replace("Deployment", "Deploy") % "wbe"], kind="hpa"),
         "writes": case(f"{script('touch /etc/nginx/conf.d/a')}, {MOUNT}", **settings),
         "reads": case(f"{script('cat /config/db-url')}, {MOUNT}", **settings),
         "file": case("volumeMounts: [{name: v, mountPath: /etc/nginx/nginx.conf}]", **settings),
@@ -266,10 +343,10 @@ __all__ = ["expected_phrases"]  # a fixture
 PHRASES = {
     "test_each_mistake_is_explained_with_its_field_and_advice": [
         "Run fewer or smaller Pods, or raise the quota.",
-        "sets the bounds and defaults in this namespace",
+        "The LimitRange small sets max.cpu=1",
         "Change the listed settings, or decide whether the namespace should enforce",
         "Set this request in each container.",
-        ", and the PersistentVolume",
+        "but the PersistentVolume small has",
         "Make the file executable, for example with the volume's defaultMode, or",
         "Run a command that stays in the foreground, or use a",
         "Raise the memory limit, and check its unit: Mi is mebibytes,",
