@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from http import HTTPStatus
 from math import floor
 
-from core.lib.kube.failed_calls import FailedCall, unrouted_call
-from core.linux.kernel.interfaces import REFUSED, Exchange, failed_connection, outcome_of
+from core.lib.kube.failed_calls import Cause, FailedCall, unrouted_call
+from core.linux.kernel.interfaces import CLOSED, REFUSED, Exchange, failed_connection, outcome_of
 from core.linux.kernel.load.model import Destination, Graph
 from core.linux.kernel.load.outcomes import latency_class
 from core.linux.kernel.load.system_rates import query_rates
@@ -98,5 +98,7 @@ def _failure_at(kernel: KernelTables, destination: Destination, client: str, req
         return unrouted_call(client, request)
     if route.error is not None:
         return failed_connection(client, route, outcome_of(route.error))
+    if destination.outcome == CLOSED and not request:
+        return FailedCall(client, Cause.NO_TLS, route.service, route.pod_name, route.port)
     is_refused = not is_accepting(kernel, route) if route.via else destination.outcome == REFUSED
     return failed_connection(client, route, REFUSED) if is_refused else None

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from core.linux.kernel import capacity, sockets
 from core.linux.kernel.clock import SECOND
-from core.linux.kernel.interfaces import ANSWERED, REFUSED, TCP, UDP, outcome_of
+from core.linux.kernel.interfaces import ANSWERED, CLOSED, REFUSED, TCP, UDP, outcome_of
 from core.linux.kernel.limits import CALL_DEPTH_MAX, CALLS_PER_REQUEST, EDGES_MAX, LOOP_DETECTED, TOO_MANY_CALLS
 from core.linux.kernel.load.destinations import Destinations, destinations_of
 from core.linux.kernel.load.kept import KeptLoad, Part
@@ -158,7 +158,7 @@ class Builder:
         if task.pod is not client.pod or route.service:
             destination = destination._replace(route=route._replace(pod_name=task.pod.name))
         if not destination.data:
-            return Edge(share, destination._replace(outcome=ANSWERED))
+            return Edge(share, destination._replace(outcome=ANSWERED if tls is None or found[1].tls else CLOSED))
         key = key_of(task, destination, tls)
         if key in self._open or len(self._open) > CALL_DEPTH_MAX:
             return self._over_limit(client, share, destination, TOO_MANY_CALLS)
