@@ -58,7 +58,7 @@ def _why_restarting(view: View, pod: Subject) -> Answer | None:
     if not (is_coredns and any(_oom_kills(view, pod.obj)) and dns_symptoms(view)):
         return None
     found = restarting.why(view, pod)
-    return found and replace(found, clauses=tuple(each._replace(mismatch=None) for each in found.clauses), because=DNS)
+    return found and replace(found, clauses=(), because=DNS)
 
 
 def overloaded_api_server(view: View) -> Server | None:

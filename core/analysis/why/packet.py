@@ -25,7 +25,8 @@ def why(view: View, packet: Subject) -> Answer | None:
     if walk is None or walk.verdict == WalkResult.ANSWERED:
         return None
     injected = list(impairments.clauses(walk.faults[-1:])) if walk.hops and walk.hops[-1].place == FAULT else []
-    clauses = [*place(walk, packet.address), *blocking(walk.policies), *cut(view, walk), *injected]
+    links = (frozenset(f"node/{end}" for end in wire) for wire in walk.wires)
+    clauses = [*place(walk, packet.address), *blocking(walk.policies), *partitioned(view, links), *injected]
     return answer(UNANSWERED, *clauses, because="" if walk.policies or injected else receiver(packet, walk))
 
 
@@ -61,11 +62,6 @@ def blocking(names: Iterable[str]) -> tuple[Clause, ...]:
         )
         for name in names
     )
-
-
-def cut(view: View, walk: Walk) -> tuple[Clause, ...]:
-    """A wire on its way that swallows it, and who cut that."""
-    return partitioned(view, (frozenset(f"node/{end}" for end in wire) for wire in walk.wires))
 
 
 def partitioned(view: View, links: Iterable[frozenset[str]]) -> tuple[Clause, ...]:

@@ -37,6 +37,13 @@ def calls_of(view: View, pods: list[Obj]) -> list[EdgeCount]:
 
 def obstacles(view: View, service: str, pods: list[Obj], total: EdgeCount) -> Iterator[Clause]:
     """Yield the injected faults and the NetworkPolicies on the way to the Service `namespace/name`."""
+    yield from injected_faults(view, service, pods, has_failed=total.failed > 0)
+    if total.policy:
+        yield from dropping_policy(view, service, pods) or packet.blocking(total.policy.split(","))
+
+
+def injected_faults(view: View, service: str, pods: list[Obj], *, has_failed: bool = True) -> Iterator[Clause]:
+    """Yield the faults between a Service's recent callers and these Pods."""
     if links := Links.of_status(view.status["faults"]):
         clients = sorted({path.client for path in view.recent_traffic.paths if path.service == service})
         callers = [pod for key in clients if (pod := view.objects.get("pods", *key.partition("/")[::2]))]
@@ -47,9 +54,7 @@ def obstacles(view: View, service: str, pods: list[Obj], total: EdgeCount) -> It
             faults += links.faults_between(*ends) + links.faults_between(*reversed(ends))
         yield from impairments.clauses(faults)
         affected = [frozenset((fault.target, fault.peer)) for fault in faults]
-        yield from packet.partitioned(view, affected if total.failed else ())
-    if total.policy:
-        yield from dropping_policy(view, service, pods) or packet.blocking(total.policy.split(","))
+        yield from packet.partitioned(view, affected if has_failed else ())
 
 
 def dropping_policy(view: View, service: str, pods: list[Obj]) -> list[Clause]:

@@ -15,6 +15,8 @@ from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.support.analysis.incidents.readers import why
 from tests.support.linux.kernel.load import dns
 from tests.support.linux.kernel.load.shop import set_env, shop
+from tests.support.machine import ROOT
+from tests.support.simulator.engine.faults import fault
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
@@ -26,6 +28,7 @@ OUTSIDE = "curl -m2 -H 'Host: a.example' 198.51.100.1"
 NODE = "$(k get node worker-1 -o jsonpath='{.status.addresses[0].address}')"
 NODE_PORT = "k create svc nodeport web --tcp 80 --node-port 30080"
 POD_IP = "$(k get pod a -o jsonpath='{.status.podIP}')"
+GATEWAY = "$(k get gateway x -o jsonpath='{.status.addresses[0].value}')"
 TOKEN = '-H "Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)"'
 
 
@@ -58,6 +61,25 @@ def stateful(service_name):
 
 def ingress(rule):
     return f"k create ingress x --rule 'a.example{rule}'"
+
+
+def gateway(backend):
+    version, listener = "gateway.networking.k8s.io/v1", {"name": "a", "port": 80, "protocol": "HTTP"}
+    rule = {"matches": [{"path": {"value": "/a"}}], "backendRefs": [{"name": backend, "port": 80}]}
+    return [
+        "k apply -f /usr/share/addons/gateway-api.yaml; sleep 2",
+        create(version, "Gateway", "x", gatewayClassName="simulated", listeners=[listener]),
+        create(version, "HTTPRoute", "x", parentRefs=[{"name": "x"}], rules=[rule]),
+    ]
+
+
+def nginx(server):
+    container = {"name": "a", "image": "nginx:1.27", "volumeMounts": [{"name": "a", "mountPath": "/etc/nginx/conf.d"}]}
+    return [
+        "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=a -keyout key -out crt",
+        f"k create cm a --from-file key --from-file crt --from-literal 'a.conf=server {{ {server} }}'",
+        create("v1", "Pod", "a", containers=[container], volumes=[{"name": "a", "configMap": {"name": "a"}}]),
+    ]
 
 
 def loop(command, image="curlimages/curl", pause=2):
@@ -111,6 +133,18 @@ TYPED = {
     "rewrite": ([WEB, ingress("/app*=web:80")], f"{OUTSIDE}/app/a", "passes the path /app/a on to web"),
     "exact": ([WEB, ingress("/app=web:80")], f"{OUTSIDE}/app/a", "a.example/app (pathType: Exact)"),
     "host": ([WEB, ingress("/=web:80")], "curl 198.51.100.1", "Host header must match"),
+    "route path": ([WEB, *gateway("web")], f"curl {GATEWAY}/b", "/a (pathType: PathPrefix) in the HTTPRoute x"),
+    "route backend": ([WEB, *gateway("wbe")], f"curl {GATEWAY}/a", "Service wbe does not exist"),
+    "upstream": (
+        [WEB, *nginx("listen 80; location / { proxy_pass http://web:81; }")],
+        f"{CURL} -m200 {POD_IP}",
+        "no port 81",
+    ),
+    "plain HTTP": (
+        nginx("listen 80 ssl; ssl_certificate conf.d/crt; ssl_certificate_key conf.d/key;"),
+        f"{CURL} {POD_IP}",
+        "expects TLS, and responds with HTTP 400",
+    ),
     "no rule": ([], OUTSIDE, "has no rule for this request"),
     "one rule": (
         [WEB, policy(policyTypes=["Egress"], egress=[DNS_RULE | {"to": ELSEWHERE}])],
@@ -144,7 +178,25 @@ def test_one_call_is_explained(name):
     assert recent_failures(view, 60), output
     for call in recent_failures(view, 60):
         assert expected in text_of(question.explain_call(view, call))
-    assert "requests fail" not in str(problems(world))
+
+
+@pytest.mark.parametrize("command", [f"{CURL} web/missing", f"{OUTSIDE}/missing"])
+def test_one_typed_error_is_no_incident(command):
+    world = cluster(WEB, ingress("/*=web:80"), CLIENT, "sleep 60")
+    assert "404" in run(world, f"{command}; sleep 1").output
+    assert not problems(world)
+
+
+@pytest.mark.parametrize(
+    ("target", "expected"),
+    [("kube-proxy/worker-1", "the caller's node are out of date"), ("node/worker-2", "its node worker-2 is down")],
+)
+def test_a_fault_on_the_path_is_named(target, expected):
+    world = cluster("k cordon worker-2", CLIENT, "sleep 1; k uncordon worker-2; k cordon worker-1", WEB)
+    fault(world, f"kill {target}")
+    run(world, f"k expose deploy web --name new --port 80; sleep 2; {CURL} new; sleep 1")
+    (call,) = recent_failures(view := view_of(world))
+    assert expected in text_of(question.explain_call(view, call))
 
 
 def test_a_call_of_an_unknown_pod_shows_nothing_that_could_be_secret():
@@ -172,8 +224,9 @@ def test_a_service_that_selects_too_much_names_the_pod():
 def test_an_ingress_without_a_controller_or_a_class():
     world, address = cluster(WEB, ingress("/=web:80"), CLIENT, "sleep 60", without=["ingress"]), "ingress/x"
     assert "has no ingress controller" in why(world, address)
-    run(world, "k apply -f /usr/share/addons/ingress-nginx.yaml; sleep 90")
-    run(world, f"{CURL} -H 'Host: a.example' ingress-nginx-controller.ingress-nginx; sleep 1")
+    world.apply(ROOT / "tests/linux/programs/addons/ingress.yaml")
+    world.run(40)
+    run(world, f"{CURL} -H 'Host: a.example' edge; sleep 1")
     assert list(problems(world)) == ["object/ingresses.networking.k8s.io/default/x"]
     (call,) = recent_failures(view := view_of(world))
     assert "Available: nginx. Set ingressClassName to the class" in text_of(question.explain_call(view, call))
@@ -216,7 +269,7 @@ def test_a_flood_of_queries_leads_to_ndots():
     for _ in range(3):
         world.run(20)
         text = why(world)
-        print(text)
+        assert text.count("was OOM-killed") == 1
         assert "lower ndots in dnsConfig" in text
         assert "Raise" not in text
 

@@ -5,13 +5,13 @@ from dataclasses import replace
 from functools import wraps
 
 from core.analysis.readmodel.failure_series import FailureSeries
-from core.analysis.references.calls import LOOKUP_REASONS, caller_of, recent_failures
+from core.analysis.references.calls import LOOKUP_REASONS, caller_of, pods_in, recent_failures
 from core.analysis.why import dns, endpoints, ingress, target_port
 from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, holds
 from core.analysis.why.calls import connections, logins, lookups, permissions
 from core.analysis.why.containers import reported
 from core.analysis.why.floods import API
-from core.analysis.why.request_paths import pods_named, pods_of
+from core.analysis.why.request_paths import dead_endpoints, injected_faults, pods_named, pods_of
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.journal.traffic import LATE_MAX
@@ -21,6 +21,7 @@ from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.language import marked, tr
 from core.linux.kernel.processes import OOM_KILLED
+from core.linux.kernel.traces import SERVER_ERROR
 from core.linux.network.dns_misses import service_key
 
 CONNECTIONS = (Cause.REFUSED, Cause.DROPPED, Cause.NO_TLS, Cause.HTTP_ERROR)
@@ -58,8 +59,18 @@ def explain_call(view: View, call: FailedCall) -> Answer:
     subject = Subject(f"service/{call.target}", "services", obj=service or {})
     if service and not found and not call.status:
         found = target_port.why(view, subject) if call.pod else endpoints.why(view, subject)
-    found = found or answer(connections.UNCONNECTED, *results(view, [call]))
-    return replace(found, call=call)
+    return replace(found or _at_server(view, call), call=call)
+
+
+def _at_server(view: View, call: FailedCall) -> Answer:
+    """A fault can keep a call from its server, and a server can pass on the failure of its own call."""
+    pods, clauses = pods_in(view, f"Pod/{call.pod}"), [*results(view, [call])]
+    if pods and call.cause == Cause.DROPPED:
+        clauses = [*dead_endpoints(view, call.target, pods), *injected_faults(view, call.target, pods)] or clauses
+    for series in _series_of(view, pods[0]) if pods and call.status >= SERVER_ERROR else ():
+        onward = explain_call(view, series.call)
+        return replace(onward, clauses=(*clauses, *onward.clauses))
+    return answer(connections.UNCONNECTED, *clauses)
 
 
 def results(view: View, calls: Iterable[FailedCall]) -> Iterator[Clause]:
