@@ -8,6 +8,7 @@ import { drawFigures } from './incidents/figures.js';
 import { ViewChooser } from './incidents/focus.js';
 import { IncidentPane } from './incidents/pane.js';
 import { ReportSource } from './incidents/source.js';
+import { bindTypedCall, offerTypedCall } from './incidents/typed-call.js';
 import { Inspector } from './inspector.js';
 import { bindLevelSwitch } from './top-bar/view-switch.js';
 import { isApplication, isMatrix } from './level.js';
@@ -111,6 +112,7 @@ function withoutClock(batch) {
 bind(page, play, inspector, new Zoom(picture, () => play.redraw()), room);
 bindParts(play, room, () => inspector.at);
 inspector.listen();
+bindTypedCall(inspector);
 new Relations(() => play.state);
 const outlookRoot = document.getElementById('outlook');
 const outlook = outlookRoot && new OutlookLine(outlookRoot);
@@ -134,6 +136,7 @@ setInterval(() => {
   outlook?.tick(play.state, play.now(wall).time, inspector.at);
   application?.tick();
   incidents.draw(hidesOutlook(play.state));
+  offerTypedCall(inspector, hidesOutlook(play.state));
   drawFigures(play.now(wall).time);
 }, TICK);
 

@@ -37,10 +37,10 @@ def explain(view: ClusterView, address: str) -> Chain | None:
     chain = ask(view, address, walk)
     if not chain and kind == "service" and (found := time_spent(view, subject_at(view, address))):
         chain = Chain(found.symptom.asked(), found.clauses, ())
-    return chain and _for_display(view, chain)
+    return chain and for_display(view, chain)
 
 
-def _for_display(view: ClusterView, chain: Chain) -> Chain:
+def for_display(view: ClusterView, chain: Chain) -> Chain:
     """Leave out implied clauses. Add the advice, unless the subject has recovered or an exercise hides anything."""
     needs_advice = not view.hidden and worst(chain.clauses) != Verdict.HOLDS
     advice = dict.fromkeys(each.mismatch.advice for each in chain.clauses if each.mismatch and needs_advice)
@@ -58,7 +58,7 @@ def problems(view: ClusterView) -> Iterator[tuple[str, Chain]]:
     listed = {problem.subject for problem in detected}
     for subject in subjects(view):
         if subject not in listed and (chain := ask(view, subject)) and worst(chain.clauses) != Verdict.HOLDS:
-            yield subject, _for_display(view, chain)
+            yield subject, for_display(view, chain)
 
 
 def subjects(view: ClusterView) -> Iterator[str]:
@@ -81,4 +81,4 @@ def explanation_of(view: ClusterView, problem: Problem) -> Chain:
     """Explain a problem. If no question covers it, the explanation repeats the symptom."""
     symptom = (fails if problem.warn_at <= view.now else waits)(problem.text, problem.subject)
     chain = chain_of(steps_of(view, problem.subject))
-    return _for_display(view, chain) if chain and chain.clauses else Chain(tr("What is wrong?"), (symptom,), ())
+    return for_display(view, chain) if chain and chain.clauses else Chain(tr("What is wrong?"), (symptom,), ())

@@ -7,6 +7,7 @@ from functools import cache
 from core.analysis.incidents.deadlines import NEVER, NOW, SETTLE_SECONDS, START_SECONDS, created
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.failure_series import EXEC_MIN
 from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
 from core.analysis.why import target_port
@@ -49,10 +50,11 @@ def request_problems(view: ClusterView) -> Iterator[Problem]:
 
 
 def _is_callers_problem(view: ClusterView, service: str) -> bool:
-    """Return whether the only failures are one typed call, or requests that RBAC or a proxy's rules reject."""
+    """Return whether the only failures are a few typed calls, or requests that RBAC or a proxy's rules reject."""
     total = sum_of_edges([edge for edge in incoming(view, service) if is_troubled(edge)])
     series = [each for own in view.failure_series.values() for each in own]
-    if total.failed == 1 and (calls := [each for each in series if service_of(view, each.call) == service]):
+    calls = [each for each in series if service in (each.call.target, service_of(view, each.call))]
+    if calls and total.failed and (total.failed == 1 or total.requests < EXEC_MIN):
         return all(each.call.is_exec and not each.is_lasting for each in calls)
     cause = Cause.FORBIDDEN if service == "default/kubernetes" else Cause.NO_RULE
     rejected = {(each.call.client, each.call.pod) for each in series if each.call.cause == cause}
@@ -102,7 +104,7 @@ def _symptom(edges: list[EdgeCount], percent: int) -> str:
 
 def closed_ports(view: ClusterView) -> Iterator[Problem]:
     """Yield the Services without requests whose Pods do not listen on the target port. A new Pod may still open it."""
-    busy = {edge.target for edge in view.recent_traffic.edges if edge.requests > 1 or not edge.failed}
+    busy = {edge.target for edge in view.recent_traffic.edges if edge.requests >= EXEC_MIN or not edge.failed}
     idle = [each for each in view.objects.all("services") if f"{SERVICE}{key_of(each)}" not in busy]
     idle = [each for each in idle if each["spec"].get("selector")]
     if not idle or view.is_past:

@@ -11,7 +11,7 @@ from core.lib.kube.failed_calls import FailedCall
 SERIES_SECONDS = 330  # a container that crashes calls again after at most five minutes
 SERIES_ENTRIES_MAX = 400
 REPEAT_SECONDS = 20  # for objects that are applied together to start
-EXEC_MIN = 3  # failures from `kubectl exec`; fewer can be a typo or a check
+EXEC_MIN = 10  # typed calls that make a loop; fewer are a test by hand
 
 
 class FailureSeries(NamedTuple):

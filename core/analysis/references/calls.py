@@ -132,7 +132,7 @@ def _lookup(view: ClusterView, call: FailedCall, broken: Reference) -> Reference
             source = broken.source._replace(path=path, value=call.target)
             return unnamed._replace(source=source, desired=call.target, found=_namesakes(view, call))
     is_public = not secret_names(pod) and pod["spec"].get("serviceAccountName") == "default"
-    is_shown = is_public or (call.is_exec and not view.secret_filter)
+    is_shown = not view.secret_filter if call.is_exec else is_public
     return unnamed._replace(actual=call.target, is_confidential=True) if is_shown else unnamed
 
 
@@ -145,7 +145,7 @@ def _namesakes(view: ClusterView, call: FailedCall) -> tuple[Field, ...]:
 
 def _denial(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
     is_resource = view.registry.find(call.target.partition("/")[0]) is not None
-    desired = f"{call.verb} {_masked(view, call, call.target)}" if is_resource else call.verb
+    desired = f"{call.verb} {masked_for(view, call, call.target)}" if is_resource else call.verb
     account = call.user.removeprefix("system:serviceaccount:").replace(":", "/")
     reason = phrase(
         "No role grants {user} the permission “{permission}” here.", user=account.rpartition("/")[2], permission=desired
@@ -155,7 +155,7 @@ def _denial(view: ClusterView, call: FailedCall, broken: Reference) -> Reference
 
 def _connection(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
     found = _existing(view, "services", call.target) or _existing(view, "pods", call.pod)
-    port = _masked(view, call, call.port)
+    port = masked_for(view, call, call.port)
     if call.policy:
         found = tuple(field for key in call.policy.split(",") for field in _existing(view, POLICIES, key))
         reason = phrase("No NetworkPolicy allows this connection to port {port}.", port=port)
@@ -167,7 +167,7 @@ def _connection(view: ClusterView, call: FailedCall, broken: Reference) -> Refer
 
 
 def _unrouted(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
-    host, slash, rest = _masked(view, call, call.target).partition("/")
+    host, slash, rest = masked_for(view, call, call.target).partition("/")
     unnamed = broken._replace(reason=phrase("The controller has no rule for this request, so it responds with 404."))
     for ingress in view.objects.all(INGRESSES):
         for index, rule in enumerate(ingress["spec"].get("rules") or ()):
@@ -178,7 +178,8 @@ def _unrouted(view: ClusterView, call: FailedCall, broken: Reference) -> Referen
     return unnamed
 
 
-def _masked(view: ClusterView, call: FailedCall, value: object) -> str:
+def masked_for(view: ClusterView, call: FailedCall, value: object) -> str:
+    """Return a part of a call without what its caller has taken from Secrets."""
     caller = caller_of(view, call)
     return view.secrets.masked(caller, value) if caller else str(value)
 

@@ -51,6 +51,7 @@ from core.journal.events.components import (
 from core.journal.events.etcd import Committed, Elected, QuorumChanged, RaftMessage, RoleChanged, VoteCast, Waited
 from core.journal.events.objects import Bound, Reported, Written
 from core.journal.events.traffic import (
+    CallTyped,
     EdgeCount,
     Example,
     FailuresCounted,
@@ -74,6 +75,7 @@ __all__ = [
     "Before",
     "Bound",
     "CacheRepaired",
+    "CallTyped",
     "ClockSet",
     "Committed",
     "Compared",
@@ -132,7 +134,7 @@ JOURNALED: tuple[type[JournalEvent], ...] = (
     RequestAnswered, WatchDelivered, Relisted, EventLost, CacheRepaired,
     Reconciled, QueuesChanged, LoopChanged, LeaseLost, Decided, BackedOff, RuntimeCalled,
     Intervened, ComponentChanged, ExperimentChanged, DrainChanged, EtcdChanged, AdmissionSwitched, ClockSet, Continued,
-    ShellUsed, Before, Dropped, RequestsCounted, UsageSampled, RequestSampled, FailuresCounted,
+    ShellUsed, Before, Dropped, RequestsCounted, UsageSampled, RequestSampled, FailuresCounted, CallTyped,
 )  # fmt: skip
 """The events that the journal stores and numbers."""
 
@@ -141,7 +143,7 @@ DERIVED: tuple[type[JournalEvent], ...] = (Bound, Written, Reported)
 
 KINDS = {event.kind: event for event in JOURNALED}
 
-SAMPLES = (UsageSampled.kind, RequestSampled.kind, FailuresCounted.kind)
+SAMPLES = (UsageSampled.kind, RequestSampled.kind, FailuresCounted.kind, CallTyped.kind)
 """The kinds that hold measurements. Each has its own size limit."""
 
 UNTOLD = [event.kind for event in JOURNALED if event.untold]

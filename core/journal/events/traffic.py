@@ -98,6 +98,17 @@ class FailuresCounted(JournalEvent):
     failures: tuple[FailedCall, ...] = each(lambda row: FailedCall(*row))
 
 
+@dataclass(frozen=True, slots=True)
+class CallTyped(JournalEvent):
+    """A call that a user typed has ended. `failures` has its row, as in `traffic.failures`, which ends with the groups
+    of a denied user. A call that succeeded has no row. Of several calls within a second, the journal may keep only the
+    last. These entries stay on the server."""
+
+    kind = "traffic.typed"
+    untold = True
+    failures: tuple[FailedCall, ...] = each(lambda row: FailedCall(*row))
+
+
 class Example(StrEnum):
     """The reason why a request was kept as a sample trace. The typical and the slowest request have succeeded."""
 

@@ -282,6 +282,10 @@ class ApiServer:
         self.audit.add(trace, answer)
         self.counts.add(trace.request, answer)
         self.trace_buffer.add(trace)
+        if typed := self.request_journal.typed_call(trace.request, answer):
+            with self.group.transaction() as transaction:
+                transaction.record(typed)
+            self._publish(transaction)
 
     def _newest_if_healthy(self) -> int | None:
         """Return the cluster's revision, or None if it `is_broken` or gone."""

@@ -16,6 +16,7 @@ PATH = re.compile(r"\w+ (/[^\s?]*)")
 class Cause(StrEnum):
     """Why a call failed."""
 
+    NONE = ""  # a typed call has succeeded
     NO_SUCH_NAME = "no-such-name"
     NO_INTERNET = "no-internet"
     DNS_ERROR = "dns-error"
@@ -32,6 +33,9 @@ class Cause(StrEnum):
     NO_DISRUPTION = "no-disruption"
 
 
+LOOKUPS = (Cause.NO_SUCH_NAME, Cause.NO_INTERNET, Cause.DNS_ERROR, Cause.DNS_TIMEOUT)
+
+
 class FailedCall(NamedTuple):
     """Calls that failed in the same way. Objects are given as `namespace/name`, and `client` is empty outside the cluster.
 
@@ -43,6 +47,7 @@ class FailedCall(NamedTuple):
     via     the Ingress or Gateway that chose the Service, as `Kind/namespace/name`
     source  the client's address as `policy` saw it;  address  the destination, if it is no Pod
     path    what `pod` was asked for, or the host and path if a proxy itself responded with `status`
+    groups  those of `user`, one on each line, if the request came from outside a Pod
     """
 
     client: str
@@ -61,6 +66,7 @@ class FailedCall(NamedTuple):
     address: str = ""
     status: int = 0
     path: str = ""
+    groups: str = ""
 
 
 def denied_call(client: str, message: str) -> FailedCall | None:

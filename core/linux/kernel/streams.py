@@ -7,7 +7,7 @@ from core.lib.kube.failed_calls import Cause, FailedCall, request_path
 from core.linux.kernel import traces
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.errors import Errno, SystemCallError
-from core.linux.kernel.interfaces import ANSWERED, CLOSED, TIMED_OUT, Exchange
+from core.linux.kernel.interfaces import ANSWERED, CLOSED, TCP, TIMED_OUT, Exchange
 from core.linux.kernel.limits import PIPE_CAPACITY, STRING_MAX
 from core.linux.kernel.load_state import EXAMPLE, PROFILE, Trace
 from core.linux.kernel.state import OUTSIDE, Connection, OpenFile
@@ -210,6 +210,14 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
             connection.answered, connection.head = None, ""
         is_answered = connection.answered is not None or not (connection.timed_out or file.eof)
         count(kernel, task, connection, ANSWERED if is_answered else TIMED_OUT if connection.timed_out else CLOSED)
+        if connection.is_exec and is_answered:
+            _count_success(kernel, task, connection)
+
+
+def _count_success(kernel: KernelTables, task: Task, client: Connection) -> None:
+    if client.protocol == TCP and not client.mode and traces.status_of(client.head) < traces.FIRST_ERROR:
+        call = FailedCall(task.pod.name, Cause.NONE, client.service, client.pod, client.port, is_exec=True)
+        kernel.network.count_failure(call, 0)
 
 
 def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str) -> None:

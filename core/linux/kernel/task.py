@@ -129,8 +129,11 @@ class Task:
         return usage.memory_mib(self.state) * (1 << 20) + held
 
     def is_exec(self, process: Process) -> bool:
-        """Return whether a process descends from a command of `kubectl exec`. Probes and threads have negative sessions."""
-        return process.session >= 0 and process.session != self.state.init
+        """Return whether a process descends from a command of `kubectl exec` or `kubectl run -i`."""
+        if process.session != self.state.init:
+            return process.session >= 0  # probes and threads have negative sessions
+        init = self.processes.get(self.state.init) if self.state.stdin else None
+        return init is not None and (bool(self.attached) or process.started - init.started < SECOND)
 
     def add_file(self, file: OpenFile) -> str:
         """Store an open file, and return its key."""

@@ -7,7 +7,6 @@ from typing import NamedTuple
 from core.lib.kube.failed_calls import ABSOLUTE, Cause, FailedCall
 from core.lib.kube.remembering import remembered
 from core.linux.kernel.calls import System
-from core.linux.kernel.calls.processes import EXEC
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.interfaces import NO_INTERNET, UDP
 from core.linux.kernel.spec import BUSYBOX
@@ -83,16 +82,17 @@ def find_host(system: System, name: str) -> Host | None:
 
 
 def lookup_counter(system: System, name: str, names: Sequence[str]) -> Callable[[Sequence[Response]], None]:
-    """Before you ask for `names`, get the function that takes the responses and reports a lookup without a result."""
+    """Before you ask for `names`, get the function that takes the responses and reports a failed or a typed lookup."""
     recorded = len(system.process.results)
 
     def count(responses: Sequence[Response]) -> None:
         # `once` would add a call that the stored processes of earlier releases have not recorded.
         is_replayed = len(system.process.results) == recorded
-        if not is_replayed and not any(each.data("A") for each in responses):
+        cause, is_exec = _cause_of(responses), system.task.is_exec(system.process)
+        if not is_replayed and (cause or is_exec):
             verb = ABSOLUTE if len(names) == 1 else ""
-            call = FailedCall(system.task.pod.name, _cause_of(responses), name.lower().removesuffix("."), verb=verb)
-            system.kernel.network.count_failure(call._replace(is_exec=system.origin == EXEC), system.process.weight)
+            call = FailedCall(system.task.pod.name, cause, name.lower().removesuffix("."), verb=verb)
+            system.kernel.network.count_failure(call._replace(is_exec=is_exec), system.process.weight)
 
     return count
 
@@ -106,11 +106,11 @@ def _search(system: System, config: Config, name: str) -> Host | None:
     except SystemCallError:
         count(())
         raise
+    count(responses)
     for response in responses:
         if addresses := response.data("A"):
             aliases = [record.name for record in response.answers if record.type == "CNAME"]
             return Host(response.answers[-1].name, aliases, addresses)
-    count(responses)
     explain_failure(system, responses)
     return None
 
@@ -118,6 +118,8 @@ def _search(system: System, config: Config, name: str) -> Host | None:
 def _cause_of(responses: Sequence[Response]) -> Cause:
     if not responses:
         return Cause.DNS_TIMEOUT
+    if any(each.data("A") for each in responses):
+        return Cause.NONE
     if any(response.needs_internet for response in responses):
         return Cause.NO_INTERNET
     return Cause.NO_SUCH_NAME if all(each.code in (NOERROR, NXDOMAIN) for each in responses) else Cause.DNS_ERROR

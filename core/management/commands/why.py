@@ -10,6 +10,7 @@ from core.analysis.incidents.detection import with_cached_reads
 from core.analysis.incidents.explanations import explain, explanation_of, problems
 from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.incidents.story import Story, story_fields, story_of
+from core.analysis.incidents.typed_call import CALL, Failure, explain_failure, last_failure
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.why import subjects
 from core.analysis.why.formatting import ago
@@ -50,10 +51,12 @@ class Command(ClusterCommand):
             chain = explain(view, address) if address else None
         found = [each for each in incidents(view) if not address or each.affects(address)]
         results = (search_with_progress(view, each, self.stderr) for each in found if options["fix"])
+        failure = None if address else last_failure(view)
         if options["json"]:
             listed = [_as_json(view, each) for each in found]
             for fields, result in zip(listed, results, strict=False):
                 fields.update(fix_fields(result))
+            listed += [_call_as_json(view, failure)] if failure else []
             self.stdout.write(json.dumps(listed, indent=2))
             return
         if address:
@@ -62,10 +65,12 @@ class Command(ClusterCommand):
                 *("\n".join(_heading(view, each, story_of(view, each))) for each in found),
             ]
         else:
-            parts = [*("\n".join(_story_lines(view, each)) for each in found), *_other_subjects(view, found)]
+            parts = [*("\n".join(_story_lines(view, each)) for each in found), *_other_subjects(view, found, failure)]
             if not self.stdout.isatty():  # scripts for 0.3.0 read the whole explanation of each subject
                 explanations = (as_text(name.rstrip("/"), each) for name, each in problems(view))
                 parts += [text for text in explanations if text not in parts]
+        if failure:
+            parts.append(as_text(f"{failure.title} {ago(failure.age)}", explain_failure(view, failure)))
         self.stdout.write("\n\n".join(parts) or "nothing is waiting or failing")
         for incident, result in zip(found, results, strict=False):
             self.stdout.write("\n".join(["", *fix_lines(incident, result)]))
@@ -81,11 +86,32 @@ def _as_json(view: ClusterView, incident: Incident) -> dict[str, Any]:
     )
 
 
-def _other_subjects(view: ClusterView, found: list[Incident]) -> Iterator[str]:
-    """Explain what waits or fails outside the incidents, without repeating a step."""
+def _call_as_json(view: ClusterView, failure: Failure) -> dict[str, Any]:
+    """A typed call has all the fields of an incident, for existing scripts, but no problems."""
+    chain = explain_failure(view, failure)
+    story = Story(failure.title, "", advice=chain.advice)
+    return {
+        "subject": CALL,
+        "title": failure.title,
+        "since": view.now - failure.age,
+        "failed_requests": 1,
+        "problems": [],
+        "cause": None,
+        "cause_state": "unexamined",
+        "commands": [],
+        "steps": [clause.text for clause in chain.clauses],
+        "next": [step.said for step in chain.next],
+        "story": story_fields(view, story),
+    }
+
+
+def _other_subjects(view: ClusterView, found: list[Incident], failure: Failure | None) -> Iterator[str]:
+    """Explain what waits or fails outside the incidents and the typed call, without repeating a step."""
     explained = [] if view.hidden else [explanation_of(view, incident.problems[0]) for incident in found]
     printed = {(each.text, each.evidence.subject) for chain in explained for each in chain.clauses}
     for subject, chain in problems(view):
+        if failure and subject == f"service/{failure.call.target}":
+            continue
         if view.hidden or not any(incident.affects(subject) for incident in found):
             clauses = tuple(each for each in chain.clauses if (each.text, each.evidence.subject) not in printed)
             upcoming = tuple(each for each in chain.next if not any(each in other.next for other in explained))

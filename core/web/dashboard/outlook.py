@@ -9,6 +9,7 @@ from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.story import story_of
 from core.analysis.incidents.tones import tones_of
+from core.analysis.incidents.typed_call import last_failure
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Verdict
 from core.analysis.why.formatting import capitalized
@@ -90,6 +91,8 @@ def report_of(
     overdue = [problem for problem in problems if problem.warn_at <= view.now]
     found = incidents(view, overdue)
     fields = outlook_fields(view, found) | health_fields(view, problems, found)
+    if failure := last_failure(view):
+        fields["typed_call"] = {"id": failure.seq, "title": failure.title}
     context = pane_context(view, found, may_work=may_work, seen=track(view, found) if track else seen)
     if pane := pane_html(view.cluster, context):
         fields |= diagram_fields(context) | {"pane": pane, "at": seconds_on_clock(view.now, view.cluster.started)}

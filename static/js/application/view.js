@@ -7,6 +7,7 @@ import { SMALLEST } from '../draw/letters.js';
 import { withFailures, withIncident } from '../incidents/figures.js';
 import { incidentFocus } from '../incidents/focus.js';
 import { report } from '../incidents/report.js';
+import { CALL } from '../incidents/typed-call.js';
 import { listenInPicture, rove } from '../keys.js';
 import { tr } from '../language.js';
 import { typeFor } from '../layout/scale.js';
@@ -61,6 +62,7 @@ export class ApplicationView {
   scale = 1;
   problem = '';
   reported = '';
+  call = '';
   isShown = false;
 
   /** @param {{at: string | null, subject: string, open: (subject: string, opener: any) => void}} inspector */
@@ -161,6 +163,9 @@ export class ApplicationView {
 
   /** Requests the document if it is out of date. The page calls this while it is visible and connected. */
   async tick() {
+    const call = this.inspector.subject === CALL ? CALL + (report()?.typed_call?.id ?? '') : '';
+    if (call !== this.call) this.show(call ? { focus: [call] } : null);
+    this.call = call;
     const began = performance.now();
     if (!this.isShown || !this.schedule.begin(String(this.query), began)) return;
     const content = await loadDocument(this.root.dataset.url ?? '', this.query).catch(() => null);

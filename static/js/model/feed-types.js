@@ -51,6 +51,7 @@
  * @property {[second: number, changes: number, changesByUsers: number][]} [counts]
  * @property {boolean} [troubled] Whether some of the requests in `traffic` are slow or failing.
  * @property {TrafficEvent[]} [traffic]
+ * @property {boolean} [typed_call] A call that a user typed has ended.
  * @property {string[]} [failed_calls] An opaque ID for each way in which calls or lookups have failed.
  * @property {Status} [status] The parts that changed.
  * @property {Position} [status_at]

@@ -9,7 +9,9 @@ from core.analysis.incidents.grouping import Origin, incidents
 from core.analysis.incidents.story import story_of
 from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.support.analysis.incidents.fix_cases import claim, manifest, play, policy, workload
+from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.phrases import expected_phrases
+from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
@@ -101,11 +103,24 @@ def test_the_story_names_the_mistake(steps, right, wrong):
     ],
 )
 def test_a_typed_call_is_explained(steps, command, times, part):
-    assert part in text_in(typed(play(cluster(), WEB, *steps, 70), command, times))
+    assert part in why(typed(play(cluster(), WEB, *steps, 70), command, times))
+
+
+def test_a_few_typed_calls_do_not_hide_a_closed_port():
+    world = play(cluster(), WEB, f"{EXPOSE} --target-port=81", 70)
+    assert "targetPort 81" in text_in(typed(world, "sh -c 'wget web; wget web'", 1))
+
+
+def test_a_denied_user_gets_the_role_of_their_group():
+    world = play(cluster(), "create role r --verb get --resource pods", "create rolebinding b --role r --group dev")
+    on_workstation(world, "kubectl get pods --as jane --as-group dev")
+    assert "The account jane may not list pods in the namespace default. Its Role r allows only" in why(world)
+    on_workstation(world, "kubectl get nodes --as jane")
+    assert "may not list nodes at the cluster scope" in why(world)
 
 
 def test_the_search_says_that_a_copy_does_not_repeat_a_typed_call():
-    world = typed(play(cluster(), WEB, EXPOSE, policy("Ingress"), 70), "wget -T 3 web", 5)
+    world = typed(play(cluster(), WEB, EXPOSE, policy("Ingress"), 70), "wget -T 3 web", 10)
     assert "commands that you typed" in result_in(world).reason
 
 

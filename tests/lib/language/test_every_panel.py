@@ -44,7 +44,7 @@ THINGS = (
     *("attempt/default/giant,worker-1,cpu,viel", "follow/deployments/default/hello", "follow/pods/default/giant"),
     *("pod/default/writer", "service/default/hello", "packet/,service/default/hello,,1", "autoscaler/default/hello"),
     *(f"{kind}/{HELLO}" for kind in ("object", "versions", "edit", "delete")),
-    "waterfall/default/hello",
+    *("waterfall/default/hello", "call/"),
     *("claim/default/notes", "volumes/", "workloads/", "services/", "workers/", "moments/", "apply/", "chaos/"),
     *("files/default/writer/writer", "secret-file/default/writer/writer/etc/passwd"),
     *("raft/", "impair/etcd-0", "impair/node/worker-1"),

@@ -159,6 +159,7 @@ def service_of(view: View, call: FailedCall) -> str:
 
 def _series_of(view: View, pod: Obj, *, with_exec: bool = False) -> list[FailureSeries]:
     series = (each for each in view.failure_series.get(str(key_of(pod)), ()) if not each.call.status)
+    with_exec |= any(each.get("stdin") for each in pod["spec"]["containers"])  # its own command was typed
     return [each for each in series if with_exec or not each.call.is_exec][:SERIES_MAX]
 
 

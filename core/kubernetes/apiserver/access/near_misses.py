@@ -7,7 +7,7 @@ from core.kubernetes.apiserver.access.authorization import Rule, compiled, role_
 from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.objects import Key, Obj, key_of, labels_of
-from core.lib.kube.requests import SERVICE_ACCOUNT, service_account
+from core.lib.kube.requests import AUTHENTICATED, SERVICE_ACCOUNT, User, service_account
 
 
 class NearMiss(NamedTuple):
@@ -25,8 +25,9 @@ def near_misses(
     bindings: Iterable[Obj], get: Callable[[str, str, str], Obj | None], call: FailedCall, account: Key
 ) -> list[NearMiss]:
     """Return the related bindings that the cluster did not come with. The closest binding and rule come first."""
-    user, (target, _, subresource) = service_account(*account), call.target.partition("/")
-    identities = {("User", user.name), *(("Group", group) for group in user.groups)}
+    user = service_account(*account) if call.user.startswith(SERVICE_ACCOUNT) else User(call.user, (AUTHENTICATED,))
+    target, _, subresource = call.target.partition("/")
+    identities = {("User", user.name), *(("Group", group) for group in (*user.groups, *call.groups.split("\n")))}
     resource, _, group = target.partition(".")
     found = []
     for binding in (each for each in bindings if BOOTSTRAPPING.keys().isdisjoint(labels_of(each))):

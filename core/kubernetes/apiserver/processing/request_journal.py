@@ -6,18 +6,19 @@ Neither the metrics nor the dashboard count those attempts as requests.
 
 from dataclasses import replace
 
-from core.journal.events import FailuresCounted, RequestAnswered
+from core.journal.events import CallTyped, FailuresCounted, RequestAnswered
 from core.kubernetes.apiserver.processing.in_flight import REQUEST_TIMEOUT, InFlight
 from core.kubernetes.apiserver.processing.trace import Trace
 from core.kubernetes.etcd import Transaction
-from core.lib.kube.errors import ApiError, StoreTimeout, TooManyRequests
-from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.errors import ApiError, NotAuthorized, StoreTimeout, TooManyRequests
+from core.lib.kube.failed_calls import TEXT_MAX, Cause, FailedCall, denied_call
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request, Waiting
 from core.lib.language import noted
 
 CONTROLLER_TIMEOUT = 1.0  # wall seconds to wait for a controller's object; admission tries ten times, every 100 ms
 WAITING_MAX = 500  # requests of components that wait; beyond, the oldest are forgotten
+POD_NAME = "authentication.kubernetes.io/pod-name"  # in the `extra` of a Pod's token
 
 RequestKey = tuple[str, ...]
 
@@ -34,6 +35,21 @@ class RequestJournal:
 
     def __init__(self) -> None:
         self._of_components: dict[RequestKey, Waiting] = {}
+        self._denied: RequestKey = ()
+
+    def typed_call(self, request: Request, answer: Obj | ApiError) -> CallTyped | None:
+        """Return the event for a denied request from kubectl or Helm outside a Pod, and for its later success."""
+        if not request.user_agent.startswith(("kubectl", "Helm", "helm")):
+            return None
+        key = request.user.name, request.verb, request.resource, request.subresource
+        if key == self._denied and not isinstance(answer, ApiError):
+            self._denied = ()
+            return CallTyped()
+        call = denied_call("", answer.message) if isinstance(answer, NotAuthorized) else None
+        if call is None or POD_NAME in (request.user.impersonator or request.user).extra:
+            return None
+        self._denied, groups = key, "\n".join(request.user.groups)[:TEXT_MAX]
+        return CallTyped((call._replace(cause=str(call.cause), calls=1, is_exec=True, groups=groups),))
 
     def record(self, transaction: Transaction, trace: Trace, answer: Obj | ApiError) -> bool:
         """Journal that a request has completed or started to wait, if a dashboard is open. Return whether it completed."""
@@ -42,6 +58,8 @@ class RequestJournal:
                 "", Cause.NO_DISRUPTION.value, "", f"{trace.request.namespace}/{trace.request.name}", calls=1
             )
             transaction.record(FailuresCounted(transaction.now, transaction.now, (call,)))
+        if typed := self.typed_call(trace.request, answer):
+            transaction.record(typed)
         waiting = self._waiting(trace.request, answer)
         if waiting is None or not (reason := wait_reason(answer)):
             if waiting is not None and waiting.entry:

@@ -8,7 +8,6 @@ from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.leniencies import DATABASE_LOGINS
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.network import SYN_RETRIES
-from core.linux.kernel.calls.processes import EXEC
 from core.linux.kernel.encoding import to_bytes
 from core.linux.kernel.errors import SystemCallError
 from core.linux.programs.assumptions import apply_leniency
@@ -130,7 +129,8 @@ def _log_in(
     is_replayed = len(system.process.results) == recorded
     if status in refusals and not is_replayed:
         call = FailedCall(system.task.pod.name, CAUSES[status], address.partition(":")[0], verb=refusals[status])
-        system.kernel.network.count_failure(call._replace(is_exec=system.origin == EXEC), system.process.weight)
+        is_exec = system.task.is_exec(system.process)
+        system.kernel.network.count_failure(call._replace(is_exec=is_exec), system.process.weight)
     return status
 
 

@@ -18,6 +18,7 @@ from core.web.dashboard.application.traffic_map import traffic_map
 from core.web.dashboard.inspect.disclosure import disclosed_references
 
 DOCUMENTS_MAX = 8  # of one cluster
+UNCACHED = ("packet/", "call/", REGISTRY)
 TIMED = re.compile(rb'"type":"(gauge|ticks|timer)"')  # a document with such a mark holds for one second
 
 _clusters: WeakKeyDictionary[WatchCache, tuple[Lock, dict[str, tuple[object, bytes, int]]]] = WeakKeyDictionary()
@@ -31,7 +32,7 @@ def document_json(view: ClusterView, query: Query, *, is_traffic_map: bool = Fal
         return orjson.dumps(document)
 
     objects = (view.unfiltered or view).objects
-    if not isinstance(objects, WatchCache) or any(each.startswith(("packet/", REGISTRY)) for each in query.focus):
+    if not isinstance(objects, WatchCache) or any(each.startswith(UNCACHED) for each in query.focus):
         return build()
     key = repr((query, is_traffic_map, language(), view.hidden, objects is view.objects))
     lock, documents = _clusters.setdefault(objects, (Lock(), {}))

@@ -12,6 +12,7 @@ from core.lib.kube.grouping import group_by
 from core.lib.kube.pods import workload_of
 from core.lib.language import tr, trn
 from core.web.dashboard.application.backends import add_backend_flows, requests_by_pod, served_rows
+from core.web.dashboard.application.call_path import call_document
 from core.web.dashboard.application.card_marks import Marks
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.drawing import Graph
@@ -46,6 +47,8 @@ def document_of(view: ClusterView, query: Query) -> Document:
     """Return what the view draws. If the focus names no object, that is the whole application."""
     if packet := next((each for each in query.focus if each.startswith("packet/")), ""):
         return request_document(view, packet.removeprefix("packet/"))
+    if any(each.startswith("call/") for each in query.focus) and (path := call_document(view)):
+        return path
     objects = objects_of(view)
     references = disclosed_references(view, *TABLE, is_recording=query.is_recording)  # `add_traffic` draws the calls
     patterns = list(path_patterns(query.focus))

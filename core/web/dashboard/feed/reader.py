@@ -70,11 +70,8 @@ class FeedReader:
             if changed := {part: value for part, value in status.items() if value != self._status.get(part)}:
                 made["status"], made["status_at"] = changed, list(status_at(cluster))
             self._at, self._status = Position(*made["at"]), status
-        return (
-            made
-            if made["objects"] or made["journal"] or made.keys() & {"failed_calls", "counts", "status", "traffic"}
-            else None
-        )
+        has_news = made.keys() & {"failed_calls", "typed_call", "counts", "status", "traffic"}
+        return made if made["objects"] or made["journal"] or has_news else None
 
     def _read_status(self, cluster: Cluster, since: Position, made: Batch, slowdown: float) -> Status:
         """Read the parts of the status that may have changed.

@@ -10,7 +10,7 @@ from core.analysis.readmodel.hidden_components import hidden_in, is_told, status
 from core.analysis.readmodel.history import name_of
 from core.analysis.readmodel.secrecy import redacted
 from core.journal import reading
-from core.journal.events import FailuresCounted
+from core.journal.events import CallTyped, FailuresCounted
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.client.transport import WatchEvent
 from core.lib.kube.resources import CHATTER
@@ -41,9 +41,8 @@ def read_batch(server: ApiServer, since: Position, row: Cluster | None = None, d
     if max(cluster.revision - since.revision, cluster.journal_seq - since.seq) > BEHIND_MAX:
         raise TooOld
     has_entries = cluster.journal_seq > since.seq
-    entries = (
-        reading.raw_between(cluster.pk, since.seq, cluster.journal_seq, FailuresCounted.kind) if has_entries else []
-    )
+    also = FailuresCounted.kind, CallTyped.kind
+    entries = reading.raw_between(cluster.pk, since.seq, cluster.journal_seq, *also) if has_entries else []
     server.cache.catch_up(cluster.revision)
     changes = server.cache.since(since.revision)
     at = Position(changes[-1].revision if changes else since.revision, cluster.journal_seq)
@@ -54,6 +53,8 @@ def read_batch(server: ApiServer, since: Position, row: Cluster | None = None, d
     made = batch(changes, sent, at, lineage_of(server, changes), server.cache.registry, detail)
     if calls := call_ids(cluster, entries, hides_causes=bool(hidden)):
         made["failed_calls"] = calls
+    if not hidden and any(entry.kind is CallTyped for entry in entries):
+        made["typed_call"] = True
     return made | {"now": WallClock().now(cluster)}
 
 

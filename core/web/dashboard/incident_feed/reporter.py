@@ -57,7 +57,7 @@ def pause_after(batch: Batch) -> float:
     kinds = {event["k"] for event in batch["journal"]}
     if kinds & URGENT_EVENTS or URGENT_STATUS.intersection(batch.get("status", ())):
         return URGENT
-    if "troubled" in batch:
+    if batch.keys() & {"troubled", "typed_call"}:
         return TRAFFIC
     return ROUTINE if batch.keys() & {"counts", "failed_calls"} else inf
 

@@ -23,8 +23,11 @@ def explained(view: ClusterView, address: str, panel: Panel) -> Panel:
         chain = explain(view, address)
     except UnknownSubject:
         return panel  # a list, or something that neither waits nor fails
-    if chain is None:
-        return panel
+    return with_chain(view, address, panel, chain) if chain else panel
+
+
+def with_chain(view: ClusterView, address: str, panel: Panel, chain: Chain) -> Panel:
+    """Return the panel with this explanation."""
     reasons, steps = linked(view, chain, address)
     if panel.why.is_wrong:
         return replace(panel, reasons=Reasons(None, reasons, steps, chain.advice))

@@ -10,7 +10,7 @@ from core.web.dashboard.inspect.read_only_view import read_only_view
 from core.web.dashboard.inspect.registry import COMMANDS, FILES
 
 NOT_FOR_ALL: Mapping[str, tuple[Permission, str]] = {
-    **dict.fromkeys(COMMANDS, (Permission.WORK, LOOKS_ON)),
+    **dict.fromkeys((*COMMANDS, "call"), (Permission.WORK, LOOKS_ON)),
     "values": (Permission.WORK, marked("you need permission to change this cluster to see the values of Secrets")),
     **dict.fromkeys(
         FILES,

@@ -51,6 +51,7 @@ SUBJECTS = {
     "files": "default/lone/app/etc",
     "secret-file": "default/lone/app/etc/hostname",
     "service": "default/web",
+    "call": "",
     "waterfall": "default/web",
     "autoscaler": "default/web",
     "claim": "default/files",

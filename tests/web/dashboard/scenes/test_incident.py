@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 from core.analysis.incidents.fixes.model import Fix
 from core.web.dashboard.views.fixes import TEMPLATE
 from tests.support.analysis.incidents.fix_cases import base, play
+from tests.support.analysis.why.typed_calls import EXEC, typed, with_client
 from tests.support.chromium import chromium
 from tests.support.web.dashboard.recorded_site import Feed, recorded_site, responses_of
 from tests.support.web.dashboard.scenes import clusters
@@ -105,3 +106,25 @@ def test_a_found_fix_survives_a_reload_until_it_is_applied():
         expect(result).to_have_text("Applied")
         page.goto(f"{page.url}?lang=en")
         expect(result).to_be_empty()
+
+
+def test_why_above_the_terminal_draws_and_explains_a_typed_call():
+    world = typed(with_client(), f"{EXEC} curl wbe")
+    with dashboard_of(responses_of(world, "", "inspect/call/", "application.json?focus=call/")) as page:
+        button, body = page.locator("#shell").get_by_role("button", name="Why?"), page.locator("body")
+        page.keyboard.press("`")
+        expect(page.locator("#shell .xterm-helper-textarea")).to_be_focused()
+        button.press("Enter")
+        expect(page.get_by_role("heading", name="Your DNS lookup failed")).to_be_focused()
+        expect(page.locator("#inspector")).to_contain_text("closest match is web")
+        expect(page.locator("#application-graph")).to_contain_text("NXDOMAIN")
+        expect(page.locator("#application-back")).to_be_visible()
+        page.keyboard.press("Escape")
+        expect(button).to_be_focused()
+        expect(body).to_have_attribute("data-level", "components")
+
+        button.click()
+        expect(body).to_have_attribute("data-level", "application")
+        body.evaluate("body => body.toggleAttribute('data-prediction')")
+        expect(button).to_be_hidden()
+        expect(page.locator("#inspector")).to_be_empty()

@@ -16,6 +16,7 @@ ASKS = {
     "member": ("member/etcd-0", "etcdctl"),
     "etcd": ("etcd/", "Add etcd-3"),
     "waterfall": ("waterfall/default/web", "1.5 ms"),
+    "call": ("call/", "no failed call"),
     "raft": ("raft/", "Hold messages"),
     "impair": ("impair/etcd-0", "Slow disk"),
     "everything": ("everything/configmaps", 'data-inspect="object/configmaps/kube-system/'),
