@@ -7,6 +7,7 @@ from core.analysis.references.model import Kind, Reference, State
 from core.analysis.references.selectors import nearest_labels
 from core.kubernetes.scheduler.diagnosis import Diagnosis, Outcome
 from core.kubernetes.scheduler.framework import REQUIRED, Rule
+from core.kubernetes.scheduler.plugins.noderesources import request_checks
 from core.kubernetes.scheduler.podinfo import pod_info
 from core.lib.kube.checks import FOUND_MAX
 from core.lib.kube.pods import is_finished, node_of
@@ -39,6 +40,11 @@ def constraints(inputs: Inputs) -> Iterator[Reference]:
         pod, node = pod_info(source.pod), node_of(source.pod)
         if node and not inputs.get("nodes", "", node):
             yield inputs.by_name(Kind.NODE_AFFINITY, source.field(("spec", "nodeName"), node), ("nodes", "", node))
+            continue
+        if node and not (pod.node_selector or pod.spec.get("affinity") or diagnosis.cache.nodes[node].hard_taints):
+            for _, path, text, found, *_ in request_checks(pod, diagnosis.cache.nodes[node]):  # the usual case
+                if path != ("spec",):
+                    yield Reference(Kind.REQUEST, source.field(path, text), text, found, State.MET)
             continue
         requests = [(path, container.get("resources")) for path, container in source.containers()]
         rules = [pod.spec.get(key) for key in ("nodeSelector", "affinity", "tolerations", "topologySpreadConstraints")]

@@ -40,6 +40,20 @@ def insufficient_resources(pod: PodInfo, node: NodeInfo) -> tuple[list[str], boo
     return reasons, unresolvable
 
 
+def request_checks(pod: PodInfo, node: NodeInfo) -> Iterator[Check]:
+    """Compare each request with what is free. For a Pod on the node, the check finds the allocatable amount."""
+    reasons, _ = insufficient_resources(pod, node)
+    if TOO_MANY_PODS in reasons:
+        limit = Field("nodes", "", node.name, ("status", "allocatable", PODS), "0")
+        yield Check(Rule.REQUEST, ("spec",), "1", (limit,), key=PODS)
+    for name, amount in pod.demand.amounts.items():
+        free = node.allocatable.get(name, 0) - (0 if node_of(pod.pod) else node.requested.get(name, 0))
+        found = Field("nodes", "", node.name, ("status", "allocatable", name), _quantity(name, max(free, 0)))
+        path = next(iter(request_paths(pod, name)), ("spec",))
+        is_met = INSUFFICIENT.format(resource=name) not in reasons
+        yield Check(Rule.REQUEST, path, _quantity(name, amount), (found,), is_met, name)
+
+
 def request_paths(pod: PodInfo, resource: str) -> list[Path]:
     """Return the fields in which a Pod requests a resource, starting with the largest request."""
     places = (*container_paths(pod.spec), (("spec",), pod.spec))
@@ -83,17 +97,8 @@ class NodeResourcesFit(Filter, Score):
         return self.handle.cache.memo.memoize((self.name, *pod.demand.amounts.items()), super().filter_for(state, pod))
 
     def checks(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Iterator[Check]:
-        """Compare each request with what is free. For a Pod on the node, the check finds the allocatable amount."""
-        reasons, _ = insufficient_resources(pod, node)
-        if TOO_MANY_PODS in reasons:
-            limit = Field("nodes", "", node.name, ("status", "allocatable", PODS), "0")
-            yield Check(Rule.REQUEST, ("spec",), "1", (limit,), key=PODS)
-        for name, amount in pod.demand.amounts.items():
-            free = node.allocatable.get(name, 0) - (0 if node_of(pod.pod) else node.requested.get(name, 0))
-            found = Field("nodes", "", node.name, ("status", "allocatable", name), _quantity(name, max(free, 0)))
-            path = next(iter(request_paths(pod, name)), ("spec",))
-            is_met = INSUFFICIENT.format(resource=name) not in reasons
-            yield Check(Rule.REQUEST, path, _quantity(name, amount), (found,), is_met, name)
+        """Compare the Pod's requests with the node."""
+        return request_checks(pod, node)
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
         """Score each node with the LeastAllocated strategy, with equal weights for CPU and memory."""
