@@ -79,8 +79,8 @@ def failure_references(view: ClusterView, seconds: float = WINDOW) -> Iterator[t
     """Yield each failed call whose caller still exists, with its reference. Never show the call's own `target`."""
     for call in sorted(recent_failures(view, seconds)):
         callers = _existing(view, "pods", call.client) if call.client else (OUTSIDE,)
-        if callers and (call.port or not call.via) and (describe := DESCRIBERS.get(call.cause)):
-            yield call, describe(view, call, Reference(Kind.CALL, callers[0], "", (), State.BROKEN))
+        if callers and (call.port or not call.via) and call.cause in DESCRIBERS:
+            yield call, reference_of(view, call)
 
 
 def caller_of(view: ClusterView, call: FailedCall) -> Obj | None:
@@ -93,7 +93,7 @@ def caller_of(view: ClusterView, call: FailedCall) -> Obj | None:
 
 def lookup_reference(view: ClusterView, call: FailedCall) -> Reference:
     """Return the reference of a failed lookup. If the name is in a ConfigMap, the source is that key."""
-    reference, pod = _lookup(view, call, _from_caller(call)), caller_of(view, call)
+    reference, pod = reference_of(view, call), caller_of(view, call)
     for used in used_by(pod) if pod and reference.is_confidential and not call.is_exec else ():
         resource, _, name = used.rstrip("?").partition("/")
         obj = view.objects.get(resource, reference.source.namespace, name) if resource == CONFIGMAPS else None
@@ -105,12 +105,13 @@ def lookup_reference(view: ClusterView, call: FailedCall) -> Reference:
 
 def permission_text(view: ClusterView, call: FailedCall) -> str:
     """Return the verb and the resource of a denied request."""
-    return _denial(view, call, _from_caller(call)).desired
+    return reference_of(view, call).desired
 
 
-def _from_caller(call: FailedCall) -> Reference:
-    namespace, _, name = call.client.partition("/")
-    return Reference(Kind.CALL, Field("pods", namespace, name), "", (), State.BROKEN)
+def reference_of(view: ClusterView, call: FailedCall) -> Reference:
+    """Return the reference of a call whose cause is in `DESCRIBERS`. Its caller need not exist."""
+    source = Field("pods", *call.client.partition("/")[::2]) if call.client else OUTSIDE
+    return DESCRIBERS[call.cause](view, call, Reference(Kind.CALL, source, "", (), State.BROKEN))
 
 
 def _host_pattern(call: FailedCall) -> re.Pattern[str]:

@@ -210,14 +210,10 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
             connection.answered, connection.head = None, ""
         is_answered = connection.answered is not None or not (connection.timed_out or file.eof)
         count(kernel, task, connection, ANSWERED if is_answered else TIMED_OUT if connection.timed_out else CLOSED)
-        if connection.is_exec and is_answered:
-            _count_success(kernel, task, connection)
-
-
-def _count_success(kernel: KernelTables, task: Task, client: Connection) -> None:
-    if client.protocol == TCP and not client.mode and traces.status_of(client.head) < traces.FIRST_ERROR:
-        call = FailedCall(task.pod.name, Cause.NONE, client.service, client.pod, client.port, is_exec=True)
-        kernel.network.count_failure(call, 0)
+        is_typed = connection.is_exec and connection.protocol == TCP and not connection.mode
+        if is_typed and is_answered and traces.status_of(connection.head) < traces.FIRST_ERROR:
+            server = connection.service, connection.pod, connection.port
+            kernel.network.count_failure(FailedCall(task.pod.name, Cause.NONE, *server, is_exec=True), 0)
 
 
 def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str) -> None:

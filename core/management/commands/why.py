@@ -89,7 +89,6 @@ def _as_json(view: ClusterView, incident: Incident) -> dict[str, Any]:
 def _call_as_json(view: ClusterView, failure: Failure) -> dict[str, Any]:
     """A typed call has all the fields of an incident, for existing scripts, but no problems."""
     chain = explain_failure(view, failure)
-    story = Story(failure.title, "", advice=chain.advice)
     return {
         "subject": CALL,
         "title": failure.title,
@@ -101,7 +100,7 @@ def _call_as_json(view: ClusterView, failure: Failure) -> dict[str, Any]:
         "commands": [],
         "steps": [clause.text for clause in chain.clauses],
         "next": [step.said for step in chain.next],
-        "story": story_fields(view, story),
+        "story": story_fields(view, Story(failure.title, "", advice=chain.advice)),
     }
 
 
@@ -110,9 +109,8 @@ def _other_subjects(view: ClusterView, found: list[Incident], failure: Failure |
     explained = [] if view.hidden else [explanation_of(view, incident.problems[0]) for incident in found]
     printed = {(each.text, each.evidence.subject) for chain in explained for each in chain.clauses}
     for subject, chain in problems(view):
-        if failure and subject == f"service/{failure.call.target}":
-            continue
-        if view.hidden or not any(incident.affects(subject) for incident in found):
+        is_called = failure and subject == f"service/{failure.call.target}"
+        if view.hidden or not (is_called or any(incident.affects(subject) for incident in found)):
             clauses = tuple(each for each in chain.clauses if (each.text, each.evidence.subject) not in printed)
             upcoming = tuple(each for each in chain.next if not any(each in other.next for other in explained))
             printed.update((each.text, each.evidence.subject) for each in clauses)

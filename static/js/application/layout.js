@@ -86,24 +86,11 @@ function leastFolded(graph, pane) {
   return column.fits ? column : best;
 }
 
-/**
- * A component that leaves its namespace has a frame of its own. If there is space, one layout of all cards avoids that.
- * @type {(graph: Graph, pane: Pane, folding: number, before?: Fitted) => Fitted}
- */
+/** @type {(graph: Graph, pane: Pane, folding: number, before?: Fitted) => Fitted} */
 function fitted(graph, pane, folding, before) {
-  const parts = componentsOf(graph);
-  const apart = inPane(packed(graph, parts, pane, folding), pane, folding, before);
-  if (isFar(graph) || !apart.fits || apart.frames.length <= graph.groups.length) return apart;
-  const whole = { ...graph, cards: parts.flatMap(({ cards }) => cards), edges: parts.flatMap(({ edges }) => edges) };
-  const joined = inPane(packed(graph, [whole], pane, folding), pane, folding, before);
-  return joined.fits && joined.frames.length < apart.frames.length ? joined : apart;
-}
-
-/** @type {(graph: Graph, components: Graph[], pane: Pane, folding: number) => Layout} */
-function packed(graph, components, pane, folding) {
   const space = { width: pane.width - 2 * MARGIN, height: pane.height - 2 * MARGIN };
   const groups = soleGroup(graph) ? [] : graph.groups;
-  const parts = components.map((component) => {
+  const parts = componentsOf(graph).map((component) => {
     const group = soleGroup({ ...component, groups });
     const folded = fold({ ...component, groups: group ? [] : groups }, folding);
     if (isFar(graph)) return { group, layout: layOutWithin(folded, Infinity) };
@@ -113,7 +100,7 @@ function packed(graph, components, pane, folding) {
     const layouts = members.map(({ layout }) => layout);
     return members[0].group ? [framed(layouts, members[0].group.label, space)] : layouts;
   });
-  return pack(blocks, space);
+  return inPane(pack(blocks, space), pane, folding, before);
 }
 
 /** @type {(layout: Layout, pane: Pane, folding: number, before?: Fitted) => Fitted} */
@@ -135,10 +122,10 @@ function layOutWithin(graph, width) {
   return paired.cards.length < graph.cards.length ? separate(atOrigin(layOutConnected(paired))) : plain;
 }
 
-/** @param {Graph} graph At the far distance, cards without a namespace, such as the users, are no reason for a frame. */
+/** @param {Graph} graph The cluster's servers are no reason for a frame. At the far distance, neither are the users. */
 export function soleGroup(graph) {
-  const isServerOrInside = (/** @type {Card} */ { id, group }) => id.startsWith('server/') || group === graph.groups[0].id;
-  if (graph.groups.length === 1 && (isFar(graph) || graph.cards.every(isServerOrInside))) return graph.groups[0];
+  const isAllInside = graph.cards.every(({ id, group }) => id.startsWith('server/') || group === graph.groups[0]?.id);
+  if (graph.groups.length === 1 && (isFar(graph) || isAllInside)) return graph.groups[0];
   return graph.groups.find(({ id }) => graph.cards.every(({ group }) => group === id));
 }
 

@@ -5,13 +5,12 @@ import { level, setLevel } from '../level.js';
 import { report } from './report.js';
 
 export const CALL = 'call/';
-const offer = document.getElementById('typed-call'); // absent for a read-only visitor
+const status = document.querySelector('#typed-call > span'); // absent for a read-only visitor
 
 /** @type {(inspector: {subject: string, close: () => void}, isSecret: boolean) => void} */
 export function offerTypedCall(inspector, isSecret) {
   if (isSecret && inspector.subject === CALL) inspector.close();
-  const title = (!isSecret && report()?.typed_call?.title) || '';
-  if (offer) setText(offer.firstElementChild, title);
+  if (status) setText(status, isSecret ? '' : (report()?.typed_call?.title ?? ''));
 }
 
 /** @param {{subject: string, refresh: (delay: number) => void}} inspector */

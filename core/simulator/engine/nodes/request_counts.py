@@ -21,7 +21,6 @@ from core.linux.network.objects import ListedObjects, Objects
 from core.simulator.engine.nodes.failure_counts import FailureCounts
 from core.simulator.engine.nodes.pod_groups import PodGroups
 from core.simulator.engine.nodes.request_examples import RequestExamples
-from core.simulator.engine.nodes.typed_calls import TypedCalls
 
 ENTRIES_PER_SECOND = 3  # of wall time
 BURST = 3  # entries that can follow each other without a pause
@@ -35,7 +34,6 @@ class RequestCounts:
         self._groups = PodGroups(objects or ListedObjects(lambda resource: ()))
         self._examples = RequestExamples()
         self._failures = FailureCounts()
-        self._typed = TypedCalls()
         self._agenda = agenda
         self.speed = speed
         self._requests: Counter[tuple[int, str, str, int]] = Counter()  # by second, Service, outcome and latency class
@@ -71,13 +69,10 @@ class RequestCounts:
             self._millis[key] = self._millis.get(key, 0.0) + millis * weight
 
     def count_failure(self, call: FailedCall, calls: float, start: float, end: float) -> None:
-        """Add calls that failed between two virtual times, or the success of a typed call."""
-        if not (self._paths or self._failures or self._typed.pending) and end < self._next_write:
+        """Add calls that failed between two virtual times."""
+        if not (self._paths or self._failures) and end < self._next_write:
             self._agenda.at(self._next_write, lambda: None)
-        if call.is_exec:
-            self._typed.add(call, end)
-        if call.cause:
-            self._failures.add(call, calls, start, end)
+        self._failures.add(call, calls, start, end)
 
     def _grouped_edges(self, now: float) -> Iterator[EdgeCount]:
         for service in {key[2] for key in self._edges}:
@@ -91,9 +86,7 @@ class RequestCounts:
 
     def is_due(self, now: float) -> bool:
         """Return whether there are counts to write at the virtual time `now`."""
-        return bool(self._paths or self._failures or self._typed.pending) and (
-            now >= self._next_write or not self.speed()
-        )
+        return bool(self._paths or self._failures) and (now >= self._next_write or not self.speed())
 
     def save(self, transaction: Transaction, now: float) -> None:
         """Write the counts if they are due."""
@@ -104,7 +97,6 @@ class RequestCounts:
             self._save_requests(transaction, now)
             self._examples.save(transaction, now, speed)
         self._failures.save(transaction)
-        self._typed.save(transaction)
         pause = max(1.0, speed / ENTRIES_PER_SECOND)
         self._next_write = max(self._next_write, now - (BURST - 1) * pause) + pause if speed else -inf
 

@@ -92,7 +92,7 @@ class _Traffic:
         if call.cause == Cause.FORBIDDEN:  # the connection itself can count as a success
             self.edges.pop((source.id, "", API_SERVICE), None)
             found = [card for card in found if card.name != "default"]  # it would bring a line from every Pod
-        row, server = _failure_ends(call, reference)
+        row, server = failure_ends(call, reference)
         if row.id not in (each.id for each in source.rows):
             if len(source.rows) >= FAILURES_PER_CARD:
                 return
@@ -159,7 +159,7 @@ class _Traffic:
         return self.shown.setdefault(card.id, card)
 
 
-def _failure_ends(call: FailedCall, reference: Reference) -> tuple[Row, Card]:
+def failure_ends(call: FailedCall, reference: Reference) -> tuple[Row, Card]:
     """Return the caller's row, and the card to join it to if no object has refused the call."""
     if call.cause in LOOKUP_REASONS:
         key, note, server = tr("looks up"), "", "DNS"

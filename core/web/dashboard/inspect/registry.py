@@ -53,7 +53,7 @@ PANELS: dict[str, Callable[[ClusterView, str], Panel]] = {
     "service": _lazy("core.web.dashboard.inspect.service.panel.service"),
     "waterfall": _lazy("core.web.dashboard.inspect.waterfall.waterfall"),
     "packet": _lazy("core.web.dashboard.inspect.packet.panel.packet"),
-    "call": _lazy("core.web.dashboard.inspect.typed_call.typed_call"),
+    "call": _lazy("core.web.dashboard.inspect.terminal.panel.typed_call"),
     "autoscaler": _lazy("core.web.dashboard.inspect.autoscaler.panel.autoscaler"),
     "object": _lazy("core.web.dashboard.inspect.object.panel.thing"),
     "versions": _lazy("core.web.dashboard.inspect.versions.panel.versions"),

@@ -280,14 +280,6 @@ test('a document without fields keeps its cards, and has no value', () => {
   assert.doesNotMatch(JSON.stringify(content), /80/);
 });
 
-test('a namespace keeps one frame when one of its cards has a line to the outside', () => {
-  const cards = [...['client', 'db', 'db-0'].map((id) => card(id, 1, { group: 'shop' })), card('dns', 1)];
-  const shop = graph(cards, [edge('client', 'dns'), edge('db', 'db-0')], [{ id: 'shop', label: 'shop' }]);
-  const layout = layOut(shop, HUGE);
-  assert.equal(layout.frames.length, 1);
-  assert.equal(layout.cards.filter((box) => overlaps(box, layout.frames[0])).length, 3);
-});
-
 test('a failed lookup gives the only namespace no frames', () => {
   const cards = [...['client', 'db'].map((id) => card(id, 1, { group: 'shop' })), card('server/DNS', 1)];
   assert.deepEqual(layOut(graph(cards, [edge('client', 'server/DNS')], [{ id: 'shop', label: 'shop' }]), LAB).frames, []);

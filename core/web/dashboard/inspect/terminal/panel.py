@@ -1,7 +1,11 @@
-"""The panel that stands beside the open terminal."""
+"""The panels that stand beside the open terminal."""
 
+from core.analysis.incidents.typed_call import CALL, explain_failure, last_failure
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
+from core.analysis.why.formatting import ago
 from core.lib.language import marked, tr
+from core.web.dashboard.inspect.explaining import with_chain
 from core.web.dashboard.inspect.panel import Panel, well
 
 WHAT = marked(
@@ -24,10 +28,14 @@ TRIES = (
 
 def terminal(view: ClusterView, subject: str) -> Panel:
     """There is one; `subject` is empty."""
-    return Panel(
-        kick="kubectl",
-        title=tr("Terminal"),
-        tone="api",
-        why=well(tr(WHAT)),
-        rows={"tries": TRIES},
-    )
+    return Panel(kick="kubectl", title=tr("Terminal"), tone="api", why=well(tr(WHAT)), rows={"tries": TRIES})
+
+
+def typed_call(view: ClusterView, subject: str) -> Panel:
+    """Explain the last call that a user typed. `subject` is empty."""
+    if (failure := last_failure(view)) is None:
+        text = tr(CAUSE_HIDDEN) if view.hidden else tr("There is no failed call to explain.")
+        return Panel(tr("Terminal"), tr("Your last call"), "net", well(text))
+    note = tr("This explanation uses the current objects. After a change, run your command again.")
+    panel = Panel(ago(failure.age), failure.title, "net", well(""), notes=(note,))
+    return with_chain(view, CALL, panel, explain_failure(view, failure))
