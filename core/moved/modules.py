@@ -2,6 +2,8 @@
 
 # Old path → new path, without `core.`. The row of a package covers its modules, and one row can lead to another.
 MOVED = {
+    "analysis.incidents.dependencies": "analysis.references.hosts",
+    "analysis.incidents.flood_inputs": "analysis.incidents.service_inputs",
     "analysis.incidents.impact.aspects": "analysis.incidents.impact.summary",
     "analysis.incidents.impact.bill": "analysis.incidents.impact.report",
     "analysis.incidents.impact.counted": "analysis.incidents.impact.request_periods",

@@ -93,7 +93,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Budget spent": "Verbraucht",
 "Copy": "Kopieren",
 "line {line}: {message}": "Zeile {line}: {message}",
-"API server": "API-Server",
 "Terminal": "Terminal",
 "stand-in": "Platzhalter",
 "{count} Pod": [
@@ -111,6 +110,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "of a volume\u0004to {node}": "zu {node}",
 "{dead} of {ready} down": "{dead} von {ready} aus",
 "{ready} of {total} ready": "{ready} von {total} bereit",
+"API server": "API-Server",
 "Users": "Nutzer",
 "{percent} fail": "{percent} Fehler",
 "idle": "untätig",

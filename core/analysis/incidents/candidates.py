@@ -12,7 +12,7 @@ from core.analysis.incidents.node_changes import behind_restore, file_changes, u
 from core.analysis.incidents.onsets import QUIET_SECONDS, Onset, was_rolled_out
 from core.journal.fault_verbs import KILLED, STOPPED
 from core.lib.kube.quantities import compare
-from core.lib.kube.resources import REGISTRY, home_of
+from core.lib.kube.resources import REGISTRY, WORKLOADS, home_of
 from core.models import LOAD
 
 INDIRECT_SECONDS = 90.0  # before the symptom, in which an indirect input must have changed
@@ -75,6 +75,8 @@ def _is_same_command(chosen: Candidate, other: Candidate) -> bool:
     one, two = chosen.change, other.change
     if not one.resource or (one.resource, one.action, one.actor) != (two.resource, two.action, two.actor):
         return False
+    if one.action == Action.CREATE and one.resource in (*WORKLOADS, "pods"):  # they use up a node together
+        return abs(one.time - two.time) <= QUIET_SECONDS and other.undone == inf
     is_close = abs(one.time - two.time) <= COMMAND_SECONDS and other.undone == inf and other.weight == chosen.weight
     return is_close and one.name != two.name and (one.action == Action.DELETE or _written(one) == _written(two))
 
@@ -113,7 +115,7 @@ def _precedes(candidate: Candidate, onset: Onset) -> bool:
     change = candidate.change
     if candidate.weight == Weight.INDIRECT:
         reach = INDIRECT_SECONDS
-    elif candidate.weight == Weight.CITED or change.resource in ("", "configmaps", "secrets"):
+    elif candidate.weight == Weight.CITED or not onset.has_worked or change.resource in ("", "configmaps", "secrets"):
         reach = inf
     else:
         reach = onset.reach
@@ -141,7 +143,7 @@ def _faults(log: ChangeLog, source: Faults) -> Iterator[Candidate]:
     for change, ended in log.faults:
         for effect in change.effects:
             is_of_kind = effect.kind in source.kinds if source.kinds else effect.kind != LOAD
-            if is_of_kind and source.target in (effect.target, effect.peer, effect.target.partition("/")[0]):
+            if is_of_kind and source.target in (effect.target, effect.peer):
                 weight = Weight.INDIRECT if effect.kind == KILLED else source.weight  # the kubelet restarts it
                 yield Candidate(change, weight, inf if ended is None else ended)
 
@@ -178,11 +180,13 @@ def _is_ruled_out(log: ChangeLog, change: Change, source: Fields, onset: Onset) 
 def _touches(change: Change, source: Fields, has_worked: bool) -> bool:
     if change.action == Action.CREATE and change.replaced and _touches(change.as_update, source, has_worked):
         return True
-    if change.action not in source.actions or not any(map(source.applies, filter(None, (change.before, change.after)))):
+    if not any(map(source.applies, filter(None, (change.before, change.after)))):
         return False
     if change.action == Action.UPDATE:
         return bool(_harmful_fields(change, source))
-    return source.direction <= 0 if change.action == Action.DELETE else source.is_obstacle or not has_worked
+    if change.action == Action.DELETE:
+        return source.direction <= 0
+    return source.is_obstacle or (source.is_faulty and not has_worked)
 
 
 def _undone_at(change: Change, source: Fields, successors: list[Change]) -> float:
@@ -196,7 +200,8 @@ def _undone_at(change: Change, source: Fields, successors: list[Change]) -> floa
 
 
 def _harmful_fields(change: Change, source: Fields) -> list[str]:
-    paths = (path for path in change.fields if re.search(source.pattern, path))
+    changed = (path for path, (old, _) in change.fields.items() if old is not None or not source.needs_value)
+    paths = (path for path in changed if re.search(source.pattern, path))
     return [path for path in paths if source.direction in (0, _direction(path, *change.fields[path]))]
 
 

@@ -13,7 +13,7 @@ from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
 from core.analysis.incidents.component_inputs import needed_component, of_component
 from core.analysis.incidents.deadlines import created
 from core.analysis.incidents.explanations import Step, steps_of
-from core.analysis.incidents.inputs import Faults, Weight, messages_of, missing
+from core.analysis.incidents.inputs import Faults, Weight, missing
 from core.analysis.incidents.objects import JOBS, pod_warn_at, warnings, workload_of
 from core.analysis.incidents.onsets import IDLE_SECONDS, QUIET_SECONDS, Onset, Outages, is_healthy, outages
 from core.analysis.incidents.problem import Problem, Source
@@ -23,6 +23,7 @@ from core.analysis.incidents.triggers import with_other_changes
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.names import used_by
 from core.analysis.why.answer import Answer
+from core.analysis.why.calls.question import service_of
 from core.analysis.why.request_paths import calls_of, pods_of
 from core.analysis.why.rollout import SETS
 from core.analysis.why.slow_service import AUTOSCALERS
@@ -195,7 +196,7 @@ class CauseFinder:
 
     def _of_absent(self, subject: str) -> Finding:
         word, *key = subject.split("/")
-        inputs = missing(["services"], *key) if word == "service" else ()
+        inputs = missing("services", *key) if word == "service" else ()
         return Finding(subject, best(self.log, inputs, None))
 
     def _of_step(self, subject: Subject, answer: Answer) -> Finding:
@@ -216,8 +217,8 @@ class CauseFinder:
         inputs = list(evidence.inputs_of(view, examined, answer))
         for subject in evidence.overloaded_services(view, examined)[:1]:
             root = subject_at(view, subject)
-            inputs += service_inputs.of_service(view, root, None)
-            inputs += service_inputs.of_capacity(view, root.obj, Weight.USED)
+            inputs += service_inputs.of_service(view, root, answer)
+            inputs += service_inputs.of_capacity(view, root.obj)
         onsets = (evidence.onset_of(view, each, self.outages, self.log) for each in (root, examined))
         onset = call_onset(view, self.log, answer.call) if answer.call else next(filter(None, onsets), None)
         candidate, since = best(self.log, inputs, onset), min(onset.time, onset.first) if onset else None
@@ -230,22 +231,20 @@ class CauseFinder:
         return self._with_dependencies(own, self._dependencies(root, answer))
 
     def _dependencies(self, subject: Subject, answer: Answer) -> Iterator[str]:
-        """Yield the failing Services that a Service calls or that a Pod needs."""
+        """Yield the failing Services that a Service or a Pod calls."""
         if subject.kind == "services":
             calls = filter(is_troubled, calls_of(self.view, pods_of(self.view, subject.obj)))
             yield from (f"service/{edge.target.removeprefix(SERVICE)}" for edge in calls)
         elif subject.kind == "pods":
-            text = messages_of(answer)
-            for service in service_inputs.needed_services(self.view, subject.obj, text):
-                pods = service_inputs.needed_pods(self.view, subject.obj, text, service)
-                yield from filter(self.steps, (f"service/{key_of(service)}", *(f"pod/{key}" for key in pods)))
+            services = (service_of(self.view, call) for call in evidence.failed_calls(self.view, subject, answer))
+            yield from filter(self.steps, (f"service/{key}" for key in services if key))
 
     def _with_dependencies(self, own: Finding, dependencies: Iterator[str]) -> Finding:
         """A failing dependency can overload or crash its caller, where the explanation then ends."""
         others = map(self._of_subject, dependencies)
         if own.candidate and own.candidate.weight >= Weight.CITED:
             return own
-        after = own.cause.time if own.cause and own.is_firm else 0.0
+        after = own.cause.time if own.cause and own.is_firm and own.has_worked else 0.0
         closer = [each for each in others if each.cause and after < each.cause.time <= (own.since or self.view.now)]
         return _first_firm([*closer, own])
 

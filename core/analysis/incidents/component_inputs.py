@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from core.analysis.incidents.inputs import NO_CREATION, Faults, Fields, Files, Input, Weight, named
+from core.analysis.incidents.inputs import Faults, Fields, Files, Input, Weight, named
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.static_pods import failing_api_servers, node_holding
 from core.journal.fault_verbs import KILLED, PAUSED, REMOVED, STOPPED, WIPED
@@ -23,7 +23,7 @@ UNIT_FILES = {
     "runtime": (CONTAINERD_CONFIG, *(f"{directory}/containerd" for directory in UNIT_DIRECTORIES)),
 }
 KUBE_PROXY = tuple(
-    Fields(resource, "kube-system", named("kube-proxy"), pattern, actions=NO_CREATION)
+    Fields(resource, "kube-system", named("kube-proxy"), pattern)
     for resource, pattern in (("daemonsets.apps", r"^spec\.template\.spec"), ("configmaps", "^data"))
 )
 

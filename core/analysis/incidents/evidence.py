@@ -3,92 +3,74 @@
 import re
 from collections.abc import Iterator
 from contextlib import suppress
+from itertools import chain
 from math import inf
 
 from core.analysis.incidents import pod_inputs, service_inputs
 from core.analysis.incidents.call_inputs import of_call
 from core.analysis.incidents.changes import Action, ChangeLog
 from core.analysis.incidents.component_inputs import of_component
-from core.analysis.incidents.deadlines import created, lacks_pods
-from core.analysis.incidents.flood_inputs import of_flood
-from core.analysis.incidents.inputs import (
-    NO_CREATION,
-    NO_FIELD,
-    Faults,
-    Fields,
-    Input,
-    Weight,
-    fields,
-    messages_of,
-    missing,
-    named,
-)
-from core.analysis.incidents.objects import JOBS, OWNER_RESOURCES, workload_of
+from core.analysis.incidents.deadlines import created
+from core.analysis.incidents.inputs import NO_FIELD, Faults, Fields, Input, Weight, fields, missing
+from core.analysis.incidents.objects import JOBS, workload_of
 from core.analysis.incidents.onsets import QUIET_SECONDS, Onset, Outages, is_healthy, unhealthy_since
-from core.analysis.incidents.reference_inputs import of_clauses, of_references
+from core.analysis.incidents.pod_inputs import has_exited
+from core.analysis.incidents.reference_inputs import of_clauses
 from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.inputs import started_at
-from core.analysis.references.model import Kind
 from core.analysis.why import dns, floods, saturation
 from core.analysis.why.answer import Answer
 from core.analysis.why.availability import active_instance
-from core.analysis.why.endpoints import NO_ENDPOINT
-from core.analysis.why.mismatches import broken_references
+from core.analysis.why.cronjob import CRONJOBS
 from core.analysis.why.request_paths import pods_of
-from core.analysis.why.rollout import LOOPS
-from core.analysis.why.slow_service import AUTOSCALERS
-from core.analysis.why.subjects import MEMBER, Subject, UnknownSubject, address_of, part_at, subject_at
-from core.analysis.why.target_port import REFUSES
+from core.analysis.why.rollout import LOOPS, SETS
+from core.analysis.why.slow_service import FAILING, SLOW
+from core.analysis.why.subjects import MEMBER, Subject, UnknownSubject, part_at, subject_at
 from core.analysis.why.webhooks import without_lease
 from core.journal.events import LeaseLost, QuorumChanged
 from core.journal.traffic import is_troubled
 from core.lib.impairments import ETCD, IMPAIRMENTS
-from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.objects import Obj, annotations_of, condition, is_deleting, is_true, key_of
 from core.lib.kube.pods import container_statuses, is_mirror, node_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.services import selects
 from core.lib.kube.storage import CLAIMS, CLASSES
-from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
 from core.lib.kube.wellknown import IS_DEFAULT_CLASS
+
+CALLS_MAX = 4  # of one subject, that are examined
 
 
 def inputs_of(view: ClusterView, subject: Subject, answer: Answer) -> Iterator[Input]:
-    """Yield what the state of one subject depends on. Of the new objects around a Service, only the faulty one counts."""
-    faulty = {
-        clause.mismatch.field.resource for clause in answer.clauses if clause.mismatch and subject.kind == "services"
-    }
-    for each in _inputs(view, subject, answer):
-        if isinstance(each, Fields) and faulty and not each.is_obstacle and each.resource not in faulty:
-            yield each._replace(actions=each.actions & NO_CREATION)
-        else:
-            yield each
-
-
-def _inputs(view: ClusterView, subject: Subject, answer: Answer | None) -> Iterator[Input]:
-    if subject.obj and answer and answer.symptom is floods.OVERLOADED:
-        yield from of_flood(view, subject)
+    """Yield what the clauses cite, and the faults, files and load that can affect the subject."""
+    if subject.obj and answer.symptom is floods.OVERLOADED:
+        yield from service_inputs.of_flood(view, subject)
         return
-    if answer and answer.call:
-        yield from of_call(view, answer.call)
-    elif target := target_of(view, subject):
+    yield from of_clauses(view, answer)
+    yield from _of_proofs(view, answer)
+    for call in failed_calls(view, subject, answer):
+        yield from of_call(view, call)
+    if target := target_of(view, subject):
         yield from of_component(view, target)
     elif subject.obj and is_deleting(subject.obj):
-        yield fields(subject.kind, subject.obj, NO_FIELD, Weight.CITED)._replace(actions=NO_CREATION)
-        yield from missing(["namespaces"], "", subject.key.namespace)
-    elif subject.kind == "pods" and answer:
-        yield from pod_inputs.of_pod(view, subject.obj, answer)
-        yield from service_inputs.of_client(view, subject.obj, messages_of(answer))
+        yield from missing(*subject.source)
     elif subject.kind == "services":
         yield from service_inputs.of_service(view, subject, answer)
-    elif subject.kind in WORKLOADS:
-        yield from pod_inputs.of_workload(view, subject.kind, subject.obj, answer)
     elif subject.obj:
-        yield from _references(view, subject)
-    if answer:
-        yield from _cited(view, subject, answer)
-        yield from of_clauses(view, answer)
+        yield from _of_object(view, subject, answer)
+
+
+def failed_calls(view: ClusterView, subject: Subject, answer: Answer) -> list[FailedCall]:
+    """Return the call that an explanation is about, or else those from a Pod, or those to and from a failing Service."""
+    if answer.call:
+        return [answer.call]
+    is_pod, ends = subject.kind == "pods", set[str]()
+    if is_pod or answer.symptom is FAILING:
+        ends = {str(key_of(each)) for each in (subject.obj, *([] if is_pod else pods_of(view, subject.obj)))}
+    series = (each for each in chain(*view.failure_series.values()) if ends & {each.call.client, each.call.target})
+    found = (each for each in series if each.is_ongoing or (is_pod and has_exited(subject.obj)))
+    return [each.call for each in found if not (each.call.is_exec or each.call.status)][:CALLS_MAX]
 
 
 def target_of(view: ClusterView, subject: Subject) -> str:
@@ -102,14 +84,10 @@ def target_of(view: ClusterView, subject: Subject) -> str:
 
 
 def underlying_subject(view: ClusterView, subject: Subject) -> str:
-    """Return the unready node of a Pod, or the workload that fails to create any Pod for a Service."""
+    """Return the unready node of a Pod, or an empty string."""
     if subject.kind == "pods" and not is_mirror(subject.obj):
         node = view.objects.get("nodes", "", node_of(subject.obj))
         return f"node/{key_of(node)}" if node and not is_true(node, "Ready") else ""
-    for resource in LOOPS if subject.kind == "services" and not pods_of(view, subject.obj) else ():
-        for workload in view.objects.all(resource, subject.key.namespace):
-            if selects(subject.obj, workload) and lacks_pods(workload):
-                return address_of(resource, key_of(workload))
     return ""
 
 
@@ -137,48 +115,27 @@ def services_of(view: ClusterView, subject: str) -> list[str]:
     return []
 
 
-def _cited(view: ClusterView, target: Subject, answer: Answer) -> Iterator[Input]:
-    """Yield what the proofs of the clauses point at."""
-    for subject, what, _ in (clause.evidence for clause in answer.clauses):
-        word, _, rest = subject.partition("/")
+def _of_proofs(view: ClusterView, answer: Answer) -> Iterator[Input]:
+    """Yield the faults that the clauses point at."""
+    for clause in answer.clauses:
+        word, _, rest = clause.evidence.subject.partition("/")
         if word == "impair":
             yield Faults(rest, tuple(IMPAIRMENTS), Weight.USED)
-        elif what == dns.PROOF:
-            yield from service_inputs.of_dns(view, [target.obj] if target.kind == "pods" else pods_of(view, target.obj))
-        elif what == "webhooks" and not target.obj:
-            configuration = subject_at(view, subject)
-            yield fields(configuration.kind, configuration.obj, "^webhooks", Weight.INDIRECT)
-        elif target.kind != "services":
-            continue
-        elif word == "node":
-            yield Faults(subject, weight=Weight.USED)
-        elif subject == target.address and what.startswith("spec."):
-            cited = fields(target.kind, target.obj, f"^{re.escape(what)}", Weight.CITED)
-            # A port that was right when the Service was created is closed if its program moves to another.
-            yield cited._replace(actions=NO_CREATION) if answer.symptom is REFUSES else cited
-        elif word == "pod" and answer.symptom not in (NO_ENDPOINT, REFUSES):
-            with suppress(UnknownSubject):
-                neighbor = subject_at(view, subject).obj
-                if not selects(target.obj, neighbor):
-                    yield fields(*pod_inputs.source_of(view, neighbor), r"^spec\.")._replace(is_obstacle=True)
+        elif word == "node" and answer.symptom in (FAILING, SLOW):
+            yield Faults(clause.evidence.subject, weight=Weight.USED)
+        elif clause.evidence.what == dns.PROOF:
+            yield from service_inputs.of_dns(view)
 
 
-def _references(view: ClusterView, subject: Subject) -> Iterator[Input]:
-    namespace, spec = subject.key.namespace, subject.obj.get("spec") or {}
-    yield fields(subject.kind, subject.obj, r"ackend\." if subject.kind == INGRESSES else r"^spec\.")
-    yield from of_references(
-        view, (subject.kind, *subject.key), Kind.BACKEND, Kind.CLASS, Kind.STORAGE_CLASS, Kind.VOLUME
-    )
-    if subject.kind == INGRESSES and broken_references(view, subject.source, Kind.CLASS):
-        yield fields(subject.kind, subject.obj, r"ingressClassName|ingress\.class", Weight.CITED)
-    elif subject.kind in WEBHOOK_CONFIGURATIONS:
-        yield fields(subject.kind, subject.obj, r"clientConfig\.service|failurePolicy")
-        for service in filter(None, (each["clientConfig"].get("service") for each in subject.obj["webhooks"])):
-            yield from missing(["services"], service["namespace"], service["name"])
-    elif subject.kind == CLAIMS and "storageClassName" not in spec:
-        yield Fields(CLASSES, "", _is_default_class, re.escape(IS_DEFAULT_CLASS), actions=NO_CREATION)
-    elif subject.kind == AUTOSCALERS and (resource := OWNER_RESOURCES.get(spec["scaleTargetRef"]["kind"])):
-        yield Fields(resource, namespace, named(spec["scaleTargetRef"]["name"]), r"\.resources", actions=NO_CREATION)
+def _of_object(view: ClusterView, subject: Subject, answer: Answer) -> Iterator[Input]:
+    """An object that has never worked was created faulty, unless the explanation leads elsewhere."""
+    if not answer.because and not failed_calls(view, subject, answer):
+        owner = workload_of(view.objects, subject.kind, subject.obj, ("pods", SETS, JOBS))
+        yield fields(*owner, NO_FIELD)._replace(is_faulty=True)
+    if subject.kind == "pods":
+        yield from pod_inputs.of_pod(view, subject.obj)
+    elif subject.kind == CLAIMS and "storageClassName" not in subject.obj["spec"]:
+        yield Fields(CLASSES, "", _is_default_class, re.escape(IS_DEFAULT_CLASS))
 
 
 def _is_default_class(storage_class: Obj) -> bool:
@@ -198,7 +155,7 @@ def onset_of(view: ClusterView, subject: Subject, outages: Outages, log: ChangeL
         return None
     if subject.kind == "pods" or subject.kind in LOOPS:
         return _workload_onset(view, log, subject)
-    if subject.kind == JOBS and _has_succeeded_before(view, subject):
+    if subject.kind in (JOBS, CRONJOBS) and _has_succeeded_before(view, subject):
         return Onset(view.now)
     if subject.kind == "nodes" and not is_true(subject.obj, "Ready"):
         age = view.age((condition(subject.obj, "Ready") or {}).get("lastTransitionTime"))
@@ -228,15 +185,7 @@ def _workload_onset(view: ClusterView, log: ChangeLog, subject: Subject) -> Onse
     return Onset(own.time, whole.has_worked, whole.time)
 
 
-def has_exited(pod: Obj) -> bool:
-    """Return whether one of a Pod's containers has failed or has been restarted."""
-    statuses = container_statuses(pod).values()
-    return any(
-        each.get("lastState") or each.get("state", {}).get("terminated", {}).get("exitCode") for each in statuses
-    )
-
-
 def _has_succeeded_before(view: ClusterView, subject: Subject) -> bool:
-    """Return whether a Pod or a Job belongs to a CronJob that has had a successful run."""
+    """Return whether an object is or belongs to a CronJob that has had a successful run."""
     _, owner = workload_of(view.objects, subject.kind, subject.obj, ("pods", JOBS))
     return "lastSuccessfulTime" in owner.get("status", {})

@@ -11,6 +11,7 @@ from core.models import JournalEntry
 from core.models.paging import paged
 
 PAGE = 20  # journal entries that are read at a time
+SUCCESS_ENTRIES = 120  # in which a success is looked for
 SERVICES_MAX = 1024
 
 
@@ -58,3 +59,9 @@ def _by_second(view: ClusterView, service: str, since: float) -> Counter[int]:
         _newest.clear()
     _newest[key] = newest_row, failed
     return failed
+
+
+def has_succeeded(view: ClusterView, service: str) -> bool:
+    """Return whether the journal's newest counts have a successful request to the Service `namespace/name`."""
+    counts = (count for past in view.journal(RequestsCounted, most=SUCCESS_ENTRIES) for count in past.event.counts)
+    return any(count.service == service and count.outcome == Outcome.SUCCESS for count in counts)

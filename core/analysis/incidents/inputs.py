@@ -4,19 +4,16 @@ A change can be a cause only if it touched one of these inputs.
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from enum import IntEnum
 from typing import NamedTuple
 
-from core.analysis.incidents.changes import Action
 from core.analysis.why.answer import Answer
 from core.lib.kube.objects import Obj, key_of
 
-ANY_ACTION = frozenset(Action)
-NO_CREATION = ANY_ACTION - {Action.CREATE}
-ANY_NODE = "node"  # as the target of `Faults`
 ANY_NAMESPACE = "*"
 NO_FIELD = "(?!)"
+DATA = r"^(data|binaryData)\b"
 
 
 class Weight(IntEnum):
@@ -29,11 +26,13 @@ class Weight(IntEnum):
 
 
 class Fields(NamedTuple):
-    """The fields that match `pattern`, and the existence, of the objects for which `applies` is true.
+    """The fields that match `pattern`, and the deletion, of the objects for which `applies` is true.
 
     direction     1 or -1 if only a larger or a smaller quantity can do harm
     is_obstacle   whether creating such an object can break what has worked, as a NetworkPolicy can
+    is_faulty     whether its creation is the cause if the subject has never worked
     is_immediate  whether a change is ruled out once its rollout has completed without the symptom
+    needs_value   whether only a field that had a value counts
     """
 
     resource: str
@@ -43,8 +42,9 @@ class Fields(NamedTuple):
     weight: Weight = Weight.USED
     direction: int = 0
     is_obstacle: bool = False
-    actions: frozenset[Action] = ANY_ACTION
+    is_faulty: bool = False
     is_immediate: bool = False
+    needs_value: bool = False
 
 
 class Faults(NamedTuple):
@@ -87,14 +87,7 @@ def is_quoted(value: object, text: str) -> bool:
     return str(value) in text and bool(re.search(rf"(?<![\w-]){re.escape(str(value))}(?![\w-])", text))
 
 
-def missing(resources: Iterable[str], namespace: str, text: str) -> Iterator[Fields]:
-    """Yield the existence of the objects that a message names, such as the ServiceAccount that was not found."""
-    for resource in resources:
-        yield Fields(
-            resource,
-            namespace,
-            lambda obj: is_quoted(key_of(obj).name, text),
-            NO_FIELD,
-            Weight.CITED,
-            actions=NO_CREATION,
-        )
+def missing(resource: str, namespace: str, name: str) -> Iterator[Fields]:
+    """Yield the deletion of an object, and that of its namespace."""
+    yield Fields(resource, namespace, named(name), NO_FIELD, Weight.CITED)
+    yield Fields("namespaces", "", named(namespace), NO_FIELD, Weight.CITED)

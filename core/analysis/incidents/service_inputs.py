@@ -1,141 +1,54 @@
-"""The inputs of a Service: its backends, its callers, and everything on the path between them."""
+"""The inputs of a Service that no field of an existing object shows: faults, load, and the backends that it has lost."""
 
 import re
 from collections.abc import Iterator
 from functools import partial
 
-from core.analysis.incidents.changes import Action
-from core.analysis.incidents.component_inputs import KUBE_PROXY, OUTAGES
-from core.analysis.incidents.dependencies import ROUTING, blocking_policy, is_dependency, of_hosts
-from core.analysis.incidents.inputs import (
-    ANY_ACTION,
-    NO_CREATION,
-    Faults,
-    Fields,
-    Input,
-    Weight,
-    fields,
-    is_quoted,
-    messages_of,
-    missing,
-    named,
-)
+from core.analysis.incidents.component_inputs import KUBE_PROXY, OUTAGES, of_static_pod
+from core.analysis.incidents.inputs import DATA, Faults, Fields, Input, Weight, fields, named
 from core.analysis.incidents.objects import OWNER_RESOURCES, pod_warn_at
-from core.analysis.incidents.pod_inputs import REPLICAS, configuration_text, has_started, of_program, source_of
-from core.analysis.incidents.reference_inputs import DATA
-from core.analysis.incidents.requests import SERVICE, incoming
+from core.analysis.incidents.pod_inputs import REPLICAS, of_program, source_of
+from core.analysis.incidents.requests import SERVICE
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why import request_examples, saturation
+from core.analysis.why import floods, saturation
 from core.analysis.why.answer import Answer
-from core.analysis.why.containers import reported
 from core.analysis.why.endpoints import NO_ENDPOINT
-from core.analysis.why.log_lines import LOOKUP_ERROR
-from core.analysis.why.request_paths import calls_of, pods_named, pods_of
+from core.analysis.why.floods import SYSTEM
+from core.analysis.why.request_paths import pods_named, pods_of
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import Subject
 from core.analysis.why.target_port import REFUSES
-from core.journal.traffic import is_troubled
 from core.kubernetes.apiserver.admission import limitranger
 from core.lib.impairments import PARTITION
-from core.lib.impairments.kinds import bandwidth, corruption, delay, isolation, jitter, loss
 from core.lib.kube.ingresses import INGRESSES
-from core.lib.kube.objects import Key, Obj, annotations_of, controller_of, key_of, labels_of
+from core.lib.kube.objects import Obj, annotations_of, controller_of, key_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.resources import WORKLOADS
-from core.lib.kube.selectors import matches
 from core.lib.kube.services import selects
 from core.lib.kube.users import USERS
-from core.linux.kernel.processes import OOM_KILLED
-from core.linux.network.objects import POLICIES
 from core.models import DROP, LOAD
 
 POD_LABELS = r"^(spec\.template\.)?metadata\.labels\."
-SYSTEM = "kube-system"
-LINK_IMPAIRMENTS = (
-    delay.DELAY.kind,
-    jitter.JITTER.kind,
-    loss.LOSS.kind,
-    isolation.ISOLATION.kind,
-    corruption.CORRUPTION.kind,
-    bandwidth.BANDWIDTH.kind,
-)
-COREFILE = Fields("configmaps", SYSTEM, named("coredns"), DATA, actions=NO_CREATION)
+MAIN_SHARE = 0.2  # of the busiest caller's requests, below which another does not count as load
+COREFILE = Fields("configmaps", SYSTEM, named("coredns"), DATA)
 
 
-def of_service(view: ClusterView, service: Subject, answer: Answer | None) -> Iterator[Input]:
+def of_service(view: ClusterView, service: Subject, answer: Answer) -> Iterator[Input]:
     """Yield the inputs of a Service that has no endpoints, or whose requests are slow or failing."""
-    pods, text = pods_of(view, service.obj), messages_of(answer) if answer else ""
-    symptom = answer.symptom if answer else None
-    waits_for_pod = answer is not None and symptom is NO_ENDPOINT and answer.because
-    if waits_for_pod and all(_is_failing(pod, view.now) for pod in pods):
-        return  # its Pods fail, and have their own inputs
-    if not waits_for_pod:
-        actions = ANY_ACTION if symptom in (NO_ENDPOINT, REFUSES) else NO_CREATION
-        yield fields("services", service.obj, ROUTING)._replace(actions=actions)
-    if symptom is NO_ENDPOINT:
-        yield from of_backends(service.obj, pods, Weight.USED if pods else Weight.CITED)
-        return
-    for pod in _one_of_each(view, pods):
-        for each in of_program(view, pod, text):
-            yield each._replace(actions=NO_CREATION) if symptom is REFUSES else each
-        yield fields(*source_of(view, pod), r"\]\.ports|readinessProbe", Weight.INDIRECT)
-    if symptom is REFUSES:
-        for edge in incoming(view, str(service.key)):
-            yield from of_policies(view, [*pods_named(view, edge.source), *pods], edge.policy)
-        return
-    yield from _path(view, service, pods)
-    yield from _calls(view, service, pods, text)
-    server = saturation.busiest(view, pods)
-    is_saturated = server is not None and (server.is_overloaded or server.lacks_cpu)
-    yield from of_capacity(view, service.obj, Weight.USED if is_saturated else Weight.INDIRECT)
-    for edge in filter(is_troubled, incoming(view, str(service.key))):
-        callers = pods_named(view, edge.source)
-        yield from _impairments(callers)
-        for pod in _one_of_each(view, callers):
-            yield from of_program(view, pod, text)
-            yield from of_policies(view, [pod, *pods], edge.policy)
-        yield from of_policies(view, pods, edge.policy)
+    pods = pods_of(view, service.obj)
+    if answer.symptom is NO_ENDPOINT:
+        if not (answer.because and all(_is_failing(pod, view.now) for pod in pods)):  # they have their own inputs
+            yield from of_backends(service.obj, pods, Weight.USED if pods else Weight.CITED)
+    elif answer.symptom is not REFUSES:
+        yield from _path(view, service, pods)
+        server = saturation.busiest(view, pods)
+        if server and (server.is_overloaded or server.lacks_cpu):
+            yield from of_capacity(view, service.obj)
 
 
-def of_client(view: ClusterView, pod: Obj, text: str) -> Iterator[Input]:
-    """Yield the path from a failing Pod to the Services that it needs. `text` is its explanation."""
-    yield from of_hosts(pod, _hosts_text(view, pod, text))
-    for service in needed_services(view, pod, text):
-        yield Faults(f"service/{key_of(service)}", weight=Weight.USED)
-        if not all(view.objects.get("pods", *key) for key in needed_pods(view, pod, text, service)):
-            yield from of_backends(service, [], Weight.USED)
-        for server in _one_of_each(view, pods_of(view, service)):
-            policies = of_policies(view, [pod, server], blocking_policy(view, pod, service, server))
-            yield from (each._replace(weight=Weight.USED) for each in policies)
-    if has_started(pod) and re.search(LOOKUP_ERROR, text):
-        yield from (each._replace(weight=Weight.INDIRECT) for each in of_dns(view, [pod]))
-        yield COREFILE  # CoreDNS can load it long after the edit
-
-
-def needed_services(view: ClusterView, pod: Obj, text: str) -> list[Obj]:
-    """Return the Services without which a Pod could fail as `text` describes."""
-    hosts = _hosts_text(view, pod, text)
-    return [service for service in view.objects.all("services") if is_dependency(pod, hosts, service)]
-
-
-def needed_pods(view: ClusterView, pod: Obj, text: str, service: Obj) -> list[Key]:
-    """Return the Pods of a StatefulSet that a Pod addresses by name, such as `db-1.db`."""
-    namespace, name = key_of(service)
-    hosts = _hosts_text(view, pod, text) if service["spec"].get("clusterIP") == "None" else ""
-    names = re.findall(rf"(?<![\w-])([\w-]+-\d+)\.{re.escape(name)}(?![\w-])", hosts)
-    return [Key(namespace, each) for each in dict.fromkeys(names)]
-
-
-def _hosts_text(view: ClusterView, pod: Obj, text: str) -> str:
-    """A Pod that cannot start, or that runs out of memory, fails whatever other Services do."""
-    if not has_started(pod) or any(each.last_end.get("reason") == OOM_KILLED for each in reported(pod)):
-        return ""
-    return f"{text} {configuration_text(view, pod)}"
-
-
-def of_capacity(view: ClusterView, service: Obj, weight: Weight) -> Iterator[Input]:
+def of_capacity(view: ClusterView, service: Obj) -> Iterator[Input]:
     """Yield what decides how many requests a Service gets, and how many it can serve."""
-    pods = pods_of(view, service)
+    pods, weight = pods_of(view, service), Weight.USED
     yield from of_backends(service, pods, weight)
     for pod in _one_of_each(view, pods):
         resource, owner = source_of(view, pod)
@@ -149,15 +62,21 @@ def of_capacity(view: ClusterView, service: Obj, weight: Weight) -> Iterator[Inp
     for node in sorted(set(map(node_of, pods))):
         yield Faults(f"node/{node}", (*OUTAGES, PARTITION), weight)
         yield Faults(f"kubelet/{node}", OUTAGES, Weight.INDIRECT)
-    yield Fields("nodes", "", lambda node: "NoExecute" in str(node.get("spec")), r"^spec\.taints", Weight.INDIRECT)
+    yield Fields("nodes", "", _evicts_pods, r"^spec\.taints", Weight.INDIRECT)
     for name in _upstream(view, f"{SERVICE}{key_of(service)}"):
         kind, namespace, caller = name.split("/", 2)
+        for pod in _one_of_each(view, pods_named(view, name)):
+            yield from of_program(view, pod)
         if kind == "Service":
             yield Faults(f"service/{namespace}/{caller}", (LOAD,), weight)
         if resource := {"Service": "services", "Ingress": INGRESSES}.get(kind, ""):
-            yield Fields(resource, namespace, named(caller), re.escape(USERS), weight, actions=NO_CREATION)
+            yield Fields(resource, namespace, named(caller), re.escape(USERS), weight)
         elif resource := (OWNER_RESOURCES | {"Pod": "pods"}).get(kind, ""):
-            yield Fields(resource, namespace, named(caller), REPLICAS, weight, 1, is_obstacle=weight > Weight.INDIRECT)
+            yield Fields(resource, namespace, named(caller), REPLICAS, weight, 1, is_obstacle=True)
+
+
+def _evicts_pods(node: Obj) -> bool:
+    return any(taint["effect"] == "NoExecute" for taint in node["spec"].get("taints") or ())
 
 
 def _is_failing(pod: Obj, now: float) -> bool:
@@ -174,15 +93,11 @@ def of_backends(service: Obj, pods: list[Obj], weight: Weight) -> Iterator[Field
     namespace, is_selected = key_of(service).namespace, partial(selects, service)
     labels = POD_LABELS + f"({'|'.join(map(re.escape, service['spec'].get('selector') or ()))})$"
     for resource in WORKLOADS:
-        yield Fields(resource, namespace, is_selected, REPLICAS, weight, -1, actions=NO_CREATION)
-        yield Fields(
-            resource, namespace, is_selected, labels + r"|\]\.ports\[.*name$", actions=frozenset({Action.UPDATE})
-        )
-    yield Fields(
-        "pods", namespace, lambda pod: is_selected(pod) and not controller_of(pod), labels, weight, actions=NO_CREATION
-    )
+        yield Fields(resource, namespace, is_selected, REPLICAS, weight, -1)
+        yield Fields(resource, namespace, is_selected, labels, weight)
+    yield Fields("pods", namespace, lambda pod: is_selected(pod) and not controller_of(pod), labels, weight)
     if pods:
-        yield Fields("pods", namespace, is_selected, labels, Weight.INDIRECT, actions=NO_CREATION)
+        yield Fields("pods", namespace, is_selected, labels, Weight.INDIRECT)
 
 
 def _path(view: ClusterView, service: Subject, pods: list[Obj]) -> Iterator[Input]:
@@ -201,64 +116,33 @@ def _path(view: ClusterView, service: Subject, pods: list[Obj]) -> Iterator[Inpu
             yield Faults(part.target, (*OUTAGES, PARTITION), Weight.USED)
 
 
-def _impairments(callers: list[Obj]) -> Iterator[Faults]:
-    """A slow or lossy link at a caller's end also affects its requests to a healthy Service."""
-    targets = {target for pod in callers for target in (f"pod/{key_of(pod)}", f"node/{node_of(pod)}")}
-    return (Faults(target, LINK_IMPAIRMENTS, Weight.USED) for target in sorted(targets))
+def of_flood(view: ClusterView, service: Subject) -> Iterator[Input]:
+    """Yield what decides how many requests the server gets, and how many it can serve."""
+    for pod in floods.servers_of(view, service.address)[:1]:
+        if service.address == floods.API:
+            yield from of_static_pod(view, pod)
+        else:
+            yield fields(*source_of(view, pod), r"\.limits\.memory", direction=-1)
+            yield COREFILE
+    yield from of_capacity(view, service.obj)
 
 
-def _calls(view: ClusterView, service: Subject, pods: list[Obj], text: str) -> Iterator[Input]:
-    """A call to a name or a port that does not exist reaches no Service, so only its caller has a problem."""
-    namespace = service.key.namespace
-    yield from missing(["services"], namespace, text)
-    yield Fields("services", namespace, lambda obj: is_quoted(key_of(obj).name, text), ROUTING, actions=NO_CREATION)
-    called = frozenset(edge.target.removeprefix(SERVICE) for edge in calls_of(view, pods))
-    for pod in pods[:1]:
-        yield from of_hosts(pod, configuration_text(view, pod), called)
-    yield from (_isolating(pod, "Egress")._replace(weight=Weight.USED) for pod in pods[:1])
-    if any(request_examples.failed_lookup(view, service)):
-        yield from of_dns(view, pods)
-        for other in view.objects.all("services", namespace):
-            if is_quoted(key_of(other).name, text):
-                yield Faults(f"service/{key_of(other)}", ("dns-errors",))
-
-
-def of_dns(view: ClusterView, clients: list[Obj]) -> Iterator[Fields | Faults]:
-    """Yield what the lookups of these Pods depend on."""
-    yield Fields("services", SYSTEM, named("kube-dns"), ROUTING, actions=NO_CREATION)
+def of_dns(view: ClusterView) -> Iterator[Input]:
+    """Yield the configuration and the faults of the cluster's DNS."""
+    yield Fields("services", SYSTEM, named("kube-dns"), r"^spec\.(selector|ports)")
     yield COREFILE
     yield Faults(f"service/{SYSTEM}/kube-dns")
     if dns := view.objects.get("services", SYSTEM, "kube-dns"):
-        servers = pods_of(view, dns)
-        yield from of_backends(dns, servers, Weight.INDIRECT if servers else Weight.CITED)
-        yield from (Faults(f"node/{node_of(pod)}", weight=Weight.USED) for pod in servers)
-        yield from (_isolating(pod, "Ingress") for pod in servers[:1])
-    yield from (_isolating(pod, "Egress") for pod in clients[:1])
-
-
-def of_policies(view: ClusterView, pods: list[Obj], dropped_by: str) -> Iterator[Fields]:
-    """Besides the policies that isolate a Pod, the policy or the label that allowed the connection can have changed."""
-    for pod in _one_of_each(view, pods) if dropped_by else ():
-        yield from (_isolating(pod, direction) for direction in ("Ingress", "Egress"))
-        for label in re.findall(r"'([\w./-]+)'", str([each["spec"] for each in view.objects.all(POLICIES)])):
-            pattern = f"{POD_LABELS}{re.escape(label)}$"
-            yield fields(*source_of(view, pod), pattern, Weight.CITED)
-            yield Fields("namespaces", "", named(key_of(pod).namespace), pattern, Weight.CITED, actions=NO_CREATION)
-
-
-def _isolating(pod: Obj, direction: str) -> Fields:
-    def applies(policy: Obj) -> bool:
-        spec = policy["spec"]
-        return direction in spec.get("policyTypes", ()) and matches(spec.get("podSelector") or {}, labels_of(pod))
-
-    return Fields(POLICIES, key_of(pod).namespace, applies, r"^spec\.", Weight.CITED, is_obstacle=True)
+        yield from (Faults(f"node/{node_of(pod)}", weight=Weight.USED) for pod in pods_of(view, dns))
 
 
 def _upstream(view: ClusterView, target: str) -> list[str]:
-    """Return a target and everything whose requests lead to it, each as `Kind/namespace/name`."""
+    """Return a target and the main senders of its requests, and theirs, each as `Kind/namespace/name`."""
     found = [target]
     for name in found:
-        callers = {end for edge in view.recent_traffic.edges if edge.target == name for end in (edge.source, edge.via)}
+        edges = [edge for edge in view.recent_traffic.edges if edge.target == name]
+        least = MAIN_SHARE * max((edge.requests for edge in edges), default=0)
+        callers = {end for edge in edges if edge.requests >= least for end in (edge.source, edge.via)}
         found += sorted(end for end in callers if end.count("/") == 2 and end not in found)
     return found
 

@@ -14,7 +14,7 @@ from core.analysis.incidents.still_working import still_working
 from core.analysis.incidents.story_steps import Section, about_workloads, explanations_of, sections_of, select_steps
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
-from core.analysis.why.answer import Chain, Clause, Evidence, Mismatch, Next, Verdict, fails
+from core.analysis.why.answer import Chain, Clause, Evidence, Mismatch, Next, Verdict
 from core.analysis.why.containers import reported
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import field_text
@@ -96,7 +96,9 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
         return Story(first.text, cause_text(incident))
     explanations = explanations_of(view, incident)
     sections = sections_of(view, incident, explanations)
-    clauses = select_steps(view, sections) or [fails(first.text, first.subject)]
+    percent = view.recent_traffic.failed_percent(first.subject.removeprefix("service/"))
+    title = _title(view, first, percent)
+    clauses = select_steps(view, sections, title)
     times = step_times(view, incident, clauses)
     mismatches = {each.mismatch.field._replace(value=""): each.mismatch for each in clauses if each.mismatch}
     advice = [each.advice for each in mismatches.values() if each.advice] or [each.advice for each in sections]
@@ -105,13 +107,12 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
         *(each.evidence.subject for each in clauses),
         *(address_of(each.resource, Key(each.namespace, each.name)) for each in mismatches),
     ]
-    percent = view.recent_traffic.failed_percent(first.subject.removeprefix("service/"))
     return Story(
-        title=_title(view, first, percent),
+        title=title,
         cause=cause_text(incident),
         trigger=change_text(incident.trigger) if incident.trigger else "",
         steps=tuple(StoryStep(*each[:3], time) for each, time in zip(clauses, times, strict=True)),
-        summary=max(clauses, key=lambda each: bool(each.mismatch)).text,
+        summary=max(clauses, key=lambda each: bool(each.mismatch)).text if clauses else "",
         mismatches=tuple(mismatches.values()),
         advice=" ".join(dict.fromkeys(filter(None, advice))),
         still_works=" ".join(still_working(view, incident, mismatches)),

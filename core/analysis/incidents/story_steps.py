@@ -115,9 +115,9 @@ def _lost_pods(incident: Incident, service: Subject, explanations: list[list[Ste
 
 
 def _section(incident: Incident, subject: Subject, answer: Answer) -> Section:
-    name = _name(subject)
+    name, is_title = _name(subject), subject.address == incident.problems[0].subject
     clauses = [each for each in answer.clauses if not _is_redundant(incident, each)]
-    if answer.symptom in (FAILING, SLOW) and len(clauses) > 1 and not clauses[0].mismatch:
+    if answer.symptom in (FAILING, SLOW) and (len(clauses) > 1 or is_title) and not answer.clauses[0].mismatch:
         clauses = clauses[1:]  # the title has the figures
         if answer.because.startswith("service/"):  # its queues are then an effect, which the last clause sums up
             of_pods = [each for each in clauses if each.evidence.subject.startswith("pod/") and not each.mismatch]
@@ -148,12 +148,12 @@ def _is_redundant(incident: Incident, clause: Clause) -> bool:
     return any(each.event and abs(each.time - (clause.evidence.at or 0.0)) < SLACK for each in changes)
 
 
-def select_steps(view: ClusterView, sections: list[Section]) -> list[Clause]:
+def select_steps(view: ClusterView, sections: list[Section], title: str) -> list[Clause]:
     """Return the most important clauses in their order: those that name a field, and then those of a root."""
     ranks: dict[str, tuple[int, Clause]] = {}
     for section in sections:
         for number, clause in enumerate(section.clauses):
-            is_decisive = section.is_root and (not number or bool(clause.message))
+            is_decisive = section.is_root and (not number or bool(clause.message or clause.fields))
             rank = 0 if clause.mismatch else 1 if is_decisive else 2 if section.is_root else 3 + bool(number)
             text = about_workloads(view, clause.text, clause.message)
             if (
@@ -162,7 +162,8 @@ def select_steps(view: ClusterView, sections: list[Section]) -> list[Clause]:
                 and _words(section.name.rpartition(" ")[2]) - _words(text.partition(". ")[0])
             ):
                 text = f"{section.name}: {text}"
-            ranks.setdefault(text, (rank, clause._replace(text=text)))
+            if len(_words(text.lower()) - _words(title.lower())) > 1:  # it adds more than a verb
+                ranks.setdefault(text, (rank, clause._replace(text=text)))
     kept = sorted(ranks, key=lambda text: ranks[text][0])[:STEPS_MAX]
     return [clause for text, (_, clause) in ranks.items() if text in kept]
 

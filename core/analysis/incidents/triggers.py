@@ -1,7 +1,7 @@
 """The changes that act together with a cause: the rollout that set it off, or a second fault that it conceals."""
 
 from core.analysis.incidents.candidates import COMMAND_SECONDS, INDIRECT_SECONDS, Candidate, best, joined
-from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
+from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog, fields_of
 from core.analysis.incidents.inputs import Weight
 from core.analysis.incidents.pod_inputs import source_of
 from core.analysis.incidents.service_inputs import of_backends
@@ -56,9 +56,7 @@ def _unread_edits(view: ClusterView, log: ChangeLog, pod: Obj, rollout: Change) 
     previous, used = max(starts, default=0), {each.removesuffix("?") for each in used_by(pod)}
     writes = (each for resource in (CONFIGMAPS, SECRETS) for each in log.writes(resource, rollout.namespace))
     edits = (
-        each
-        for each in writes
-        if any(path.startswith("data") for path in each.as_update.fields) and each.as_update.before
+        each for each in writes if fields_of(each.as_update.before.get("data"), "data").keys() & each.as_update.fields
     )
     return [
         each for each in edits if previous < each.number < rollout.number and f"{each.resource}/{each.name}" in used

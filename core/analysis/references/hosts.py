@@ -10,7 +10,7 @@ from core.analysis.references.model import Field, Kind, Path, Reference, State
 from core.analysis.references.names import CONFIGMAPS, SECRETS
 from core.kubernetes.kubelet.environment import source_values
 from core.kubernetes.kubelet.pod.projected import projected_volumes, sources_of
-from core.lib.kube.objects import Obj, labels_of
+from core.lib.kube.objects import Key, Obj, key_of, labels_of
 from core.lib.kube.secret_values import WORD
 from core.lib.kube.services import selects_labels
 from core.lib.kube.unknown_images import unknown_containers
@@ -61,8 +61,12 @@ def host_references(
 
 
 def settings_of(view: ClusterView, pod: PodSource) -> Iterator[tuple[Path, str, bool]]:
-    """Yield the path and text of each variable, command and mounted file, and whether it comes from a ConfigMap."""
-    return ((path, text, is_stored) for path, _, text, is_stored in _settings(view, pod, reads_secrets=False))
+    """Yield the path and text of each variable, command, file and probe, and whether it comes from a ConfigMap."""
+    yield from ((path, text, is_stored) for path, _, text, is_stored in _settings(view, pod, reads_secrets=False))
+    for path, container in pod.containers():
+        for name, probe in container.items():
+            if name.endswith("Probe") and probe and probe.get("exec"):
+                yield (*path, name, "exec", "command"), " ".join(probe["exec"].get("command") or ()), False
 
 
 def _settings(view: ClusterView, pod: PodSource, *, reads_secrets: bool) -> Iterator[tuple[Path, str, str, bool]]:
@@ -91,10 +95,20 @@ def _settings(view: ClusterView, pod: PodSource, *, reads_secrets: bool) -> Iter
             yield from ((path, name or key, text, True) for key, text in values.items() if use.get("key", key) == key)
 
 
+def named_services(view: ClusterView, pod: Obj) -> set[Key]:
+    """Return the Services for which the host names in a Pod's settings stand, whether or not they exist."""
+    settings = _settings(view, PodSource(Field.of("pods", pod), pod), reads_secrets=False)
+    return {key for _, name, text, _ in settings for key in _keys_in(key_of(pod).namespace, f"{name}={text}")}
+
+
 def _services_in(inputs: Inputs, namespace: str, text: str) -> list[Obj]:
+    return [service for key in _keys_in(namespace, text) if (service := inputs.get("services", *key))]
+
+
+def _keys_in(namespace: str, text: str) -> list[Key]:
     """A host is `service`, `service.namespace` or `pod-0.service`, with or without the cluster's domain."""
     lines = OTHER_SETTING.sub(" ", text).splitlines()
     lines = [line for line in lines if len(lines) == 1 or HAS_ADDRESS.search(line)]  # a file has many other words
     values = KEY.sub(" ", NOT_HOST.sub(" ", "\n".join(lines)))
     hosts = (NOT_SERVICE.sub("", word).partition(".") for word in dict.fromkeys(WORD.findall(values)))
-    return [service for name, _, home in hosts if (service := inputs.get("services", home or namespace, name))]
+    return [Key(home or namespace, name) for name, _, home in hosts]

@@ -43,7 +43,7 @@ def rejection(view: View, workload: Subject, message: str, what: str) -> tuple[t
     rejected = fails(tr(REJECTED, message=message), workload.address, what, message=message)
     template, plugins = template_of(workload.kind, workload.obj), (_missing, _limit_ranges, _pod_security, _quotas)
     clauses = [clause for plugin in plugins for clause in plugin(view, template, message)]
-    if not clauses and (rules := list(_named_rules(view, workload, message))):
+    if not clauses and (rules := list(named_rules(view, workload, message))):
         advice = tr("Change the template as the error says, or change the rule that refuses it.")
         rejected = with_field(view, rejected._replace(fields=(*rules, template.root)), rules[0], "", "", advice)
     return (rejected, *webhook, *clauses), service
@@ -106,7 +106,7 @@ def _quotas(view: View, template: PodSource, message: str) -> Iterator[Clause]:
         yield with_field(view, clause, field, reference.desired, limit.value, advice, reference)
 
 
-def _named_rules(view: View, workload: Subject, message: str) -> Iterator[Field]:
+def named_rules(view: View, workload: Subject, message: str) -> Iterator[Field]:
     """Policies and webhooks cannot run without a request, but their errors name them. A claim can be refused too."""
     for binding in view.objects.all(BINDINGS):
         if f"binding '{key_of(binding).name}' denied" in message:

@@ -58,7 +58,7 @@ class Clause(NamedTuple):
     message   the untranslated text that it quotes from a component or a log
     cited     the objects that it names
     is_implied  the next clause says the same, so only a summary needs this one
-    fields    the fields that decided; an empty path stands for the object's existence
+    fields    the fields that decided; an empty path stands for the object's existence, and a container for its program
     """
 
     text: str

@@ -1,5 +1,6 @@
 """Job not created: the API server rejects the Jobs of a CronJob."""
 
+from core.analysis.why.admission import named_rules
 from core.analysis.why.answer import Answer, answer, fails
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom
@@ -18,7 +19,6 @@ def why(view: View, cronjob: Subject) -> Answer | None:
     if not message or cronjob.obj["spec"].get("suspend"):
         return None
     webhook, service = failing_webhook(view, message)
-    rejected = fails(
-        tr("The API server rejects its Jobs: {message}", message=message), cronjob.address, "status", message=message
-    )
+    text = tr("The API server rejects its Jobs: {message}", message=message)
+    rejected = fails(text, cronjob.address, "status", message=message, fields=named_rules(view, cronjob, message))
     return answer(NO_JOBS, rejected, *webhook, because=service)

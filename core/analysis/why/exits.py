@@ -12,7 +12,7 @@ from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.containers import ContainerReport
 from core.analysis.why.formatting import quoted, short_list
 from core.analysis.why.log_lines import LOOKUP_ERROR
-from core.analysis.why.mismatches import CORRECT_COMMAND, reference_clause, with_field
+from core.analysis.why.mismatches import CORRECT_COMMAND, broken_references, reference_clause, with_field
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.kubernetes.runtime.built.images import container_image
@@ -48,6 +48,8 @@ def causes(
         text = tr("The simulator stopped the script. On a real cluster, its data could grow up to the memory limit")
         field, advice = pod.field_at(*container.command_path), tr("Make the script keep less data in memory.")
         yield with_field(view, fails(text, pod.address, "command"), field, container.command, log, advice)
+    if re.search("/serviceaccount/|Unauthorized|401", log):
+        yield from (reference_clause(view, each) for each in broken_references(view, pod.source, Kind.SERVICE_ACCOUNT))
     if CALL_ERROR.search(log):  # the cause can be at the other end
         return
     for reference in references_of(view, Kind.MOUNT, sources=[pod.source], reads_nodes=False) if paths else ():

@@ -51,9 +51,13 @@ def _failure(view: View, pod: Subject, container: ContainerReport) -> Iterator[C
         key, advice = "imagePullPolicy", tr("Set imagePullPolicy to IfNotPresent, or load the image onto the node.")
     elif is_denied:
         advice = tr("Correct the image's name. If the image is private, add a login to imagePullSecrets.")
-    failure = fails(missing(pod, container), pod.address, f"spec.containers[{container.name}].image")
-    yield with_field(view, failure, pod.field_at(*container.path, key), container.spec.get(key, ""), "", advice)
     secrets = references_of(view, Kind.PULL_SECRET, sources=[pod.source]) if is_denied else ()
+    fields = [pod.field_at(*container.path, name) for name in ("image", "imagePullPolicy")]
+    if is_denied:
+        fields.append(pod.field_at("spec", "imagePullSecrets"))
+        fields += (found._replace(path=("data",)) for each in secrets for found in each.found)
+    failure = fails(missing(pod, container), pod.address, f"spec.containers[{container.name}].image", fields=fields)
+    yield with_field(view, failure, pod.field_at(*container.path, key), container.spec.get(key, ""), "", advice)
     yield from (reference_clause(view, each) for each in secrets if each.missing)
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause, fails
 from core.analysis.why.subjects import address_of
 from core.analysis.why.view import View
@@ -21,13 +22,16 @@ def clauses(view: View, pod: Obj) -> Iterator[Clause]:
             "The scheduler preempted {count} Pods of this workload for Pods with a higher priority",
             len(events),
         )
-        yield fails(text, f"pod/{key_of(pod)}", tr("the Event {reason}", reason="Preempted"))
+        paths = (), ("spec", "priorityClassName")
+        fields = (Field.of("pods", each, path) for each in preemptors(view, pod) for path in paths)
+        yield fails(text, f"pod/{key_of(pod)}", tr("the Event {reason}", reason="Preempted"), fields=fields)
         if name := default_class(view, pod):
             text = tr(
                 "The PriorityClass {name} is the global default, so each new Pod, even a replacement, outranks older Pods",
                 name=name,
             )
-            yield fails(text, address_of(PRIORITY_CLASSES, Key("", name)), "globalDefault")
+            field = Field(PRIORITY_CLASSES, "", name, ("globalDefault",))
+            yield fails(text, address_of(PRIORITY_CLASSES, Key("", name)), "globalDefault", fields=[field])
 
 
 def preemptors(view: View, pod: Obj) -> list[Obj]:

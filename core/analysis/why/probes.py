@@ -58,7 +58,14 @@ def clauses(
         handler, action if view.shows_commands else action | {"command": None, "path": "…", "host": ""}
     )
     text = tr(sentence, kind=kind, name=container.name, action=wanted, reason=reason)
-    failure = fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy"), message=message)
+    has_verdict = status or report.get("code") or (report.get("sockets") and "connection refused" in message)
+    probed = path if has_verdict and sentence == FAILING else path[:-1]  # otherwise, the probe's timing matters too
+    fields = [pod.field_at(*probed), pod.field_at(*container.path)]
+    if sentence == KILLED:
+        fields.append(pod.field_at(*container.path, "startupProbe"))
+    if isinstance(action.get("port"), str):
+        fields.append(pod.field_at(*container.path, "ports"))
+    failure = fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy"), message=message, fields=fields)
     if handler == "exec" and _shares_file(container, action) and report.get("code") not in (126, 127):
         advice = tr("Look at when the container's command creates or removes the file that the probe checks.")
         if sentence == KILLED:

@@ -5,6 +5,7 @@ from itertools import islice
 
 from core.analysis.readmodel.network_state import network
 from core.analysis.references.calls import caller_of
+from core.analysis.references.model import Field
 from core.analysis.why import impairments, packet
 from core.analysis.why.answer import Clause, fails
 from core.analysis.why.policies import blocked, peer_of
@@ -26,6 +27,12 @@ def pods_of(view: View, service: Obj) -> list[Obj]:
     """Return the Pods that a Service selects, ready or not."""
     pods = view.objects.all("pods", key_of(service).namespace)
     return [pod for pod in pods if selects(service, pod) and not is_finished(pod)]
+
+
+def programs_of(view: View, service: Obj) -> list[Field]:
+    """Return the containers of one Pod for each template that a Service selects."""
+    pods = {pod["metadata"].get("generateName", key_of(pod)): pod for pod in pods_of(view, service)}
+    return [Field.of("pods", pod, ("spec", "containers")) for pod in pods.values()]
 
 
 def calls_of(view: View, pods: list[Obj]) -> list[EdgeCount]:

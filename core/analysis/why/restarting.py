@@ -112,7 +112,8 @@ def _exit_clauses(view: View, pod: Subject, container: ContainerReport) -> Itera
     if container.last_end.get("reason") != OOM_KILLED and (killed := list(_killed(view, pod, container, record, end))):
         yield from killed
         return
-    yield ended(view, pod, container, Verdict.FAILS)
+    failure = ended(view, pod, container, Verdict.FAILS)
+    yield failure._replace(fields=(*failure.fields, pod.field_at(*container.path)))
     is_error, node = 0 < code < SIGNALED, pod.obj["spec"]["nodeName"]
     lines = list(last_line(view, view.disk(node), record, finds_error=is_error)) if record else []
     yield from lines
@@ -255,7 +256,8 @@ def _failure(view: View, pod: Subject) -> Clause | None:
     status = pod.obj["status"]
     if reason := status.get("reason"):
         message = (status.get("message") or reason).rstrip(". ")
-        return fails(quoted(message), pod.address, "status.reason", message=message)
+        key = "activeDeadlineSeconds" if reason == "DeadlineExceeded" else "containers"
+        return fails(quoted(message), pod.address, "status.reason", message=message, fields=[pod.field_at("spec", key)])
     for event in _events(view, pod):
         if event.get("reason") == "Evicted" and about(event).get("uid") == pod.obj["metadata"]["uid"]:
             message = event.get("message", "").rstrip(". ")

@@ -5,7 +5,9 @@ from itertools import pairwise
 from math import inf
 from typing import NamedTuple
 
+from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause, Verdict, clause, fails
+from core.analysis.why.formatting import short_list
 from core.analysis.why.view import Past, View
 from core.journal.events import PodUsage, UsageSampled
 from core.journal.traffic_text import latency_text
@@ -19,6 +21,7 @@ LONG_WAIT = 100  # milliseconds in the queue
 THROTTLED = 25  # percent of the periods
 SOMETIMES_THROTTLED = 5  # percent, which shows in the slowest requests
 BUSY, FULL = 0.85, 0.95  # shares of the CPU that is available
+NOISY = 0.4  # share of the busiest neighbor's CPU that another uses, and of the node's that they use together
 ONE_CORE = 1000
 NODES_MAX = 8  # that are examined
 SAMPLES_BACK = 60  # of a node, in which the time before a restart is looked for
@@ -166,15 +169,21 @@ def _contention(server: Server) -> Iterator[Clause]:
         request=usage.cpu_request,
     )
     yield fails(text, f"node/{node.node}", server.evidence[1])
-    neighbor = Server(max(node.pods, key=lambda row: row.cpu), node)
-    if neighbor.usage.workload != usage.workload:
-        text = tr(
-            "The noisy neighbor {pod} uses {cpu}m of CPU on {node}",
-            pod=neighbor.name,
-            cpu=neighbor.usage.cpu,
+    others = sorted((row for row in node.pods if row.workload != usage.workload), key=lambda row: -row.cpu)
+    neighbors = [Server(row, node) for row in others if row.cpu >= NOISY * others[0].cpu]
+    if (cpu := sum(each.usage.cpu for each in neighbors)) >= NOISY * node.cpu:
+        names = sorted({each.usage.workload.rpartition("/")[2] for each in neighbors})
+        text = trn(
+            "The noisy neighbor {names} uses {cpu}m of CPU on {node}",
+            "The noisy neighbors {names} together use {cpu}m of CPU on {node}",
+            len(names),
+            names=short_list(names),
+            cpu=cpu,
             node=node.node,
         )
-        yield fails(text, *neighbor.evidence)
+        pods = [Field("pods", each.usage.pod.partition("/")[0], each.name) for each in neighbors]
+        programs = (each._replace(path=("spec", "containers")) for each in pods)
+        yield fails(text, *neighbors[0].evidence, fields=[*pods, *programs])
 
 
 def probe_clauses(view: View, pod: Obj, age: float = 0.0) -> Iterator[Clause]:

@@ -145,11 +145,12 @@ def _dependency(view: View, service: Subject, suspects: list[EdgeCount], total: 
     key = edge.target.partition("/")[2]
     names = {"name": service.key.name, "other": key.partition("/")[2]}
     evidence = f"service/{key}", trc("a proof", "its requests")
+    programs = request_paths.programs_of(view, service.obj)  # they choose the calls, timeouts and retries
     if is_failing(edge):
-        return [fails(tr("{name} depends on {other}, and its calls are failing", **names), *evidence)]
+        return [fails(tr("{name} depends on {other}, and its calls are failing", **names), *evidence, fields=programs)]
     text = tr("{name} waits {time} for each call to {other}", time=latency_text(edge.millis), **names)
     faults = () if is_troubled(edge) else request_paths.obstacles(view, key, [], edge)
-    return [(fails if total.failed else holds)(text, *evidence), *faults]
+    return [(fails if total.failed else holds)(text, *evidence, fields=programs), *faults]
 
 
 def _is_tolerated(call: EdgeCount, total: EdgeCount) -> bool:

@@ -3,15 +3,13 @@
 from collections.abc import Iterator
 
 from core.analysis.why.answer import Clause, Verdict, clause
+from core.analysis.why.containers import reported
 from core.analysis.why.subjects import Subject
 from core.kubernetes.runtime.records import Container
 from core.lib.language import tr, trc
 from core.lib.language.durations import span
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.usage import ONE_CORE
-
-LIMIT, REQUEST = "resources.limits.cpu", "resources.requests.cpu"
-"""The proofs, by which an incident finds the change that slowed the start."""
 
 
 def clauses(pod: Subject, record: Container | None, at: float, verdict: Verdict) -> Iterator[Clause]:
@@ -29,13 +27,15 @@ def clauses(pod: Subject, record: Container | None, at: float, verdict: Verdict)
     yield clause(verdict, text, f"container/{pod.key}/{record.name}", trc("a proof", "its process"))
     if startup.millis >= ONE_CORE:
         return
+    path = next(each.path for each in reported(pod.obj) if each.name == record.name)
     if round(startup.millis) == record.config.cpu_limit:
         text = tr("The CPU limit of container {name} throttles its start", name=record.name)
-        yield clause(verdict, text, pod.address, LIMIT)
+        setting = "resources", "limits", "cpu"
     else:
         text = tr(
             "Container {name} shares the CPU with other busy processes, and requests {request}m",
             name=record.name,
             request=record.config.cpu_request,
         )
-        yield clause(verdict, text, pod.address, REQUEST)
+        setting = "resources", "requests", "cpu"
+    yield clause(verdict, text, pod.address, ".".join(setting), fields=[pod.field_at(*path, *setting)])

@@ -7,7 +7,7 @@ from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.formatting import quoted, short_list
 from core.analysis.why.kubelets import after_wait, sync_context_of, waits_of
 from core.analysis.why.log_lines import last_line
-from core.analysis.why.mismatches import broken_references, reference_clause, with_field, with_reference
+from core.analysis.why.mismatches import broken_references, editable_field, reference_clause, with_field, with_reference
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_READY, Symptom, in_status
 from core.analysis.why.view import View
@@ -88,7 +88,8 @@ def failing_probe(view: View, pod: Subject, sync: SyncContext, symptom: Symptom)
             step = Next(again, verdict.next_at(sync.now) - sync.now, f"component/kubelet/{sync.node}")
             if verdict.failed_at is None:
                 text = tr("The {kind} probe of container {name} has not run yet", kind=kind, name=info.name)
-                return answer(symptom, waits(text, pod.address, tr(PLAN)), then=(step,))
+                probe = pod.field_at(*_container(pod, info.name).path, f"{kind}Probe")
+                return answer(symptom, waits(text, pod.address, tr(PLAN), fields=[probe]), then=(step,))
             found, container = verdict.message, _container(pod, info.name)
             first, *others = probes.clauses(view, pod, container, info.record, kind, found, probes.FAILING)
             clauses = (
@@ -127,7 +128,9 @@ def unavailable_volume(view: View, pod: Subject, sync: SyncContext, symptom: Sym
             subject=pod.first,
             claim=name,
         )
-        return answer(symptom, waits(text, address, "status"), because=address)
+        strategy = editable_field(view, pod.field_at())._replace(path=("spec", "strategy"))  # an old Pod can hold it
+        waiting = waits(text, address, "status", fields=[pod.field_at("spec", "volumes"), strategy])
+        return answer(symptom, waiting, because=address)
     if missing := missing_volume(pod.obj, sync.find):
         text = tr(
             "{subject} cannot start because a volume cannot be mounted: {message}",
@@ -148,7 +151,7 @@ def initializing(view: View, pod: Subject, sync: SyncContext, symptom: Symptom) 
     if container is None or (record := sync.container(container.name).record) is None:
         return None
     text = tr("Init container {name} has not finished, so the other containers cannot start", name=container.name)
-    command = waits(container.command_sentence, pod.address, "command")
+    command = waits(container.command_sentence, pod.address, "command", fields=[pod.field_at(*container.path)])
     if (view.age(container.started_at) or 0.0) > INIT_SECONDS:
         advice = tr("Provide what the init container waits for, or correct its command so that it ends.")
         command = with_field(view, command, pod.field_at(*container.command_path), container.command, "", advice)
@@ -166,6 +169,7 @@ def _with_setting(view: View, pod: Subject, failure: Clause, name: str = "") -> 
     container, message = _container(pod, name), failure.message
     if "runAsNonRoot" in message or "non-root policy" in message:
         advice = tr("Set runAsUser to a number other than 0, and use an image that works without root.")
+        failure = failure._replace(fields=(pod.field_at(*container.path),))
         return with_field(view, failure, exits.security_field(pod, container, "runAsNonRoot"), "true", message, advice)
     volumes = enumerate(pod.obj["spec"].get("volumes") or ())
     volume = next(

@@ -13,6 +13,7 @@ from core.analysis.incidents.changes import Action, Change
 from core.analysis.incidents.commands import commands_for
 from core.analysis.incidents.ended import Ended, ended_incidents
 from core.analysis.incidents.explanations import steps_of
+from core.analysis.incidents.failures import has_succeeded
 from core.analysis.incidents.file_diffs import changed_lines, is_public
 from core.analysis.incidents.grouping import CauseState, Incident, Origin, incidents
 from core.analysis.incidents.problem import Problem, Source
@@ -280,6 +281,7 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
     story, failures = story_of(view, incident), incident.failures
     clauses, upcoming = linked(view, story.as_chain(view.now), incident.problems[0].subject)
     may_act = may_work and not view.is_past and incident.cause_state != CauseState.HIDDEN
+    service = incident.problems[0].subject.removeprefix("service/")
     key = f"{crc32(incident.id.encode()):x}"  # for the ids of elements
     return {
         **incident_fields(view, incident, may_read_values=may_work),
@@ -289,6 +291,7 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
         "key": key,
         "trigger_text": story.trigger,
         "is_new": incident.origin == Origin.NEW,
+        "has_worked": incident.origin != Origin.NEW or has_succeeded(view, service),
         "duration": "" if incident.since is None else span(max(0.0, view.now - incident.since)),
         "failing_since": failures and _on_clock(view, failures.start),
         "end_fault": _end_fault_label(view, incident.cause) if may_act else "",

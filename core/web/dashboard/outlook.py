@@ -48,6 +48,8 @@ def outlook_of(view: ClusterView, found: Sequence[Incident] | None = None) -> Ou
     if outlook is None or problems[0].source != Source.REQUESTS:
         return outlook
     story = story_of(view, found[0])  # the Service's own explanation changes with each probe
+    if not story.steps:
+        return replace(outlook, detail=story.cause)
     upcoming = story.next[0].seen_from(view.now) if story.next else None
     step = min(story.steps, key=lambda each: each.verdict == Verdict.HOLDS)
     may_be_intended = any(each.field.resource == POLICIES for each in story.mismatches)  # a lab shows only this line

@@ -5,8 +5,8 @@ import re
 import pytest
 
 from core.analysis.incidents.grouping import incidents
-from core.analysis.incidents.pod_inputs import PRIORITY_CLASSES
 from core.analysis.incidents.story import cause_text
+from core.analysis.why.preemption import PRIORITY_CLASSES
 from core.lib.language import speaking
 from core.linux.network.objects import POLICIES
 from core.simulator.faults import act
@@ -155,3 +155,10 @@ def test_the_log_of_a_server_shows_its_overload():
     fault(world, "load", "service/default/cart", "2000")
     world.run(12)
     assert re.search(r"cluster-viz: overloaded: \d+ requests", kubectl(world, "logs deployment/cart"))
+
+
+def test_a_proxy_that_keeps_the_address_of_a_deleted_service_is_explained():
+    kubectl(world := running("notes"), "delete service api")
+    world.run(75)
+    assert "configuration of web names the Service api, which was deleted after its Pods had started" in why(world)
+    assert causes(world) == ["delete Service api"]

@@ -59,6 +59,12 @@ def test_a_neighbor_is_the_cause_only_if_the_pod_gets_less_than_its_limit():
     assert "neighbor" not in why(edge(), usage=(THROTTLED, HOG))
 
 
+def test_neighbors_that_each_use_less_than_the_pod_are_named_together():
+    jobs = (HOG._replace(pod=f"default/{name}-x", workload=f"Job/default/{name}", cpu=1300) for name in "ab")
+    text = why(edge(), usage=(OVERLOADED._replace(cpu=1365, cpu_limit=3000), *jobs))
+    assert text.endswith("The noisy neighbors a, b together use 2600m of CPU on worker-1.")
+
+
 @pytest.mark.parametrize(
     ("retries", "expected"),
     [

@@ -5,7 +5,6 @@ from typing import cast
 
 from core.analysis.incidents.changes import Action, ChangeLog
 from core.analysis.incidents.deadlines import created
-from core.analysis.incidents.dependencies import is_dependency
 from core.analysis.incidents.fixes.calls import Call, failed_calls, typed_calls
 from core.analysis.incidents.fixes.model import Progress, SearchResult
 from core.analysis.incidents.fixes.operations import readers_of
@@ -14,13 +13,13 @@ from core.analysis.incidents.fixes.restores import can_restore, restoring_edits
 from core.analysis.incidents.fixes.search import Inputs, search
 from core.analysis.incidents.grouping import CauseState, Incident, Origin, candidate_changes
 from core.analysis.incidents.objects import workload_of
-from core.analysis.incidents.pod_inputs import configuration_text
 from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.incidents.repairs import Protected, protected_objects
 from core.analysis.incidents.undo import can_undo
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.references.calls import pods_in
+from core.analysis.references.hosts import named_services
 from core.analysis.references.names import CONFIGMAPS, SECRETS
 from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.language import language, tr
@@ -96,6 +95,6 @@ def _earlier_callers(view: ClusterView, protected: Protected) -> Iterator[Obj]:
     deletions = [each for each in writes if each.action == Action.DELETE]
     for pod in view.objects.all("pods") if deletions else ():
         resource, owner = workload_of(view.objects, "pods", pod)
-        text = configuration_text(view, pod) if (resource, key_of(owner)) in protected else ""
-        if any(created(pod) < each.time and is_dependency(pod, text, each.before) for each in deletions):
+        called = named_services(view, pod) if (resource, key_of(owner)) in protected else set()
+        if any(created(pod) < each.time and key_of(each.before) in called for each in deletions):
             yield pod

@@ -105,7 +105,8 @@ def _at_pod(view: View, call: FailedCall, caller: Obj, server: Obj, service: Obj
     field = Field.of("services", service, ("spec", "selector"), written(selector_of(service)))
     labels = (Field.of("pods", server, ("metadata", "labels", key)) for key in selector_of(service))
     advice = tr("If {pod} is not one of its servers, narrow the selector or change that Pod's labels.", **values)
-    return wrong_field(view, tr(SELECTED, labels=field.value, name=field.name, **values), advice, field, *labels)
+    text = tr(SELECTED, labels=field.value, name=field.name, **values)
+    return wrong_field(view, text, advice, field, Field.of("pods", server), *labels)
 
 
 def _at_address(view: View, call: FailedCall, caller: Obj) -> Clause | None:

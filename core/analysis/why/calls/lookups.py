@@ -83,9 +83,12 @@ def _missed(view: View, call: FailedCall, caller: Obj, miss: Miss) -> Answer:
         advice = tr("Use the full name of an existing Service: NAME.NAMESPACE.svc.cluster.local.")
         return answer(UNRESOLVED, wrong_field(view, text, advice, field))
     if not host:
-        return answer(UNRESOLVED, fails(tr(HIDDEN, **values), f"pod/{call.client}", "spec"))
+        return answer(UNRESOLVED, fails(tr(HIDDEN, **values), f"pod/{call.client}", "spec", fields=[service]))
     if miss.reason == Reason.HOSTNAME:
-        return answer(UNRESOLVED, fails(text, subject), because=f"pod/{key_of(miss.pod)}" if miss.pod else "")
+        owner = host.partition(".")[0].rpartition("-")[0]
+        replicas = Field("statefulsets.apps", service.namespace, owner, ("spec", "replicas"))
+        clause = fails(text, subject, "spec.replicas", fields=[replicas])
+        return answer(UNRESOLVED, clause, because=f"pod/{key_of(miss.pod)}" if miss.pod else "")
     if miss.pod:
         field = editable_field(view, Field.of("pods", miss.pod, ("spec", "subdomain"), miss.found))
         field = field._replace(path=("spec", "serviceName")) if field.resource == "statefulsets.apps" else field

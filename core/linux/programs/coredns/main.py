@@ -4,6 +4,7 @@ import hashlib
 from collections.abc import Mapping
 from typing import Any, NoReturn
 
+from core.lib.kube.failed_calls import denied_call
 from core.lib.kube.settings.setting import no_effect
 from core.lib.kubeadm.config import DNS_ADDRESS
 from core.linux.kernel.calls import System
@@ -146,6 +147,8 @@ def _check_access(system: System) -> bool:
         error = str(refusal)
     if error:
         log(system, f'[ERROR] plugin/kubernetes: {error}\n[INFO] plugin/ready: Still waiting on: "kubernetes"', 1)
+        if call := denied_call(system.task.pod.name, error):
+            system.kernel.network.count_failure(call, 1)
     if before != bool(error):
         publish(system, waiting=bool(error))
     return bool(error)
