@@ -7,7 +7,6 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from math import inf
-from typing import Any
 
 from core.analysis.incidents.changes import Action, Change, fields_of
 from core.analysis.incidents.component_inputs import UNIT_FILES
@@ -22,6 +21,7 @@ from core.analysis.why.units import UNITS
 from core.journal.effects import undo_of
 from core.kubernetes.runtime.node_files import NodeFiles
 from core.kubernetes.runtime.records import FileEdit
+from core.lib.kube.edits import reverted
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Key, Obj, clone
 from core.lib.kube.rates import parse_rate, rate_at
@@ -129,24 +129,3 @@ def undo_write(change: Change, execute: Callable[[Request], Obj]) -> None:
         body = reverted(change.before, change.after, current)
         versions = {name: current["metadata"][name] for name in ("resourceVersion", "uid")}
         send("update", change.name, clone(body | {"metadata": body["metadata"] | versions}))
-
-
-def reverted(before: Any, after: Any, current: Any) -> Any:
-    """Return `current` without the change from `before` to `after`, but with all later changes of other fields."""
-    if before == after:
-        return current
-    if current == after:
-        return before
-    values = [type(current)() if each is None else each for each in (before, after, current)]
-    if all(isinstance(each, dict) for each in values):
-        merged = {name: reverted(*(each.get(name) for each in values)) for name in current | values[0]}
-        return {name: value for name, value in merged.items() if value is not None}
-    if all(map(_has_unique_names, values)):
-        return list(reverted(*({item["name"]: item for item in each} for each in values)).values())
-    return before
-
-
-def _has_unique_names(items: Any) -> bool:
-    if not isinstance(items, list):
-        return False
-    return len({str(item["name"]) for item in items if isinstance(item, dict) and "name" in item}) == len(items)

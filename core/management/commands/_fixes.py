@@ -37,12 +37,14 @@ def fix_fields(result: SearchResult) -> dict[str, Any]:
         {"title": title, "diff": [{"field": path, "old": old, "new": new} for path, old, new in rows]}
         for title, rows in fix.diff
     ]
-    return {"fix": {"commands": fix.commands, "changes": changes, "result": fix.result, "note": fix.note}, **fields}
+    texts = {"commands": fix.commands, "changes": changes, "result": fix.result, "note": fix.note}
+    return {"fix": {**texts, "rollback": fix.is_rollback}, **fields}
 
 
 def fix_lines(incident: Incident, result: SearchResult) -> Iterator[str]:
     """Yield the diff, what happened on the copy and the commands, or why there is no fix."""
-    yield f"Fix for {incident.problems[0].name}"
+    word = "rollback" if result.fix and result.fix.is_rollback else "fix"
+    yield f"{word.title()} for {incident.problems[0].name}"
     if (fix := result.fix) is None:
         yield f"  {result.reason}"
         yield from (f"  Still failing: {each}" for each in result.still_failing)
@@ -52,5 +54,8 @@ def fix_lines(incident: Incident, result: SearchResult) -> Iterator[str]:
         for path, old, new in rows:
             yield from (f"    {sign} {path}: {value}" for sign, value in (("-", old), ("+", new)) if value is not None)
     yield f"  {fix.result}"
-    yield f"  {fix.note or 'Your cluster has not changed. To apply the fix, run:'}"
+    if fix.note:
+        yield f"  {fix.note}"
+    if fix.commands:
+        yield f"  Your cluster has not changed. To apply the {word}, run:"
     yield from (f"    {command}" for command in fix.commands)

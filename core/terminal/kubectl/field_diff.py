@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from core.lib.kube.edits import changed_fields
+
 UNTOLD = frozenset({"managedFields", "resourceVersion"})
 """Fields that differ whenever anything does."""
 
@@ -15,14 +17,9 @@ class Difference(NamedTuple):
     after: Any
 
 
-def differences(before: Any, after: Any, path: str = "") -> Iterator[Difference]:
+def differences(before: Any, after: Any) -> Iterator[Difference]:
     """From the top. What one side lacks is told as a whole."""
-    if isinstance(before, dict) and isinstance(after, dict):
-        for name in dict.fromkeys((*before, *after)):
-            if name not in UNTOLD:
-                yield from differences(before.get(name), after.get(name), f"{path}.{name}" if path else name)
-    elif isinstance(before, list) and isinstance(after, list) and len(before) == len(after):
-        for i, (one, other) in enumerate(zip(before, after, strict=True)):
-            yield from differences(one, other, f"{path}[{i}]")
-    elif before != after:
-        yield Difference(path, before, after)
+    for path, old, new in changed_fields(before, after):
+        if UNTOLD.isdisjoint(path):
+            text = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in path)
+            yield Difference(text.removeprefix("."), old, new)

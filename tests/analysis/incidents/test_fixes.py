@@ -45,10 +45,10 @@ def test_why_prints_the_fix_and_changes_nothing():
         """kubectl -n default patch service/web -p '{"spec":{"selector":{"v":null}}}'""",
         "kubectl -n default scale deployment/web --replicas=1",
     ]
-    assert pod["fix"] is None
+    assert (web["fix"]["rollback"], pod["fix"]) == (True, None)
     assert "Try 1 of at most 16" in progress.getvalue()
     call_command("why", "demo", "service/web", "--fix", stdout=text, stderr=progress)
-    assert all(each in text.getvalue() for each in ("+ spec.replicas: 1", *web["fix"]["commands"]))
+    assert all(each in text.getvalue() for each in ("Rollback for", "+ spec.replicas: 1", *web["fix"]["commands"]))
     assert Cluster.objects.get().revision == revision
 
 

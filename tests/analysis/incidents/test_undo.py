@@ -3,7 +3,8 @@
 import pytest
 
 from core.analysis.incidents.grouping import incidents
-from core.analysis.incidents.undo import Outcome, reverted, try_undo
+from core.analysis.incidents.undo import Outcome, try_undo
+from core.lib.kube.edits import reverted
 from core.models import Fault, JournalEntry
 from core.simulator.engine.lifecycle import checkpoint
 from tests.support.linux.kernel.load.shop import change, fault, set_env, shop

@@ -157,7 +157,7 @@ def test_a_fix_shows_what_it_deletes_before_it_does(machine: Machine, page: Page
     expect(page.locator(".incident-fix")).to_contain_text("Delete ResourceQuota", timeout=120_000)
     assert cluster.session.get(f"{namespace}/resourcequotas/none").status_code == 200
     with page.expect_response("**/do/apply-fix"):
-        page.get_by_role("button", name="Apply the fix").press("Enter")
+        page.get_by_role("button", name="Apply the rollback").press("Enter")
     assert cluster.session.get(f"{namespace}/resourcequotas/none").status_code == 404
 
 

@@ -5,6 +5,7 @@ from typing import cast
 
 from core.analysis.incidents.changes import Action, ChangeLog
 from core.analysis.incidents.deadlines import created
+from core.analysis.incidents.explanations import steps_of
 from core.analysis.incidents.fixes.calls import Call, failed_calls, typed_calls
 from core.analysis.incidents.fixes.model import Progress, SearchResult
 from core.analysis.incidents.fixes.operations import readers_of
@@ -21,6 +22,7 @@ from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.references.calls import pods_in
 from core.analysis.references.hosts import named_services
 from core.analysis.references.names import CONFIGMAPS, SECRETS
+from core.analysis.why.mismatches import editable_field
 from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.language import language, tr
 from core.simulator.faults import NothingToDo
@@ -57,6 +59,8 @@ def _inputs(view: ClusterView, incident: Incident, now: float | None = None) -> 
     affected = [each for each in protected.values() if not controller_of(each)] + _oldest_caller(view, calls)
     candidates = [] if incident.origin == Origin.NEW else candidate_changes(view, incident)
     changes = [each for each in candidates if can_restore(each, affected) and restoring_edits(view.objects, [each])]
+    clauses = [each for subject in subjects for _, answer in steps_of(view, subject) for each in answer.clauses]
+    cited = [editable_field(view, field) for each in clauses for field in each.fields]
     return Inputs(
         state=state_of(view.cluster, now),
         subjects=frozenset(subjects),
@@ -65,6 +69,7 @@ def _inputs(view: ClusterView, incident: Incident, now: float | None = None) -> 
         fault=cause if cause and not cause.resource and can_undo(cause) else None,
         changes=changes,
         recent=[each for each in changes if each.time >= (incident.healthy_at or 0.0)],
+        cited=cited + [each.mismatch.field for each in clauses if each.mismatch],
         proposal=propose_edit(view, subjects),
         outdated=list(_outdated_pods(view, protected)),
         callers=list(_earlier_callers(view, protected)),

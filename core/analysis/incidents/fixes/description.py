@@ -3,13 +3,12 @@
 import json
 from collections.abc import Collection, Sequence
 
-from core.analysis.incidents.changes import fields_of
 from core.analysis.incidents.fixes.calls import Call
 from core.analysis.incidents.fixes.kubectl import command_of
 from core.analysis.incidents.fixes.model import Edit, Fix, ObjectDiff, Operation, Verb
 from core.analysis.incidents.fixes.verification import Outcome, Result
+from core.analysis.resilience.advice.remedies import REMEDIES
 from core.analysis.why.formatting import short_list
-from core.lib.kube.manifests import configuration_of
 from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Key
 from core.lib.language import marked, tr
@@ -49,12 +48,15 @@ def callers_of(calls: Collection[Call]) -> list[str]:
 
 def fix_of(edits: Sequence[Edit], operations: Sequence[Operation], result: Result, calls: Collection[Call]) -> Fix:
     """Return a successful try as a fix."""
-    text = result_text(result)
+    advice = (text for each in edits if (row := REMEDIES.get(each.remedy)) for text in (row.title, row.caveat) if text)
+    text = " ".join([*map(tr, dict.fromkeys(advice)), result_text(result)])
     if callers := callers_of(calls):
         text += " " + tr("The calls from {callers} succeeded.", callers=short_list(callers))
     commands, note = tuple(map(command_of, operations)), ""
     if any(edit.resource == "secrets" for edit in edits):
         commands, note = (), tr("The commands would show the values of a Secret. Apply this fix in the dashboard.")
+    elif any(each.verb == Verb.REPLACE for each in operations):
+        note = tr("kubectl replace discards later changes. If you edit the object first, find a fix again.")
     return Fix(text, tuple(map(_diff, operations)), commands, note, tuple(edits), tuple(operations))
 
 
@@ -63,7 +65,6 @@ def _diff(operation: Operation) -> ObjectDiff:
     title = tr(TITLES[operation.verb], object=name_of(edit))
     if not (edit.before and edit.after) or operation.verb == Verb.RESTART:
         return ObjectDiff(title)
-    old, new = fields_of(configuration_of(edit.before)), fields_of(configuration_of(edit.after))
 
     def shown(value: object, other: object) -> str | None:
         """Of a text with several lines, return those that differ."""
@@ -72,5 +73,4 @@ def _diff(operation: Operation) -> ObjectDiff:
         text, common = value if isinstance(value, str) else json.dumps(value), set(str(other).splitlines())
         return "\n".join(line for line in text.splitlines() if line not in common) if "\n" in text else text
 
-    values = ((path, old.get(path), new.get(path)) for path in old | new)
-    return ObjectDiff(title, tuple((path, shown(a, b), shown(b, a)) for path, a, b in values if a != b))
+    return ObjectDiff(title, tuple((path, shown(a, b), shown(b, a)) for path, (a, b) in edit.fields.items()))

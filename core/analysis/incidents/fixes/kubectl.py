@@ -3,7 +3,6 @@
 import json
 from shlex import join
 
-from core.analysis.incidents.changes import fields_of
 from core.analysis.incidents.fixes.model import Operation, Verb
 from core.lib.kube.pods import containers_of, template_of
 from core.lib.kube.requests import PatchType
@@ -27,18 +26,17 @@ def command_of(operation: Operation) -> str:
         case Verb.RESTART:
             arguments = ["rollout", "restart", target]
         case Verb.PATCH:
-            flags = ["--type=merge"] if patch_type == PatchType.MERGE else []
+            flags = ["--type=json"] if patch_type == PatchType.JSON else []
             arguments = _short_form(operation, target) or ["patch", target, *flags, "-p", text]
     return join([*kubectl, *arguments])
 
 
 def _short_form(operation: Operation, target: str) -> list[str]:
     """Return the arguments of `scale` or `set image`, if that command does all that a patch does."""
-    resource, _, _, before, after = operation.edit
+    resource, _, _, before, after, _ = operation.edit
     if resource not in (*WORKLOADS, "pods") or not (before and after):
         return []
-    old, new = fields_of(before), fields_of(after)
-    changed = [path for path in old | new if old.get(path) != new.get(path)]
+    changed = list(operation.edit.fields)
     if changed == ["spec.replicas"]:
         return ["scale", target, f"--replicas={after['spec']['replicas']}"]
     if not changed or not all(path.endswith("].image") for path in changed):

@@ -2,9 +2,9 @@
 
 from dataclasses import dataclass, field
 from enum import StrEnum
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
-from core.analysis.incidents.changes import Change
+from core.analysis.incidents.changes import Change, fields_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import PatchType
 
@@ -20,6 +20,16 @@ class Edit(NamedTuple):
     name: str
     before: Obj | None
     after: Obj | None
+    remedy: str = ""  # its key in REMEDIES, if it comes from there
+
+    @property
+    def fields(self) -> dict[str, tuple[Any, Any]]:
+        """The old and the new value of each field that changes, without the lists and maps that only become empty."""
+        old, new = fields_of(self.before or {}), fields_of(self.after or {})
+        paths = [path for path in old | new if old.get(path) != new.get(path)]
+        empty = (path for path in paths if (old | new)[path] in ({}, []))
+        parents = {path for path in empty for each in paths if each.startswith((f"{path}.", f"{path}["))}
+        return {path: (old.get(path), new.get(path)) for path in paths if path not in parents}
 
 
 class Verb(StrEnum):
@@ -37,7 +47,7 @@ class Operation(NamedTuple):
 
     verb: Verb
     edit: Edit
-    body: Obj | None = None
+    body: Any = None
     patch_type: PatchType | None = None
 
 
@@ -65,6 +75,7 @@ class Fix:
     edits: tuple[Edit, ...] = field(default=(), repr=False)
     operations: tuple[Operation, ...] = field(default=(), repr=False)
     undo: Change | None = None
+    is_rollback: bool = False
 
 
 class Progress(NamedTuple):

@@ -1,5 +1,6 @@
 """Decides how to make an edit, and which Pods must be replaced for it to take effect."""
 
+import re
 from collections.abc import Collection, Iterator, Sequence
 from typing import Any
 
@@ -10,8 +11,8 @@ from core.analysis.incidents.repairs import failing_objects
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.names import FIELDS
 from core.lib.apimachinery.patches import apply_patch
+from core.lib.kube.edits import changed_fields
 from core.lib.kube.errors import Invalid
-from core.lib.kube.manifests import configuration_of, merge_patch
 from core.lib.kube.objects import Obj, clone, controller_of, is_deleting, is_true, key_of
 from core.lib.kube.pods import container_statuses, is_finished, is_mirror, template_of
 from core.lib.kube.requests import DRY_RUN, PatchType, Request
@@ -24,6 +25,7 @@ from core.terminal.kubectl.manifest.threeway import create_patch
 
 DEPLOYMENTS, STATEFUL_SETS = "deployments.apps", "statefulsets.apps"
 WITH_ROLLOUTS = (DEPLOYMENTS, STATEFUL_SETS, "daemonsets.apps")
+UNMERGED_ITEM = re.compile(r"\[\d+\]|(subjects|httpHeaders|options|sysctls)\[")
 IRREPLACEABLE = ("namespaces", "nodes", "customresourcedefinitions.apiextensions.k8s.io")
 
 
@@ -33,7 +35,7 @@ def operation_for(edit: Edit, execute: Execute) -> Operation:
         return Operation(Verb.DELETE, edit)
     if edit.before is None:
         return Operation(Verb.CREATE, edit, recreation_manifest(edit.after))
-    patch, patch_type = _patch(edit.resource, configuration_of(edit.before), configuration_of(edit.after))
+    patch, patch_type = _patch(edit)
     try:
         execute(Request("patch", *edit[:3], body=clone(patch), patch_type=patch_type, options=DRY_RUN))
     except Invalid:
@@ -43,13 +45,19 @@ def operation_for(edit: Edit, execute: Execute) -> Operation:
     return Operation(Verb.PATCH, edit, patch, patch_type)
 
 
-def _patch(resource: str, before: Obj, after: Obj) -> tuple[Obj, PatchType]:
-    """A strategic merge patch is shorter, but cannot express every change of a list."""
-    if resource in REGISTRY:
+def _patch(edit: Edit) -> tuple[Any, PatchType]:
+    """A strategic merge patch that replaces a list would erase later work. A JSON patch tests the old values first."""
+    resource, before, after = edit.resource, edit.before or {}, edit.after or {}
+    if resource in REGISTRY and not any(map(UNMERGED_ITEM.search, edit.fields)):
         patch = _without_order(create_patch(REGISTRY[resource], before, after, before))
         if apply_patch(REGISTRY[resource], PatchType.STRATEGIC, before, patch) == after:
             return patch, PatchType.STRATEGIC
-    return merge_patch(before, after), PatchType.MERGE
+    steps = []
+    for path, old, new in changed_fields(before, after):
+        pointer = "".join("/" + str(step).replace("~", "~0").replace("/", "~1") for step in path)
+        write = {"op": "remove"} if new is None else {"op": "add" if old is None else "replace", "value": new}
+        steps += [{"path": pointer, "op": "test", "value": old}, {"path": pointer} | write]
+    return steps, PatchType.JSON
 
 
 def _without_order(patch: Any) -> Any:

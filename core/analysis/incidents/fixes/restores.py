@@ -6,9 +6,9 @@ from core.analysis.incidents.changes import Action, Change
 from core.analysis.incidents.deadlines import SETTLE_SECONDS, created
 from core.analysis.incidents.fixes.model import Edit
 from core.analysis.incidents.fixes.operations import IRREPLACEABLE
-from core.analysis.incidents.undo import reverted
 from core.analysis.readmodel.cluster_view import Objects
 from core.lib.chaos_mesh.kinds import RESOURCES as EXPERIMENTS
+from core.lib.kube.edits import reverted, single_edits
 from core.lib.kube.manifests import configuration_of, manifest_of
 from core.lib.kube.objects import Obj, controller_of
 from core.lib.kube.storage import CLAIMS, VOLUMES
@@ -32,14 +32,24 @@ def can_restore(change: Change, affected: Collection[Obj]) -> bool:
 
 
 def restoring_edits(objects: Objects, changes: Iterable[Change]) -> list[Edit]:
-    """Return one edit for each object that would be different without these changes."""
+    """Return one edit for each setting that would be different without these changes."""
     edits: dict[tuple[str, str, str], Edit] = {}
     for change in sorted(changes, key=lambda each: -each.number):
         address = change.resource, change.namespace, change.name
         current = objects.get(*address)
         edit = edits.get(address) or Edit(*address, current, current)
         edits[address] = edit._replace(after=_without(change, edit.after))
-    return [edit for edit in edits.values() if edit.before != edit.after]
+    return [edit._replace(after=each) for edit in edits.values() for each in single_edits(edit.before, edit.after)]
+
+
+def merged(edits: Iterable[Edit]) -> list[Edit]:
+    """Return one edit for each object."""
+    found: dict[tuple[str, str, str], Edit] = {}
+    for edit in edits:
+        first = found.get(edit[:3], edit)
+        after = reverted(edit.after, edit.before, first.after) if first is not edit else edit.after
+        found[edit[:3]] = first._replace(after=after, remedy=first.remedy or edit.remedy)
+    return list(found.values())
 
 
 def _without(change: Change, current: Obj | None) -> Obj | None:

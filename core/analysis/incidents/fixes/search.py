@@ -1,11 +1,13 @@
 """Chooses what to try on copies of a cluster, and returns the smallest change that ends an incident."""
 
-from collections.abc import Generator, Iterator, Sequence
+import re
+from collections.abc import Callable, Generator, Iterator, Sequence
+from dataclasses import replace
 from itertools import combinations
 from time import process_time
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
-from core.analysis.incidents.changes import Change, fields_of
+from core.analysis.incidents.changes import Action, Change, fields_of
 from core.analysis.incidents.detection import detect
 from core.analysis.incidents.fixes.applying import perform
 from core.analysis.incidents.fixes.calls import Call
@@ -22,12 +24,17 @@ from core.analysis.incidents.fixes.model import (
 )
 from core.analysis.incidents.fixes.operations import operation_for, pod_replacements
 from core.analysis.incidents.fixes.proposals import propose_edit
-from core.analysis.incidents.fixes.restores import restoring_edits
+from core.analysis.incidents.fixes.proposals.containers import ROLLOUT_REMEDIES
+from core.analysis.incidents.fixes.proposals.model import value_at
+from core.analysis.incidents.fixes.proposals.similarity import is_miswritten
+from core.analysis.incidents.fixes.restores import merged, restoring_edits
 from core.analysis.incidents.fixes.verification import AHEAD, STEP, Outcome, Result, Verifier, view_of
 from core.analysis.incidents.repairs import stops_workload
-from core.analysis.incidents.undo import reverted, verify_undo
+from core.analysis.incidents.undo import verify_undo
+from core.analysis.references.model import Field
 from core.analysis.why.formatting import short_list
 from core.lib.kube.errors import ApiError
+from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj
 from core.lib.language import speaking, tr
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
@@ -36,6 +43,8 @@ from core.simulator.jobs.runner import Runner
 PATIENCE = 90  # virtual seconds after which a try fails, unless something is still progressing
 RESTART_HOLD = 270  # virtual seconds for which new Pods must stay healthy, if nothing else has changed
 PROPOSALS_MAX = 3
+SELDOM_HARMFUL = re.compile(r"^metadata\.|\.annotations\.|\.env\[")
+T = TypeVar("T")
 
 
 class Inputs(NamedTuple):
@@ -45,6 +54,7 @@ class Inputs(NamedTuple):
     fault     the cause, if it is an injected fault or the edit of a node's file
     changes   the writes that can be reverted, likeliest first
     recent    those since the application was healthy
+    cited     the fields that the explanations name
     outdated  the Pods that are older than the configuration that they read
     callers   the Pods that name a Service that was deleted after they had started
     """
@@ -56,6 +66,7 @@ class Inputs(NamedTuple):
     fault: Change | None
     changes: list[Change]
     recent: list[Change]
+    cited: list[Field]
     proposal: Edit | None
     outdated: list[Obj]
     callers: list[Obj]
@@ -93,30 +104,40 @@ class _Search:
         self.gave_up = False
 
     def run(self) -> Generator[Progress, None, SearchResult]:
-        if fault := self.inputs.fault:
-            yield Progress(1, tr("Undo: {change}", change=fault.summary))
-            return self._undo(fault)
-        first, second = (self._propose, self._restore) if self._corrects_obstacle() else (self._restore, self._propose)
-        found = (yield from self._restart()) or (yield from first()) or (yield from second())
+        fault, rollback = self.inputs.fault, None
+        if fault:
+            found = (yield from self._propose()) if fault.action == Action.LOAD else None
+            if not found:
+                yield Progress(len(self.attempts) + 1, tr("Undo: {change}", change=fault.summary))
+                return self._undo(fault)._replace(tries=len(self.attempts) + 1)
+        elif not (found := (yield from self._restart()) or (yield from self._propose(self._is_correction))):
+            rollback = yield from self._restore()
+            found = rollback or (yield from self._propose())
         unaided = None if found and found.edits else self.verifier.unaided_recovery(AHEAD if found else PATIENCE)
         if found and not unaided:
             fix = fix_of(found.edits, found.operations, found.result, self.verifier.calls)
-            return SearchResult(fix, tries=len(self.attempts))
+            return SearchResult(replace(fix, is_rollback=bool(rollback)), tries=len(self.attempts))
         results = [each.result for each in self.attempts if each.edits]
         if not (unaided or results or self.gave_up):
             reason = tr("No fix found: there is no change to revert, and no edit is clearly right.")
             return SearchResult(None, reason, tries=len(self.attempts))
         results = results or [Result(Outcome.CONTINUES)]
         best = unaided or min(results, key=lambda each: (each.outcome == Outcome.REFUSED, len(each.problems)))
-        return self._without_fix(best, len(self.attempts))
+        return self._without_fix(best)
 
-    def _corrects_obstacle(self) -> bool:
-        """Correcting a value in a new policy is better than deleting the policy."""
-        edit = self.inputs.proposal
-        obstacles = {(each.resource, each.namespace, each.name) for each in self.inputs.changes if not each.before}
-        return bool(edit and edit[:3] in obstacles and len(fields_of(edit.before)) == len(fields_of(edit.after)))
+    def _is_correction(self, edit: Edit) -> bool:
+        """Return whether an edit completes the user's change. Any other would adapt what worked, or guess a known value."""
+        changes = [each for each in self.inputs.changes if each.address == edit[:3]]
+        if any(each.action == Action.CREATE for each in changes):  # better than deleting a new policy
+            return len(fields_of(edit.before)) == len(fields_of(edit.after))
+        earlier = {path: old for each in reversed(changes) for path, (old, _) in each.fields.items()}
+        return edit.remedy in ROLLOUT_REMEDIES or all(
+            path in earlier and (earlier[path] in (None, new) or is_miswritten(str(written), str(new)))
+            for path, (written, new) in edit.fields.items()
+            if written is not None or len(edit.fields) == 1
+        )
 
-    def _without_fix(self, result: Result, tries: int) -> SearchResult:
+    def _without_fix(self, result: Result) -> SearchResult:
         reason = result_text(result)
         if result.outcome == Outcome.ENDS_ANYWAY and (self.inputs.is_typed or not self._is_reproduced(result)):
             reason = tr(
@@ -131,7 +152,7 @@ class _Search:
         failing = [each.text for each in result.problems]
         if result.outcome == Outcome.CONTINUES and not failing:
             failing = [tr("{caller}: calls do not succeed", caller=each) for each in callers_of(self.verifier.calls)]
-        return SearchResult(None, reason, tuple(failing), tries, self.gave_up)
+        return SearchResult(None, reason, tuple(failing), len(self.attempts), self.gave_up)
 
     def _is_reproduced(self, unaided: Result) -> bool:
         has_problem = any(each.subject in self.inputs.subjects for each in detect(self.view))
@@ -140,10 +161,11 @@ class _Search:
     def _undo(self, fault: Change) -> SearchResult:
         result = verify_undo(self.verifier, Runner.restore(self.inputs.state), fault)
         if result.outcome != Outcome.ENDS:
-            return self._without_fix(result, 1)
+            return self._without_fix(result)
         diff = tuple(ObjectDiff(tr("Undo: {change}", change=each.summary)) for each in (fault, *fault.related))
         note = tr("Restore the file in a shell on the node.") if fault.edit else tr("kubectl cannot end this fault.")
-        return SearchResult(Fix(result_text(result), diff, note=note, undo=fault), tries=1)
+        is_rollback = fault.action != Action.FAULT
+        return SearchResult(Fix(result_text(result), diff, note=note, undo=fault, is_rollback=is_rollback))
 
     def _restart(self) -> Steps:
         """The user may have corrected the mistake already. Any edit would then seem to help, if it replaces Pods."""
@@ -153,12 +175,32 @@ class _Search:
         return (yield from self._try([], outdated))
 
     def _restore(self) -> Steps:
-        for changes in self._change_sets():
-            if found := (yield from self._revert(changes)):
-                return (yield from self._minimize(changes, found))
-            if self.gave_up:
-                break
-        return None
+        """Find the writes to revert, and then their fields. A set that may revert harmless ones is no fix."""
+        fields = self._suspects(self.inputs.changes[:1])
+        if not (yield from self._revert(fields)):
+            for changes in self._change_sets():
+                if self.gave_up or (yield from self._revert_writes(changes)):
+                    break
+            else:
+                return None
+            changes = yield from self._minimize(changes, self._revert_writes)
+            if not (yield from self._revert(fields := self._suspects(changes))):
+                fields = restoring_edits(self.view.objects, changes)
+        fields = yield from self._minimize(fields, self._revert)
+        return None if self.gave_up else (yield from self._revert(fields))
+
+    def _suspects(self, changes: Sequence[Change]) -> list[Edit]:
+        """Return the likeliest fields of each object."""
+        groups = group_by(restoring_edits(self.view.objects, changes), lambda each: each[:3]).values()
+        ranked = (group_by(edits, self._likelihood) for edits in groups)
+        return [edit for each in ranked for edit in each[max(each)]]
+
+    def _likelihood(self, edit: Edit) -> tuple[bool, ...]:
+        """A failed probe is cited even if another field made it fail. Removing the probe would hide that."""
+        paths = (each.path for each in self.inputs.cited if each.address == edit[:3])
+        is_cited = any(value_at(edit.before, path) != value_at(edit.after, path) for path in paths if path)
+        removes_probe = all("Probe." in path and new is None for path, (_, new) in edit.fields.items())
+        return not removes_probe, is_cited, not all(map(SELDOM_HARMFUL.search, edit.fields))
 
     def _change_sets(self) -> Iterator[Sequence[Change]]:
         """Reverting everything can fail, because an earlier change may have been a repair."""
@@ -167,37 +209,37 @@ class _Search:
         yield from combinations(changes, 1)
         yield from combinations(changes, 2)
 
-    def _minimize(self, changes: Sequence[Change], found: Attempt) -> Steps:
-        """Leave out ever smaller groups, the least likely first. A set that may revert harmless changes is no fix."""
-        size = len(changes)
-        while size > 1:
+    def _minimize(self, items: Sequence[T], revert: Callable[[list[T]], Steps]) -> Generator[Progress, None, list[T]]:
+        """Leave out ever smaller groups, the last first."""
+        size = len(items)
+        while size > 1 and not self.gave_up:
             size = (size + 1) // 2
-            for start in reversed(range(0, len(changes), size)):
-                rest = [*changes[:start], *changes[start + size :]]
-                if smaller := (yield from self._revert(rest)):
-                    changes, found = rest, smaller
-        return None if self.gave_up else found
+            for start in reversed(range(0, len(items), size)):
+                rest = [*items[:start], *items[start + size :]]
+                if (yield from revert(rest)):
+                    items = rest
+        return list(items)
 
-    def _revert(self, changes: Sequence[Change]) -> Steps:
-        edits = restoring_edits(self.view.objects, changes)
+    def _revert_writes(self, changes: Sequence[Change]) -> Steps:
+        return self._revert(restoring_edits(self.view.objects, changes))
+
+    def _revert(self, fields: Sequence[Edit]) -> Steps:
+        edits = merged(fields)
         if not edits or any(stops_workload(each.resource, each.before, each.after) for each in edits):
             return None
         return (yield from self._try(edits, [])) or (yield from self._try(edits, self.inputs.callers))
 
-    def _propose(self) -> Steps:
+    def _propose(self, accepts: Callable[[Edit], bool] = bool) -> Steps:
         """An edit can reveal the next mistake. Each try starts from the original state, with all edits so far."""
-        edits: dict[tuple[str, str, str], Edit] = {}
+        edits: list[Edit] = []
         proposal = self.inputs.proposal
         for _ in range(max(PROPOSALS_MAX, len(self.inputs.subjects))):  # several workloads can share a mistake
-            if proposal is None:
+            original = self.view.objects.get(*proposal[:3]) if proposal else None  # only the copy may have it
+            if not (proposal and original and accepts(proposal)):
                 break
-            original = self.view.objects.get(*proposal[:3])
-            edit = edits.get(proposal[:3]) or Edit(*proposal[:3], original, original)
-            if proposal.before and not edit.after:  # only the copy has this object
-                break
-            edits[proposal[:3]] = edit._replace(after=reverted(proposal.after, proposal.before, edit.after))
-            found = yield from self._try(list(edits.values()), [])
-            if found or not (attempt := self._attempt_with(list(edits.values()), [])):
+            edits = merged([*edits, Edit(*proposal[:3], original, original), proposal])
+            found = yield from self._try(edits, [])
+            if found or not (attempt := self._attempt_with(edits, [])):
                 return found
             subjects = self.inputs.subjects | {each.subject for each in attempt.result.problems}
             proposal = propose_edit(view_of(attempt.copy), sorted(subjects))

@@ -3,6 +3,7 @@
 from core.kubernetes.apiserver.tables.columns import at
 from core.lib.apimachinery.validation.configuration import TOKEN_TYPE
 from core.lib.kube.objects import Obj, annotations_of
+from core.lib.kube.pods import template_of
 from core.lib.kube.wellknown import LAST_APPLIED
 from core.terminal.kubectl.describers.volumes import SOURCES
 
@@ -12,7 +13,7 @@ UNDESCRIBED_FIELDS = {"dataSource", "scopes", "overhead"}  # of a spec
 def is_approximated(obj: Obj) -> bool:
     """Return whether the description of a built-in object can differ from kubectl's."""
     spec = obj.get("spec") or {}
-    pod_spec = at(spec, "jobTemplate", "spec", "template", "spec") or at(spec, "template", "spec") or spec
+    pod_spec = template_of(obj)["spec"]
     annotations = [value for key, value in annotations_of(obj).items() if key != LAST_APPLIED]
     return (
         _has_random_order(obj)

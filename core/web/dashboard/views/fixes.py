@@ -58,7 +58,7 @@ def find(request: HtmxHttpRequest, name: str) -> HttpResponse:
                 result = value
     finally:
         positions.publish(0, positions.ATTEMPT)
-    context: dict[str, object] = {"cluster": view.cluster, "result": result, "fix": result.fix}
+    context = {"cluster": view.cluster, "result": result, "fix": result.fix, "token": "", "undo": ""}
     if (fix := result.fix) is None:
         context["mismatches"] = [mismatch_fields(view, each) for each in story_of(view, incident).mismatches]
     elif fix.operations:

@@ -79,6 +79,7 @@ BINDING = "create rolebinding read --serviceaccount=default:default --clusterrol
 
 CASES = {
     "image": ([BAD_IMAGE, "set env deploy/web COLOR=blue"], [WEB]),
+    "port": (["""patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'"""], ["Change Service web"]),
     "latent": (LATENT, RESTORED_CONFIG),
     "delayed": (WRONG_PORT, RESTORED_CONFIG),
     "corrected": ([*WRONG_PORT, 30, config(CONFIG)], ["Restart Deployment web"]),

@@ -17,7 +17,7 @@ from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import workload_of
-from core.lib.kube.services import selector_of
+from core.lib.kube.services import selects
 from core.lib.kube.wellknown import NAMESPACE_NAME
 
 HOST = re.compile(r"([\w-]+)(?:\.([\w-]+)(\.svc(?:\.cluster\.local)?)?)?")
@@ -30,8 +30,8 @@ def near_host(inputs: Inputs, call: FailedCall, caller: Obj) -> Iterator[Proposa
         return
     written, home = host[1], host[2] or key_of(caller).namespace
     for service in () if inputs.get("services", home, written) else user_objects(inputs, "services"):
-        (namespace, name), labels = key_of(service), selector_of(service)
-        if labels and caller in inputs.selected(namespace, {"matchLabels": labels}):
+        namespace, name = key_of(service)
+        if selects(service, caller):
             continue
         if name == written:
             yield from _replace_host(inputs, caller, call.target, f"{name}.{namespace}{host[3] or ''}")

@@ -1,4 +1,4 @@
-"""The rules for a container's image, requests and probes."""
+"""The rules for a container's image, resources and probes, and for its Deployment."""
 
 import re
 from collections.abc import Iterator
@@ -9,21 +9,28 @@ from core.analysis.incidents.fixes.proposals.model import Proposal, fields_in, v
 from core.analysis.incidents.fixes.proposals.similarity import is_near, is_typo
 from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PODS, Inputs, PodSource, started_at
-from core.analysis.references.model import Field, Path, Reference, State
+from core.analysis.references.model import Address, Field, Path, Reference, State
+from core.analysis.resilience.advice.remedies import REMEDIES
+from core.analysis.resilience.advice.workloads import Workload
+from core.analysis.why.saturation import ONE_CORE, last_overloaded
+from core.analysis.why.slow_service import AUTOSCALERS
 from core.kubernetes.kubelet.prober import port_of
 from core.kubernetes.runtime.catalog import catalog_entry, read_catalog, repository_of
 from core.kubernetes.runtime.images import ERR_IMAGE_PULL, INVALID_IMAGE_NAME, PullError, pull, resolve
 from core.kubernetes.runtime.references import BadReference, parse_reference
 from core.lib.kube.events import about
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Obj, clone, is_true
 from core.lib.kube.pods import container_statuses
 from core.lib.kube.quantities import parse, write_like
+from core.lib.kube.storage import CLAIMS
 from core.lib.kube.unknown_images import unknown_containers
 from core.linux.kernel.task import ANY_ADDRESS
 
 PULL_FAILURES = (ERR_IMAGE_PULL, INVALID_IMAGE_NAME, "ImagePullBackOff")
 UNITS = {"cpu": ("1", "1m", 100), "memory": ("1Gi", "1Mi", 128)}
 """For each resource: the size of the unit that was written, the next smaller unit, and the least amount of that."""
+ROLLOUT_REMEDIES = ("stop-first", "recreate")
+RELATED = ("services", "configmaps", CLAIMS, AUTOSCALERS)  # what a remedy reads
 LOCATION = re.compile(r"\blocation\s+(?:=\s*)?(/[\w./-]+)")
 
 
@@ -72,6 +79,37 @@ def smaller_request(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
             amount = int(written / parse(size))
             amount = amount if least < amount <= 1024 else least
             yield Proposal(source.address, {source.path: write_like(amount * parse(unit), unit)})
+
+
+def memory_unit(inputs: Inputs, source: Field) -> Iterator[Proposal]:
+    """Read a memory limit such as `300m` or `300` as mebibytes."""
+    path = (*source.path, "resources", "limits", "memory")
+    if amount := re.fullmatch(r"(\d{2,4})m?", value_at(inputs.get(*source.address), path) or ""):
+        yield Proposal(source.address, {path: f"{amount[1]}Mi"})
+
+
+def cpu_request(inputs: Inputs, pod: PodSource) -> Iterator[Proposal]:
+    """Request the CPU that a server may use, if that is enough for its load but its neighbors leave it less."""
+    container, *sidecars = pod.pod["spec"]["containers"]
+    if not sidecars and (server := last_overloaded(inputs.view, [pod.pod])):
+        usage, resources = server.usage, container["resources"]
+        if usage.cpu_available < usage.cpu_demand <= (usage.cpu_limit or ONE_CORE):
+            requests = resources.get("requests", {}) | {"cpu": resources.get("limits", {}).get("cpu", "1")}
+            yield Proposal(pod.root.address, {("spec", "containers", 0, "resources", "requests"): requests})
+
+
+def remedy(inputs: Inputs, address: Address) -> Iterator[Proposal]:
+    """Apply a remedy of the resilience report to a Deployment that is overloaded, or has no room for its rollout."""
+    deployment = inputs.get(*address) or {}
+    pods, status = inputs.selected(address[1], value_at(deployment, ("spec", "selector"))), deployment.get("status", {})
+    is_blocked = is_true(deployment, "ReplicaFailure") or not all(pod["status"].get("podIP") for pod in pods)
+    is_stuck = is_blocked and status.get("replicas", 0) > status.get("updatedReplicas", 0)
+    keys = ROLLOUT_REMEDIES if is_stuck else ("replicas",)
+    for key in keys if is_stuck or last_overloaded(inputs.view, pods) else ():
+        objects = [clone(obj) for resource in RELATED for obj in inputs.all(resource, address[1])]
+        REMEDIES[key].apply(workload := Workload(clone(deployment), objects))
+        if workload.obj != deployment:
+            yield Proposal(address, {("spec",): workload.spec}, key)
 
 
 def probe_port(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:

@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from core.analysis.incidents.fixes.model import Edit
-from core.analysis.references.inputs import PODS, Inputs, template_of
-from core.analysis.references.model import Address, Path
+from core.analysis.references.inputs import Inputs
+from core.analysis.references.model import Address, Field, Path
+from core.analysis.why.mismatches import editable_field
 from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.lib.kube.objects import Obj, clone, controller_of, key_of, labels_of
-from core.lib.kube.resources import WORKLOADS
 
 SYSTEM_OBJECTS = {("services", "kubernetes"), ("serviceaccounts", "default"), ("configmaps", ROOT_CA)}
 
@@ -19,32 +19,23 @@ class Proposal(NamedTuple):
 
     address: Address
     values: dict[Path, Any]
+    remedy: str = ""
 
 
 def edit_of(inputs: Inputs, proposal: Proposal) -> Edit | None:
     """Return the edit of an object or of a Pod's workload, or None if the workload does not have the Pod's values."""
     address = owner_of(inputs, proposal.address)
     source, before = inputs.get(*proposal.address), inputs.get(*address)
-    is_template = proposal.address[0] == PODS and address[0] in WORKLOADS
-    if source is None or before is None or not (is_template or address == proposal.address):
-        return None
-    after = clone(before)
-    root = value_at(after, template_of(address[0], before).root.path) if is_template else after
-    for path, value in proposal.values.items():
-        parent = _counterpart(source, root, path[:-1]) if is_template else value_at(root, path[:-1])
-        if parent is None or value_at(parent, path[-1:]) != value_at(source, path):
+    after = before and clone(before)
+    for written, value in proposal.values.items():
+        field = editable_field(inputs.view, Field(*proposal.address, written))
+        path, parent = field.path, value_at(after, field.path[:-1])
+        if field.address != address or parent is None or value_at(after, path) != value_at(source, written):
             return None
         parent[path[-1]] = value
-    return Edit(*address, before, after) if after != before else None
-
-
-def _counterpart(pod: Any, template: Any, path: Path) -> Any:
-    """Controllers and admission add entries to a Pod's lists, so an entry with a name can have another index."""
-    for step in path:
-        pod, entries, template = pod[step], template or (), value_at(template, (step,))
-        if isinstance(step, int) and "name" in pod and pod != template:
-            template = next((each for each in entries if each.get("name") == pod["name"]), None)
-    return template
+        if value is None:
+            del parent[path[-1]]
+    return Edit(*address, before, after, proposal.remedy) if after != before else None
 
 
 def owner_of(inputs: Inputs, address: Address) -> Address:

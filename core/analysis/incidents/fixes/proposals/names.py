@@ -19,6 +19,8 @@ POD_FIELDS = FIELDS | {
     "serviceAccount": "serviceaccounts",
 }
 NAME_FIELDS = ("name", "secretName", "claimName", "volumeName", "serviceAccountName", "serviceAccount")
+OTHER_KIND = {"configMapRef": "secretRef", "configMapKeyRef": "secretKeyRef", "configMap": "secret"}
+OTHER_KIND |= {new: old for old, new in OTHER_KIND.items()}
 INDIRECT = (Kind.VARIABLE, Kind.MOUNT, Kind.CLAIM)  # whose source has a name of its own
 
 
@@ -35,6 +37,18 @@ def near_object(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
         is_similar = is_typo if name in names.values() else is_near
         if is_similar(missing.name, name) and name not in taken:
             yield Proposal(reference.source.address, {path: name for path in names if names[path] == missing.name})
+
+
+def other_kind(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Read the Secret that has the name of a missing ConfigMap, or the reverse."""
+    source, missing, values = inputs.get(*reference.source.address), reference.missing, dict[Path, object]()
+    for (*holder, field, key), name in _names(inputs, reference, missing.resource).items() if missing else ():
+        other = OTHER_KIND.get(str(field))
+        if other and missing and name == missing.name and inputs.get(FIELDS[other], missing.namespace, name):
+            entry = dict(value_at(source, (*holder, field)))
+            entry["secretName" if other == "secret" and "sources" not in holder else "name"] = entry.pop(key)
+            values |= {(*holder, field): None, (*holder, other): entry}
+    yield Proposal(reference.source.address, values)
 
 
 def near_key(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:

@@ -15,7 +15,7 @@ from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
 from core.lib.kube.pods import is_finished, workload_of
 from core.lib.kube.resources import WORKLOADS
-from core.lib.kube.services import selector_of
+from core.lib.kube.services import selector_of, selects
 
 
 def selector(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
@@ -30,14 +30,9 @@ def selector(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
     unserved = _unserved(inputs, service)
     if len(unserved) == 1 and near.isdisjoint(unserved):
         (pod,) = unserved.values()
-        empty = (
-            each
-            for each in inputs.all("services", source.namespace)
-            if selector_of(each) and not _selected(inputs, each)
-        )
-        if sum(_listens(inputs, pod, each) for each in empty) == 1 and (
-            labels := exclusive_labels(inputs, pod, written)
-        ):
+        services = filter(selector_of, inputs.all("services", source.namespace))
+        rivals = [each for each in services if not _selected(inputs, each) and _listens(inputs, pod, each)]
+        if len(rivals) == 1 and (labels := exclusive_labels(inputs, pod, written)):
             yield Proposal(source.address, {SELECTOR: labels})
 
 
@@ -97,12 +92,11 @@ def _listens(inputs: Inputs, pod: Obj, service: Obj) -> bool:
 
 
 def _is_served(inputs: Inputs, pod: Obj) -> bool:
-    return any(pod in _selected(inputs, each) for each in inputs.all("services", key_of(pod).namespace))
+    return any(selects(each, pod) for each in inputs.all("services", key_of(pod).namespace))
 
 
 def _selected(inputs: Inputs, service: Obj) -> list[Obj]:
-    labels = selector_of(service)
-    return inputs.selected(key_of(service).namespace, {"matchLabels": labels}) if labels else []
+    return [pod for pod in inputs.all(PODS, key_of(service).namespace) if selects(service, pod)]
 
 
 def _pods(inputs: Inputs, namespace: str) -> list[Obj]:

@@ -23,8 +23,8 @@ RULES: dict[str, tuple[Callable[[Inputs, Reference], Iterable[Proposal]], ...]] 
     Kind.CLAIM: (names.near_object,),
     Kind.NODE_AFFINITY: (names.node_label,),
     Kind.REQUEST: (containers.smaller_request,),
-    Kind.MOUNT: (names.near_object, names.near_key),
-    Kind.VARIABLE: (names.near_object, names.near_key),
+    Kind.MOUNT: (names.other_kind, names.near_object, names.near_key),
+    Kind.VARIABLE: (names.other_kind, names.near_object, names.near_key),
     Kind.PROBE: (containers.probe_port, containers.probe_path),
     Kind.SELECTOR: (services.selector,),
     Kind.TARGET_PORT: (services.only_listener,),
@@ -65,7 +65,8 @@ def _alternatives(inputs: Inputs, subjects: Iterable[str]) -> Iterator[Iterable[
         if owner_of(inputs, pod.root.address) in scope
     }
     for pod in pods.values():
-        yield from (containers.near_image(inputs, pod.field(path)) for path, _ in pod.containers())
+        for correct in (containers.near_image, containers.memory_unit):
+            yield from (correct(inputs, pod.field(path)) for path, _ in pod.containers())
     for reference in references:
         if reference.is_problem or reference.kind == Kind.PROBE:
             yield from (rule(inputs, reference) for rule in RULES.get(reference.kind, ()))
@@ -73,6 +74,8 @@ def _alternatives(inputs: Inputs, subjects: Iterable[str]) -> Iterator[Iterable[
         caller = inputs.get(PODS, *call.client.split("/")) if call.client else None
         if caller and call.cause in CALL_RULES and (call.client in pods or call.pod in pods):
             yield CALL_RULES[call.cause](inputs, call, caller)
+    yield from (containers.cpu_request(inputs, pod) for pod in pods.values())
+    yield from (containers.remedy(inputs, each) for each in sorted(scope) if each[0] == "deployments.apps")
 
 
 def _scope(inputs: Inputs, subjects: Iterable[str], references: Iterable[Reference]) -> set[Address]:
