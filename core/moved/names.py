@@ -52,7 +52,7 @@ RENAMED = {
         "FaultRecords.bill": "report",
         "FaultRecords.programme": "experiment",
     },
-    "analysis.resilience.advice.workloads": {"Workload.has_exclusive_volume": "exclusive_volumes"},
+    "analysis.references.workloads": {"Workload.has_exclusive_volume": "exclusive_volumes"},
     "analysis.resilience.cli.text": {"below_table": "report_lines"},
     "analysis.why.answer": {"Proof": "Evidence", "Clause.proof": "evidence"},
     "analysis.why.autoscaler": {"IDLE": "NOT_SCALING", "AT_ITS_MOST": "AT_MAXIMUM", "HELD": "STABILIZING"},

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.analysis.resilience.stores import is_idle, store_of
+from core.analysis.references.stores import is_idle, store_of
 
 CLAIM = {"mount": "/data", "source": "persistentVolumeClaim"}
 

@@ -6,8 +6,8 @@ from collections.abc import Collection, Sequence
 from core.analysis.incidents.fixes.calls import Call
 from core.analysis.incidents.fixes.kubectl import command_of
 from core.analysis.incidents.fixes.model import Edit, Fix, ObjectDiff, Operation, Verb
+from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.incidents.fixes.verification import Outcome, Result
-from core.analysis.resilience.advice.remedies import REMEDIES
 from core.analysis.why.formatting import short_list
 from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Key

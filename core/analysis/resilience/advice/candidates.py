@@ -3,8 +3,8 @@
 from collections.abc import Collection, Sequence
 from typing import Any, NamedTuple
 
-from core.analysis.resilience.advice.remedies import REMEDIES
-from core.analysis.resilience.advice.workloads import KINDS, namespace_of, workloads_of
+from core.analysis.incidents.fixes.remedies import REMEDIES
+from core.analysis.references.workloads import KINDS, namespace_of, workloads_of
 from core.lib.kube.objects import Obj, clone
 
 

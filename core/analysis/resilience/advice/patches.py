@@ -11,9 +11,9 @@ from difflib import unified_diff
 from itertools import zip_longest
 from typing import Any, NamedTuple
 
+from core.analysis.references.workloads import namespace_of
 from core.analysis.resilience.advice.candidates import Change
 from core.analysis.resilience.advice.rewriting import CannotRewrite, SourceDocument, spliced
-from core.analysis.resilience.advice.workloads import namespace_of
 from core.analysis.resilience.manifests import STDIN, BadInput, Document, Manifests, read_files
 from core.lib.kube.go.yaml import dump
 from core.lib.kube.grouping import group_by

@@ -3,10 +3,10 @@
 from collections.abc import Generator, Sequence
 from dataclasses import dataclass, replace
 
+from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.resilience.advice.candidates import Candidate, Change, candidate_for
 from core.analysis.resilience.advice.patches import PatchText, patch_of, with_changes
 from core.analysis.resilience.advice.ranking import is_better, is_worse, worst
-from core.analysis.resilience.advice.remedies import REMEDIES
 from core.analysis.resilience.baseline import Baseline, deploy, from_checkpoint
 from core.analysis.resilience.findings.attribution import Diagnosis
 from core.analysis.resilience.findings.failures import Failure, failures_in

@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.hosts import host_references
 from core.analysis.references.inputs import Inputs
+from core.analysis.references.stores import store_of
 from core.analysis.resilience.baseline.images import stand_ins_of
 from core.analysis.resilience.baseline.plan import Plan, template_of
 from core.analysis.resilience.manifests.model import Document
 from core.analysis.resilience.measuring.application import RESOURCES
-from core.analysis.resilience.stores import store_of
 from core.analysis.why.mismatches import path_text
 from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.pods import workload_of

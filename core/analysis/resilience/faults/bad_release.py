@@ -3,10 +3,11 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
+from core.analysis.references.workloads import is_auxiliary
 from core.analysis.resilience.faults.fault import Fault, about_images
 from core.analysis.resilience.faults.rollout import release
 from core.analysis.resilience.measuring.application import Application, Target, label_of
-from core.analysis.resilience.measuring.safeguards import always_passes, is_auxiliary
+from core.analysis.resilience.measuring.safeguards import always_passes
 from core.kubernetes.runtime.annotations import ANNOTATION
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import template_of

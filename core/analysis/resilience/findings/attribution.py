@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from core.analysis.resilience.advice.workloads import Workload, workloads_of
+from core.analysis.references.workloads import Workload, workloads_of
 from core.analysis.resilience.findings.failures import Failure, failures_in
 from core.analysis.resilience.findings.fields import Field
 from core.analysis.resilience.findings.sentences import EVENTS, cost_of

@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from core.analysis.resilience.advice.workloads import Workload
+from core.analysis.references.workloads import Workload
 from core.analysis.resilience.measuring.safeguards import always_passes, ignores_readiness
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import HOSTNAME

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import NamedTuple
 
-from core.analysis.resilience.advice.workloads import Workload
+from core.analysis.references.workloads import Workload
 from core.analysis.resilience.findings import fields
 from core.analysis.resilience.findings.failures import DRAINS, LOSSES, RELEASES, Failure
 from core.analysis.resilience.results import Impact

@@ -4,8 +4,8 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from core.analysis.references.stores import Store
 from core.analysis.resilience.results import Experiment
-from core.analysis.resilience.stores import Store
 from core.kubernetes.controllers.workloads.ordinals import POD_NAME_LABEL
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import workload_of

@@ -9,7 +9,6 @@ from core.kubernetes.controllers.workloads.ordinals import POD_NAME_LABEL
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import serving_containers
 
-AUXILIARY = re.compile("metrics|exporter|reload")
 ALWAYS_PASSES = re.compile(r"(?:\S*sh -\w*c )?(?:\S*/)?(?:true|ls|exit 0|echo\b[^|;&>]*)\s*")
 SLEEPS = re.compile(rf"(?:\S*sh -\w*c )?(?:\S*/)?sleep [\d.]+s?\s*|{ALWAYS_PASSES.pattern}")
 
@@ -38,12 +37,6 @@ def ignores_readiness(service: Obj) -> bool:
 def always_passes(probe: Obj) -> bool:
     """Return whether a probe runs a command such as `true`."""
     return bool(ALWAYS_PASSES.fullmatch(" ".join((probe.get("exec") or {}).get("command") or ())))
-
-
-def is_auxiliary(sidecar: Obj) -> bool:
-    """Return whether a sidecar only exports metrics or reloads configuration, so that no request needs it."""
-    ports = [port.get("name") or "" for port in sidecar.get("ports") or ()]
-    return bool(AUXILIARY.search(sidecar["name"]) or (ports and all(map(AUXILIARY.search, ports))))
 
 
 def has_pre_stop(service: Obj, pod: Obj) -> bool:

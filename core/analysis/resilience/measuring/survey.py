@@ -5,13 +5,13 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.stores import NOT_DATA, is_idle, store_of
 from core.analysis.resilience.baseline.images import REGISTRY
 from core.analysis.resilience.measuring.application import RESOURCES, Application, background_services, name_of
 from core.analysis.resilience.measuring.availability import Sample, sandboxes_of
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.requests import RequestCounter
 from core.analysis.resilience.results import FIRST_BASELINE, Options
-from core.analysis.resilience.stores import NOT_DATA, is_idle, store_of
 from core.kubernetes.runtime.references import DOCKER_HUB
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, is_deleting, key_of

@@ -8,8 +8,8 @@ import subprocess
 import pytest
 import yaml
 
+from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.resilience.advice.patches import patch_of, with_changes
-from core.analysis.resilience.advice.remedies import REMEDIES
 from core.analysis.resilience.manifests import read_files
 from core.analysis.resilience.redaction import Redactor
 from core.lib.apimachinery.patches import strategic

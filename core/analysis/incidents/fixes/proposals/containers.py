@@ -7,11 +7,11 @@ from decimal import Decimal
 
 from core.analysis.incidents.fixes.proposals.model import Proposal, fields_in, value_at
 from core.analysis.incidents.fixes.proposals.similarity import is_near, is_typo
+from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PODS, Inputs, PodSource, started_at
 from core.analysis.references.model import Address, Field, Path, Reference, State
-from core.analysis.resilience.advice.remedies import REMEDIES
-from core.analysis.resilience.advice.workloads import Workload
+from core.analysis.references.workloads import Workload
 from core.analysis.why.saturation import ONE_CORE, last_overloaded
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.kubernetes.kubelet.prober import port_of

@@ -2,8 +2,8 @@
 
 import yaml
 
+from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.resilience.advice.candidates import candidate_for
-from core.analysis.resilience.advice.remedies import REMEDIES
 from core.analysis.resilience.manifests import Document
 from tests.support.machine import ROOT
 

@@ -1,21 +1,19 @@
-"""What a finding must know of a workload: its related objects, and whether two of its Pods can run at once. Pure."""
+"""What a remedy must know of a workload: its related objects, and whether two of its Pods can run at once. Pure."""
 
 import re
 from dataclasses import dataclass
 from typing import Any
 
-from core.analysis.resilience.manifests import Document
-from core.analysis.resilience.measuring.application import RESOURCES
-from core.analysis.resilience.measuring.safeguards import is_auxiliary
-from core.analysis.resilience.stores import CLIENT, EMBEDDED_DATABASE, STATELESS_VOLUMES, Store, settings_of, store_of
+from core.analysis.references.stores import CLIENT, EMBEDDED_DATABASE, STATELESS_VOLUMES, Store, settings_of, store_of
 from core.kubernetes.controllers.workloads.replicas import scaled
-from core.lib.kube.objects import Obj, labels_of
+from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import template_of
 from core.lib.kube.selectors import matches
 from core.lib.kube.services import selects_labels
 from core.terminal.kubectl.cli.kustomize.items import maps_at
 
 KINDS = ("Deployment", "StatefulSet", "DaemonSet")
+LONG_RUNNING = (*KINDS, "ReplicaSet", "ReplicationController", "Pod")
 SHARED_ACCESS = {"ReadWriteMany", "ReadOnlyMany"}
 
 # The simulation does not notice that two such servers hold different data, so a trial cannot rule them out.
@@ -27,6 +25,7 @@ DATA_STORE_NAME = re.compile(
 )
 DATA_STORE_PORTS = {1433, 1521, 1883, 2181, 2379, 3306, 4222, 5432, 5672, 6379, 9042, 9092, 9200, 11211, 27017}
 REPLICATION = re.compile(r"repl|slave|sentinel|cluster(?!\.local|-?ip)|wsrep|patroni|storage\W", re.I)
+AUXILIARY = re.compile("metrics|exporter|reload")
 SINGLETON = re.compile(r"\b(?:beat|controller|cron|operator|scheduler)\b")
 DATA_DIRECTORY = re.compile(r"/(?:data|db|uploads)(?:/|$)|^/var/lib/(?!nginx)")
 
@@ -153,13 +152,12 @@ class Workload:
 
     def budgets(self) -> list[Obj]:
         """Return the PodDisruptionBudgets that select its Pods."""
-        return [
-            obj for obj in self.neighbors("PodDisruptionBudget") if matches(obj["spec"].get("selector"), self._labels())
-        ]
+        labels = labels_of(template_of(self.obj))
+        return [obj for obj in self.neighbors("PodDisruptionBudget") if matches(obj["spec"].get("selector"), labels)]
 
     def services(self) -> list[Obj]:
         """Return the Services that select its Pods."""
-        return [obj for obj in self.neighbors("Service") if selects_labels(obj, self._labels())]
+        return [obj for obj in self.neighbors("Service") if selects_labels(obj, labels_of(template_of(self.obj)))]
 
     def servers(self) -> list[tuple[Obj, int | str]]:
         """Return each container to which a Service forwards TCP, with the first such port."""
@@ -214,8 +212,11 @@ class Workload:
         ports = (port for service in self.services() for port in service["spec"].get("ports") or ())
         return [port.get("targetPort") or port["port"] for port in ports if port.get("protocol") in (None, "TCP")]
 
-    def _labels(self) -> Any:
-        return labels_of(template_of(self.obj))
+
+def is_auxiliary(sidecar: Obj) -> bool:
+    """Return whether a sidecar only exports metrics or reloads configuration, so that no request needs it."""
+    ports = [port.get("name") or "" for port in sidecar.get("ports") or ()]
+    return bool(AUXILIARY.search(sidecar["name"]) or (ports and all(map(AUXILIARY.search, ports))))
 
 
 def namespace_of(obj: Obj) -> str:
@@ -225,5 +226,9 @@ def namespace_of(obj: Obj) -> str:
 
 def workloads_of(objects: list[Obj]) -> dict[str, Workload]:
     """Return the workloads by `Kind/namespace/name`."""
-    found = (obj for obj in objects if obj["kind"] in RESOURCES and obj["apiVersion"] in ("v1", "apps/v1"))
-    return {Document(obj).key: Workload(obj, objects) for obj in found if obj.get("spec")}
+    found = (obj for obj in objects if obj["kind"] in LONG_RUNNING and obj["apiVersion"] in ("v1", "apps/v1"))
+    return {
+        f"{obj['kind']}/{namespace_of(obj)}/{key_of(obj).name}": Workload(obj, objects)
+        for obj in found
+        if obj.get("spec")
+    }

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-from core.analysis.resilience.advice.workloads import Workload
+from core.analysis.references.workloads import Workload
 from core.lib.kube.objects import Obj, clone
 from core.lib.kube.wellknown import HOSTNAME, ZONE
 from core.lib.language import noted
