@@ -5,7 +5,7 @@ import pytest
 from core.analysis.incidents.fixes.client import find_fix_inline
 from core.analysis.incidents.grouping import incidents
 from tests.support.analysis.incidents.fix_cases import play
-from tests.support.analysis.incidents.manifests import service, workload
+from tests.support.analysis.incidents.manifests import client, service, workload
 from tests.support.linux.kernel.load.shop import fault
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
@@ -17,6 +17,7 @@ TERM = "{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app:
 APART = f"affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: [{TERM}]}}}}"
 READS_KEY = "{name: A, valueFrom: {secretKeyRef: {name: login, key: password}}}"
 LOGIN = "create secret generic login --from-literal=password=sesame"
+HEADLESS = "create service clusterip db --clusterip=None --tcp=80"
 PROBE = "readinessProbe: {tcpSocket: {port: 80}}"
 
 CORRECTIONS = {
@@ -25,6 +26,10 @@ CORRECTIONS = {
     "kind": (
         [LOGIN, workload(container="envFrom: [{configMapRef: {name: login}}]")],
         {"envFrom[0].configMapRef.name": None, "envFrom[0].secretRef.name": "login"},
+    ),
+    "service-name": (
+        [workload("db", kind="StatefulSet", spec="serviceName: other"), HEADLESS, client("db-0.db")],
+        {"spec.serviceName": "db"},
     ),
     "anti-affinity": (
         [workload("db", pod=APART, spec="replicas: 2"), 60, "set image deploy/db main=nginx:1.28"],

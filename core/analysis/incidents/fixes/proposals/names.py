@@ -100,8 +100,15 @@ def controller_class(inputs: Inputs, reference: Reference) -> Iterator[Proposal]
     names = [name for name in (*assumed, *(key_of(each).name for each in classes)) if is_near(source.value, name)]
     if not names and len(classes) == 1 and annotations_of(classes[0]).get(IS_DEFAULT) == "true":
         names = [key_of(classes[0]).name]
-    if value_at(inputs.get(*source.address), source.path):  # the class can also come from an annotation
+    if not source.value:
+        yield from found_object(inputs, reference)
+    elif value_at(inputs.get(*source.address), source.path):  # the class can also come from an annotation
         yield from (Proposal(source.address, {source.path: name}) for name in names)
+
+
+def found_object(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Name the object that the reference has found instead."""
+    return (Proposal(reference.source.address, {reference.source.path: each.name}) for each in reference.found)
 
 
 def node_label(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 
+from core.analysis.incidents.explanations import steps_of
 from core.analysis.incidents.fixes.model import Edit
 from core.analysis.incidents.fixes.proposals import calls, containers, names, services
 from core.analysis.incidents.fixes.proposals.model import Proposal, edit_of, owner_of
@@ -26,6 +27,7 @@ RULES: dict[str, tuple[Callable[[Inputs, Reference], Iterable[Proposal]], ...]] 
     Kind.MOUNT: (names.other_kind, names.near_object, names.near_key),
     Kind.VARIABLE: (names.other_kind, names.near_object, names.near_key),
     Kind.PROBE: (containers.probe_port, containers.probe_path),
+    Kind.SERVICE_NAME: (names.found_object,),
     Kind.SELECTOR: (services.selector,),
     Kind.TARGET_PORT: (services.only_listener,),
     Kind.CLASS: (names.controller_class,),
@@ -79,9 +81,11 @@ def _alternatives(inputs: Inputs, subjects: Iterable[str]) -> Iterator[Iterable[
 
 
 def _scope(inputs: Inputs, subjects: Iterable[str], references: Iterable[Reference]) -> set[Address]:
-    """Return the subjects and what they depend on. A workload stands for its Pods."""
+    """Return the subjects, the objects to correct and what they depend on. A workload stands for its Pods."""
     added = set()
     for subject in subjects:
+        clauses = (each for _, answer in steps_of(inputs.view, subject) for each in answer.clauses)
+        added |= {each.mismatch.field.address for each in clauses if each.mismatch}
         with suppress(UnknownSubject):
             if (examined := subject_at(inputs.view, subject)).obj:
                 added.add(owner_of(inputs, Field.of(examined.kind, examined.obj).address))
