@@ -82,8 +82,12 @@ def _targets(reference: Reference) -> Iterator[Field]:
         yield from (each._replace(path=("data", reference.desired)) for each in reference.found[:1])
     elif reference.kind == Kind.BACKEND:
         yield from (each._replace(path=("spec", "ports")) for each in reference.found[:1])
-    elif reference.kind in (Kind.TARGET_PORT, Kind.PROBE):
-        yield from reference.found[:1]
+    elif reference.kind == Kind.TARGET_PORT:
+        yield reference.source._replace(path=(*reference.source.path[:-1], "protocol"))
+        for each in reference.found[:1]:
+            yield each
+            if not reference.desired.isdigit():
+                yield each._replace(path=(*each.path[:3], "ports"))
 
 
 def _of_field(view: ClusterView, clause: Clause, field: Field, obj: Obj) -> Iterator[Fields]:

@@ -42,7 +42,7 @@ def own_behavior(view: View, service: Subject, *, is_failing: bool) -> Iterator[
         yield _call_clause(view, service, request, call)
     elif is_failing and whole.status:
         text = tr("{name} itself responds with HTTP {status}; check its logs", name=name, status=whole.status)
-        yield fails(text, *_proof(request), fields=programs)
+        yield fails(text, *_proof(request), fields=[*programs, service.field_at("spec", "selector")])
     elif whole.outcome == Outcome.TIMEOUT and whole.duration < SHORT_TIMEOUT:
         time = latency_text(whole.duration / 1000)
         text = tr("The caller's timeout ended a request to {name} after {time}", name=name, time=time)

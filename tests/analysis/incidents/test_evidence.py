@@ -81,3 +81,9 @@ def test_no_step_repeats_the_title():
     inject(world, "fill etcd")
     for story in (each["story"] for each in agreed_incidents(play(world, 5))):
         assert f"{story['title']}." not in [step["text"] for step in story["steps"]]
+
+
+def test_a_named_target_port_depends_on_the_container_port():
+    right, wrong = (workload(container=f"ports: [{{name: http, containerPort: {port}}}]") for port in (80, 81))
+    world = cluster(right, service(ports="{port: 80, targetPort: http}"), 30, wrong, 45)
+    assert causes(world) == ["update Deployment web"]
