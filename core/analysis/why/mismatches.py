@@ -81,7 +81,7 @@ def with_field(
         advice += " " + tr(
             "To change volumeClaimTemplates, delete the StatefulSet and its unbound claims, and create it again."
         )
-    clause = clause._replace(fields=(*clause.fields, field))
+    clause = clause._replace(fields=tuple(dict.fromkeys((*clause.fields, field))))
     field = template or editable_field(view, field)
     text = f"{clause.text} {tr('See {field}.', field=field_text(view, field))}"
     return clause._replace(text=text, mismatch=Mismatch(field, wanted, found, reference, advice))

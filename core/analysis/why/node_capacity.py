@@ -48,7 +48,9 @@ def insufficient_resource(
         outlook = tr("Waiting will not help: no eligible node has more than {amount} allocatable", amount=total)
     advice, verdict = tr("Lower the request, or add a node that is large enough."), fails
     fields = [pod.field_at(*path) for path in request_paths(info, resource)]
-    if size >= requested:
+    if not size:
+        advice = tr("Remove the request, or add a node that offers {resource}.", resource=resource)
+    elif size >= requested:
         advice, verdict = tr("Lower the request, run fewer Pods, or add a node."), waits
         outlook = tr(
             "It would fit if other Pods left {node}, which has {amount} allocatable", node=largest, amount=total

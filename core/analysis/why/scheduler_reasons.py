@@ -21,7 +21,7 @@ from core.lib.kube.checks import Check
 from core.lib.kube.controlplane import ROLE_LABEL
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import labels_of
-from core.lib.kube.storage import VOLUMES
+from core.lib.kube.storage import CLASSES, VOLUMES
 from core.lib.language import marked, tr
 
 TAINTED = "spec.taints"
@@ -29,6 +29,7 @@ CROWDING = Rule.ANTI_AFFINITY, Rule.EXISTING_ANTI_AFFINITY, Rule.HOST_PORT, Rule
 TEXTS: dict[str, str] = {
     Rule.NODE_AFFINITY: marked("{subject} requires a node with {desired}, which rules out {nodes}"),
     Rule.VOLUME_NODE: marked("The PersistentVolume {key} requires a node with {desired}, which rules out {nodes}"),
+    Rule.CLASS_TOPOLOGY: marked("The StorageClass {key} provisions volumes only for {desired}, not on {nodes}"),
     Rule.TOPOLOGY_LABEL: marked("{subject} uses the topologyKey {desired}, but these nodes lack the label: {nodes}"),
     Rule.AFFINITY: marked("{subject} has an affinity to Pods with {desired}, but none shares its {key} with {nodes}"),
     Rule.ANTI_AFFINITY: marked(
@@ -44,6 +45,7 @@ TEXTS: dict[str, str] = {
 ADVICE: dict[str, str] = {
     Rule.NODE_AFFINITY: ADD_LABEL,
     Rule.VOLUME_NODE: marked("Recreate the volume with a node affinity that matches a node that the Pod can use."),
+    Rule.CLASS_TOPOLOGY: marked("Allow a topology that has nodes, or use another StorageClass."),
     Rule.TOPOLOGY_LABEL: ADD_LABEL,
     Rule.AFFINITY: marked("Correct the rule, or start those Pods. By default, only Pods in the same namespace count."),
     Rule.ANTI_AFFINITY: marked("Run fewer replicas, add nodes, or relax the rule and delete the Pods that have it."),
@@ -115,6 +117,8 @@ def _clause(view: View, pod: Subject, outcome: Outcome, nodes: list[str], refere
         clause = clause._replace(text=f"{clause.text} {tr('Found instead: {values}.', values=found)}")
     if check.rule == Rule.VOLUME_NODE:
         own = Field(VOLUMES, "", check.key, ("spec", "nodeAffinity"))
+    elif check.rule == Rule.CLASS_TOPOLOGY:
+        own = Field(CLASSES, "", check.key, ("allowedTopologies",))
     elif check.rule == Rule.EXISTING_ANTI_AFFINITY:
         own = fields[0]
     return with_field(view, clause, own, check.desired, found, tr(ADVICE[check.rule]), reference)

@@ -32,6 +32,7 @@ class Rule(StrEnum):
 
     NODE_AFFINITY = auto()
     VOLUME_NODE = auto()
+    CLASS_TOPOLOGY = auto()
     TOLERATION = auto()
     TOPOLOGY_LABEL = auto()
     AFFINITY = auto()

@@ -214,7 +214,20 @@ def bound(mode="ReadWriteOnce", **meta):
 
 
 ZONAL = make_volume() | {"metadata": {"name": "disk", "labels": {ZONE: "b"}}}
+ONLY_B = {"allowedTopologies": [{"matchLabelExpressions": [{"key": ZONE, "values": ["b"]}]}]}
 RULES = {
+    "class": (
+        claiming(web()),
+        [
+            make_node().zone("a").obj(),
+            make_claim(storageClassName="x"),
+            make_class("x", "WaitForFirstConsumer") | ONLY_B,
+        ],
+        "provisions volumes only for topology.kubernetes.io/zone=b",
+        "zone=a. See allowedTopologies in StorageClass x",
+        "Allow a topology that has nodes",
+    ),
+    "device": (web().asks(**{"example.com/gpu": "1"}), [NODE], "add a node that offers example.com/gpu"),
     "port": (
         web().host_port(80),
         [other().host_port(80).obj(), NODE],

@@ -137,16 +137,22 @@ class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
         return None
 
     def checks(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Iterator[Check]:
-        """Compare a rejected node with the node affinity of each volume that the Pod has, or could get elsewhere."""
+        """Compare a rejected node with the volumes that the Pod has or could get elsewhere, and with their classes."""
         needs: PodVolumes = state.data[self.name]
         if self.filter(state, pod, node) is None:
             return
-        unmatched = (each for each in needs.waiting if each["metadata"]["name"] not in needs.found.get(node.name, ()))
+        unmatched = [each for each in needs.waiting if each["metadata"]["name"] not in needs.found.get(node.name, ())]
         for volume in (*needs.volumes, *(best_match(self.handle.every(VOLUMES), each) for each in unmatched)):
             if volume and not is_reachable(volume, node.name, node.labels):
                 terms = volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"]
                 check = node_check(Rule.VOLUME_NODE, ("spec", "volumes"), terms, node.node or {})
                 yield check._replace(key=volume["metadata"]["name"])
+        for each in filter(None, (self.handle.lookup(CLASSES, "", class_of(claim)) for claim in unmatched)):
+            if not allows(each, node.labels):
+                rules = (term.get("matchLabelExpressions") or () for term in each["allowedTopologies"])
+                terms = [{"matchExpressions": [rule | {"operator": "In"} for rule in term]} for term in rules]
+                check = node_check(Rule.CLASS_TOPOLOGY, ("spec", "volumes"), terms, node.node or {})
+                yield check._replace(key=each["metadata"]["name"])
 
     def reserve(self, state: CycleState, pod: PodInfo, node: str) -> Status | None:
         """Reserve the PersistentVolumes that were matched on `node`, so that no other Pod selects them."""
