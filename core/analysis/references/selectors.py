@@ -40,13 +40,14 @@ def services(inputs: Inputs) -> Iterator[Reference]:
 
 
 def service_names(inputs: Inputs) -> Iterator[Reference]:
-    """Yield each StatefulSet's `serviceName`. It is optional, unless a headless Service selects the Pods."""
+    """Yield the `serviceName` of each StatefulSet whose Pods a headless Service selects."""
     for owner in (each for each in inputs.sources("statefulsets.apps") if each["spec"].get("serviceName")):
         source = Field.of("statefulsets.apps", owner, ("spec", "serviceName"), owner["spec"]["serviceName"])
         reference = inputs.by_name(Kind.SERVICE_NAME, source, ("services", source.namespace, source.value))
         headless = filter(is_headless, inputs.all("services", source.namespace))
         found = tuple(Field.of("services", each, (), key_of(each).name) for each in headless if selects(each, owner))
-        yield reference._replace(found=found, is_optional=not found) if reference.missing else reference
+        if found:
+            yield reference._replace(found=found) if reference.missing else reference
 
 
 def workloads(inputs: Inputs) -> Iterator[Reference]:

@@ -162,3 +162,18 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata: {name: limit}
 spec: {policyName: <admission-policy|limit|limits>, validationActions: [Deny]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: peers, namespace: kube-public}
+spec: {clusterIP: None, selector: {role: peer}}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: peer, namespace: kube-public}
+spec:
+  serviceName: <service-name|peers|pears>
+  selector: {matchLabels: {role: peer}}
+  template:
+    metadata: {labels: {role: peer}}
+    spec: {containers: [{name: peer, image: "nginx:1.27"}], tolerations: [{operator: Exists}]}
