@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from difflib import SequenceMatcher
 from typing import NamedTuple
 
+from core.lib.kube.aliases import aliases_of
 from core.lib.kube.gateways import HTTP_ROUTES
 from core.lib.kube.gateways.listeners import covers
 from core.lib.kube.gateways.specs import ROUTE, spec_field
@@ -51,8 +52,8 @@ def _rules(objects: ListedObjects, host: str, rest: str) -> Iterator[RouteRule]:
 
 
 def controllers(objects: ListedObjects, *, has_builtin: bool) -> Iterator[Proxy]:
-    """Yield the built-in controller, and one for each container of ingress-nginx."""
-    if has_builtin:
+    """Yield the built-in controller, which also stands in for a kit's, and one for each container of ingress-nginx."""
+    if has_builtin or aliases_of(objects.get).ingress:
         yield Proxy(objects)
     for container in (each for pod in objects.list_all("pods") for each in pod["spec"]["containers"]):
         if f"/{NAME}" in (words := [*(container.get("command") or ()), *(container.get("args") or ())]):
