@@ -10,11 +10,12 @@ from core.analysis.incidents.objects import OWNER_RESOURCES, pod_warn_at
 from core.analysis.incidents.pod_inputs import REPLICAS, of_program, source_of
 from core.analysis.incidents.requests import SERVICE
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.calls import pods_in
 from core.analysis.why import floods, saturation
 from core.analysis.why.answer import Answer
 from core.analysis.why.endpoints import NO_ENDPOINT
 from core.analysis.why.floods import SYSTEM
-from core.analysis.why.request_paths import pods_named, pods_of
+from core.analysis.why.request_paths import pods_of
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import Subject
 from core.analysis.why.target_port import REFUSES
@@ -65,7 +66,7 @@ def of_capacity(view: ClusterView, service: Obj) -> Iterator[Input]:
     yield Fields("nodes", "", _evicts_pods, r"^spec\.taints", Weight.INDIRECT)
     for name in _upstream(view, f"{SERVICE}{key_of(service)}"):
         kind, namespace, caller = name.split("/", 2)
-        for pod in _one_of_each(view, pods_named(view, name)):
+        for pod in _one_of_each(view, pods_in(view, name)):
             yield from of_program(view, pod)
         if kind == "Service":
             yield Faults(f"service/{namespace}/{caller}", (LOAD,), weight)

@@ -7,10 +7,11 @@ from core.analysis.incidents.grouping import Incident, Origin
 from core.analysis.incidents.problem import Source
 from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.calls import pods_in
 from core.analysis.references.model import Field
 from core.analysis.why.containers import reported
 from core.analysis.why.formatting import short_list
-from core.analysis.why.request_paths import pods_named, pods_of
+from core.analysis.why.request_paths import pods_of
 from core.journal.traffic import is_troubled
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import is_ready
@@ -37,7 +38,7 @@ def still_working(view: ClusterView, incident: Incident, fields: Iterable[Field]
 
 
 def _is_port_of_ready_pods(view: ClusterView, field: Field) -> bool:
-    pods = pods_named(view, f"{SERVICE}{field.namespace}/{field.name}") if "targetPort" in field.path else []
+    pods = pods_in(view, f"{SERVICE}{field.namespace}/{field.name}") if "targetPort" in field.path else []
     return bool(pods) and all(map(is_ready, pods))
 
 
@@ -53,7 +54,7 @@ def _healthy_services(view: ClusterView, incident: Incident) -> list[str]:
     subjects = {problem.subject for problem in incident.problems}
     called = {edge.target for edge in view.recent_traffic.edges if not edge.source.startswith(SERVICE)}
     keys = sorted(
-        target.removeprefix(SERVICE) for target in called if target.startswith(SERVICE) and pods_named(view, target)
+        target.removeprefix(SERVICE) for target in called if target.startswith(SERVICE) and pods_in(view, target)
     )
     nearby = (key for key in keys if key.partition("/")[0] in words and f"service/{key}" not in subjects)
     return [key.partition("/")[2] for key in nearby if not any(map(is_troubled, incoming(view, key)))]
@@ -62,6 +63,6 @@ def _healthy_services(view: ClusterView, incident: Incident) -> list[str]:
 def _ready_pods(view: ClusterView, incident: Incident) -> int:
     """Count the Pods of the first workload that have never failed, if others of its Pods fail."""
     first = incident.problems[0]
-    pods = pods_named(view, first.name.replace(" ", "/")) if first.source == Source.OBJECT and first.affected else []
+    pods = pods_in(view, first.name.replace(" ", "/")) if first.source == Source.OBJECT and first.affected else []
     ready = (pod for pod in pods if is_ready(pod) and f"pod/{key_of(pod)}" not in first.affected)
     return sum(not any(each.restarts for each in reported(pod)) for pod in ready)

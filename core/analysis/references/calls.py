@@ -30,6 +30,7 @@ from core.linux.network.objects import POLICIES
 ENTRIES_MAX, FAILURES_MAX = 40, 100
 OUTSIDE = Field("", "", "")
 """The source of calls from outside the cluster."""
+NO_RULE = phrase("The controller has no rule for this request, so it responds with 404.")
 LOOKUP_REASONS: dict[str, Phrase] = {
     Cause.NO_SUCH_NAME: phrase("DNS has no address for this name."),
     Cause.NO_INTERNET: phrase("The simulated cluster has no internet access."),
@@ -169,7 +170,7 @@ def _connection(view: ClusterView, call: FailedCall, broken: Reference) -> Refer
 
 def _unrouted(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
     host, slash, rest = masked_for(view, call, call.target).partition("/")
-    unnamed = broken._replace(reason=phrase("The controller has no rule for this request, so it responds with 404."))
+    unnamed = broken._replace(reason=NO_RULE)
     for ingress in view.objects.all(INGRESSES):
         for index, rule in enumerate(ingress["spec"].get("rules") or ()):
             if rule.get("host") == host:

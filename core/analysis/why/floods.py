@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
+from core.analysis.references.calls import pods_in
 from core.analysis.references.model import Field
 from core.analysis.why import restarting, saturation
 from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, holds
 from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.containers import reported
-from core.analysis.why.request_paths import pods_named
 from core.analysis.why.saturation import Server
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom
@@ -85,7 +85,7 @@ def dns_symptoms(view: View) -> list[Clause]:
 def servers_of(view: View, service: str) -> list[Obj]:
     """Return the Pods behind `DNS` or `API`."""
     if service == DNS:
-        return pods_named(view, _target(DNS))
+        return pods_in(view, _target(DNS))
     return [
         pod for pod in view.objects.all("pods", SYSTEM) if labels_of(pod).get("component") == STATIC_PODS[APISERVER]
     ]
@@ -146,7 +146,7 @@ def _senders(view: View, service: str) -> Iterator[Clause]:
 
 
 def _search_list(view: View) -> Iterator[Clause]:
-    for pod in (pod for client in main_clients(view, DNS)[:1] for pod in pods_named(view, client.source)[:1]):
+    for pod in (pod for client in main_clients(view, DNS)[:1] for pod in pods_in(view, client.source)[:1]):
         options = (pod["spec"].get("dnsConfig") or {}).get("options") or ()
         ndots = next((each.get("value") for each in options if each.get("name") == "ndots"), NDOTS)
         text = tr(

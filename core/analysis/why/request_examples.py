@@ -2,10 +2,11 @@
 
 from collections.abc import Iterator
 
+from core.analysis.references.calls import pods_in
 from core.analysis.references.hosts import named_services
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause, fails, holds
-from core.analysis.why.request_paths import pods_named, pods_of, programs_of
+from core.analysis.why.request_paths import pods_of, programs_of
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.journal.events import Example, Outcome, RequestSampled, Span
@@ -47,7 +48,7 @@ def own_behavior(view: View, service: Subject, *, is_failing: bool) -> Iterator[
         time = latency_text(whole.duration / 1000)
         text = tr("The caller's timeout ended a request to {name} after {time}", name=name, time=time)
         edges = (each for each in view.recent_traffic.edges if each.failed and each.target == f"Service/{service.key}")
-        callers = (pod for each in edges for pod in pods_named(view, each.source)[:1])
+        callers = (pod for each in edges for pod in pods_in(view, each.source)[:1])
         yield fails(text, *_proof(request), fields=(Field.of("pods", pod, ("spec", "containers")) for pod in callers))
     elif 2 * own > whole.duration:
         time = latency_text(own / 1000)

@@ -16,7 +16,7 @@ from core.lib.impairments.links import combined
 from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, key_of
-from core.lib.kube.pods import is_finished, is_ready, node_of, workload_of
+from core.lib.kube.pods import is_finished, is_ready, node_of
 from core.lib.kube.rates import parse_rate, rate_at
 from core.lib.kube.services import selects
 from core.lib.language import tr, trc
@@ -114,12 +114,3 @@ def dead_endpoints(view: View, service: str, pods: list[Obj]) -> Iterator[Clause
 
 def _nodes(pods: list[Obj]) -> list[str]:
     return sorted({f"node/{node_of(pod)}" for pod in pods if node_of(pod)})
-
-
-def pods_named(view: View, name: str) -> list[Obj]:
-    """Return the Pods of a Service or a workload, which is given as `Kind/namespace/name`."""
-    kind, namespace, own = name.split("/", 2) if name.count("/") == 2 else ("", "", "")
-    if kind == "Service":
-        service = view.objects.get("services", namespace, own)
-        return pods_of(view, service) if service else []
-    return [pod for pod in view.objects.all("pods", namespace) if workload_of(pod) == name]

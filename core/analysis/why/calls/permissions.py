@@ -14,7 +14,7 @@ from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BIN
 from core.kubernetes.apiserver.access.near_misses import NearMiss, near_misses
 from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.objects import Key, Obj, key_of
-from core.lib.kube.requests import SERVICE_ACCOUNT
+from core.lib.kube.requests import ANONYMOUS, SERVICE_ACCOUNT
 from core.lib.language import marked, tr
 
 DENIED = Symptom(marked("Why are its API requests denied?"), marked("{subject} lacks a permission"))
@@ -36,7 +36,7 @@ ADVICE = {
 
 def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     """Name the permission and the account, unless a binding has granted the permission since."""
-    if call.user == "system:anonymous":
+    if call.user == ANONYMOUS.name:
         text = tr("The request has no token, so the API server treats it as system:anonymous")
         return answer(DENIED, fails(text, "apiserver/"))
     account = Key(*call.user.removeprefix(SERVICE_ACCOUNT).rpartition(":")[::2])

@@ -5,13 +5,13 @@ from dataclasses import replace
 from functools import wraps
 
 from core.analysis.readmodel.failure_series import FailureSeries
-from core.analysis.references.calls import LOOKUP_REASONS, caller_of, pods_in, recent_failures
+from core.analysis.references.calls import LOOKUP_REASONS, NO_RULE, caller_of, pods_in, recent_failures
 from core.analysis.why import dns, endpoints, ingress, target_port
 from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, holds
 from core.analysis.why.calls import connections, logins, lookups, permissions
 from core.analysis.why.containers import reported
 from core.analysis.why.floods import API
-from core.analysis.why.request_paths import dead_endpoints, injected_faults, pods_named, pods_of
+from core.analysis.why.request_paths import dead_endpoints, injected_faults, pods_of
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.journal.traffic import LATE_MAX
@@ -37,7 +37,7 @@ RESULTS: dict[str, str] = {
     Cause.REFUSED: marked("{server} refused the connection."),
     Cause.DROPPED: marked("{server} did not respond."),
     Cause.HTTP_ERROR: marked("{server} itself responded to {path} with HTTP {status}."),
-    Cause.NO_RULE: marked("The controller has no rule for this request, so it responds with 404."),
+    Cause.NO_RULE: NO_RULE,
 }
 SERIES_MAX = 12  # of one client that are examined
 Why = Callable[[View, Subject], Answer | None]
@@ -48,7 +48,7 @@ def why(view: View, subject: Subject) -> Answer | None:
     if subject.kind == "services":
         lasting = sorted(each.call for series in view.failure_series.values() for each in series if each.is_lasting)
         return explain_first(view, (call for call in lasting if service_of(view, call) == str(subject.key)))
-    pods = [subject.obj] if subject.kind == "pods" else pods_named(view, f"{subject.obj.get('kind')}/{subject.key}")
+    pods = [subject.obj] if subject.kind == "pods" else pods_in(view, f"{subject.obj.get('kind')}/{subject.key}")
     return next((found for pod in pods for _, found in lasting_failures(view, pod)), None)
 
 
