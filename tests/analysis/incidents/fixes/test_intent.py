@@ -7,6 +7,7 @@ from core.analysis.incidents.grouping import incidents
 from tests.support.analysis.incidents.fix_cases import play
 from tests.support.analysis.incidents.manifests import client, service, workload
 from tests.support.linux.kernel.load.shop import fault
+from tests.support.machine import ROOT
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
@@ -116,3 +117,10 @@ def test_more_replicas_come_before_removing_the_load():
     fix = fix_in(play(world, 60))
     assert new_values(fix) == {"spec.replicas": "3"}
     assert "keep no data" in fix.result
+
+
+def test_an_ingress_without_a_class_gets_the_only_one():
+    world = World("demo", members=1, workers=1, without=("ingress",))
+    world.apply(ROOT / "tests/linux/programs/addons/ingress.yaml")
+    play(world, workload(), service(), 40, "create ingress web --rule=a.example/=web:80", 70)
+    assert new_values(fix_in(world)) == {"spec.ingressClassName": "nginx"}
