@@ -35,7 +35,7 @@ def application(mistake: str = "", image: str = "nginx:1.27") -> World:
     for obj in yaml.safe_load_all(text.replace("nginx:1.27", image)):
         row = world.host.server.cache.registry.find_by_kind(obj["apiVersion"], obj["kind"])
         assert row, obj["kind"]
-        world.api("create", row.name, "default" if row.namespaced else "", body=obj)
+        world.api("create", row.name, obj["metadata"].get("namespace", "default") if row.namespaced else "", body=obj)
     world.run(6)
     return world
 
