@@ -74,7 +74,8 @@ def test_a_lasting_failure_states_its_cause_and_does_not_blame_the_replicas():
     report = report_of(database(mode="ReadWriteOnce"), "drain", rate=5)
     (finding,) = Report.from_json(report.to_json()).findings
     assert (finding.impact, finding.path) == ("no-recovery", "")
-    assert "affinity" in " ".join(report_lines(report, None, has_timelines=False))
+    assert "volume" in finding.cause["en"].lower()
+    assert finding.cause["en"] in " ".join(map(str.strip, report_lines(report, None, has_timelines=False)))
     assert finding.cause["de"] != finding.cause["en"]
     with speaking("de"):
         assert escape(finding.cause["de"]) in html(report)

@@ -135,7 +135,7 @@ def test_a_failure_without_a_known_cause_blames_no_field():
     chaos = named("chaos-mesh.org/v1alpha1", "PodChaos", "all", **spec)
     (finding,) = report_of([*server("web"), chaos], "podchaos/all").findings
     assert (finding.weakness, finding.path, finding.impact) == ("unexplained", "", Impact.OUTAGE)
-    assert "is not ready" in finding.cause["en"]
+    assert "readiness probe" in finding.cause["en"]
 
 
 @pytest.mark.system

@@ -192,7 +192,7 @@ class Run:
         subjects = [f"node/{node_of(pod.obj)}" for pod in self._awaited() if pod.workload == name]
         if subjects or name in self.incomplete:
             own = address_of(RESOURCES[name.partition("/")[0]], key_of(self.application.workloads[name]))
-            subjects += [*self._pending(name)[:1], own]
+            subjects += [own, *self._pending(name)[:1]]
         services = [f"service/{each}" for each in sorted(self.application.services_of(name))]
         return cause_of(view_of(self.runner), subjects or services)
 

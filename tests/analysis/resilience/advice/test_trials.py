@@ -30,7 +30,7 @@ def manifests_of(objects):
 def run(fault, seconds=0, **fields):
     figures = dict.fromkeys(WORKLOADS if seconds else (), Figures(outage_s=seconds, outage_share=1))
     application = SimpleNamespace(
-        unrelated=(), workloads=WORKLOADS, called=set(), calls={}, services_of=lambda _: set()
+        pods=[], unrelated=(), workloads=WORKLOADS, called=set(), calls={}, services_of=lambda _: set()
     )
     return Result(fault, Target("", ""), Measurement(workloads=figures, **fields), application)
 
