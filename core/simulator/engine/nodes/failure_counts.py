@@ -36,12 +36,12 @@ class FailureCounts:
         self._start, self._end = min(self._start, start), max(self._end, end)
 
     def _add_typed(self, call: FailedCall, now: float) -> None:
-        """A loop keeps one endpoint's failure. A successful lookup, which has no port, replaces only a failed one."""
+        """A loop keeps one endpoint's refusal. A successful lookup, which has no port, replaces only a failed one."""
         last, is_loop = self._last_typed, now - self._typed_at < LOOP_SECONDS
         is_other_endpoint = last.target and last.pod and call.target == last.target and call.pod != last.pod
         if call.cause:
             self._typed = CallTyped((call._replace(cause=str(call.cause), calls=1),))
-        elif (is_loop and is_other_endpoint) or not (call.port or last.cause in LOOKUPS):
+        elif (is_loop and is_other_endpoint and not last.status) or not (call.port or last.cause in LOOKUPS):
             return
         elif last.cause or not is_loop:
             self._typed = CallTyped()
