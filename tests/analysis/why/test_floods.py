@@ -2,10 +2,12 @@
 
 import pytest
 
+from core.web.dashboard.application.document import Query, document_of
 from tests.support.analysis.incidents.readers import agreed_incidents, causes, why
 from tests.support.analysis.why.outlook import get
 from tests.support.linux.kernel.load.api_flood import flooded
 from tests.support.linux.kernel.load.dns import LIMIT, run, send, with_web
+from tests.support.traffic.clusters import view_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -46,3 +48,14 @@ def test_a_pod_that_crashes_on_a_lookup_leads_to_the_flood():
     assert "with ndots:5, the resolver first tries" in text
     run(world, f"{LIMIT}memory=100Mi; sleep 30")
     assert "CoreDNS needs memory for each query" in why(world, "service/kube-system/kube-dns")
+
+
+def test_the_cards_of_a_dns_flood_are_joined():
+    world = with_web()
+    run(world, f"{LIMIT}cpu=100m; sleep 20")
+    send(world, "web.default.svc.cluster.local", 2000)
+    world.run(30)
+    document = document_of(view_of(world), Query(get(world).json()["focus"][0]["subjects"]))
+    joined = {end for edge in document.edges for end in (edge.source, edge.target)}
+    assert {card.id for card in document.cards} == joined
+    assert "server/DNS" not in joined

@@ -11,6 +11,7 @@ from core.analysis.readmodel.packet_ends import can_send
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.references.calls import LOOKUP_REASONS, failure_references, pods_in
 from core.analysis.references.model import Reference, State
+from core.analysis.why.floods import DNS
 from core.analysis.why.saturation import LONG_WAIT
 from core.journal.events import EdgeCount, RequestsCounted
 from core.journal.traffic import LATE_MAX, WINDOW, edges_of, failed_percent, is_failing, is_troubled, sum_of_edges
@@ -97,6 +98,7 @@ class _Traffic:
             if len(source.rows) >= FAILURES_PER_CARD:
                 return
             source.rows.append(row)
+        server = self.shown.get(DNS, server) if call.cause == Cause.DNS_TIMEOUT else server
         target = self._show(found[0] if found else server)
         message = "" if self.view.hidden else reference.message
         target_row = ".".join(map(str, reference.found[0].path)) if found else ""
