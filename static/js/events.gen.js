@@ -34,6 +34,7 @@ export const TRAFFIC = 'traffic';
 export const USAGE = 'usage';
 export const TRAFFIC_EXAMPLE = 'traffic.example';
 export const TRAFFIC_FAILURES = 'traffic.failures';
+export const TRAFFIC_TYPED = 'traffic.typed';
 export const BOUND = 'bound';
 export const WRITE = 'write';
 export const EVENT = 'event';

@@ -282,5 +282,8 @@ test('a document without fields keeps its cards, and has no value', () => {
 
 test('a failed lookup gives the only namespace no frames', () => {
   const cards = [...['client', 'db'].map((id) => card(id, 1, { group: 'shop' })), card('server/DNS', 1)];
-  assert.deepEqual(layOut(graph(cards, [edge('client', 'server/DNS')], [{ id: 'shop', label: 'shop' }]), LAB).frames, []);
+  assert.deepEqual(
+    layOut(graph(cards, [edge('client', 'server/DNS')], [{ id: 'shop', label: 'shop' }]), LAB).frames,
+    [],
+  );
 });
