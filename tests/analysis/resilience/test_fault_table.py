@@ -121,7 +121,7 @@ def test_a_read_write_once_volume_ties_a_pod_to_its_node():
     assert (drain.figures.is_ongoing, rollout.verdict) == (False, Verdict.BLOCKED)
     drain, rollout = report_of([web, service("web"), claim], "drain rollout", nodes=3).rows
     assert drain.figures.is_ongoing
-    assert "node affinity" in " ".join(drain.incident.explanation)
+    assert "The PersistentVolume pvc-" in " ".join(drain.incident.explanation)
     assert (rollout.verdict, "ReadWriteOnce" in rollout.reason) == (Verdict.NOT_JUDGED, True)
 
 
