@@ -26,7 +26,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.references.model import Kind
 from core.analysis.why.answer import Mismatch
-from core.analysis.why.floods import DNS
+from core.analysis.why.floods import DNS, dns_symptoms
 from core.analysis.why.mismatches import path_text
 from core.analysis.why.node import seconds_to_eviction
 from core.journal.traffic import sum_of_edges
@@ -327,7 +327,7 @@ def _focus(view: ClusterView, incident: Incident, story: Story) -> dict[str, Any
     part = overloaded_part(view, story.focus) if has_requests else ""
     is_about_load = has_requests and not story.mismatches  # a Service brings its callers and all of its Pods
     subjects = [each for each in story.focus if not is_about_load or each.startswith("service/")]
-    if has_requests and {DNS, COREDNS} <= set(subjects):  # the view hides the system Pods that would join these two
+    if {DNS, COREDNS} <= set(subjects) and dns_symptoms(view):  # the view hides the Pods that would join these two
         subjects.remove(COREDNS)
     kinds = {each.reference.kind if each.reference else "" for each in story.mismatches}
     kinds.discard(Kind.REQUEST)  # the Cluster view shows what does not fit on a node
