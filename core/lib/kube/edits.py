@@ -32,7 +32,7 @@ def reverted(before: Any, after: Any, current: Any) -> Any:
 def single_edits(before: Any, after: Any, field: str = "") -> Iterator[Any]:
     """Yield `before` with one setting of `after` at a time. A new or removed structure, such as a probe, is one."""
     maps = _as_maps(before, after)
-    is_divisible = (before and after) or field in MAPS or isinstance(before or after, list)
+    is_divisible = None not in (before, after) or field in MAPS or isinstance(before or after, list)
     if maps and maps[0] != maps[1] and is_divisible and field not in SELECTORS:
         old, new = maps
         for key in old | new:
