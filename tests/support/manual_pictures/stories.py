@@ -137,7 +137,7 @@ def election() -> Recording:
     world = web_cluster()
     world.api("delete", "services", "default", "web")  # its requests would distract from the votes
     world.run(20)
-    take = Take(world)
+    take = Take(world, "?parts=etcd")
     take.set_speed(0.25)
     take.kill_leader()
     take.run(20)
