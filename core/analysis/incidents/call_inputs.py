@@ -48,7 +48,7 @@ def _of_policies(pod: Obj) -> Fields:
     def applies(policy: Obj) -> bool:
         return matches(policy["spec"].get("podSelector") or {}, labels_of(pod))
 
-    return Fields(POLICIES, key_of(pod).namespace, applies, r"^spec\.", Weight.CITED, needs_value=True)
+    return Fields(POLICIES, key_of(pod).namespace, applies, r"^spec\.", Weight.CITED, is_obstacle=True)
 
 
 def call_onset(view: ClusterView, log: ChangeLog, call: FailedCall) -> Onset:

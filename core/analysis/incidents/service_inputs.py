@@ -8,7 +8,7 @@ from core.analysis.incidents.component_inputs import KUBE_PROXY, OUTAGES, of_sta
 from core.analysis.incidents.inputs import DATA, Faults, Fields, Input, Weight, fields, named
 from core.analysis.incidents.objects import OWNER_RESOURCES, pod_warn_at
 from core.analysis.incidents.pod_inputs import REPLICAS, of_program, source_of
-from core.analysis.incidents.requests import SERVICE
+from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.calls import pods_in
 from core.analysis.why import floods, saturation
@@ -19,8 +19,9 @@ from core.analysis.why.request_paths import pods_of
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import Subject
 from core.analysis.why.target_port import REFUSES
+from core.journal.traffic import is_troubled
 from core.kubernetes.apiserver.admission import limitranger
-from core.lib.impairments import PARTITION
+from core.lib.impairments import IMPAIRMENTS, PARTITION
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, annotations_of, controller_of, key_of
 from core.lib.kube.pods import node_of
@@ -105,9 +106,11 @@ def _path(view: ClusterView, service: Subject, pods: list[Obj]) -> Iterator[Inpu
     """A kube-proxy or an EndpointSlice that is out of date sends requests to Pods that are gone."""
     yield Faults(service.address, weight=Weight.USED)
     yield from (Faults(f"pod/{key_of(pod)}", weight=Weight.USED) for pod in pods)
+    edges = filter(is_troubled, incoming(view, str(service.key)))
+    for node in sorted({node_of(pod) for edge in edges for pod in pods_in(view, edge.source)}):
+        yield Faults(f"node/{node}", tuple(IMPAIRMENTS), Weight.USED)  # it also affects calls to a healthy Service
     present = {str(key_of(pod)) for pod in pods}
-    service_key = str(service.key)
-    is_stale = any(path.service == service_key and path.pod not in present for path in view.recent_traffic.paths)
+    is_stale = any(path.service == str(service.key) and path.pod not in present for path in view.recent_traffic.paths)
     if any(part.kind == "kube-proxy" and not part.runs for part in view.parts.values()) and is_stale:
         yield from KUBE_PROXY
     for part in view.parts.values() if is_stale else ():

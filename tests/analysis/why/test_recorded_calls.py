@@ -228,6 +228,7 @@ def test_an_ingress_without_a_controller_or_a_class():
     world.run(40)
     run(world, f"{CURL} -H 'Host: a.example' edge; sleep 1")
     assert list(problems(world)) == ["object/ingresses.networking.k8s.io/default/x"]
+    assert "created Ingress x" in why(world)
     (call,) = recent_failures(view := view_of(world))
     assert "Available: nginx. Set ingressClassName to the class" in text_of(question.explain_call(view, call))
     run(world, """k patch ingress x -p '{"spec": {"ingressClassName": "nginx"}}'; sleep 1""")

@@ -43,7 +43,10 @@ def add_client(world: World, objects: list[Obj]) -> None:
     services = (each for each in objects if each["kind"] == "Service")
     service = next(each for each in services if each["metadata"]["name"] in ("web", "storefront", "frontend"))
     url = f"http://{service['metadata']['name']}:{service['spec']['ports'][0]['port']}/"
-    command = f"[sh, -c, 'while sleep 5; do wget -q -T 2 -O /dev/null {url}; done']"
+    call = (
+        "nc -z -w 2 frontend 80" if "frontend" in url else f"wget -q -T 2 -O /dev/null {url}"
+    )  # the guestbook has no page
+    command = f"[sh, -c, 'while sleep 5; do {call}; done']"
     create(world, manifest("Pod", MARK, f"spec: {{containers: [{{name: main, image: busybox, command: {command}}}]}}"))
 
 
