@@ -40,6 +40,7 @@ VOLUME_LOST = Symptom(marked("Why is it Lost?"), marked("{subject} is Lost"))
 NOT_FREE = Symptom(marked("Why can the Pod not use it?"), marked("{subject} is not available to the Pod that needs it"))
 CLOUD = "cloud-controller-manager"
 PHASE, CLASS = "status.phase", "spec.storageClassName"
+VOLUME_PATHS = {"resources.requests.storage": ("spec", "capacity"), "selector": ("metadata", "labels")}
 
 
 def why(view: View, claim: Subject) -> Answer | None:
@@ -93,12 +94,13 @@ def _with_volumes(view: View, claim: Subject, failure: Clause, reference: Refere
         if phase_of(volume) == "Bound":
             field, advice = claim.field_at(), tr("A volume binds to only one claim. Create another volume.")
         yield with_field(view, fails(text, claim.address, CLASS), field, reference.desired, other, advice, reference)
-    for check in obstacles(volume, claim.obj) if volume else ():
-        (found,), field = check.found, claim.field_at(*check.path)
+    for message, key, desired, found in obstacles(volume, claim.obj) if volume else ():
+        field = claim.field_at("spec", *key.split("."))
+        theirs = Field.of(VOLUMES, volume or {}, VOLUME_PATHS.get(key, field.path), found)
         text = marked("The claim requests {key} {desired}, but the PersistentVolume {name} has {found}")
-        text = tr(text, key=check.path[-1], desired=check.desired or '""', name=found.name, found=found.value or '""')
-        clause = fails(text, claim.address, CLASS, message=check.rule, cited=[found.address], fields=[found])
-        yield with_field(view, clause, field, check.desired, found.value, tr(ADVICE[Kind.VOLUME]), reference)
+        text = tr(text, key=field.path[-1], desired=desired or '""', name=theirs.name, found=found or '""')
+        clause = fails(text, claim.address, CLASS, message=message, cited=[theirs.address], fields=[theirs])
+        yield with_field(view, clause, field, desired, found, tr(ADVICE[Kind.VOLUME]), reference)
 
 
 def without_class(view: View, claim: Subject) -> Answer | None:

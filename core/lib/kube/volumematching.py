@@ -7,7 +7,7 @@ first consumer. Reference: component-helpers `storage/volume/pv_helpers.go` (Fin
 
 from collections.abc import Container, Iterable, Iterator
 
-from core.lib.kube.checks import LABELS, Check, Field, labels_field
+from core.lib.kube.checks import labels_field
 from core.lib.kube.objects import Obj, is_deleting, labels_of
 from core.lib.kube.quantities import compare, parse
 from core.lib.kube.selectors import matches, selector_text
@@ -24,31 +24,23 @@ def mismatch(volume: Obj, claim: Obj) -> str:
     """Why the volume does not do for the claim; '' when it does. Labels are not asked: a claim may name its volume."""
     if is_deleting(volume):
         return BEING_DELETED.format(name=volume["metadata"]["name"])
-    return next((each.rule for each in obstacles(volume, claim)), "")
+    return next((message for message, *_ in obstacles(volume, claim)), "")
 
 
-def obstacles(volume: Obj, claim: Obj) -> Iterator[Check]:
-    """Yield the fields in which a volume does not fit a claim. The rule is the controller's message, if it has one."""
-
-    def check(rule: str, key: str, desired: object, found: object, *path: str) -> Check:
-        field = Field.of(VOLUMES, volume, path or ("spec", key), str(found))
-        return Check(rule, ("spec", *key.split(".")), str(desired), (field,))
-
+def obstacles(volume: Obj, claim: Obj) -> Iterator[tuple[str, str, str, str]]:
+    """For each field that does not fit, yield the controller's message, the field, and the desired and found values."""
     has, wants = volume["spec"], claim["spec"]
     size, request = has["capacity"]["storage"], wants["resources"]["requests"]["storage"]
-    mode, desired_mode = has.get("volumeMode", "Filesystem"), wants.get("volumeMode", "Filesystem")
-    access, desired_access = has.get("accessModes") or (), wants.get("accessModes") or ()
     if compare(size, request) < 0:
-        yield check(TOO_SMALL, "resources.requests.storage", request, size, "spec", "capacity")
-    if class_of(volume) != class_of(claim):
-        yield check(OTHER_CLASS, "storageClassName", class_of(claim), class_of(volume))
-    if mode != desired_mode:
-        yield check(OTHER_VOLUME_MODE, "volumeMode", desired_mode, mode)
-    if not set(desired_access) <= set(access):
-        yield check(OTHER_ACCESS_MODE, "accessModes", ",".join(desired_access), ",".join(access))
+        yield TOO_SMALL, "resources.requests.storage", str(request), str(size)
+    if (desired := class_of(claim)) != (found := class_of(volume)):
+        yield OTHER_CLASS, "storageClassName", desired, found
+    if (desired := wants.get("volumeMode", "Filesystem")) != (found := has.get("volumeMode", "Filesystem")):
+        yield OTHER_VOLUME_MODE, "volumeMode", desired, found
+    if not set(wants.get("accessModes") or ()) <= set(has.get("accessModes") or ()):
+        yield OTHER_ACCESS_MODE, "accessModes", ",".join(wants["accessModes"]), ",".join(has.get("accessModes") or ())
     if (selector := wants.get("selector")) and not matches(selector, labels_of(volume)):
-        labels = labels_field(VOLUMES, volume, labels_of(volume)).value
-        yield check("", "selector", selector_text(selector), labels, *LABELS)
+        yield "", "selector", selector_text(selector), labels_field(VOLUMES, volume, labels_of(volume)).value
 
 
 def nearest(volumes: Iterable[Obj], claim: Obj) -> Obj | None:
