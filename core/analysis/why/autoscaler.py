@@ -74,11 +74,8 @@ def _override(view: View, scaler: Subject) -> Clause | None:
 def _from_conditions(view: View, scaler: Subject) -> Answer | None:
     """Explain the autoscaler's conditions."""
     if unavailability := unavailability_of(view, "controller-manager"):
-        unavailable = fails(
-            tr("The desired number of replicas is not being calculated: {silence}", silence=unavailability),
-            unavailability.subject,
-        )
-        return answer(NOT_SCALING, unavailable, because=unavailability.subject)
+        text = marked("The desired number of replicas is not being calculated: {silence}")
+        return unavailability.explains(NOT_SCALING, text)
     look = next_check(view)
     found = {kind: condition(scaler.obj, kind) or {} for kind in ("AbleToScale", "ScalingActive", "ScalingLimited")}
     for kind in ("AbleToScale", "ScalingActive"):

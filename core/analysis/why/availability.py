@@ -7,7 +7,9 @@ server or etcd is out of order, nobody corrects the report any more, and whoever
 from dataclasses import dataclass
 from enum import StrEnum
 
+from core.analysis.why.answer import Answer, answer, fails
 from core.analysis.why.formatting import capitalized
+from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import Part, View
 from core.journal.events import QuorumChanged
 from core.journal.terms import term
@@ -79,6 +81,10 @@ class Unavailability:
     def subject(self) -> str:
         """The address of the panel that shows it."""
         return panel_of(self.target) if self.target else "etcd/"
+
+    def explains(self, symptom: Symptom, message: str, **values: str) -> Answer:
+        """Return an answer that continues at this component. `message` has the placeholder `silence`."""
+        return answer(symptom, fails(tr(message, silence=self, **values), self.subject), because=self.subject)
 
 
 def unavailability_of(view: View, target: str) -> Unavailability | None:

@@ -164,8 +164,7 @@ def provisioning(view: View, claim: Subject) -> Answer:
         text = tr("It requests {modes}, but a disk can be attached to only one node at a time", modes=", ".join(modes))
         return answer(UNBOUND, fails(text, claim.address, "spec.accessModes"))
     if unavailability := unavailability_of(view, CLOUD):
-        text = tr("Its disk is not being provisioned: {silence}", silence=unavailability)
-        return answer(UNBOUND, fails(text, unavailability.subject), because=unavailability.subject)
+        return unavailability.explains(UNBOUND, marked("Its disk is not being provisioned: {silence}"))
     later = Next(tr("the claim is bound once the disk exists"), None, "controller/csi-provisioner")
     text = tr("The cloud provider is provisioning its disk")
     return answer(UNBOUND, waits(text, later.subject, trc("a proof", "its recent activity")), then=later)
@@ -231,8 +230,7 @@ def _waits_for_directory(view: View, claim: Subject, provisioner: str) -> Answer
         )
         return answer(UNBOUND, fails(text, claim.address, "spec"))
     if unavailability := unavailability_of(view, CLOUD):
-        text = tr("Its volume is not being provisioned: {silence}", silence=unavailability)
-        return answer(UNBOUND, fails(text, unavailability.subject), because=unavailability.subject)
+        return unavailability.explains(UNBOUND, marked("Its volume is not being provisioned: {silence}"))
     return answer(
         UNBOUND, waits(tr("The provisioner {provisioner} is creating its volume", provisioner=provisioner), loop)
     )

@@ -7,7 +7,7 @@ belong here what they wait for.
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
-from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
+from core.analysis.why.answer import Answer, Next, answer, fails, waits
 from core.analysis.why.availability import unavailability_of
 from core.analysis.why.claim import users
 from core.analysis.why.formatting import short_list
@@ -115,36 +115,15 @@ def blocked_by_finalizer(view: View, subject: Subject) -> Answer:
             tr("the object is deleted once you, or the tool that added the finalizer, remove it"), None, subject.address
         )
         return answer(NOT_DELETED, fails(text, subject.address, WHERE), then=later)
+    loop = finalizer_owner.loop
     if unavailability := unavailability_of(view, finalizer_owner.process):
-        text = tr(
-            "The {loop} controller must remove its finalizer, but {silence}",
-            loop=finalizer_owner.loop,
-            silence=unavailability,
-        )
-        return answer(NOT_DELETED, fails(text, unavailability.subject), because=unavailability.subject)
-    others = list(finalizer_owner.among(view, subject.obj))
-    clauses: tuple[Clause, ...] = (
-        waits(
-            tr(
-                "The finalizer {finalizer} blocks its deletion: {until}",
-                finalizer=found[0],
-                until=tr(finalizer_owner.until),
-            ),
-            subject.address,
-            WHERE,
-        ),
-    )
-    if others:
-        clauses += (
-            waits(
-                tr("Blocked by: {others}", others=short_list([one.partition("/")[2] for one in others])),
-                others[0],
-                "metadata",
-            ),
-        )
-    later = Next(
-        tr("the {loop} controller removes the finalizer", loop=finalizer_owner.loop),
-        None,
-        f"controller/{finalizer_owner.loop}",
-    )
-    return answer(NOT_DELETED, *clauses, then=later, because=others[0] if others else "")
+        text = marked("The {loop} controller must remove its finalizer, but {silence}")
+        return unavailability.explains(NOT_DELETED, text, loop=loop)
+    until = tr(finalizer_owner.until)
+    text = tr("The finalizer {finalizer} blocks its deletion: {until}", finalizer=found[0], until=until)
+    blocked = waits(text, subject.address, WHERE)
+    later = Next(tr("the {loop} controller removes the finalizer", loop=loop), None, f"controller/{loop}")
+    if others := list(finalizer_owner.among(view, subject.obj)):
+        text = tr("Blocked by: {others}", others=short_list([one.partition("/")[2] for one in others]))
+        return answer(NOT_DELETED, blocked, waits(text, others[0], "metadata"), then=later, because=others[0])
+    return answer(NOT_DELETED, blocked, then=later)

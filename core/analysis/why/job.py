@@ -37,11 +37,7 @@ def why(view: View, job: Subject) -> Answer | None:
         resumed = Next(tr("its Pods are created once you resume it"), None, job.address)
         return answer(NOT_STARTED, waits(tr("It is suspended"), job.address, "spec.suspend"), then=resumed)
     if unavailability := unavailability_of(view, "controller-manager"):
-        return answer(
-            NOT_FINISHED,
-            fails(tr(NOT_RECONCILED, silence=unavailability), unavailability.subject),
-            because=unavailability.subject,
-        )
+        return unavailability.explains(NOT_FINISHED, NOT_RECONCILED)
     return active_job(view, job, job_pods)
 
 

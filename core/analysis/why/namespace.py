@@ -12,7 +12,7 @@ from core.kubernetes.controllers.cluster.namespace import EVENTS, PODS
 from core.lib.kube.apiservices import stale_versions
 from core.lib.kube.objects import finalizers_of, is_deleting, key_of
 from core.lib.kube.resources import API_SERVICES
-from core.lib.language import tr, trc, trn
+from core.lib.language import marked, tr, trc, trn
 
 CONTROLLER = "controller/namespace"
 
@@ -22,10 +22,7 @@ def why(view: View, namespace: Subject) -> Answer | None:
     if not is_deleting(namespace.obj):
         return None
     if unavailability := unavailability_of(view, "controller-manager"):
-        unavailable = fails(
-            tr("Its contents are not being deleted: {silence}", silence=unavailability), unavailability.subject
-        )
-        return answer(NOT_DELETED, unavailable, because=unavailability.subject)
+        return unavailability.explains(NOT_DELETED, marked("Its contents are not being deleted: {silence}"))
     name = namespace.key.name
     left = [
         (row.name, obj)

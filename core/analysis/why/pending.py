@@ -61,11 +61,7 @@ def without_scheduler(view: View, pod: Subject) -> Answer | None:
     unavailability = unavailability_of(view, "scheduler")
     if unavailability is None:
         return answer(PENDING, because=SCHEDULER) if without_lease(view, "scheduler") else None
-    unavailable = fails(
-        tr("No node is being chosen for {object}: {silence}", object=pod.it, silence=unavailability),
-        unavailability.subject,
-    )
-    return answer(PENDING, unavailable, because=unavailability.subject)
+    return unavailability.explains(PENDING, marked("No node is being chosen for {object}: {silence}"), object=pod.it)
 
 
 def unready_claim(view: View, pod: Subject) -> Answer | None:
