@@ -19,7 +19,7 @@ from core.analysis.why.mismatches import (
 )
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.view import View
-from core.analysis.why.webhooks import REJECTED, failing_webhook
+from core.analysis.why.webhooks import REJECTED, all_webhooks, failing_webhook
 from core.kubernetes.apiserver.admission import limitranger, priority, runtimeclass, serviceaccount
 from core.kubernetes.apiserver.admission.validatingpolicy import BINDINGS, ValidatingAdmissionPolicy
 from core.lib.apimachinery.podsecurity.labels import LEVELS, PREFIX, Level
@@ -27,7 +27,6 @@ from core.lib.apimachinery.podsecurity.standards import describe, violations
 from core.lib.kube.objects import Key, key_of
 from core.lib.kube.quantities import compare
 from core.lib.kube.resources import home_of
-from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
 from core.lib.language import tr
 
 NAMED = {
@@ -112,10 +111,9 @@ def named_rules(view: View, workload: Subject, message: str) -> Iterator[Field]:
         if f"binding '{key_of(binding).name}' denied" in message:
             policy = ValidatingAdmissionPolicy.configured_by, "", binding["spec"]["policyName"]
             yield from (Field(*policy, ("spec", "validations")), Field.of(BINDINGS, binding))
-    for resource in WEBHOOK_CONFIGURATIONS:
-        for each in view.objects.all(resource):
-            if any(f'webhook "{webhook["name"]}" denied' in message for webhook in each.get("webhooks") or ()):
-                yield Field.of(resource, each, ("webhooks",))
+    for resource, configuration, webhook in all_webhooks(view):
+        if f'webhook "{webhook["name"]}" denied' in message:
+            yield Field.of(resource, configuration, ("webhooks",))
     quotas, ranges = (view.objects.all(each, workload.key.namespace) for each in ("resourcequotas", "limitranges"))
     yield from (Field.of("resourcequotas", each, ("spec", "hard")) for each in quotas if has_refused(each, message))
     for claim, each in product(workload.obj["spec"].get("volumeClaimTemplates") or (), ranges):

@@ -34,7 +34,8 @@ def chain_of(found: list[tuple[Subject, Answer]]) -> Chain | None:
     clauses: list[Clause] = []
     steps: list[Next] = []
     for number, (subject, answer) in enumerate(found):
-        if number and not _is_introduced(clauses, subject):
+        is_introduced = clauses and clauses[-1].evidence.subject == subject.address
+        if number and not is_introduced:
             rest = tuple(one for _, later in found[number:] for one in later.clauses)
             clauses.append(
                 clause(worst(rest), answer.symptom.statement_about(subject.first), subject.address, "status")
@@ -69,11 +70,6 @@ def answer_of(view: View, subject: Subject) -> Answer | None:
         return found
     pod = template_of(subject.obj) | {"metadata": subject.obj["metadata"]}
     return replace(found, clauses=tuple(without_commands(each, pod) for each in found.clauses))
-
-
-def _is_introduced(clauses: list[Clause], subject: Subject) -> bool:
-    """Whether the last clause was about it already."""
-    return bool(clauses) and clauses[-1].evidence.subject == subject.address
 
 
 def _was_said(clauses: list[Clause], one: Clause) -> bool:

@@ -136,17 +136,10 @@ def next_eviction(view: View, node: Subject) -> Iterator[Next]:
     """When the next of its pods has tolerated it for long enough."""
     left = seconds_to_eviction(pods_on(view, node), no_execute(node.obj), view.now)
     if left is not None:
-        yield Next(
-            tr("the next Pod is evicted from the node"),
-            left,
-            "controller/taint-eviction",
-        )
+        yield Next(tr("the next Pod is evicted from the node"), left, "controller/taint-eviction")
     else:
-        yield Next(
-            tr("this does not resolve on its own: restore the node's heartbeats or delete {object}", object=node.it),
-            None,
-            node.address,
-        )
+        text = tr("this does not resolve on its own: restore the node's heartbeats or delete {object}", object=node.it)
+        yield Next(text, None, node.address)
 
 
 def with_eviction(view: View, node: Subject, found: Answer | None) -> Answer | None:

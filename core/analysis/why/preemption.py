@@ -22,34 +22,20 @@ def clauses(view: View, pod: Obj) -> Iterator[Clause]:
             "The scheduler preempted {count} Pods of this workload for Pods with a higher priority",
             len(events),
         )
-        paths = (), ("spec", "priorityClassName")
-        fields = (Field.of("pods", each, path) for each in preemptors(view, pod) for path in paths)
+        related = filter(None, (event.get("related") for event in events))
+        pods = (view.objects.get("pods", each.get("namespace", ""), each.get("name", "")) for each in related)
+        preemptors = list(filter(None, pods))
+        fields = (Field.of("pods", each, path) for each in preemptors for path in ((), ("spec", "priorityClassName")))
         yield fails(text, f"pod/{key_of(pod)}", tr("the Event {reason}", reason="Preempted"), fields=fields)
-        if name := default_class(view, pod):
+        name = pod["spec"].get("priorityClassName", "")
+        is_default = (view.objects.get(PRIORITY_CLASSES, "", name) or {}).get("globalDefault")
+        if is_default and any(each["spec"].get("priorityClassName") == name for each in preemptors):
             text = tr(
                 "The PriorityClass {name} is the global default, so each new Pod, even a replacement, outranks older Pods",
                 name=name,
             )
             field = Field(PRIORITY_CLASSES, "", name, ("globalDefault",))
             yield fails(text, address_of(PRIORITY_CLASSES, Key("", name)), "globalDefault", fields=[field])
-
-
-def preemptors(view: View, pod: Obj) -> list[Obj]:
-    """Return the Pods for which the scheduler has preempted those of a Pod's workload."""
-    references = filter(None, (event.get("related") for event in _events(view, pod)))
-    pods = (view.objects.get("pods", each.get("namespace", ""), each.get("name", "")) for each in references)
-    return list(filter(None, pods))
-
-
-def default_class(view: View, pod: Obj) -> str:
-    """Return the default PriorityClass, if both a Pod and a preemptor of its predecessors have it."""
-    name: str = pod["spec"].get("priorityClassName", "")
-    is_default = (view.objects.get(PRIORITY_CLASSES, "", name) or {}).get("globalDefault")
-    return (
-        name
-        if is_default and any(each["spec"].get("priorityClassName") == name for each in preemptors(view, pod))
-        else ""
-    )
 
 
 def _events(view: View, pod: Obj) -> list[Obj]:

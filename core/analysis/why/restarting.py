@@ -149,21 +149,15 @@ def ended(view: View, pod: Subject, container: ContainerReport, verdict: Verdict
         killed = clause(verdict, text, *shown)
         return with_field(view, killed, field, limit, OOM_KILLED, advice) if "memory" in limits else killed
     if reason == START_ERROR:
-        message = view.secrets.masked_output(pod.obj, cause(end.get("message", "")))
+        cause = end.get("message", "").removesuffix(": unknown").rpartition("container init: ")[2]  # runc puts it last
+        message = view.secrets.masked_output(pod.obj, cause)
         text = tr("Container {name} could not be started: {message}", name=name, message=message)
         return _with_start_field(view, pod, container, clause(verdict, text, *shown, message=message))
     meaning = f" ({tr(CODES[code])})" if code in CODES else ""
-    return clause(
-        verdict,
-        tr(
-            "Container {name} exited {ago} with code {code}{meaning}",
-            name=name,
-            code=code,
-            meaning=meaning,
-            ago=when,
-        ),
-        *shown,
+    text = tr(
+        "Container {name} exited {ago} with code {code}{meaning}", name=name, code=code, meaning=meaning, ago=when
     )
+    return clause(verdict, text, *shown)
 
 
 def _with_start_field(view: View, pod: Subject, container: ContainerReport, failure: Clause) -> Clause:
@@ -176,11 +170,6 @@ def _with_start_field(view: View, pod: Subject, container: ContainerReport, fail
         advice = tr("Mount the volume at a directory, or select one of its files with subPath.")
         return with_field(view, failure, pod.field_at(*container.path, "volumeMounts"), "", failure.message, advice)
     return exits.with_small_limit(view, pod, container, failure)
-
-
-def cause(message: str) -> str:
-    """Return the end of runc's message, which names the cause."""
-    return message.removesuffix(": unknown").rpartition("container init: ")[2]
 
 
 def _last_record(view: View, pod: Subject, container: ContainerReport) -> Container | None:
@@ -286,14 +275,8 @@ def upcoming(sync: SyncContext | None, pod: Subject, container: ContainerReport)
         return
     info = sync.container(container.name)
     if not should_restart(sync, info):
-        yield Next(
-            tr(
-                "the container is not restarted because its restartPolicy is {policy}",
-                policy=restart_policy(sync, info),
-            ),
-            None,
-            pod.address,
-        )
+        text = marked("the container is not restarted because its restartPolicy is {policy}")
+        yield Next(tr(text, policy=restart_policy(sync, info)), None, pod.address)
         return
     again = tr(
         "the kubelet restarts container {name}; the back-off doubles each time, up to {span}",

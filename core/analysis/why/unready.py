@@ -222,21 +222,9 @@ def kubelet_progress(view: View, pod: Subject, sync: SyncContext, symptom: Sympt
         return answer(symptom, failure, *_other_missing(view, pod, failure), then=again)
     if sync.sandbox is None and (unmounted := latest_warning(view, pod, symptom, "FailedMount")):
         return unmounted
+    names = {"node": sync.node, "object": pod.it}
     if not pending:
-        return answer(
-            symptom,
-            waits(
-                tr("The kubelet on {node} is starting {object}", node=sync.node, object=pod.it), pod.address, tr(PLAN)
-            ),
-        )
-    text = tr(
-        "The kubelet on {node} is starting {object}: {what}",
-        node=sync.node,
-        object=pod.it,
-        what=retold(pending[0].why),
-    )
-    return answer(
-        symptom,
-        waits(text, pod.address, tr(PLAN)),
-        then=after_wait(sync, pending[0], tr("the kubelet continues with the next step")),
-    )
+        return answer(symptom, waits(tr("The kubelet on {node} is starting {object}", **names), pod.address, tr(PLAN)))
+    text = tr("The kubelet on {node} is starting {object}: {what}", what=retold(pending[0].why), **names)
+    later = after_wait(sync, pending[0], tr("the kubelet continues with the next step"))
+    return answer(symptom, waits(text, pod.address, tr(PLAN)), then=later)

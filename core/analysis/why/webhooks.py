@@ -36,42 +36,38 @@ def why(view: View, configuration: Subject) -> Answer | None:
 
 def without_lease(view: View, kind: str) -> Answer | None:
     """Explain a scheduler or controller manager whose renewals a webhook rejects, or delays until they time out."""
-    webhooks = sorted(_lease_webhooks(view), key=lambda each: not _missing_server(view, each[2]))
+    webhooks = [each for each in all_webhooks(view) if _covers_renewals(view, each[2])]
     if not webhooks or outage(view) or (lost := leases.lost_lease(view, kind)) is None:
         return None
-    resource, configuration, webhook = webhooks[0]
+    resource, configuration, webhook = min(webhooks, key=lambda each: not _missing_server(view, each[2]))
+    rejected = _clause(resource, configuration, webhook["name"])
     because, faults = _missing_server(view, webhook), list(_faults(view, webhook))
     if not because and not faults:
-        return answer(NOT_WORKING, lost, _matches_leases(resource, configuration, webhook))
+        text = tr("The webhook {webhook} intercepts each renewal of that Lease", webhook=webhook["name"])
+        return answer(NOT_WORKING, lost, fails(text, *rejected.evidence))
     if webhook.get("failurePolicy") != "Ignore":
-        return answer(NOT_WORKING, lost, _clause(resource, configuration, webhook["name"]), *faults, because=because)
+        return answer(NOT_WORKING, lost, rejected, *faults, because=because)
     text = tr(
         "Each renewal of a Lease waits up to {seconds} s for the webhook {webhook} and times out, "
         "although its failurePolicy is Ignore",
         seconds=webhook.get("timeoutSeconds", 10),
         webhook=webhook["name"],
     )
-    delayed = fails(text, address_of(resource, key_of(configuration)), "webhooks")
-    return answer(NOT_WORKING, lost, delayed, *faults, because=because)
+    return answer(NOT_WORKING, lost, fails(text, *rejected.evidence), *faults, because=because)
 
 
-def _matches_leases(resource: str, configuration: Obj, webhook: Obj) -> Clause:
-    text = tr("The webhook {webhook} intercepts each renewal of that Lease", webhook=webhook["name"])
-    return fails(text, address_of(resource, key_of(configuration)), "webhooks")
-
-
-def _lease_webhooks(view: View) -> Iterator[tuple[str, Obj, Obj]]:
+def all_webhooks(view: View) -> Iterator[tuple[str, Obj, Obj]]:
+    """Yield each webhook, after the resource and the object that configure it."""
     for resource in WEBHOOK_CONFIGURATIONS:
         for configuration in view.objects.all(resource):
-            namespace = view.objects.get("namespaces", "", NAMESPACE)
-            for webhook in configuration.get("webhooks") or ():
-                is_selected = namespace and matches(webhook.get("namespaceSelector") or {}, labels_of(namespace))
-                if is_selected and any(map(_covers_renewals, webhook.get("rules") or ())):
-                    yield resource, configuration, webhook
+            yield from ((resource, configuration, each) for each in configuration.get("webhooks") or ())
 
 
-def _covers_renewals(rule: Obj) -> bool:
-    return all({"*", "*/*", value} & set(rule.get(field) or ()) for field, value in RENEWAL.items())
+def _covers_renewals(view: View, webhook: Obj) -> bool:
+    namespace = view.objects.get("namespaces", "", NAMESPACE)
+    is_selected = namespace and matches(webhook.get("namespaceSelector") or {}, labels_of(namespace))
+    rules = (webhook.get("rules") or ()) if is_selected else ()
+    return any(all({"*", "*/*", value} & set(rule.get(key) or ()) for key, value in RENEWAL.items()) for rule in rules)
 
 
 def _faults(view: View, webhook: Obj) -> Iterator[Clause]:
@@ -98,16 +94,13 @@ def _missing_server(view: View, webhook: Obj) -> str:
 
 def failing_webhook(view: View, message: str) -> tuple[tuple[Clause, ...], str]:
     """Return a clause about the webhook whose failure `message` reports, and the address of its Service, if any."""
-    if (found := FAILED.search(message)) is None:
-        return (), ""
-    for resource in WEBHOOK_CONFIGURATIONS:
-        for configuration in view.objects.all(resource):
-            for webhook in configuration.get("webhooks") or ():
-                if webhook["name"] == found[1] and webhook.get("failurePolicy") != "Ignore":
-                    clause = _clause(resource, configuration, found[1])
-                    if UNTRUSTED.search(message):
-                        return (clause, _untrusted(resource, configuration)), ""
-                    return (clause,), _service_of(webhook)
+    for resource, configuration, webhook in all_webhooks(view):
+        if webhook["name"] in FAILED.findall(message)[:1] and webhook.get("failurePolicy") != "Ignore":
+            clause = _clause(resource, configuration, webhook["name"])
+            if UNTRUSTED.search(message):
+                text = tr("The API server cannot verify the server's certificate with the webhook's caBundle")
+                return (clause, fails(text, *clause.evidence)), ""
+            return (clause,), _service_of(webhook)
     return (), ""
 
 
@@ -124,11 +117,6 @@ def _clause(resource: str, configuration: Obj, webhook: str) -> Clause:
         kind=configuration["kind"],
         name=configuration["metadata"]["name"],
     )
-    return fails(text, address_of(resource, key_of(configuration)), "webhooks")
-
-
-def _untrusted(resource: str, configuration: Obj) -> Clause:
-    text = tr("The API server cannot verify the server's certificate with the webhook's caBundle")
     return fails(text, address_of(resource, key_of(configuration)), "webhooks")
 
 

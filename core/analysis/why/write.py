@@ -24,11 +24,15 @@ def why(view: View, subject: Subject) -> Answer | None:
     """Which members are missing, whose doing that is, and who waits."""
     unavailability, etcd = outage(view), view.status["etcd"]
     slowdown = etcd.get("slowdown")
+    shown = f"{ETCD}/", trc("a proof", "its members")
     if unavailability is None:
         if etcd.get("held"):
-            return held(view)
+            text = tr("Raft messages are held, so no entry reaches a quorum by itself")
+            then = Next(tr("a write is committed when you deliver its messages or release them all"), None, f"{ETCD}/")
+            return answer(NO_LEADER, waits(text, *shown), *waiting_write(view), then=then)
         if etcd["leader"] is None:
-            return electing(view)
+            text = tr("Enough members can reach each other, and they are electing a leader")
+            return answer(NO_LEADER, waits(text, *shown), *waiting_write(view))
         return slow(view, slowdown) if slowdown else None
     if unavailability.failure_point == FailurePoint.APISERVER:
         return None  # `silent` says it of the process itself
@@ -41,32 +45,10 @@ def why(view: View, subject: Subject) -> Answer | None:
     )
     missing = [clause for row in etcd["members"] for clause in absent(view, row)]
     missing += impairments(view, kinds=(ONE_WAY, LOSS))
-    return answer(
-        NO_QUORUM,
-        fails(needed, f"{ETCD}/", trc("a proof", "its members")),
-        *missing,
-        *waiting_write(view),
-        then=Next(
-            tr(
-                "writes and consistent reads resume once a quorum of members can reach each other and has elected a leader"
-            ),
-            None,
-            f"{ETCD}/",
-        ),
+    text = tr(
+        "writes and consistent reads resume once a quorum of members can reach each other and has elected a leader"
     )
-
-
-def electing(view: View) -> Answer:
-    """Enough members are there, and none leads yet."""
-    text = tr("Enough members can reach each other, and they are electing a leader")
-    return answer(NO_LEADER, waits(text, f"{ETCD}/", trc("a proof", "its members")), *waiting_write(view))
-
-
-def held(view: View) -> Answer:
-    """A user holds the Raft messages."""
-    text = tr("Raft messages are held, so no entry reaches a quorum by itself")
-    then = Next(tr("a write is committed when you deliver its messages or release them all"), None, f"{ETCD}/")
-    return answer(NO_LEADER, waits(text, f"{ETCD}/", trc("a proof", "its members")), *waiting_write(view), then=then)
+    return answer(NO_QUORUM, fails(needed, *shown), *missing, *waiting_write(view), then=Next(text, None, f"{ETCD}/"))
 
 
 def slow(view: View, slowdown: Mapping[str, Any]) -> Answer:
