@@ -169,11 +169,8 @@ def reported_conditions(view: View, node: Subject) -> Answer | None:
         where = node.address, f"status.conditions[{complaints[0]}]"
         return answer(UNDER_PRESSURE, fails(text, *where), then=Next(ends, None, node.address))
     if (node.obj.get("spec") or {}).get("unschedulable"):
-        text, ends = (
-            tr("It is cordoned, which marks it as unschedulable"),
-            tr("new Pods can be scheduled here once you uncordon the node"),
-        )
-        shown = holds(text, node.address, "spec.unschedulable")
+        shown = holds(tr("A cordon marks it as unschedulable"), node.address, "spec.unschedulable")
+        ends = tr("new Pods can be scheduled here once you uncordon the node")
         return answer(CORDONED, shown, then=Next(ends, None, node.address))
     return None
 

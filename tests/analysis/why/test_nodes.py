@@ -119,7 +119,7 @@ ROWS: dict[str, tuple[list[Obj], dict[str, Any], tuple[str, ...]]] = {
         {},
         (
             (
-                "Why are no new Pods scheduled here? [holds] It is cordoned, which marks it as unschedulable. → New Pods "
+                "Why are no new Pods scheduled here? [holds] A cordon marks it as unschedulable. → New Pods "
                 "can be scheduled here once you uncordon the node."
             ),
         ),
