@@ -6,19 +6,19 @@ from core.analysis.references.inputs import Inputs
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.analysis.references.routes import class_reference
 from core.analysis.references.scheduling import NO_NODE
-from core.lib.kube.hostpaths import DIRECTORIES
+from core.lib.kube.hostpaths import DIRECTORIES, refusal
 from core.lib.kube.nodeselectors import node_check
 from core.lib.kube.objects import Obj
 from core.lib.kube.storage import (
     CLAIMS,
     CLASSES,
     DISK_PROVISIONERS,
-    MANY_NODES,
     VOLUMES,
     claimed_by,
     claims_of,
     class_of,
     is_bound,
+    multi_node_modes,
     phase_of,
 )
 from core.lib.kube.volumematching import best_match, is_reserved_for, mismatch
@@ -111,9 +111,10 @@ def _named_volume(inputs: Inputs, claim: Obj, name: str) -> Reference:
 
 
 def _can_provision(inputs: Inputs, claim: Obj) -> bool:
-    provisioner = (inputs.get(CLASSES, "", class_of(claim)) or {}).get("provisioner")
-    is_for_one_node = MANY_NODES.isdisjoint(claim["spec"].get("accessModes") or ())
-    return provisioner in DIRECTORIES or (provisioner in DISK_PROVISIONERS and is_for_one_node)
+    provisioner = (inputs.get(CLASSES, "", class_of(claim)) or {}).get("provisioner", "")
+    if provisioner in DIRECTORIES:
+        return not refusal(provisioner, claim, node="any")  # the scheduler may still select one
+    return provisioner in DISK_PROVISIONERS and not multi_node_modes(claim)
 
 
 def _capacity(volume: Obj) -> Field:

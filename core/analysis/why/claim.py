@@ -21,7 +21,6 @@ from core.lib.kube.storage import (
     ATTACHMENTS,
     CLASSES,
     DISK_PROVISIONERS,
-    MANY_NODES,
     NO_PROVISIONER,
     SELECTED_NODE,
     VOLUMES,
@@ -30,6 +29,7 @@ from core.lib.kube.storage import (
     claimed_by,
     class_of,
     is_bound,
+    multi_node_modes,
 )
 from core.lib.kube.volumematching import is_reserved_for, nearest, obstacles
 from core.lib.language import marked, tr, trc
@@ -160,8 +160,8 @@ def provisioning(view: View, claim: Subject) -> Answer:
     if provisioner not in DISK_PROVISIONERS or addons.CLOUD in view.status.get("without", ()):
         text = marked("Its StorageClass uses the provisioner {provisioner}, which does not run in this cluster")
         return answer(UNBOUND, fails(tr(text, provisioner=provisioner), *shown))
-    if modes := sorted(MANY_NODES & set(claim.obj["spec"]["accessModes"])):
-        text = tr("It requests {modes}, but a disk can be attached to only one node at a time", modes=", ".join(modes))
+    if modes := multi_node_modes(claim.obj):
+        text = tr("It requests {modes}, but a disk can be attached to only one node at a time", modes=modes)
         return answer(UNBOUND, fails(text, claim.address, "spec.accessModes"))
     if unavailability := unavailability_of(view, CLOUD):
         return unavailability.explains(UNBOUND, marked("Its disk is not being provisioned: {silence}"))

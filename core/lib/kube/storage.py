@@ -71,6 +71,11 @@ def allows(storage_class: Obj, labels: dict[str, str]) -> bool:
     )
 
 
+def multi_node_modes(obj: Obj) -> str:
+    """List the access modes of a claim or a volume that allow several nodes. A disk supports none of them."""
+    return ", ".join(sorted(MANY_NODES.intersection(obj["spec"].get("accessModes") or ())))
+
+
 def claims_of(pod: Obj) -> dict[str, str]:
     """The name of each volume of a pod that is a claim's → that claim; an ephemeral one's is named after pod and volume."""
     found = {}

@@ -33,12 +33,12 @@ from core.lib.kube.storage import (
     CLASSES,
     DISK_DRIVER,
     DISK_PROVISIONERS,
-    MANY_NODES,
     PROVISIONED_BY,
     SELECTED_NODE,
     VOLUMES,
     allows,
     class_of,
+    multi_node_modes,
 )
 from core.lib.kube.wellknown import HOSTNAME, ZONE
 from core.lib.language import noted
@@ -82,9 +82,8 @@ class DiskProvisioner(DriverLoop):
         found = self.classes.get("", class_of(claim))
         if found is None or self.volumes.get("", name) is not None:
             return None
-        modes = sorted(MANY_NODES & set(claim["spec"]["accessModes"]))
-        if why := ONE_NODE.format(modes=", ".join(modes)) if modes else "":
-            text = FAILED.format(name=found["metadata"]["name"], why=why)
+        if modes := multi_node_modes(claim):
+            text = FAILED.format(name=found["metadata"]["name"], why=ONE_NODE.format(modes=modes))
             self.events.warning(claim, "ProvisioningFailed", text)
             return None
         selected = annotations_of(claim).get(SELECTED_NODE)

@@ -25,13 +25,13 @@ from core.lib.kube.storage import (
     ATTACHMENTS,
     CLAIMS,
     CSI_DRIVERS,
-    MANY_NODES,
     VOLUMES,
     attached_to,
     by_claim,
     claimed_by,
     driver_of,
     is_attachable,
+    multi_node_modes,
     unique_name,
 )
 from core.lib.kube.times import parse_timestamp
@@ -124,7 +124,7 @@ class AttachDetachController(Reconciler):
             assert volume is not None
             if node in existing:
                 waits.append(self._verify_attached(existing[node], volume, pods))
-            elif is_taken and not MANY_NODES & set(volume["spec"].get("accessModes") or ()):
+            elif is_taken and not multi_node_modes(volume):
                 self._report_multi_attach_error(volume, node, pods)
             else:
                 await self._attach(volume, node)
