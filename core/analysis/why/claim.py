@@ -7,7 +7,14 @@ from core.analysis.references.model import Field, Kind, Reference
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, holds, waits
 from core.analysis.why.availability import panel_of, unavailability_of
 from core.analysis.why.formatting import quoted
-from core.analysis.why.mismatches import ADVICE, broken_references, reference_clause, with_field, with_reference
+from core.analysis.why.mismatches import (
+    ADVICE,
+    broken_references,
+    reference_clause,
+    replica_fields,
+    with_field,
+    with_reference,
+)
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
@@ -182,6 +189,13 @@ def attached_elsewhere(view: View, claim: Subject) -> Answer | None:
         text = tr("Its volume is still being detached from {node}", node=name)
         return answer(NOT_FREE, waits(text, *shown))
     if node is not None and is_true(node, "Ready"):
+        for pod in users(view, claim.obj):
+            if node_of(pod) == name and not is_deleting(pod) and not is_finished(pod):
+                field = Field.of("pods", pod, ("spec", "volumes"))
+                text = marked("Its volume can be attached to only one node, and {pod} still uses it on {node}")
+                held = fails(tr(text, pod=field.name, node=name), *shown, fields=replica_fields(view, [field]))
+                advice = tr("Give each Pod its own claim, or run one replica with the strategy Recreate.")
+                return answer(NOT_FREE, with_field(view, held, field, "", "", advice))
         text = tr("Its volume is still attached to {node}, where the kubelet has not unmounted it yet", node=name)
         return answer(NOT_FREE, waits(text, *shown))
     text = tr("Its volume is still attached to {node}, which is not ready and may still be writing to it", node=name)
@@ -195,20 +209,16 @@ def attached_elsewhere(view: View, claim: Subject) -> Answer | None:
 
 
 def blocking_attachment(view: View, claim: Obj) -> Obj | None:
-    """Return an attachment that no Pod needs, while a Pod on another node waits for the volume."""
-    pods = [pod for pod in users(view, claim) if not is_finished(pod)]
-    if not any(node_of(pod) and phase_of(pod) == PENDING for pod in pods):
+    """Return the attachment of a volume for one node, while a Pod on another node waits for it."""
+    waiting = {node_of(pod) for pod in users(view, claim) if node_of(pod) and phase_of(pod) == PENDING}
+    volume = view.objects.get(VOLUMES, "", claim["spec"].get("volumeName", ""))
+    if not waiting or not volume or multi_node_modes(volume):
         return None
-    wanted, volume = set(map(node_of, pods)), claim["spec"].get("volumeName")
-    return next(
-        (
-            each
-            for each in view.objects.all(ATTACHMENTS)
-            if each["spec"]["source"].get("persistentVolumeName") == volume and each["spec"]["nodeName"] not in wanted
-            if (each.get("status") or {}).get("attached")
-        ),
-        None,
-    )
+    for each in view.objects.all(ATTACHMENTS):
+        is_own = each["spec"]["source"].get("persistentVolumeName") == key_of(volume).name
+        if is_own and waiting - {each["spec"]["nodeName"]} and (each.get("status") or {}).get("attached"):
+            return each
+    return None
 
 
 def users(view: View, claim: Obj) -> Iterator[Obj]:

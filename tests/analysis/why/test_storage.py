@@ -286,3 +286,24 @@ def test_claim_that_is_attached_elsewhere_is_named_as_a_cause() -> None:
     view = scene(*ELSEWHERE, node("worker-1", "Unknown", unique_name(DISK)), attached("worker-1"))
     symptom = answer_of(view, subject_at(view, CLAIM)).symptom
     assert symptom.statement_about("data") == "data is not available to the Pod that needs it"
+
+
+def test_claim_names_the_node_and_the_pod_that_hold_its_volume() -> None:
+    old = user("worker-1", "Running")
+    old["metadata"]["name"] = "old"
+    view = scene(*ELSEWHERE, old, node("worker-1", "True"), attached("worker-1"))
+    (clause,) = answer_of(view, subject_at(view, CLAIM)).clauses
+    assert "can be attached to only one node, and old still uses it on worker-1" in clause.text
+    assert clause.mismatch.advice == "Give each Pod its own claim, or run one replica with the strategy Recreate."
+    lost = scene(*ELSEWHERE, old, node("worker-1", "Unknown"), attached("worker-1"))
+    assert "still attached to worker-1, which is not ready" in asked(lost, CLAIM)[0]
+    beside = scene(BOUND, DISK, user("worker-1"), old, node("worker-1", "True"), attached("worker-1"))
+    assert answer_of(beside, subject_at(beside, CLAIM)) is None
+
+
+def test_claim_that_its_provisioner_refuses_has_a_broken_reference() -> None:
+    claim = make_claim(storageClassName="standard", volumeMode="Block")
+    view = scene(claim, make_class("standard", "Immediate", "k8s.io/minikube-hostpath"))
+    (clause,) = answer_of(view, subject_at(view, CLAIM)).clauses
+    assert "does not support block volume" in clause.text
+    assert clause.mismatch.reference.is_problem
