@@ -15,12 +15,15 @@ from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.plugins.noderesources import request_paths
 from core.kubernetes.scheduler.podinfo import PodInfo, pod_info
 from core.lib.kube.checks import FOUND_MAX
+from core.lib.kube.events import about
 from core.lib.kube.objects import controller_of, key_of
 from core.lib.kube.pods import workload_of
 from core.lib.kube.quantities import counts
+from core.lib.kube.taints import taints_of
 from core.lib.language import tr, trc
 
 ALLOCATABLE = "status.allocatable"
+CONDITION_TAINTS = "node.kubernetes.io/", "node.cloudprovider.kubernetes.io/"
 MAX_UNAVAILABLE = "spec", "strategy", "rollingUpdate", "maxUnavailable"
 
 
@@ -63,13 +66,16 @@ def insufficient_resource(
 
 
 def lost_nodes(view: View, pod: PodInfo, diagnosis: Diagnosis) -> Iterator[Clause]:
-    """Yield the terminated nodes on which the Pod would fit."""
-    for past in view.journal(Intervened, most=FOUND_MAX, verb="terminate"):
-        node = NodeInfo(past.event.target.removeprefix("node/"))
+    """Yield the terminated or deleted nodes on which the Pod would fit."""
+    names = [past.event.target.partition("/")[2] for past in view.journal(Intervened, most=FOUND_MAX, verb="terminate")]
+    removals = (each for each in view.objects.all("events", "default") if each.get("reason") == "RemovingNode")
+    names += [about(each).get("name", "") for each in removals][:FOUND_MAX]
+    for node in map(NodeInfo, dict.fromkeys(names)):
         field = Field("nodes", "", node.name)
         versions = () if view.objects.get(*field.address) else view.versions(*field.address)
         if last := next(filter(None, (each.obj for each in versions)), None):
-            node.set_node(last | {"spec": {}})  # without the taints of its last minutes
+            taints = [each for each in taints_of(last) if not each["key"].startswith(CONDITION_TAINTS)]
+            node.set_node(last | {"spec": {"taints": taints}})
             if diagnosis.fits(pod, node):
                 text = tr("The cluster has lost the node {node}, on which the Pod would fit", node=node.name)
                 mismatch = Mismatch(field, "", "", advice=tr("Add a node to replace {node}.", node=node.name))
