@@ -1,5 +1,6 @@
-"""References from workloads to ResourceQuotas. One is broken only while the controller reports that quota's refusal."""
+"""References from workloads to ResourceQuotas. The reported refusal decides: it includes sidecars and claims."""
 
+import re
 from collections.abc import Iterator
 
 from core.analysis.references.inputs import PODS, Inputs, template_of
@@ -13,6 +14,8 @@ from core.lib.kube.quota import in_scope, usage
 from core.lib.kube.resources import REGISTRY
 from core.lib.language import phrase
 
+AMOUNT = re.compile(r"(?<=[ ,])([\w./-]+)=([0-9]{1,20}(?:[KMGTPE]i|[numkMGTPE])?),")
+
 
 def quotas(inputs: Inputs) -> Iterator[Reference]:
     """Yield what one Pod of a workload takes of each limit. The found value is `used/hard`."""
@@ -20,17 +23,19 @@ def quotas(inputs: Inputs) -> Iterator[Reference]:
         for quota in inputs.all(QUOTAS, key_of(workload).namespace):
             template, hard = template_of(resource, workload), (quota.get("spec") or {}).get("hard") or {}
             pod = with_defaults(template.pod, inputs.all("limitranges", key_of(workload).namespace))
-            taken, used = usage(REGISTRY[PODS], pod), (quota.get("status") or {}).get("used") or {}
-            enforced = hard if has_refused(quota, _refusal(inputs, workload)) else {}
-            missing, over = unspecified(enforced, pod), exceeded(enforced, amounts(used), taken)
-            for name in (each for each in hard if (each in taken or each in missing) and in_scope(quota, pod)):
+            message, used = _refusal(inputs, workload), (quota.get("status") or {}).get("used") or {}
+            refusal = message if has_refused(quota, message) else ""
+            requested = amounts(dict(AMOUNT.findall(refusal.partition(" used: ")[0])))
+            taken = (usage(REGISTRY[PODS], pod) if in_scope(quota, pod) else {}) | requested
+            missing = {name: unspecified(hard, pod).get(name, {}) for name in hard if f" {name} for:" in refusal}
+            for name in (each for each in hard if each in taken or each in missing):
                 desired = name if name in missing else f"{name}={write_like(taken[name], hard[name])}"
                 found = Field.of(QUOTAS, quota, ("spec", "hard", name), f"{used.get(name, '0')}/{hard[name]}")
                 source = template.field(next(iter(missing.get(name, {}).values()), ("spec",)), desired)
                 reference = Reference(Kind.QUOTA, source, desired, (found,), State.MET)
                 if name in missing:
                     reference = reference.unmet(phrase("The quota requires each container to set {name}.", name=name))
-                elif name in over:
+                elif name in exceeded(hard, amounts(used), requested):
                     reference = reference.unmet(phrase("Another Pod would exceed the quota for {name}.", name=name))
                 yield reference
 

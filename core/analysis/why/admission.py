@@ -93,7 +93,7 @@ def _quotas(view: View, template: PodSource, message: str) -> Iterator[Clause]:
         (limit,), field, owner = reference.found, reference.source, view.find(*template.root.address)
         advice = tr("Set the listed requests and limits, or add a LimitRange that provides defaults.")
         fields = [template.field((*path, "resources")) for path, _ in template.containers()]
-        if "resources" not in field.path:
+        if "=" in reference.desired:
             field, advice = limit, tr("Run fewer or smaller Pods, or raise the quota.")
             fields += replica_fields(view, fields)
             if compare(*limit.value.split("/")) > 0:  # a quota below the usage refuses any Pod

@@ -4,6 +4,8 @@ import pytest
 
 from core.analysis.incidents.grouping import incidents
 from core.analysis.incidents.story import story_of
+from core.analysis.references.model import Kind
+from core.analysis.references.table import references_of
 from core.analysis.why.chains import ask
 from core.analysis.why.subjects import named
 from core.lib.kube.wellknown import HOSTNAME
@@ -12,6 +14,8 @@ from tests.support.analysis.incidents.fix_cases import play, workload
 from tests.support.builders import make_pod
 from tests.support.simulator.engine.faults import fault
 from tests.support.traffic.clusters import view_of
+from tests.support.volumes import make_claim
+from tests.support.web.dashboard.scene import scene
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -54,3 +58,43 @@ def test_a_full_quota_blocks_a_rollout():
     clause = ask(view, named("deployment/web")).clauses[-1]
     assert "A rollout needs quota for an extra Pod" in clause.mismatch.advice
     assert {("spec", "hard", "pods"), ("spec", "strategy")} <= {each.path for each in clause.fields}
+
+
+@pytest.mark.parametrize("is_tainted", [False, True])
+def test_a_deleted_node_is_named_unless_its_taint_kept_the_pod_away(is_tainted):
+    web = workload("Deployment", "web", resources={"requests": {"cpu": "1500m"}})
+    web["spec"]["replicas"] = 4
+    taint = ["taint node worker-2 gpu:NoSchedule"] if is_tainted else []
+    world = play(World(members=1, workers=2), *taint, web, 20)
+    fault(world, "kill kubelet/worker-2")  # otherwise it registers the Node again
+    play(world, 1, "delete node worker-2", 180)
+    clauses = ask(view_of(world), named("deployment/web")).clauses
+    assert ("has lost the node worker-2" in str(clauses)) != is_tainted
+
+
+def test_a_claim_of_a_statefulset_breaks_its_quota():
+    db = workload("StatefulSet", "db")
+    db["spec"]["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": make_claim()["spec"]}]
+    view = view_of(play(World(members=1, workers=1), "create quota q --hard=requests.storage=1Mi,pods=5", db, 10))
+    (broken,) = (each for each in references_of(view, Kind.QUOTA) if each.is_problem)
+    assert broken.desired == "requests.storage=1Gi"
+    assert ask(view, named("statefulset/db")).clauses[-1].mismatch.field.path == ("spec", "hard", "requests.storage")
+
+
+@pytest.mark.parametrize(
+    ("message", "broken"),
+    [
+        ("exceeded quota: q, requested: cpu=1100m, used: cpu=0, limited: cpu=1", ["cpu=1100m"]),
+        ("failed quota: q: must specify cpu for: proxy", ["cpu"]),
+        ("exceeded quota: q, requested: cpu=900m, used: cpu=0, limited: cpu=500m", []),
+        ("exceeded quota: q, requested: cpu=much, used: cpu=0, limited: cpu=1", []),
+        ("exceeded quota: other, requested: cpu=2, used: cpu=0, limited: cpu=1", []),
+    ],
+)
+def test_an_injected_sidecar_breaks_a_quota(message, broken):
+    web = workload("Deployment", "web", resources={"requests": {"cpu": "100m"}})
+    web["metadata"]["namespace"] = "default"
+    web["status"] = {"conditions": [{"type": "ReplicaFailure", "status": "True", "message": message}]}
+    meta = {"name": "q", "namespace": "default"}
+    quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": meta, "spec": {"hard": {"cpu": "1"}}}
+    assert [each.desired for each in references_of(scene(web, quota), Kind.QUOTA) if each.is_problem] == broken
