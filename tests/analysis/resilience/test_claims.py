@@ -7,7 +7,7 @@ from core.analysis.resilience.cli.text import report_lines
 from core.analysis.resilience.results import Report
 from core.lib.language import speaking
 from core.web.reports.document import html
-from tests.support.analysis.resilience.designs import DISK, avoidable, named, report_of
+from tests.support.analysis.resilience.designs import DISK, avoidable, named, report_of, server
 from tests.support.analysis.resilience.objects import GRACEFUL, service, workload
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -90,3 +90,30 @@ def test_a_rollout_that_a_quota_blocks_blames_neither_a_pod_nor_the_claim():
     assert (report.rows[0].blockers, finding.path) == (("Deployment db",), "")
     assert "tight" in finding.cause["en"]
     assert " quota" not in finding.cause["en"]
+
+
+def test_a_blocked_drain_does_not_cite_the_budget_of_another_workload():
+    objects = []
+    for name in ("api", "web"):
+        budget = named(
+            "policy/v1", "PodDisruptionBudget", name, selector={"matchLabels": {"app": name}}, minAvailable=1
+        )
+        objects += [workload(name), service(name), budget]
+    api, web = report_of(objects, "drain", rate=5, nodes=1).findings
+    assert "web" not in api.cause["en"]
+    assert "api" not in web.cause["en"]
+
+
+def test_an_ended_failure_does_not_cite_the_incident_of_another_workload():
+    chaos = named(
+        "chaos-mesh.org/v1alpha1",
+        "PodChaos",
+        "all",
+        action="pod-kill",
+        mode="all",
+        selector={"namespaces": ["default"]},
+    )
+    findings = report_of([*server("api"), *server("web"), chaos], "podchaos/all", rate=5).findings
+    causes = {each.workload: str(each.cause) for each in findings}
+    assert "web" not in causes["Deployment/default/api"]
+    assert "api" not in causes["Deployment/default/web"]

@@ -43,9 +43,11 @@ class Failure:
 
     @property
     def cause(self) -> dict[str, str]:
-        """The explanation by language. For a failure that has ended, it is that of the run's incident."""
-        if not (incident := self.run.measured.incident) or self.impact in (Impact.NO_RECOVERY, Impact.BLOCKED):
-            return self.run.measured.causes.get(self.workload, {})
+        """The explanation by language. For a failure that has ended, it is the incident of a run with no other."""
+        measured = self.run.measured
+        others = {*measured.workloads, *measured.affected, *self.run.application.unhealthy} - {self.workload}
+        if others or not (incident := measured.incident) or self.impact in (Impact.NO_RECOVERY, Impact.BLOCKED):
+            return measured.causes.get(self.workload, {})
         tables = {code: incident.translations.get(code, {}) for code in LANGUAGES}
         return {code: " ".join(each.get(text, text) for text in incident.explanation) for code, each in tables.items()}
 

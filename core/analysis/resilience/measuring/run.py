@@ -188,9 +188,10 @@ class Run:
         )
 
     def _cause(self, name: str) -> dict[str, str]:
-        """The run's incident can be about another workload, so each gets its own explanation."""
-        subjects = [f"node/{node_of(pod.obj)}" for pod in self._awaited() if pod.workload == name]
-        if subjects or name in self.incomplete:
+        """The run's incident can be about another workload, and so can a drain that several of them block."""
+        awaited = {pod.workload: f"node/{node_of(pod.obj)}" for pod in self._awaited()}
+        subjects = [awaited[name]] if awaited.keys() == {name} else []
+        if name in awaited or name in self.incomplete:
             own = address_of(RESOURCES[name.partition("/")[0]], key_of(self.application.workloads[name]))
             subjects += [own, *self._pending(name)[:1]]
         services = [f"service/{each}" for each in sorted(self.application.services_of(name))]
