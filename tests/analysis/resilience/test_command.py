@@ -16,7 +16,7 @@ from django.core.management import CommandError, call_command
 
 from bench.resilience import ROW
 from core.analysis.resilience.cli.files import read_report
-from core.analysis.resilience.cli.text import HEADER, table_row
+from core.analysis.resilience.cli.text import HEADER, comparison, report_lines, table_row
 from core.analysis.resilience.results import Assumption, Figures, Impact, Incident, Report, Row, StartFix, Verdict
 from core.management.commands import resilience
 from core.management.commands.resilience import Command
@@ -283,9 +283,13 @@ def test_a_row_leaves_out_a_figure_that_understates_another_target():
     blocked = replace(NODE, verdict=Verdict.BLOCKED, blockers=("Pod db",))
     assert table_row(uncounted).split()[1:4] == ["-", "360", "s"]
     assert table_row(blocked).split()[1:5] == ["100", "45", "s", "-"]
+    report = replace(WITH_FINDINGS, rows=(uncounted,))
+    assert list(comparison(report, report)) == ["node             outage of 360 s (unchanged)"]
+    piped = [" ".join(line.split()) for line in report_lines(report, report, is_piped=True)]
+    assert {"node 0 360 s 0 s Node:", "node 0 failed in 360 s (unchanged)"} <= set(piped)
 
 
 def test_a_met_objective_says_that_it_ignores_lost_data(run, capsys):
     finding = replace(SINGLE, impact=Impact.DATA_LOSS, text="db has no volume.")
     assert run("--max-outage 60", rows=(NODE,), findings=(finding,)) == 0
-    assert capsys.readouterr().out.endswith("The objective is met. Objectives ignore lost data: db has no volume.\n")
+    assert capsys.readouterr().out.endswith("Objectives ignore lost data: db has no volume.\nThe objective is met.\n")

@@ -27,7 +27,7 @@ def escaped(line: str) -> str:
 
 
 def table_row(row: Row, *, in_seconds: bool = False) -> str:
-    """Return the line of one fault. With `in_seconds`, an endless outage lasts until the end of the run."""
+    """Return the line of one fault. With `in_seconds`, it has the worst target's figures at the end of the run."""
     result = presentation.cell(row).text
     fault, _, name = row.fault.partition("/")  # the name of a Chaos Mesh object would not fit
     if not row.is_judged:
@@ -35,7 +35,9 @@ def table_row(row: Row, *, in_seconds: bool = False) -> str:
     figures = row.figures
     title = row.title if row.verdict == Verdict.SURVIVED else row.target_title or row.title
     failed, outage, recovery = presentation.row_figures(row)
-    outage = presentation.seconds(figures.outage_s) if in_seconds else outage
+    if in_seconds:
+        failed, outage = presentation.number(figures.failed), presentation.seconds(figures.outage_s)
+        recovery = presentation.recovery(figures)
     recovery = "none" if figures.recovery_s is None else recovery
     return COLUMNS.format(fault, failed, outage, recovery, f"{title}: {result}")
 
@@ -58,6 +60,9 @@ def report_lines(
     if is_piped and (endless := [row for row in report.rows if row.is_judged and row.figures.is_ongoing]):
         yield from ("", "Outages without an end, measured until the end of the run:")
         yield from (table_row(row, in_seconds=True) for row in endless)
+    ended = (row for row in report.rows if not row.figures.is_ongoing)
+    if is_piped and (dashed := [row for row in ended if "-" in presentation.row_figures(row)]):
+        yield from ("", "Figures of the worst target alone:", *(table_row(row, in_seconds=True) for row in dashed))
     if has_timelines or is_piped:
         yield from _timelines(report)
     yield from _section("Assumptions:", map(located, report.assumptions))
@@ -117,8 +122,9 @@ def _timelines(report: Report) -> Iterator[str]:
 def objective_result(objective: Objective, report: Report, *, is_piped: bool = False) -> Iterator[str]:
     """Yield whether the objective is met, and what misses it."""
     if objective.is_met(report):
-        lost = " ".join(each.text for each in report.findings or () if each.impact == "data-loss")
-        yield f"The objective is met. Objectives ignore lost data: {lost}" if lost else "The objective is met."
+        if lost := " ".join(each.text for each in report.findings or () if each.impact == "data-loss"):
+            yield f"Objectives ignore lost data: {lost}"
+        yield "The objective is met."
         return
     yield "The objective is missed."
     missed = objective.missed(report)
@@ -190,6 +196,8 @@ def _summary(row: Row | None, *, in_seconds: bool) -> str:
         return "not run"
     if row.verdict != Verdict.FAILED:
         return row.verdict.replace("-", " ")
+    if not in_seconds and presentation.row_figures(row)[0] == "-":
+        return "no recovery" if row.figures.is_ongoing else f"outage of {presentation.duration(row.figures)}"
     failed = f"{presentation.number(row.figures.failed)} failed"
     if in_seconds or not row.figures.is_ongoing:
         failed += f" in {presentation.seconds(row.figures.outage_s)}"
