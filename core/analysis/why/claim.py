@@ -71,7 +71,8 @@ def why(view: View, claim: Subject) -> Answer | None:
             volume=name,
         )
         return answer(UNBOUND, reference_clause(view, broken) if broken else waits(text, f"volume/{name}"))
-    is_blocked = broken and class_named(view, claim).get("provisioner") == NO_PROVISIONER and any(users(view, obj))
+    provisioner = (view.objects.get(CLASSES, "", class_of(obj)) or {}).get("provisioner")
+    is_blocked = broken and provisioner == NO_PROVISIONER and any(users(view, obj))
     found = (
         without_class(view, claim)
         or (None if is_blocked else without_consumer(view, claim))
@@ -129,7 +130,7 @@ def without_class(view: View, claim: Subject) -> Answer | None:
 
 def without_consumer(view: View, claim: Subject) -> Answer | None:
     """Explain a claim that waits for its first consumer."""
-    found = class_named(view, claim)
+    found = view.find(CLASSES, "", class_of(claim.obj))
     if found.get("volumeBindingMode") != WAITS_FOR_CONSUMER or SELECTED_NODE in annotations_of(claim.obj):
         return None
     shown = address_of(CLASSES, key_of(found)), "volumeBindingMode"
@@ -143,19 +144,15 @@ def without_consumer(view: View, claim: Subject) -> Answer | None:
     pod = next((pod for pod in users(view, claim.obj) if not node_of(pod)), None)
     if pod is None:
         later = Next(tr("the volume is provisioned once a Pod uses the claim"), None, panel_of("scheduler"))
-        return answer(
-            UNBOUND,
-            waits(tr("No Pod uses it yet"), claim.address, trc("a proof", "Pods that use it")),
-            rule,
-            then=later,
-        )
+        unused = waits(tr("No Pod uses it yet"), claim.address, trc("a proof", "Pods that use it"))
+        return answer(UNBOUND, unused, rule, then=later)
     return answer(UNBOUND, rule, because=address_of("pods", key_of(pod)))
 
 
 def provisioning(view: View, claim: Subject) -> Answer:
     """Explain a claim that waits for its provisioner."""
-    provisioner = class_named(view, claim)["provisioner"]
-    shown = address_of(CLASSES, key_of(class_named(view, claim))), "provisioner"
+    found = view.find(CLASSES, "", class_of(claim.obj))
+    provisioner, shown = found["provisioner"], (address_of(CLASSES, key_of(found)), "provisioner")
     if provisioner == NO_PROVISIONER:
         later = Next(
             tr("the claim is bound once you create a matching PersistentVolume"), None, "controller/persistentvolume"
@@ -225,11 +222,6 @@ def users(view: View, claim: Obj) -> Iterator[Obj]:
     """Return the Pods that use a claim."""
     key = key_of(claim)
     return (pod for pod in view.objects.all("pods", key.namespace) if str(key) in by_claim(pod))
-
-
-def class_named(view: View, claim: Subject) -> Obj:
-    """Return a claim's StorageClass, or `{}`."""
-    return view.objects.get(CLASSES, "", class_of(claim.obj)) or {}
 
 
 def _waits_for_directory(view: View, claim: Subject, provisioner: str) -> Answer:

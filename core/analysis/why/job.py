@@ -80,7 +80,10 @@ def ttl_deletion(view: View, job: Subject) -> Iterator[Next]:
 
 def active_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
     """Explain a Job whose Pods are running, pending or in back-off."""
-    steps, clauses = list(deadline(view, job)), list(failures(job, job_pods))
+    steps, clauses = list[Next](), list(failures(job, job_pods))
+    if (left := deadline_in(job.obj, job.obj.get("status") or {}, view.now)) is not None:
+        text = tr("the Job reaches activeDeadlineSeconds, and its Pods are terminated")
+        steps.append(Next(text, max(0.0, left), CONTROLLER))
     if not job_pods.active and (message := rejected_creation(view, job.obj)):
         rejected, service = rejection(view, job, message, "status")
         return answer(NOT_FINISHED, *clauses, *rejected, then=steps, because=service)
@@ -114,10 +117,3 @@ def failures(job: Subject, job_pods: JobPods) -> Iterator[Clause]:
             limit=limit,
         )
         yield fails(text, job.address, "status.failed")
-
-
-def deadline(view: View, job: Subject) -> Iterator[Next]:
-    """Yield the Job's deadline."""
-    left = deadline_in(job.obj, job.obj.get("status") or {}, view.now)
-    if left is not None:
-        yield Next(tr("the Job reaches activeDeadlineSeconds, and its Pods are terminated"), max(0.0, left), CONTROLLER)

@@ -95,14 +95,10 @@ def unschedulable(view: View, pod: Subject) -> Answer:
     """Explain a Pod that the scheduler has rejected, or has not tried yet."""
     message = (condition(pod.obj, "PodScheduled") or {}).get("message", "")
     if not message:
-        queued = waits(
-            tr(
-                "The scheduler has not chosen a node for {object} yet: the Pod is waiting in the scheduling queue",
-                object=pod.it,
-            ),
-            SCHEDULER,
+        text = marked(
+            "The scheduler has not chosen a node for {object} yet: the Pod is waiting in the scheduling queue"
         )
-        return answer(PENDING, queued)
+        return answer(PENDING, waits(tr(text, object=pod.it), SCHEDULER))
     text = tr("The scheduler found no suitable node: {message}", message=message.rstrip("."))
     clauses = explained(view, pod) or [fails(text, pod.address, "status.conditions")]
     failures = (each.evidence for each in clauses if each.verdict == Verdict.FAILS)

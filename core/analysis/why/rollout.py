@@ -77,23 +77,18 @@ def reason(view: View, subject: Subject) -> tuple[tuple[Clause, ...], str, tuple
             "status.observedGeneration",
         )
         return (unseen,), "", tuple(retry(view, loop, str(subject.key)))
+    pods = [pod for pod in pods_of(view, subject) if not is_finished(pod)]
+    unready = next((address_of("pods", key_of(pod)) for pod in pods if not is_ready(pod)), "")
     if obj["spec"].get("paused"):
         resumed = Next(tr("the rollout continues once you resume it"), None, subject.address)
-        unready = (
-            address_of("pods", key_of(pod))
-            for pod in pods_of(view, subject)
-            if not is_ready(pod) and not is_finished(pod)
-        )
-        return (waits(tr("Its rollout is paused"), subject.address, "spec.paused"),), next(unready, ""), (resumed,)
+        return (waits(tr("Its rollout is paused"), subject.address, "spec.paused"),), unready, (resumed,)
     if is_true(obj, "ReplicaFailure"):
         message = (condition(obj, "ReplicaFailure") or {}).get("message", "")
         sets = controlled_by(view, SETS, obj) if subject.kind == DEPLOYMENTS else ()
         steps = tuple(step for each in sets for step in retry(view, "replicaset", str(key_of(each))))
         return *rejection(view, subject, message, "status.conditions[ReplicaFailure]"), steps
-    pods = [pod for pod in pods_of(view, subject) if not is_finished(pod)]
-    waiting = next((pod for pod in pods if not is_ready(pod)), None)
-    if waiting is not None:
-        return (), address_of("pods", key_of(waiting)), ()
+    if unready:
+        return (), unready, ()
     if message := rejected_creation(view, obj):
         return *rejection(view, subject, message, "status"), tuple(retry(view, loop, str(subject.key)))
     text = (
