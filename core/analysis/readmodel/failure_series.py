@@ -32,7 +32,7 @@ def series_by_client(entries: Sequence[tuple[float, FailuresCounted]], now: floa
     groups: dict[tuple[object, ...], tuple[FailedCall, list[float]]] = {}
     for age, entry in entries:
         for call in entry.failures if age < SERIES_SECONDS else ():
-            key = *call[:3], call.target or call.pod, call.port, call.verb, call.namespace, call.is_exec
+            key = *call[:3], call.target or call.pod, call.port, call.protocol, call.verb, call.namespace, call.is_exec
             groups.setdefault(key, (call, []))[1].append(age)
     is_cut = len(entries) >= SERIES_ENTRIES_MAX
     needed = min(REPEAT_SECONDS, entries[-1][0] / 2) if is_cut else REPEAT_SECONDS

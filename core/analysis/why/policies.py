@@ -54,7 +54,8 @@ def blocked(view: View, client: Peer, server: Peer, protocol: str, port: int) ->
         found = tr("{peers} on port {ports}", peers=peer, ports=f"{shown}/{protocol.upper()}")
         pod, target = (caller_name(each.pod) if each.pod else each.address for each in (client, server))
         name = key_of(miss.policy) if miss.has_pod else decision.policies[0]
-        text = tr(BLOCKS_DNS if protocol == "udp" else DROPS, name=name, pod=pod, client=pod, server=target)
+        sentence = BLOCKS_DNS if (protocol, port) == ("udp", 53) else DROPS
+        text = tr(sentence, name=name, pod=pod, client=pod, server=target)
         field, detail, advice = _near_miss(miss, direction, found)
         policies = [miss.policy, *(view.find(POLICIES, *key.split("/")) for key in decision.policies)]
         fields = (each for policy in policies for each in _fields(policy, direction, client, server))
@@ -121,8 +122,6 @@ def _entry_text(entry: Obj) -> str:
     pods, namespaces = _pods_text(entry.get("podSelector") or {}), entry.get("namespaceSelector")
     if namespaces is None:
         return tr("{pods} in its own namespace", pods=pods)
-    return (
-        tr("{pods} in namespaces with {labels}", pods=pods, labels=selector_text(namespaces))
-        if any(namespaces.values())
-        else pods
-    )
+    if any(namespaces.values()):
+        return tr("{pods} in namespaces with {labels}", pods=pods, labels=selector_text(namespaces))
+    return pods

@@ -81,7 +81,7 @@ def policy_clause(view: View, call: FailedCall) -> Clause | None:
     source = peer_of(client) if client and is_direct else network(view).peer(call.source)
     is_secret = client and MASK in view.secrets.masked(client, call.address)
     target = peer_of(server) if server else network(view).peer(call.address)
-    return None if is_secret else blocked(view, source, target, "tcp", call.port)
+    return None if is_secret else blocked(view, source, target, call.protocol, call.port)
 
 
 def injected_rate(view: View, target: str) -> int:

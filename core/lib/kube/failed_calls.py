@@ -67,6 +67,7 @@ class FailedCall(NamedTuple):
     status: int = 0
     path: str = ""
     groups: str = ""
+    protocol: str = "tcp"
 
 
 def denied_call(client: str, message: str) -> FailedCall | None:

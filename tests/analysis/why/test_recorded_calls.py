@@ -157,6 +157,12 @@ TYPED = {
         "allow would allow them, but because of its podSelector",
     ),
     "API egress": ([policy(policyTypes=["Egress"], egress=[DNS_RULE])], f"{CURL} https://kubernetes", "6443/TCP"),
+    "UDP policy": (
+        ["k run a --image=busybox -- nc -lu -p 81", policy(ingress=[{"ports": [{"port": 81}]}])],
+        f"echo a | k exec -i client -- nc -u -w1 {POD_IP} 81",
+        "to a. Its spec.ingress allows any address on port 81/TCP, but not Pods with run=client on port 81/UDP",
+    ),
+    "UDP port": ([WEB], "echo a | k exec -i client -- nc -u -w1 web 80", "has no port 80/UDP"),
     "no token": ([], f"{CURL} https://kubernetes/api/v1/pods", "The request has no token"),
     "search": ([WEB], "k exec client -- nslookup web.default", "without the search domains"),
     "dig": ([WEB, "k run a --image=nicolaka/netshoot -- sleep 99"], "k exec a -- dig web", "web.default.svc.cluster"),

@@ -21,13 +21,12 @@ from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_ready, node_of, workload_of
 from core.lib.kube.services import selector_of, selects
 from core.lib.language import marked, tr
-from core.linux.kernel.interfaces import TCP
 from core.linux.kernel.task import ANY_ADDRESS
 from core.linux.network.addresses import is_loopback
 from core.linux.network.objects import SLICES, ListedObjects, nodes_by_address, services_by_address, slices_by_service
 
 UNCONNECTED = Symptom(marked("Why do connections fail?"), marked("{subject} has failing connections"))
-NO_PORT = marked("The Service {name} has no port {port}/TCP, which {caller} calls. Its spec.ports has {ports}")
+NO_PORT = marked("The Service {name} has no port {port}, which {caller} calls. Its spec.ports has {ports}")
 LOCAL_ONLY = marked("The Service {name} has {field}: Local, and the call came through a node without one of its Pods")
 DIRECT = marked("{caller} connects directly to port {port} of {pod}, which listens on {ports}")
 SELECTED = marked("The selector {labels} of the Service {name} also matches {pod}, which refuses port {port}")
@@ -55,13 +54,10 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
 def _at_service(view: View, call: FailedCall, caller: Obj, service: Obj) -> Clause | None:
     """Read the Service as kube-proxy does."""
     ports = list(service_ports(service, ListedObjects(view.objects.all).find(SLICES, slices_by_service, call.target)))
-    values = {
-        "caller": caller_name(caller),
-        "port": view.secrets.masked(caller, call.port),
-        "name": key_of(service).name,
-    }
-    for port in (each for each in ports if each.protocol == TCP and call.port in (each.port, each.node_port)):
-        if call.address == port.cluster_ip and call.port != port.port:
+    asked = f"{view.secrets.masked(caller, call.port)}/{call.protocol.upper()}"
+    values = {"caller": caller_name(caller), "port": asked, "name": key_of(service).name}
+    for port in (each for each in ports if call.port in (each.port, each.node_port)):
+        if port.protocol != call.protocol or (call.address == port.cluster_ip and call.port != port.port):
             continue
         name = "internalTrafficPolicy" if call.address == port.cluster_ip else "externalTrafficPolicy"
         if call.cause != Cause.DROPPED or service["spec"].get(name) != "Local" or not port.usable():
@@ -71,7 +67,7 @@ def _at_service(view: View, call: FailedCall, caller: Obj, service: Obj) -> Clau
     listed = short_list([f"{each.port}/{each.protocol.upper()}" for each in ports])
     advice = tr("Change either the Service's port or the port that {caller} calls.", **values)
     field = Field.of("services", service, ("spec", "ports"), listed)
-    return wrong_field(view, tr(NO_PORT, ports=listed, **values), advice, field, found=f"{values['port']}/TCP")
+    return wrong_field(view, tr(NO_PORT, ports=listed, **values), advice, field, found=asked)
 
 
 def _stale_rules(view: View, caller: Obj) -> Clause | None:
