@@ -1,13 +1,16 @@
 """The journal events that count the requests to Services and between Pods, and keep examples of them."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import NamedTuple
+from itertools import zip_longest
+from typing import Any, NamedTuple, Self
 
 from core.journal.events.base import JournalEvent, each
 from core.lib.kube.failed_calls import FailedCall
 
 FIRST_ERROR = 400  # HTTP status
+FAILURE_COLUMNS = 11  # of a row in the cluster files of 0.4.0
 
 
 class Outcome(StrEnum):
@@ -82,14 +85,14 @@ class RequestsCounted(JournalEvent):
 @dataclass(frozen=True, slots=True)
 class FailuresCounted(JournalEvent):
     """Calls failed between the virtual times `start` and `end`. `failures` has up to 60 rows, and 12 for one client:
-    client Pod, cause, target, server Pod, port, NetworkPolicies, user, verb, namespace, number, whether a user's command
-    made the calls, Ingress or Gateway, source address, destination address, HTTP status, and path. The target is a name
-    for `no-such-name`, `no-internet`, `dns-error`, `dns-timeout`, `wrong-password`, `no-such-user` and
-    `no-such-database`, an API resource for `forbidden`, a Service for `refused`, `dropped`, `no-tls` and `http-error`,
-    and a host and path for `no-rule`, the 404 of an Ingress controller or a Gateway. `no-disruption` is a refused
-    eviction. If a client waits over 30 seconds to connect, each packet that a policy drops counts. Under steady load,
-    lookups, logins, API calls and a server's 404 are only sampled, and other HTTP errors are left out. A target can come
-    from a Secret, so these entries stay on the server."""
+    client Pod, cause, target, server Pod, port, NetworkPolicies, user, verb, namespace, number, and whether a user's
+    command made the calls. `failure_details` continues each row: Ingress or Gateway, source and destination address, HTTP
+    status, path, groups, and protocol. The target is a name for `no-such-name`, `no-internet`, `dns-error`, `dns-timeout`,
+    `bad-certificate`, `wrong-password`, `no-such-user` and `no-such-database`, an API resource for `forbidden`, a Service
+    for `refused`, `dropped`, `no-tls`, `no-response` and `http-error`, and a host and path for `no-rule`, a proxy's 404.
+    `no-disruption` is a refused eviction, and `unauthorized` the API's 401. If a client waits over 30 seconds to connect,
+    each packet that a policy drops counts. Under steady load, lookups, logins, API calls and a server's 404 are only
+    sampled, and other HTTP errors are left out. A target can come from a Secret, so these entries stay on the server."""
 
     kind = "traffic.failures"
     untold = True
@@ -97,12 +100,23 @@ class FailuresCounted(JournalEvent):
     end: float
     failures: tuple[FailedCall, ...] = each(lambda row: FailedCall(*row))
 
+    def to_wire(self) -> dict[str, Any]:
+        """Split each row, so that `failures` keeps its released length."""
+        rows = [list(call[:FAILURE_COLUMNS]) for call in self.failures]
+        details = [list(call[FAILURE_COLUMNS:]) for call in self.failures]
+        return {"start": self.start, "end": self.end, "failures": rows, "failure_details": details}
+
+    @classmethod
+    def from_wire(cls, data: Mapping[str, Any]) -> Self:
+        """Join each row to its details, if it has any."""
+        rows = zip_longest(data.get("failures", ()), data.get("failure_details", ()), fillvalue=())
+        return cls(data["start"], data["end"], tuple(FailedCall(*row, *details) for row, details in rows))
+
 
 @dataclass(frozen=True, slots=True)
 class CallTyped(JournalEvent):
-    """A call that a user typed has ended. `failures` has its row, as in `traffic.failures`, which ends with the groups
-    of a denied user. A call that succeeded has no row. Of several calls within a second, the journal may keep only the
-    last. These entries stay on the server."""
+    """A call that a user typed has ended. `failures` has its row and details, as in `traffic.failures`, unless it
+    succeeded. Of several calls within a second, the journal may keep only the last. These entries stay on the server."""
 
     kind = "traffic.typed"
     untold = True

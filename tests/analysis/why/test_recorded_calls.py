@@ -10,6 +10,7 @@ from core.analysis.incidents.explanations import explain
 from core.analysis.references.calls import failure_references, recent_failures
 from core.analysis.references.table import references_of
 from core.analysis.why.calls import question
+from core.journal.events import FailuresCounted
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.support.analysis.incidents.readers import why
@@ -288,3 +289,13 @@ def test_a_service_that_is_not_yet_slow_shows_where_its_time_goes():
     assert "Where does the time go?" in text
     assert "for each call to payments" in text
     assert not problems(world)
+
+
+def test_a_stored_row_keeps_its_released_length_and_needs_no_details():
+    row = ["default/a", "refused", "default/web", "", 81, "", "", "", "", 1, False]
+    event = FailuresCounted(0.0, 1.0, (FailedCall(*row, protocol="udp"),))
+    assert event.to_wire()["failures"] == [row]
+    assert FailuresCounted.from_wire(event.to_wire()) == event
+    (call,) = FailuresCounted.from_wire({"start": 0.0, "end": 1.0, "failures": [row]}).failures
+    view = view_of(cluster(WEB, "k run a --image=nginx:1.27"))
+    assert "has no port 81/TCP" in text_of(question.explain_call(view, call))
