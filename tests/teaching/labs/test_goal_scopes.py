@@ -1,5 +1,7 @@
 """A step passes only with the right namespace, its files, and no broken reference."""
 
+import json
+
 import pytest
 
 from core.teaching.labs.loading.loader import read_lab
@@ -68,3 +70,15 @@ def test_file_goal_names_a_near_miss_and_keeps_its_pass(tmp_path):
         assert "but ~/helo.yaml does" in shown(player, CREATE, "echo hi > helo.yaml")
         assert "exists, but lacks the text" in shown(player, "mv helo.yaml hello.yaml")
         assert shown(player, "echo grüß > hello.yaml") == shown(player, "rm hello.yaml") == "passed"
+
+
+@pytest.mark.parametrize(("card", "status"), [({"release": "0.4.0"}, "passed"), ({}, "open")])
+def test_a_wrong_service_name_counts_only_in_a_current_lab(tmp_path, card, status):
+    pod = {"metadata": {"labels": {"app": "db"}}, "spec": {"containers": [{"name": "db", "image": "nginx:1.27"}]}}
+    spec = {"serviceName": "other", "selector": {"matchLabels": {"app": "db"}}, "template": pod}
+    manifest = json.dumps({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": spec})
+    with played(write_steps(tmp_path, task(SETTINGS, focus=["object/statefulsets.apps/*/db"]), **card)) as player:
+        shown(
+            player, "kubectl create service clusterip db --clusterip None", f"$ echo '{manifest}' | kubectl create -f -"
+        )
+        assert shown(player, CREATE).startswith(status)
