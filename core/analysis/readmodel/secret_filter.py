@@ -24,7 +24,7 @@ from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Container
 from core.kubernetes.runtime.volume_mounts import PROJECTIONS, SERVICE_ACCOUNT
 from core.lib.kube.events import about, happened_at
-from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.failed_calls import CONNECTIONS, Cause, FailedCall
 from core.lib.kube.masking import ENCODED_CREDENTIAL, MASK, masked, values_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import runtime_uid
@@ -222,7 +222,7 @@ class SecretFilter:
 
     def _failed_call(self, call: FailedCall) -> FailedCall:
         is_secret = call.client and (call.path or call.cause == Cause.NO_RULE) and self._uses_secret(call.client)
-        if call.cause in (Cause.REFUSED, Cause.DROPPED, Cause.NO_TLS, Cause.HTTP_ERROR):  # the target is a Service
+        if call.cause in CONNECTIONS:  # the target is a Service
             return call._replace(path=MASK if is_secret else self._text(call.path), address=self._text(call.address))
         if is_secret:
             return call._replace(target=MASK)

@@ -1,5 +1,6 @@
 """Route broken: an Ingress, a Gateway or an HTTPRoute names something that does not exist, or lacks a rule."""
 
+from collections.abc import Iterator
 from difflib import SequenceMatcher
 from http import HTTPStatus
 
@@ -95,6 +96,14 @@ def unrouted(view: View, call: FailedCall, caller: Obj | None = None) -> Answer 
         field = field._replace(path=(*rule.path[:3], "host") if rule.resource == INGRESSES else ("spec", "hostnames"))
         advice = tr("The request's Host header must match the rule's host. Correct one of them.")
     return answer(UNROUTED, wrong_field(view, text, advice, field, found=request), because=subject)
+
+
+def broken_certificates(view: View, host: str) -> Iterator[Clause]:
+    """Yield what is wrong with the TLS Secrets that Ingresses name for a host."""
+    for reference in (each for each in references_of(view, Kind.TLS) if each.is_problem):
+        entries = view.find(*reference.source.address)["spec"].get("tls") or ()
+        if any(each.get("secretName") == reference.source.value and host in each.get("hosts", ()) for each in entries):
+            yield _clause(view, reference)
 
 
 def unrouted_users(view: View, ingress: Subject) -> Answer | None:

@@ -14,6 +14,7 @@ from typing import Any
 from django.db.models import Q, QuerySet
 
 from core.journal import announce
+from core.journal.events import CallTyped
 from core.journal.tail import Tail
 from core.kubernetes.apiserver.access.authentication import authenticate, by_certificate
 from core.kubernetes.apiserver.access.authorization import Authorizer
@@ -283,9 +284,13 @@ class ApiServer:
         self.counts.add(trace.request, answer)
         self.trace_buffer.add(trace)
         if typed := self.request_journal.typed_call(trace.request, answer):
-            with self.group.transaction() as transaction:
-                transaction.record(typed)
-            self._publish(transaction)
+            self.record_typed(typed)
+
+    def record_typed(self, typed: CallTyped) -> None:
+        """Journal the result of a call that a user typed."""
+        with self.group.transaction() as transaction:
+            transaction.record(typed)
+        self._publish(transaction)
 
     def _newest_if_healthy(self) -> int | None:
         """Return the cluster's revision, or None if it `is_broken` or gone."""

@@ -26,6 +26,9 @@ class Cause(StrEnum):
     DROPPED = "dropped"
     NO_RULE = "no-rule"
     NO_TLS = "no-tls"
+    BAD_CERTIFICATE = "bad-certificate"
+    NO_RESPONSE = "no-response"
+    UNAUTHORIZED = "unauthorized"
     HTTP_ERROR = "http-error"
     WRONG_PASSWORD = "wrong-password"
     NO_SUCH_USER = "no-such-user"
@@ -33,6 +36,7 @@ class Cause(StrEnum):
     NO_DISRUPTION = "no-disruption"
 
 
+CONNECTIONS = (Cause.REFUSED, Cause.DROPPED, Cause.NO_TLS, Cause.NO_RESPONSE, Cause.HTTP_ERROR)
 LOOKUPS = (Cause.NO_SUCH_NAME, Cause.NO_INTERNET, Cause.DNS_ERROR, Cause.DNS_TIMEOUT)
 
 

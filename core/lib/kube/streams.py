@@ -78,6 +78,7 @@ class ExternalDial:
     address: str
     port: int
     tls: str | None = None
+    failure: str = ""  # if set, nothing connects: the client reports this `Cause` for the host in `address`
 
 
 @dataclass(frozen=True, slots=True)

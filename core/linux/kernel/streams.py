@@ -211,9 +211,10 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
         is_answered = connection.answered is not None or not (connection.timed_out or file.eof)
         count(kernel, task, connection, ANSWERED if is_answered else TIMED_OUT if connection.timed_out else CLOSED)
         is_typed = connection.is_exec and connection.protocol == TCP and not connection.mode
-        if is_typed and is_answered and traces.status_of(connection.head) < traces.FIRST_ERROR:
-            server = connection.service, connection.pod, connection.port
-            kernel.network.count_failure(FailedCall(task.pod.name, Cause.NONE, *server, is_exec=True), 0)
+        if is_typed and connection.path and connection.answered is None:
+            count_rejection(kernel, task, connection, Cause.NO_RESPONSE)
+        elif is_typed and is_answered and traces.status_of(connection.head) < traces.FIRST_ERROR:
+            kernel.network.count_failure(_call_of(task, connection, Cause.NONE), 0)
 
 
 def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str) -> None:
@@ -246,11 +247,12 @@ def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str
 def count_rejection(kernel: KernelTables, task: Task, client: Connection, cause: Cause) -> None:
     """Report a call that reached another Pod, and failed there. An example has no caller by which to mask its path."""
     if client.pod and client.mode != PROFILE:
-        call = FailedCall(task.pod.name, cause, client.service, client.pod, client.port, is_exec=client.is_exec)
-        call = call._replace(
-            via=client.via, status=traces.status_of(client.head), path="" if client.mode else client.path
-        )
-        kernel.network.count_failure(call, client.weight)
+        kernel.network.count_failure(_call_of(task, client, cause), client.weight)
+
+
+def _call_of(task: Task, client: Connection, cause: Cause) -> FailedCall:
+    call = FailedCall(task.pod.name, cause, client.service, client.pod, client.port, is_exec=client.is_exec)
+    return call._replace(via=client.via, status=traces.status_of(client.head), path="" if client.mode else client.path)
 
 
 def _is_linked(kernel: KernelTables, task: Task, other: Task) -> bool:

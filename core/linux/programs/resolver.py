@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
-from core.lib.kube.failed_calls import ABSOLUTE, Cause, FailedCall
+from core.lib.kube.failed_calls import ABSOLUTE, Cause
 from core.lib.kube.remembering import remembered
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import Errno, SystemCallError
@@ -90,9 +90,7 @@ def lookup_counter(system: System, name: str, names: Sequence[str]) -> Callable[
         is_replayed = len(system.process.results) == recorded
         cause, is_exec = _cause_of(responses), system.task.is_exec(system.process)
         if not is_replayed and (cause or is_exec):
-            verb = ABSOLUTE if len(names) == 1 else ""
-            call = FailedCall(system.task.pod.name, cause, name.lower().removesuffix("."), verb=verb)
-            system.kernel.network.count_failure(call._replace(is_exec=is_exec), system.process.weight)
+            system.report_failure(cause, name.lower().removesuffix("."), ABSOLUTE if len(names) == 1 else "")
 
     return count
 

@@ -54,5 +54,6 @@ def authenticate(client: Client, credentials: Credentials) -> User:
         else:
             user = client.entry.server.authenticate({"Authorization": f"Bearer {credentials.token}"}, wall)
     except Unauthorized:
+        client.entry.server.record_typed(client.entry.server.request_journal.failed_login())
         raise NotConnected(NOT_LOGGED_IN, NOT_LOGGED_IN) from None
     return replace(user, is_instructor=client.user.is_instructor)

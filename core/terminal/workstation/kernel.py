@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
+from core.lib.kube.failed_calls import Cause
 from core.linux.kernel import outside, sockets, streams, terminal
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.descriptors import STDIN, STDOUT
@@ -54,6 +55,7 @@ class Outgoing(Connection):
     """A connection that leaves the kernel. `result` has the fields of a `DialResult`, once there is one."""
 
     result: list[Any] | None = None
+    failure: str = ""
 
 
 class NewConnection(NamedTuple):
@@ -223,6 +225,14 @@ class WorkstationSystem(OutgoingSystem):
         if local is not None and not self.once(lambda: protocol == TCP and self._is_forwarded(local), "forwarded"):
             return super().connect(address, port, protocol=protocol, timeout=timeout, tls=tls, source=source)
         return self._connect_outside(address, port, timeout, tls)
+
+    def report_failure(self, cause: Cause, host: str, verb: str = "") -> None:
+        """Pass a failure to the cluster, so that you can ask why. No name server is reachable from here."""
+        if cause and self._next >= len(self.process.results):
+            failure = Cause.NO_INTERNET if cause == Cause.DNS_TIMEOUT else cause
+            connection = Outgoing(TCP, "", f"{host}:0", self.kernel.now, True, failure=failure)
+            stream = outside.Stream(self.kernel, OpenFile(SOCKET))
+            self.kernel.new_connections.append(NewConnection("", connection, stream, self.process, self.task))
 
     def set_flows(self, flows: Sequence[Flow]) -> None:
         """Send steady load to a program of the workstation. The relay to the cluster carries only single requests."""

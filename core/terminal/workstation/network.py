@@ -60,8 +60,9 @@ async def _open(
             return await kernel.forwarded[port](), DialResult()
         except ApiError:  # kubectl accepts the connection, reports the error itself, and closes it
             return None, DialResult()
+    dial = ExternalDial(LOCALHOST if is_local else address, port, new.connection.tls, new.connection.failure)
     try:
-        far = await open_stream(ExternalDial(LOCALHOST if is_local else address, port, new.connection.tls))
+        far = await open_stream(dial)
     except ApiError as error:
         return None, DialResult(Errno.ECONNREFUSED, from_text(error.message.removeprefix("cluster-viz: ")))
     try:

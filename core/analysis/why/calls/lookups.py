@@ -15,12 +15,14 @@ from core.lib.language import marked, tr
 from core.linux.network.dns_misses import Miss, Reason, is_internal, why_unresolved
 from core.linux.network.objects import ListedObjects
 from core.linux.network.pod_files import is_cluster_first
+from core.linux.network.route_misses import closest_rule
 
 UNRESOLVED = Symptom(marked("Why do its DNS lookups fail?"), marked("{subject} cannot resolve a host name"))
 UNKNOWN_NAME = (Cause.NO_SUCH_NAME, Cause.NO_INTERNET)
 HIDDEN = marked(
     "{caller} looks up a host name that does not exist. The name can come from a Secret, so check the Pod's log"
 )
+OUTSIDE = marked("Only Pods use the cluster's DNS. Call a Service from a Pod, or add an Ingress's host to /etc/hosts")
 DELETED = marked("{caller} calls {host}, but the Service {name} has been deleted")
 TEXTS = {
     Reason.SEARCH: marked("{caller} asks for exactly {host}, without the search domains of /etc/resolv.conf"),
@@ -40,6 +42,10 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     if call.cause not in UNKNOWN_NAME:
         return unanswered(view, caller)
     objects = ListedObjects(view.objects.all)
+    if not call.client and call.cause == Cause.NO_INTERNET:
+        rule = closest_rule(objects, call.target)
+        if is_internal(objects, call.target) or (rule and rule.has_host and not rule.text.startswith("/")):
+            return answer(UNRESOLVED, fails(tr(OUTSIDE), ""))
     if not call.client or (call.cause == Cause.NO_INTERNET and not is_internal(objects, call.target)):
         return None
     miss = why_unresolved(objects, caller, call.target)

@@ -16,7 +16,7 @@ from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.journal.traffic import LATE_MAX
 from core.kubernetes.controllers.network.endpointutil import is_headless
-from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.failed_calls import CONNECTIONS, Cause, FailedCall
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.language import marked, tr
@@ -24,7 +24,6 @@ from core.linux.kernel.processes import OOM_KILLED
 from core.linux.kernel.traces import SERVER_ERROR
 from core.linux.network.dns_misses import service_key
 
-CONNECTIONS = (Cause.REFUSED, Cause.DROPPED, Cause.NO_TLS, Cause.HTTP_ERROR)
 EXPLAINERS: dict[str, Callable[[View, FailedCall, Obj], Answer | None]] = {
     **dict.fromkeys(LOOKUP_REASONS, lookups.explain),
     **dict.fromkeys(CONNECTIONS, connections.explain),
@@ -38,6 +37,9 @@ RESULTS: dict[str, str] = {
     Cause.DROPPED: marked("{server} did not respond."),
     Cause.HTTP_ERROR: marked("{server} itself responded to {path} with HTTP {status}."),
     Cause.NO_RULE: NO_RULE,
+    Cause.NO_RESPONSE: marked("{server} accepted the connection, but sent no response before it ended."),
+    Cause.UNAUTHORIZED: marked("The API server rejects the token or client certificate as invalid or expired."),
+    Cause.BAD_CERTIFICATE: marked("The client rejects the server's certificate. Check its issuer, names and dates."),
 }
 SERIES_MAX = 12  # of one client that are examined
 Why = Callable[[View, Subject], Answer | None]
@@ -57,7 +59,7 @@ def explain_call(view: View, call: FailedCall) -> Answer:
     found = explain_first(view, [call])
     service = view.objects.get("services", *call.target.partition("/")[::2]) if call.cause in CONNECTIONS else None
     subject = Subject(f"service/{call.target}", "services", obj=service or {})
-    if service and not found and not call.status:
+    if service and not found and not call.status and call.cause != Cause.NO_RESPONSE:
         found = target_port.why(view, subject) if call.pod else endpoints.why(view, subject)
     return replace(found or _at_server(view, call), call=call)
 
@@ -65,10 +67,14 @@ def explain_call(view: View, call: FailedCall) -> Answer:
 def _at_server(view: View, call: FailedCall) -> Answer:
     """A fault can keep a call from its server, and a server can pass on the failure of its own call."""
     pods, clauses = pods_in(view, f"Pod/{call.pod}"), [*results(view, [call])]
-    if pods and call.cause == Cause.DROPPED:
+    if pods and call.cause in (Cause.DROPPED, Cause.NO_RESPONSE):
         clauses = [*dead_endpoints(view, call.target, pods), *injected_faults(view, call.target, pods)] or clauses
-    for series in _series_of(view, pods[0]) if pods and call.status >= SERVER_ERROR else ():
-        onward = explain_call(view, series.call)
+    if call.cause == Cause.BAD_CERTIFICATE:
+        clauses += ingress.broken_certificates(view, call.target)
+    is_passed_on = call.status >= SERVER_ERROR or call.cause == Cause.NO_RESPONSE
+    onward_calls = (each.call for pod in pods for each in _series_of(view, pod))
+    for own in (each for each in onward_calls if is_passed_on and each.cause != Cause.NO_RESPONSE):
+        onward = explain_call(view, own)
         return replace(onward, clauses=(*clauses, *onward.clauses))
     return answer(connections.UNCONNECTED, *clauses)
 
@@ -82,7 +88,7 @@ def results(view: View, calls: Iterable[FailedCall]) -> Iterator[Clause]:
             server = (call.pod or call.target).partition("/")[2] or address or tr("Ingress controller")
             text = tr(RESULTS[call.cause], server=server, path=path or "…", status=call.status)
             yield fails(text.removesuffix("."), subject)
-        if not (caller and (call.status or call.cause == Cause.NO_INTERNET)):
+        if not (caller and (call.status or call.cause in (Cause.NO_INTERNET, Cause.BAD_CERTIFICATE))):
             yield holds(tr("The call failed, but the current objects do not show why"), subject)
 
 

@@ -37,12 +37,17 @@ class RequestJournal:
         self._of_components: dict[RequestKey, Waiting] = {}
         self._denied: RequestKey = ()
 
+    def failed_login(self) -> CallTyped:
+        """Return the event for credentials that were rejected in the terminal. Any later success replaces it."""
+        self._denied = ("*",)
+        return CallTyped((FailedCall("", Cause.UNAUTHORIZED.value, "default/kubernetes", is_exec=True, status=401),))
+
     def typed_call(self, request: Request, answer: Obj | ApiError) -> CallTyped | None:
         """Return the event for a denied request from kubectl or Helm outside a Pod, and for its later success."""
         if not request.user_agent.startswith(("kubectl", "Helm", "helm")):
             return None
         key = request.user.name, request.verb, request.resource, request.subresource
-        if key == self._denied and not isinstance(answer, ApiError):
+        if self._denied in (key, ("*",)) and not isinstance(answer, ApiError):
             self._denied = ()
             return CallTyped()
         call = denied_call("", answer.message) if isinstance(answer, NotAuthorized) else None

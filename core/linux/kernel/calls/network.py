@@ -5,6 +5,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
+from core.lib.kube.failed_calls import Cause, FailedCall
 from core.linux.kernel import sockets, streams, traces
 from core.linux.kernel.calls.descriptors import DescriptorCalls
 from core.linux.kernel.calls.replay import UPDATED
@@ -226,6 +227,12 @@ class NetworkCalls(DescriptorCalls):
 
         fields = self.once(read, "handshake")
         return None if fields is None else Certificate(*fields)
+
+    def report_failure(self, cause: Cause, host: str, verb: str = "") -> None:
+        """Count a failure that only the client sees."""
+        if self._next >= len(self.process.results):
+            call = FailedCall(self.task.pod.name, cause, host, verb=verb, is_exec=self.task.is_exec(self.process))
+            self.kernel.network.count_failure(call, self.process.weight)
 
     def connect_time(self, fd: int) -> float:
         """Return the seconds since this process began to open a connection."""

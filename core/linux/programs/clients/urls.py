@@ -7,6 +7,7 @@ from contextlib import suppress
 from typing import NamedTuple
 from urllib.parse import urljoin
 
+from core.lib.kube.failed_calls import Cause
 from core.lib.kubeadm import pki
 from core.linux.kernel.calls import System
 from core.linux.kernel.encoding import from_bytes, to_bytes
@@ -90,8 +91,13 @@ def head_lines(response: Response) -> list[str]:
 
 def verify(system: System, certificate: Certificate, host: str, trusted: str) -> str:
     """Return why a client that trusts the PEM text `trusted` rejects a certificate, or nothing."""
-    if certificate.is_public:
-        return ""
+    problem = "" if certificate.is_public else _rejection(system, certificate, host, trusted)
+    if problem and system.task.is_exec(system.process):
+        system.report_failure(Cause.BAD_CERTIFICATE, host.lower())
+    return problem
+
+
+def _rejection(system: System, certificate: Certificate, host: str, trusted: str) -> str:
     issuers = filter(None, (issuer.replace("\r", "").strip(" \n") for issuer in certificate.issuers))
     trusts_issuer = any(issuer in trusted.replace("\r", "") for issuer in issuers)
     if certificate.chain:

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from hashlib import sha256
 
-from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.failed_calls import Cause
 from core.lib.kube.leniencies import DATABASE_LOGINS
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.network import SYN_RETRIES
@@ -128,9 +128,7 @@ def _log_in(
     status = web.fetch(system, address + LOGIN_PATH, "POST", login, timeout).status
     is_replayed = len(system.process.results) == recorded
     if status in refusals and not is_replayed:
-        call = FailedCall(system.task.pod.name, CAUSES[status], address.partition(":")[0], verb=refusals[status])
-        is_exec = system.task.is_exec(system.process)
-        system.kernel.network.count_failure(call._replace(is_exec=is_exec), system.process.weight)
+        system.report_failure(CAUSES[status], address.partition(":")[0], refusals[status])
     return status
 
 

@@ -39,9 +39,12 @@ class FailureCounts:
         """A loop keeps one endpoint's refusal. A successful lookup, which has no port, replaces only a failed one."""
         last, is_loop = self._last_typed, now - self._typed_at < LOOP_SECONDS
         is_other_endpoint = last.target and last.pod and call.target == last.target and call.pod != last.pod
+        is_same_call = last.cause == Cause.BAD_CERTIFICATE and not call.status  # the client closes the connection
         if call.cause:
             self._typed = CallTyped((call._replace(cause=str(call.cause), calls=1),))
-        elif (is_loop and is_other_endpoint and not last.status) or not (call.port or last.cause in LOOKUPS):
+        elif (is_loop and (is_other_endpoint or is_same_call) and not last.status) or not (
+            call.port or last.cause in LOOKUPS
+        ):
             return
         elif last.cause or not is_loop:
             self._typed = CallTyped()

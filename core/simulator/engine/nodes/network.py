@@ -18,7 +18,7 @@ from core.kubernetes.runtime.records import Balancing, Rules
 from core.lib.impairments import Links
 from core.lib.impairments.links import combined
 from core.lib.kube import gateways
-from core.lib.kube.failed_calls import FailedCall, denied_call, unrouted_call
+from core.lib.kube.failed_calls import Cause, FailedCall, denied_call, unrouted_call
 from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.services import has_virtual_ip
@@ -362,6 +362,8 @@ def _rejected_call(origin: Pod | None, connection: Connection, reply: Reply) -> 
     client, status = origin.name if origin else "", status_of(reply.data)
     if connection.builtin == API.name and status == HTTPStatus.FORBIDDEN:
         return denied_call(client, reply.data)
+    if connection.builtin == API.name and status == HTTPStatus.UNAUTHORIZED and connection.is_exec:
+        return FailedCall(client, Cause.UNAUTHORIZED, "default/kubernetes", status=status)
     if connection.builtin in PROXIES and status >= HTTPStatus.BAD_REQUEST and connection.mode != EXAMPLE:
         return unrouted_call(client, connection.sent, status, connection.pod)
     return None

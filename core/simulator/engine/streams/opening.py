@@ -12,6 +12,7 @@ from core.kubernetes.runtime.tasks import Tasks
 from core.lib.apimachinery.logoptions import container_meant
 from core.lib.kube.aliases import aliases_of
 from core.lib.kube.errors import ApiError, BadRequest, TooManyRequests, not_found
+from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.ingresses import CONTROLLER_ADDRESS
 from core.lib.kube.pods import runtime_uid
 from core.lib.kube.streams import (
@@ -168,6 +169,9 @@ class Opener:
     def _dial_from_outside(self, target: ExternalDial) -> Stream:
         kernel = self.tasks.kernel
         objects = self.network.objects
+        if target.failure:
+            self.network.count_failure(FailedCall("", target.failure, target.address, is_exec=True), 1)
+            return FailedDial(DialResult(Errno.ECONNREFUSED))
         if target.address == LOCALHOST and (port := aliases_of(objects.get).ports.get(str(target.port))):
             target = ExternalDial(mapped_address(objects, port), port, target.tls)
             if not target.address:

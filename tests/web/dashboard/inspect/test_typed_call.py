@@ -37,6 +37,16 @@ CASES = {
     "workstation": (f"curl {CONTROLLER_ADDRESS}/store", "Terminal Ingress", "/shop"),
     "forward": ("kubectl port-forward web 8080:81 & sleep 2; curl localhost:8080", "Terminal web", "listens on 80"),
     "node": (f"ssh worker-1 curl -m1 {WEB_IP}:81", "Terminal web", "81"),
+    "certificate": (f"{EXEC} curl https://kubernetes", "client kubernetes", "certificate"),
+    "outside-certificate": (f"curl https://{CONTROLLER_ADDRESS}/shop", "Terminal", "certificate"),
+    "outside-name": ("curl web.default.svc.cluster.local", "Terminal DNS", "Only Pods"),
+    "outside-silent": (
+        "kubectl run a --image=busybox -- sh -c 'sleep 99 | nc -l -p 80'; sleep 8;"
+        "kubectl port-forward a 8080:80 & sleep 2; curl -m1 localhost:8080; sleep 1",
+        "Terminal a",
+        "sent no response",
+    ),
+    "token": ("kubectl get pods --token wrong", "Terminal kubernetes", "invalid or expired"),
     "read": ("kubectl get pods --as jane", "jane API", "list pods"),
     "write": ("kubectl create cm a --as system:serviceaccount:default:default", "default API", "create configmaps"),
 }
@@ -66,6 +76,8 @@ def test_a_failed_call_is_explained_and_is_no_incident(line, path, reason):
     ("failure", "check", "success"),
     [
         (f"{EXEC} curl web/missing", f"{EXEC} nslookup web", f"{EXEC} curl web"),
+        ("kubectl get pods --token wrong", "true", "kubectl get pods"),
+        (f"{EXEC} curl https://kubernetes", "true", f"{EXEC} curl -k https://kubernetes/version"),
         (f"{EXEC} nslookup wbe", "kubectl get svc", f"{EXEC} nslookup web"),
         (
             "kubectl get pods --as jane",
