@@ -43,12 +43,13 @@ def fix_fields(result: SearchResult) -> dict[str, Any]:
 
 def fix_lines(incident: Incident, result: SearchResult) -> Iterator[str]:
     """Yield the diff, what happened on the copy and the commands, or why there is no fix."""
-    word = "rollback" if result.fix and result.fix.is_rollback else "fix"
-    yield f"{word.title()} for {incident.problems[0].name}"
+    yield f"Fix for {incident.problems[0].name}"
     if (fix := result.fix) is None:
         yield f"  {result.reason}"
         yield from (f"  Still failing: {each}" for each in result.still_failing)
         return
+    if fix.is_rollback:
+        yield "  This is a rollback: it undoes an earlier change."
     for title, rows in fix.diff:
         yield f"  {title}"
         for path, old, new in rows:
@@ -57,5 +58,5 @@ def fix_lines(incident: Incident, result: SearchResult) -> Iterator[str]:
     if fix.note:
         yield f"  {fix.note}"
     if fix.commands:
-        yield f"  Your cluster has not changed. To apply the {word}, run:"
+        yield "  Your cluster has not changed. To apply the fix, run:"
     yield from (f"    {command}" for command in fix.commands)

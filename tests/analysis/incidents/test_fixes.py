@@ -48,7 +48,10 @@ def test_why_prints_the_fix_and_changes_nothing():
     assert (web["fix"]["rollback"], pod["fix"]) == (True, None)
     assert "Try 1 of at most 16" in progress.getvalue()
     call_command("why", "demo", "service/web", "--fix", stdout=text, stderr=progress)
-    assert all(each in text.getvalue() for each in ("Rollback for", "+ spec.replicas: 1", *web["fix"]["commands"]))
+    assert "\nFix for Service default/web\n  This is a rollback" in text.getvalue()
+    assert all(
+        each in text.getvalue() for each in ("To apply the fix, run:", "+ spec.replicas: 1", *web["fix"]["commands"])
+    )
     assert Cluster.objects.get().revision == revision
 
 
