@@ -1,27 +1,30 @@
 """Which callers fail or succeed. A caller is a workload, so it stays the same when its Pods are replaced."""
 
 from collections.abc import Collection, Iterator
+from dataclasses import dataclass, field
 from functools import cache
-from typing import NamedTuple
 
 from core.analysis.incidents.repairs import failing_objects
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.calls import pods_in, recent_failures
 from core.journal.traffic import edges_in, is_failing
-from core.lib.kube.failed_calls import Cause, FailedCall
-from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.failed_calls import LOOKUPS, Cause, FailedCall
+from core.lib.kube.objects import key_of
 from core.lib.kube.pods import is_ready, workload_of
 
 TIMEOUT = 150  # seconds; a client without its own timeout gives up on a dropped connection after 127
 API = "kubernetes"
-LOOKUPS = (Cause.NO_SUCH_NAME, Cause.DNS_ERROR, Cause.DNS_TIMEOUT)
+UNCOUNTED = (Cause.NO_SUCH_NAME, Cause.DNS_ERROR, Cause.DNS_TIMEOUT, Cause.DROPPED, Cause.FORBIDDEN)
+"""The request counts lack lookups, have a denial as a success, and get a drop only when the client gives up."""
 
 
-class Call(NamedTuple):
+@dataclass(frozen=True)
+class Call:
     """`caller` is `Kind/namespace/name`, or empty outside the cluster. `target` is a name, and can come from a Secret."""
 
     caller: str
     target: str
+    is_lookup: bool = field(default=False, compare=False)
 
 
 def calls_in(view: ClusterView, seconds: float) -> dict[Call, bool]:
@@ -31,17 +34,14 @@ def calls_in(view: ClusterView, seconds: float) -> dict[Call, bool]:
     for edge in edges_in(view.traffic(view.now - seconds)):  # the failing ones come first
         for caller in callers_of(edge.source):
             calls.setdefault(Call(caller, edge.target.rpartition("/")[2]), not is_failing(edge))
-    return calls | dict.fromkeys(_refused_calls(view, seconds), False)
+    return calls | {call: False for call, failure in _failures(view, seconds) if failure.cause in UNCOUNTED}
 
 
-def _refused_calls(view: ClusterView, seconds: float) -> Iterator[Call]:
-    """The request counts lack lookups, have a denial as a success, and get a drop only when the client gives up."""
+def _failures(view: ClusterView, seconds: float) -> Iterator[tuple[Call, FailedCall]]:
     for call in recent_failures(view, seconds):
-        namespace, _, name = call.client.partition("/")
-        if (pod := view.objects.get("pods", namespace, name)) is None:
-            continue
-        if call.cause in (*LOOKUPS, Cause.DROPPED, Cause.FORBIDDEN):
-            yield _call_of(pod, call)
+        if pod := view.objects.get("pods", *call.client.partition("/")[::2]):
+            target = API if call.cause == Cause.FORBIDDEN else call.target.rpartition("/")[2].partition(".")[0]
+            yield Call(workload_of(pod), target, call.cause in LOOKUPS), call
 
 
 def failed_calls(view: ClusterView, subjects: Collection[str]) -> frozenset[Call]:
@@ -60,19 +60,13 @@ def failed_calls(view: ClusterView, subjects: Collection[str]) -> frozenset[Call
 
 def typed_calls(view: ClusterView) -> set[Call]:
     """Return the calls that have failed only in `kubectl exec`. A copy finishes such a call, but does not repeat it."""
-    calls: dict[bool, set[Call]] = {True: set(), False: set()}
-    for call in recent_failures(view, TIMEOUT):
-        if pod := view.objects.get("pods", *call.client.partition("/")[::2]):
-            calls[call.is_exec].add(_call_of(pod, call))
-    return calls[True] - calls[False]
+    failures = list(_failures(view, TIMEOUT))
+    return {call for call, _ in failures} - {call for call, failure in failures if not failure.is_exec}
 
 
-def _call_of(pod: Obj, call: FailedCall) -> Call:
-    target = API if call.cause == Cause.FORBIDDEN else call.target.rpartition("/")[2].partition(".")[0]
-    return Call(workload_of(pod), target)
-
-
-def is_repaired(call: Call, calls: dict[Call, bool], known: Collection[Call]) -> bool:
+def is_repaired(call: Call, calls: dict[Call, bool], known: Collection[Call], healthy_seconds: float) -> bool:
     """Return whether a call succeeds. If it is no longer counted, a call that is not `known` must take its place."""
-    others = (each for each in calls if each.caller == call.caller and each not in known and each.target != API)
-    return calls[call] if call in calls else any(calls[each] for each in others)
+    others = [calls[each] for each in calls if each.caller == call.caller and each not in known and each.target != API]
+    if call.is_lookup and not others:  # a successful lookup is not recorded
+        return healthy_seconds >= TIMEOUT
+    return calls.get(call, any(others))

@@ -160,7 +160,9 @@ class Verifier:
                     break
                 continue
             healthy, calls, result = [*healthy, seconds], calls | sample.calls, Result(Outcome.CONTINUES, seconds)
-            if len(healthy) >= steps and all(is_repaired(each, calls, known) for each in self.calls):
+            if len(healthy) >= steps and all(
+                is_repaired(each, calls, known, len(healthy) * STEP) for each in self.calls
+            ):
                 return Result(Outcome.ENDS, healthy[0])
         return result
 
