@@ -7,7 +7,7 @@ from itertools import combinations
 from time import process_time
 from typing import NamedTuple, TypeVar
 
-from core.analysis.incidents.changes import Action, Change, fields_of
+from core.analysis.incidents.changes import Action, Change
 from core.analysis.incidents.detection import detect
 from core.analysis.incidents.fixes.applying import perform
 from core.analysis.incidents.fixes.calls import Call
@@ -26,7 +26,6 @@ from core.analysis.incidents.fixes.operations import operation_for, pod_replacem
 from core.analysis.incidents.fixes.proposals import propose_edit
 from core.analysis.incidents.fixes.proposals.containers import ROLLOUT_REMEDIES
 from core.analysis.incidents.fixes.proposals.model import value_at
-from core.analysis.incidents.fixes.proposals.similarity import is_miswritten
 from core.analysis.incidents.fixes.restores import merged, restoring_edits
 from core.analysis.incidents.fixes.verification import AHEAD, STEP, Outcome, Result, Verifier, view_of
 from core.analysis.incidents.repairs import stops_workload
@@ -44,6 +43,7 @@ PATIENCE = 90  # virtual seconds after which a try fails, unless something is st
 RESTART_HOLD = 270  # virtual seconds for which new Pods must stay healthy, if nothing else has changed
 PROPOSALS_MAX = 3
 SELDOM_HARMFUL = re.compile(r"^metadata\.|\.annotations\.|\.env\[")
+AMOUNT = re.compile(r"\.requests\.|\.replicas$")
 T = TypeVar("T")
 
 
@@ -126,16 +126,14 @@ class _Search:
         return self._without_fix(best)
 
     def _is_correction(self, edit: Edit) -> bool:
-        """Return whether an edit completes the user's change. Any other would adapt what worked, or guess a known value."""
+        """Return whether an edit completes the user's change. Any other adapts what worked, or guesses a known amount."""
         changes = [each for each in self.inputs.changes if each.address == edit[:3]]
-        if any(each.action == Action.CREATE for each in changes):  # better than deleting a new policy
-            return len(fields_of(edit.before)) == len(fields_of(edit.after))
         earlier = {path: old for each in reversed(changes) for path, (old, _) in each.fields.items()}
-        return edit.remedy in ROLLOUT_REMEDIES or all(
-            path in earlier and (earlier[path] in (None, new) or is_miswritten(str(written), str(new)))
-            for path, (written, new) in edit.fields.items()
-            if written is not None or len(edit.fields) == 1
-        )
+        for path, (written, new) in edit.fields.items():
+            if AMOUNT.search(path) and earlier.get(path):
+                return str(written).rstrip("mMGi") == str(new).rstrip("mMGi")  # only the unit was wrong
+        is_new = any(each.action == Action.CREATE for each in changes)
+        return is_new or edit.remedy in ROLLOUT_REMEDIES or any(path in earlier for path in edit.fields)
 
     def _without_fix(self, result: Result) -> SearchResult:
         reason = result_text(result)

@@ -5,7 +5,7 @@ import pytest
 from core.analysis.incidents.fixes.client import find_fix_inline
 from core.analysis.incidents.grouping import incidents
 from tests.support.analysis.incidents.fix_cases import play
-from tests.support.analysis.incidents.manifests import client, service, workload
+from tests.support.analysis.incidents.manifests import claim, client, service, workload
 from tests.support.linux.kernel.load.shop import fault
 from tests.support.machine import ROOT
 from tests.support.traffic.clusters import view_of
@@ -20,6 +20,9 @@ READS_KEY = "{name: A, valueFrom: {secretKeyRef: {name: login, key: password}}}"
 LOGIN = "create secret generic login --from-literal=password=sesame"
 HEADLESS = "create service clusterip db --clusterip=None --tcp=80"
 PROBE = "readinessProbe: {tcpSocket: {port: 80}}"
+LOOKUP = "run a --image=busybox -- sh -c 'while sleep 5; do nslookup {}.default.svc.cluster.local; done'"
+MOUNT = "volumeMounts: [{name: v, mountPath: /data}]"
+VOLUME = "spec.template.spec.volumes[v]"
 
 CORRECTIONS = {
     "typo": ([workload(container=f"image: 'ngnix:1.28', {EXTRAS}", spec="replicas: 3")], {"image": "nginx:1.28"}),
@@ -31,6 +34,37 @@ CORRECTIONS = {
     "service-name": (
         [workload("db", kind="StatefulSet", spec="serviceName: other"), HEADLESS, client("db-0.db")],
         {"spec.serviceName": "db"},
+    ),
+    "lookup-of-pod": (
+        [workload("db", kind="StatefulSet", spec="serviceName: other"), HEADLESS, LOOKUP.format("db-0.db")],
+        {"spec.serviceName": "db"},
+    ),
+    "secret-volume": (
+        [LOGIN, workload(container=MOUNT, pod="volumes: [{name: v, configMap: {name: login}}]")],
+        {f"{VOLUME}.configMap.name": None, f"{VOLUME}.configMap.defaultMode": None}
+        | {f"{VOLUME}.secret.secretName": "login", f"{VOLUME}.secret.defaultMode": "420"},
+    ),
+    "projected-volume": (
+        [
+            "create configmap site",
+            workload(container=MOUNT, pod="volumes: [{name: v, projected: {sources: [{secret: {name: site}}]}}]"),
+        ],
+        {f"{VOLUME}.projected.sources[0].secret.name": None, f"{VOLUME}.projected.sources[0].configMap.name": "site"},
+    ),
+    "exclusive-volume": (
+        [
+            claim("data", "accessModes: [ReadWriteOncePod]"),
+            workload("db", MOUNT, "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]"),
+            *(60, "set image deploy/db main=nginx:1.28"),
+        ],
+        {"spec.strategy.rollingUpdate.maxUnavailable": "1", "spec.strategy.rollingUpdate.maxSurge": "0"},
+    ),
+    "new-port": (
+        [
+            *(workload("db", PROBE), 60),
+            workload("db", "image: 'redis:7', readinessProbe: {tcpSocket: {port: 6380}}"),
+        ],
+        {"readinessProbe.tcpSocket.port": "6379"},
     ),
     "anti-affinity": (
         [workload("db", pod=APART, spec="replicas: 2"), 60, "set image deploy/db main=nginx:1.28"],
@@ -84,6 +118,7 @@ def test_only_the_needed_fields_change(name):
     fix = fix_in(play(running(), *steps, 70))
     assert new_values(fix) == expected
     assert fix.is_rollback == (name in ROLLBACKS)
+    assert not any(value in repr(fix) for value in ("sesame", "c2VzYW1l"))
 
 
 def test_the_command_keeps_a_variable_that_was_added_after_the_search():

@@ -18,11 +18,6 @@ def is_near(written: str, name: str) -> bool:
     return is_typo(written, name) or bool(SUFFIX.fullmatch(suffix) and not VARIANT.fullmatch(suffix))
 
 
-def is_miswritten(written: str, value: str) -> bool:
-    """Return whether two values are near, or are quantities that differ only in their units."""
-    return is_near(written, value) or written.rstrip("mMGi") == value.rstrip("mMGi")
-
-
 def is_typo(written: str, name: str) -> bool:
     """Return whether two names differ in case, in separators, or by one keystroke in a word. Numbers must be equal."""
     if written == name or re.findall(r"\d+", written) != re.findall(r"\d+", name):
