@@ -222,7 +222,7 @@ class CauseFinder:
         onsets = (evidence.onset_of(view, each, self.outages, self.log) for each in (root, examined))
         onset = call_onset(view, self.log, answer.call) if answer.call else next(filter(None, onsets), None)
         candidate, since = best(self.log, inputs, onset), min(onset.time, onset.first) if onset else None
-        candidate = candidate and with_other_changes(view, self.log, root, candidate, since)
+        candidate = candidate and with_other_changes(self.log, root, candidate, since, inputs)
         has_worked = _has_worked(root, candidate, onset)
         if answer.symptom is REFUSES and candidate and not (onset and onset.has_worked):
             has_worked = has_worked and not _was_always_closed(self.log, candidate.change)

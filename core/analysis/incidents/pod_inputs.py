@@ -13,7 +13,7 @@ from core.analysis.references.model import Field, Kind
 from core.analysis.references.table import references_of
 from core.analysis.why.containers import reported
 from core.analysis.why.rollout import SETS
-from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BINDINGS, role_key
+from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BINDINGS
 from core.kubernetes.runtime.descriptions.parser import PREFIX
 from core.kubernetes.runtime.images import description_for
 from core.lib.kube.objects import Obj, key_of
@@ -27,7 +27,6 @@ PROGRAM = (
     r"|spec\.(volumes|dns|host|serviceAccount|automount)"
 )
 VARIABLE = re.compile(r"\b[A-Z][A-Z0-9_]+\b|(?<=\$)\w+|(?<=\$[({])\w+")
-PERMISSIONS = "^(rules|subjects|roleRef)"
 REPLICAS = r"^spec\.(replicas|parallelism)$"
 
 
@@ -91,7 +90,7 @@ def _used_variables(view: ClusterView, pod: Obj, output: str) -> set[str]:
 
 
 def of_permissions(view: ClusterView, pod: Obj) -> Iterator[Fields]:
-    """Yield the bindings of a Pod's ServiceAccount, and their roles."""
+    """Yield the bindings of a Pod's ServiceAccount. A step cannot cite one that no longer names it."""
     namespace, account = key_of(pod).namespace, pod["spec"].get("serviceAccountName", "default")
     groups = (AUTHENTICATED, SERVICE_ACCOUNTS, f"{SERVICE_ACCOUNTS}:{namespace}")
     names = (account, f"system:serviceaccount:{namespace}:{account}", *groups)
@@ -100,8 +99,4 @@ def of_permissions(view: ClusterView, pod: Obj) -> Iterator[Fields]:
         subjects = binding.get("subjects") or ()
         return any(each.get("namespace", namespace) == namespace and each.get("name") in names for each in subjects)
 
-    for resource in (BINDINGS, CLUSTER_BINDINGS):
-        yield Fields(resource, ANY_NAMESPACE, binds, PERMISSIONS)
-        for binding in filter(binds, view.objects.all(resource)):
-            roles, home, name = role_key(binding["roleRef"], key_of(binding).namespace)
-            yield Fields(roles, home, named(name), PERMISSIONS)
+    return (Fields(resource, ANY_NAMESPACE, binds, "^(subjects|roleRef)") for resource in (BINDINGS, CLUSTER_BINDINGS))

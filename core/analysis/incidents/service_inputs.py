@@ -16,7 +16,6 @@ from core.analysis.why.answer import Answer
 from core.analysis.why.endpoints import NO_ENDPOINT
 from core.analysis.why.floods import SYSTEM
 from core.analysis.why.request_paths import pods_of
-from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import Subject
 from core.analysis.why.target_port import REFUSES
 from core.journal.traffic import is_troubled
@@ -56,15 +55,11 @@ def of_capacity(view: ClusterView, service: Obj) -> Iterator[Input]:
         resource, owner = source_of(view, pod)
         yield fields(resource, owner, r"\.limits\.cpu", weight, -1)
         yield fields(resource, owner, r"\.requests\.cpu", Weight.INDIRECT, -1)
-        yield Fields(
-            AUTOSCALERS, key_of(pod).namespace, partial(_scales, owner), r"^spec\.", Weight.INDIRECT, is_obstacle=True
-        )
         if "cpu" in annotations_of(pod).get(limitranger.ANNOTATION, ""):
             yield Fields("limitranges", key_of(pod).namespace, bool, r"\.default\.cpu", weight, is_obstacle=True)
     for node in sorted(set(map(node_of, pods))):
         yield Faults(f"node/{node}", (*OUTAGES, PARTITION), weight)
         yield Faults(f"kubelet/{node}", OUTAGES, Weight.INDIRECT)
-    yield Fields("nodes", "", _evicts_pods, r"^spec\.taints", Weight.INDIRECT)
     for name in _upstream(view, f"{SERVICE}{key_of(service)}"):
         kind, namespace, caller = name.split("/", 2)
         for pod in _one_of_each(view, pods_in(view, name)):
@@ -77,17 +72,9 @@ def of_capacity(view: ClusterView, service: Obj) -> Iterator[Input]:
             yield Fields(resource, namespace, named(caller), REPLICAS, weight, 1, is_obstacle=True)
 
 
-def _evicts_pods(node: Obj) -> bool:
-    return any(taint["effect"] == "NoExecute" for taint in node["spec"].get("taints") or ())
-
-
 def _is_failing(pod: Obj, now: float) -> bool:
     warn_at = pod_warn_at(pod, now)
     return warn_at is not None and warn_at <= now
-
-
-def _scales(workload: Obj, scaler: Obj) -> bool:
-    return bool(scaler["spec"]["scaleTargetRef"]["name"] == key_of(workload).name)
 
 
 def of_backends(service: Obj, pods: list[Obj], weight: Weight) -> Iterator[Fields]:

@@ -87,3 +87,11 @@ def test_a_named_target_port_depends_on_the_container_port():
     right, wrong = (workload(container=f"ports: [{{name: http, containerPort: {port}}}]") for port in (80, 81))
     world = cluster(right, service(ports="{port: 80, targetPort: http}"), 30, wrong, 45)
     assert causes(world) == ["update Deployment web"]
+
+
+def test_an_edit_of_an_unused_variable_is_not_named_beside_a_bad_image():
+    web = workload(container="envFrom: [{configMapRef: {name: look}}]")
+    world = cluster("create configmap look --from-literal=COLOR=red", web, 40)
+    play(world, """patch cm look -p '{"data":{"COLOR":"blue"}}'""", 30, "set image deploy/web main=postgres:16", 70)
+    [incident] = incidents(view_of(world))
+    assert (incident.cause.kind, incident.cause.related) == ("Deployment", ())
