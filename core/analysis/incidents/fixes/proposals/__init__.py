@@ -1,4 +1,4 @@
-"""Proposes the correction of a mistake. docs/reference/fixes.md lists the rules.
+"""Proposes the correction of a mistake. docs/reference/incidents.md lists the rules.
 
 A healthy copy does not prove that an edit is right: any Secret satisfies a mount. So each rule yields every edit that is
 plausible for a broken reference, and an edit is proposed only if it has no alternative.
