@@ -10,6 +10,7 @@ from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PODS, Inputs, PodSource, template_of
 from core.analysis.references.model import Field, Reference
 from core.analysis.references.selectors import SELECTOR
+from core.analysis.why.request_paths import pods_of
 from core.kubernetes.controllers.network.endpointutil import target_port
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
@@ -31,7 +32,7 @@ def selector(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
     if len(unserved) == 1 and near.isdisjoint(unserved):
         (pod,) = unserved.values()
         services = filter(selector_of, inputs.all("services", source.namespace))
-        rivals = [each for each in services if not _selected(inputs, each) and _listens(inputs, pod, each)]
+        rivals = [each for each in services if not pods_of(inputs.view, each) and _listens(inputs, pod, each)]
         if len(rivals) == 1 and (labels := exclusive_labels(inputs, pod, written)):
             yield Proposal(source.address, {SELECTOR: labels})
 
@@ -42,7 +43,7 @@ def only_listener(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
     service = inputs.get(*source.address) or {}
     if _unserved(inputs, service):  # the selector may be wrong instead
         yield Proposal(source.address, {})
-    for pod in _selected(inputs, service):
+    for pod in pods_of(inputs.view, service):
         taken = {target_port(each, pod) for each in service["spec"]["ports"]}
         for port in listening_ports(inputs, pod):
             if port in taken:
@@ -93,10 +94,6 @@ def _listens(inputs: Inputs, pod: Obj, service: Obj) -> bool:
 
 def _is_served(inputs: Inputs, pod: Obj) -> bool:
     return any(selects(each, pod) for each in inputs.all("services", key_of(pod).namespace))
-
-
-def _selected(inputs: Inputs, service: Obj) -> list[Obj]:
-    return [pod for pod in inputs.all(PODS, key_of(service).namespace) if selects(service, pod)]
 
 
 def _pods(inputs: Inputs, namespace: str) -> list[Obj]:

@@ -1,19 +1,18 @@
 """The rules for each kind of reference, and the search for the broken references of an incident."""
 
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import suppress
+from collections.abc import Callable, Collection, Iterable, Iterator
 
 from core.analysis.incidents.explanations import steps_of
 from core.analysis.incidents.fixes.model import Edit
 from core.analysis.incidents.fixes.proposals import calls, containers, names, services
 from core.analysis.incidents.fixes.proposals.model import Proposal, edit_of, owner_of
+from core.analysis.incidents.repairs import failing_objects
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.failure_series import SERIES_SECONDS
-from core.analysis.references.calls import recent_failures
+from core.analysis.references.calls import pods_in, recent_failures
 from core.analysis.references.inputs import PODS, Inputs
-from core.analysis.references.model import Address, Field, Kind, Reference, State
+from core.analysis.references.model import Address, Field, Kind, Reference
 from core.analysis.references.table import references_of
-from core.analysis.why.subjects import UnknownSubject, subject_at
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj
 
@@ -43,10 +42,9 @@ CALL_RULES: dict[str, Callable[[Inputs, FailedCall, Obj], Iterable[Proposal]]] =
     Cause.DROPPED: calls.refused_peer,
     Cause.FORBIDDEN: calls.refused_account,
 }
-DEPENDENCIES = (Kind.SELECTOR, Kind.BACKEND, Kind.PARENT, Kind.CLAIM, Kind.SCALE_TARGET)
 
 
-def propose_edit(view: ClusterView, subjects: Iterable[str]) -> Edit | None:
+def propose_edit(view: ClusterView, subjects: Collection[str]) -> Edit | None:
     """Return the edit for the first broken reference of these subjects that has exactly one plausible edit."""
     inputs = Inputs(view, None, reads_nodes=True)
     for proposals in _alternatives(inputs, subjects):
@@ -56,10 +54,10 @@ def propose_edit(view: ClusterView, subjects: Iterable[str]) -> Edit | None:
     return None
 
 
-def _alternatives(inputs: Inputs, subjects: Iterable[str]) -> Iterator[Iterable[Proposal]]:
+def _alternatives(inputs: Inputs, subjects: Collection[str]) -> Iterator[Iterable[Proposal]]:
     """Yield the proposals for each thing that is broken. A probe can also fail on an open port."""
-    references = references_of(inputs.view, *map(Kind, RULES), Kind.CALL)
-    scope = _scope(inputs, subjects, references)
+    references = references_of(inputs.view, *map(Kind, RULES))
+    scope = {owner_of(inputs, each) for each in _scope(inputs.view, subjects)}
     references = tuple(each for each in references if owner_of(inputs, each.source.address) in scope)
     pods = {
         f"{pod.root.namespace}/{pod.root.name}": pod
@@ -80,30 +78,12 @@ def _alternatives(inputs: Inputs, subjects: Iterable[str]) -> Iterator[Iterable[
     yield from (containers.remedy(inputs, each) for each in sorted(scope) if each[0] == "deployments.apps")
 
 
-def _scope(inputs: Inputs, subjects: Iterable[str], references: Iterable[Reference]) -> set[Address]:
-    """Return the subjects, the objects to correct and what they depend on. A workload stands for its Pods."""
-    added = set()
-    for subject in subjects:
-        clauses = (each for _, answer in steps_of(inputs.view, subject) for each in answer.clauses)
-        added |= {each.mismatch.field.address for each in clauses if each.mismatch}
-        with suppress(UnknownSubject):
-            if (examined := subject_at(inputs.view, subject)).obj:
-                added.add(owner_of(inputs, Field.of(examined.kind, examined.obj).address))
-    edges = {
-        (owner_of(inputs, each.source.address), owner_of(inputs, found.address))
-        for each in references
-        if _is_dependency(each)
-        for found in each.found
-    }
-    scope: set[Address] = set()
-    while added:
-        scope |= added
-        added = {target for source, target in edges if source in added} - scope
-    return scope
-
-
-def _is_dependency(reference: Reference) -> bool:
-    """A call matters if it fails. A failed lookup, like other broken references, finds only what it might have meant."""
-    if reference.kind == Kind.CALL:
-        return reference.state == State.BROKEN and not any(each.value for each in reference.found)
-    return reference.kind in DEPENDENCIES and reference.state != State.BROKEN
+def _scope(view: ClusterView, subjects: Collection[str]) -> Iterator[Address]:
+    """Yield the subjects, the Pods of a Service, and the objects that the explanations pass through or cite."""
+    for resource, key in failing_objects(subjects):
+        yield resource, *key
+        if resource == "services":
+            yield from (Field.of(PODS, pod).address for pod in pods_in(view, f"Service/{key}"))
+    for subject, answer in (step for each in subjects for step in steps_of(view, each)):
+        yield from [subject.source] if subject.obj else ()
+        yield from (field.address for each in answer.clauses for field in each.fields)
