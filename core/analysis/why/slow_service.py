@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator
 from math import ceil
 
 from core.analysis.references.calls import LOOKUP_REASONS
+from core.analysis.references.model import Field
 from core.analysis.why import dns, kept_connections, request_examples, request_paths, saturation
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
 from core.analysis.why.autoscaler import next_check
@@ -174,7 +175,8 @@ def autoscaler_at_maximum(view: View, server: Server) -> Iterator[Clause]:
     for scaler in _autoscalers(view, server.usage.workload):
         if (condition(scaler, "ScalingLimited") or {}).get("reason") == TOO_MANY[0]:
             text = tr("The autoscaler {name} cannot add any more Pods", name=key_of(scaler).name)
-            yield fails(text, address_of(AUTOSCALERS, key_of(scaler)), "status.conditions[ScalingLimited]")
+            proof = address_of(AUTOSCALERS, key_of(scaler)), "status.conditions[ScalingLimited]"
+            yield fails(text, *proof, fields=[Field.of(AUTOSCALERS, scaler, ("spec", "maxReplicas"))])
 
 
 def autoscaler_check(view: View, service: Subject) -> Iterator[Next]:

@@ -95,3 +95,11 @@ def test_an_edit_of_an_unused_variable_is_not_named_beside_a_bad_image():
     play(world, """patch cm look -p '{"data":{"COLOR":"blue"}}'""", 30, "set image deploy/web main=postgres:16", 70)
     [incident] = incidents(view_of(world))
     assert (incident.cause.kind, incident.cause.related) == ("Deployment", ())
+
+
+def test_a_lower_maximum_of_an_autoscaler_is_the_cause_of_an_overload():
+    web = workload(container="image: registry.k8s.io/hpa-example, resources: {limits: {cpu: 500m}}")
+    world = cluster(web, service(), "autoscale deploy web --min=3 --max=3", 60)
+    inject(world, "load service/default/web 7")
+    play(world, 200, """patch hpa web -p '{"spec":{"minReplicas":1,"maxReplicas":1}}'""", 70)
+    assert causes(world) == ["update HorizontalPodAutoscaler web"]
