@@ -104,10 +104,8 @@ def _choose(found: list[Candidate], onset: Onset) -> Candidate | None:
 
 def _follows(candidate: Candidate, onset: Onset, is_uncertain: bool) -> bool:
     """The requests that an ordinary rollout drops can make an outage seem to begin a little before its cause."""
-    reach = {Weight.CITED: inf, Weight.USED: QUIET_SECONDS if is_uncertain else 0.0, Weight.INDIRECT: 0.0}[
-        candidate.weight
-    ]
-    return candidate.undone == inf and onset.time < candidate.change.time <= onset.time + reach
+    reach = {Weight.CITED: inf, Weight.USED: QUIET_SECONDS if is_uncertain else 0.0, Weight.INDIRECT: 0.0}
+    return candidate.undone == inf and onset.time < candidate.change.time <= onset.time + reach[candidate.weight]
 
 
 def _precedes(candidate: Candidate, onset: Onset) -> bool:
@@ -138,22 +136,15 @@ def _candidates(log: ChangeLog, source: Input, onset: Onset) -> Iterable[Candida
 
 
 def _faults(log: ChangeLog, source: Faults) -> Iterator[Candidate]:
-    if STOPPED in source.kinds:
-        yield from (Candidate(change, min(source.weight, Weight.USED)) for change in _own_stops(log, source.target))
+    active = ((each.kind, each.target) for change, ended in log.faults if ended is None for each in change.effects)
+    if STOPPED in source.kinds and (STOPPED, source.target) not in active:  # a fault stops the unit too
+        yield from (Candidate(each, min(source.weight, Weight.USED)) for each in unit_stops(log.view, source.target))
     for change, ended in log.faults:
         for effect in change.effects:
             is_of_kind = effect.kind in source.kinds if source.kinds else effect.kind != LOAD
             if is_of_kind and source.target in (effect.target, effect.peer):
                 weight = Weight.INDIRECT if effect.kind == KILLED else source.weight  # the kubelet restarts it
                 yield Candidate(change, weight, inf if ended is None else ended)
-
-
-def _own_stops(log: ChangeLog, target: str) -> Iterable[Change]:
-    """A fault stops the unit too, and has its actor."""
-    effects = (effect for change, ended in log.faults if ended is None for effect in change.effects)
-    return (
-        () if any(each.kind == STOPPED and each.target == target for each in effects) else unit_stops(log.view, target)
-    )
 
 
 def _writes(log: ChangeLog, source: Fields, onset: Onset) -> Iterator[Candidate]:
@@ -193,7 +184,8 @@ def _undone_at(change: Change, source: Fields, successors: list[Change]) -> floa
     """Return when the object was deleted or created again, or when the fields in question were overwritten."""
     times = [each.time for each in successors if each.action != Action.UPDATE]
     if change.action == Action.UPDATE:
-        times.append(max(_overwritten_at(path, successors) for path in _harmful_fields(change, source)))
+        writes = ([each.time for each in successors if path in each.fields] for path in _harmful_fields(change, source))
+        times.append(max(min(each, default=inf) for each in writes))
     elif change.action == Action.CREATE and source.weight == Weight.CITED:
         times += (each.time for each in successors if _harmful_fields(each, source))
     return min(times, default=inf)
@@ -214,7 +206,3 @@ def _direction(path: str, old: Any, new: Any) -> int:
         return compare(new, old)
     except (ValueError, TypeError):
         return 0
-
-
-def _overwritten_at(path: str, successors: list[Change]) -> float:
-    return min((each.time for each in successors if path in each.fields), default=inf)

@@ -32,7 +32,7 @@ from core.analysis.why.target_port import REFUSES, has_closed_port
 from core.journal.traffic import WINDOW, is_troubled
 from core.lib.impairments import ETCD
 from core.lib.kube.objects import condition, is_true, key_of
-from core.lib.kube.pods import containers_of, node_of
+from core.lib.kube.pods import containers_of, is_mirror, node_of
 from core.linux.network.objects import POLICIES
 from core.simulator.engine.history.past import Forgotten
 
@@ -124,7 +124,8 @@ class CauseFinder:
     def _with_missing_members(self, candidate: Candidate) -> Candidate:
         """etcd loses its quorum only when several members are missing, so all their causes count."""
         found = (best(self.log, [each], None) for each in of_component(self.view, ETCD))
-        return joined(candidate, (each.change for each in found if each and _disables_member(each)))
+        firm = (each for each in found if each and each.weight >= (Weight.USED if each.change.edit else Weight.CITED))
+        return joined(candidate, (each.change for each in firm))
 
     def _before_fault(self, problem: Problem, cause: Change | None) -> Finding | None:
         """An explanation ends at a stopped component, even if its subject was already failing for another reason."""
@@ -186,18 +187,15 @@ class CauseFinder:
                 findings.append(self._of_step(target, answer))
                 if findings[-1].is_firm:
                     break
-        return _first_firm(findings) if findings else self._of_absent(subject)
+        word, *key = subject.split("/")
+        absent = missing("services", *key) if word == "service" and not findings else ()
+        return _first_firm(findings) if findings else Finding(subject, best(self.log, absent, None))
 
     def _is_bystander(self, subject: Subject) -> bool:
         """A Pod that is starting normally, or an autoscaler at its maximum, does not begin an incident."""
         if subject.kind == "pods":
             return (pod_warn_at(subject.obj, self.view.now) or 0.0) > self.view.now
         return subject.kind == AUTOSCALERS
-
-    def _of_absent(self, subject: str) -> Finding:
-        word, *key = subject.split("/")
-        inputs = missing("services", *key) if word == "service" else ()
-        return Finding(subject, best(self.log, inputs, None))
 
     def _of_step(self, subject: Subject, answer: Answer) -> Finding:
         if subject.address not in self._findings:
@@ -207,8 +205,9 @@ class CauseFinder:
 
     def _examine(self, examined: Subject, answer: Answer) -> Finding:
         view, root = self.view, examined
-        if underlying := evidence.underlying_subject(view, examined):
-            return self._of_subject(underlying)
+        node = view.objects.get("nodes", "", node_of(examined.obj)) if examined.kind == "pods" else None
+        if node and not is_true(node, "Ready") and not is_mirror(examined.obj):
+            return self._of_subject(f"node/{key_of(node)}")
         if (target := evidence.target_of(view, examined)) and needed_component(view, target):
             return Finding(examined.address, self._of_component(target))
         for pod in evidence.restarted_backends(view, examined, answer)[:1]:
@@ -268,13 +267,8 @@ def _has_worked(subject: Subject, candidate: Candidate | None, onset: Onset | No
         return is_healthy(change.resource, change.replaced)
     if change.action == Action.UPDATE:
         return onset is None or onset.reach < inf
-    if (
-        change.resource == POLICIES
-        and subject.kind == "services"
-        and change.time > created(subject.obj) + QUIET_SECONDS
-    ):
-        return True
-    return change.action != Action.CREATE
+    is_policy = change.resource == POLICIES and subject.kind == "services"
+    return change.action != Action.CREATE or (is_policy and change.time > created(subject.obj) + QUIET_SECONDS)
 
 
 def _was_always_closed(log: ChangeLog, change: Change) -> bool:
@@ -296,10 +290,6 @@ def _signature(view: ClusterView, problem: Problem) -> str:
     programs = [[each.get(name) for name in ("image", "command", "args")] for each in containers_of(pod["spec"])]
     scheduling = (condition(pod, "PodScheduled") or {}).get("message")
     return repr((key[0], problem.symptom, programs, sorted(used_by(pod)), scheduling))
-
-
-def _disables_member(candidate: Candidate) -> bool:
-    return candidate.weight >= (Weight.USED if candidate.change.edit else Weight.CITED)
 
 
 def _first_firm(findings: list[Finding]) -> Finding:

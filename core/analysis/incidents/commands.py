@@ -38,12 +38,8 @@ def commands_for(incident: Incident, steps: list[Step]) -> list[str]:
     """Return the commands for the last steps of an explanation, and for the cause."""
     commands = [command for step in steps for command in (*_of_step(step), *_of_policies(step), *_of_calls(step))]
     cause = incident.cause
-    if (
-        cause
-        and cause.action == Action.UPDATE
-        and cause.kind in WITH_ROLLOUTS
-        and any(path.startswith("spec.template") for path in cause.fields)
-    ):
+    is_rollout = cause and cause.action == Action.UPDATE and cause.kind in WITH_ROLLOUTS
+    if cause and is_rollout and any(path.startswith("spec.template") for path in cause.fields):
         commands.append(f"kubectl rollout history {cause.kind.lower()}/{cause.name}{_namespace(cause.namespace)}")
     return list(dict.fromkeys(commands))[-COMMANDS_MAX:]
 

@@ -83,14 +83,6 @@ def target_of(view: ClusterView, subject: Subject) -> str:
     return active_instance(view, part).target if part else ""
 
 
-def underlying_subject(view: ClusterView, subject: Subject) -> str:
-    """Return the unready node of a Pod, or an empty string."""
-    if subject.kind == "pods" and not is_mirror(subject.obj):
-        node = view.objects.get("nodes", "", node_of(subject.obj))
-        return f"node/{key_of(node)}" if node and not is_true(node, "Ready") else ""
-    return ""
-
-
 def restarted_backends(view: ClusterView, subject: Subject, answer: Answer) -> list[str]:
     """Return the Pods of a Service that have just restarted. Its recent requests failed while they were down."""
     pods = filter(has_exited, pods_of(view, subject.obj) if subject.kind == "services" and not answer.because else ())

@@ -115,7 +115,8 @@ def _incident(finder: CauseFinder, group: Group) -> Incident:
         cause = replace(cause, related=tuple(each for each in cause.related if not _is_set_up(view, each)))
     known = cause if state == CauseState.KNOWN else None
     failures = failures_of(view, _service(problems[0]), outage.start) if outage else None
-    origin = _origin(known, group)
+    has_worked = any(finding.has_worked for _, finding in group)
+    origin = Origin.FAULT if known and known.event else Origin.CHANGE if has_worked else Origin.NEW
     known = known.as_update if known and origin == Origin.CHANGE else known
     triggers = (finding.candidate.trigger for _, finding in group if known and finding.candidate)
     trigger = next(filter(None, triggers), None)
@@ -127,12 +128,6 @@ def _incident(finder: CauseFinder, group: Group) -> Incident:
 
 def _id_of(text: str) -> str:
     return f"{crc32(text.encode()):08x}"
-
-
-def _origin(cause: Change | None, group: Group) -> Origin:
-    if cause and cause.event:
-        return Origin.FAULT
-    return Origin.CHANGE if any(finding.has_worked for _, finding in group) else Origin.NEW
 
 
 def candidate_changes(view: ClusterView, incident: Incident) -> list[Change]:

@@ -27,7 +27,9 @@ def overload_clauses(view: ClusterView, incident: Incident, service: Subject) ->
     """Yield the steps from the CPU time of a request to the full queues. Nothing if the limit is not the reason."""
     pods, requests = request_paths.pods_of(view, service.obj), incoming(view, str(service.key))
     server = saturation.last_overloaded(view, pods) if requests else None
-    if server is None or not _is_at_limit(server) or sum_of_edges(requests).policy:
+    if server is None or not server.lacks_cpu or sum_of_edges(requests).policy:
+        return
+    if not (server.usage.cpu_demand > 0 and 0 < FULL * server.usage.cpu_limit <= server.usage.cpu_available):
         return
     if any(kept_connections.uneven(view, kept_connections.of_service(view, str(service.key)), pods, server)):
         return
@@ -48,11 +50,6 @@ def overload_clauses(view: ClusterView, incident: Incident, service: Subject) ->
         text = tr("Probes time out in the same queues, so Kubernetes takes busy Pods out of service")
         yield fails(text, f"pod/{key_of(probed)}", tr("the Event {reason}", reason="Unhealthy"))
     yield from slow_service.autoscaler_at_maximum(view, server)
-
-
-def _is_at_limit(server: Server) -> bool:
-    usage = server.usage
-    return server.lacks_cpu and usage.cpu_demand > 0 and 0 < FULL * usage.cpu_limit <= usage.cpu_available
 
 
 def _millis(usage: PodUsage) -> float:

@@ -38,7 +38,8 @@ def of_service(view: ClusterView, service: Subject, answer: Answer) -> Iterator[
     """Yield the inputs of a Service that has no endpoints, or whose requests are slow or failing."""
     pods = pods_of(view, service.obj)
     if answer.symptom is NO_ENDPOINT:
-        if not (answer.because and all(_is_failing(pod, view.now) for pod in pods)):  # they have their own inputs
+        deadlines = (pod_warn_at(pod, view.now) for pod in pods)  # a failing Pod has its own inputs
+        if not answer.because or any(each is None or each > view.now for each in deadlines):
             yield from of_backends(service.obj, pods, Weight.USED if pods else Weight.CITED)
     elif answer.symptom is not REFUSES:
         yield from _path(view, service, pods)
@@ -70,11 +71,6 @@ def of_capacity(view: ClusterView, service: Obj) -> Iterator[Input]:
             yield Fields(resource, namespace, named(caller), re.escape(USERS), weight)
         elif resource := (OWNER_RESOURCES | {"Pod": "pods"}).get(kind, ""):
             yield Fields(resource, namespace, named(caller), REPLICAS, weight, 1, is_obstacle=True)
-
-
-def _is_failing(pod: Obj, now: float) -> bool:
-    warn_at = pod_warn_at(pod, now)
-    return warn_at is not None and warn_at <= now
 
 
 def of_backends(service: Obj, pods: list[Obj], weight: Weight) -> Iterator[Fields]:

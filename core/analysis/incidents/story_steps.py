@@ -156,11 +156,8 @@ def select_steps(view: ClusterView, sections: list[Section], title: str) -> list
             is_decisive = section.is_root and (not number or bool(clause.message or clause.fields))
             rank = 0 if clause.mismatch else 1 if is_decisive else 2 if section.is_root else 3 + bool(number)
             text = about_workloads(view, clause.text, clause.message)
-            if (
-                not number
-                and len(sections) > 1
-                and _words(section.name.rpartition(" ")[2]) - _words(text.partition(". ")[0])
-            ):
+            lacks_name = _words(section.name.rpartition(" ")[2]) - _words(text.partition(". ")[0])
+            if lacks_name and not number and len(sections) > 1:
                 text = f"{section.name}: {text}"
             if len(_words(text.lower()) - _words(title.lower())) > 1:  # it adds more than a verb
                 ranks.setdefault(text, (rank, clause._replace(text=text)))

@@ -12,9 +12,7 @@ from core.analysis.incidents.changes import Action, Change, fields_of
 from core.analysis.incidents.component_inputs import UNIT_FILES
 from core.analysis.incidents.file_diffs import without_edit
 from core.analysis.incidents.fixes.calls import Call
-from core.analysis.incidents.fixes.verification import Outcome as Outcome
-from core.analysis.incidents.fixes.verification import Result as Result
-from core.analysis.incidents.fixes.verification import Verifier
+from core.analysis.incidents.fixes.verification import Outcome, Result, Verifier
 from core.analysis.incidents.repairs import removes_protected
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.units import UNITS

@@ -3,9 +3,9 @@
 from collections.abc import Callable
 
 from core.analysis.incidents.fixes.calls import failed_calls
+from core.analysis.incidents.fixes.verification import Result
 from core.analysis.incidents.grouping import Incident
 from core.analysis.incidents.predictions.prediction_client import NoForecast
-from core.analysis.incidents.undo import Result
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.models import JournalEntry
 from core.simulator.engine.lifecycle import checkpoint

@@ -15,13 +15,14 @@ from core.analysis.incidents.ended import Ended, ended_incidents
 from core.analysis.incidents.explanations import steps_of
 from core.analysis.incidents.failures import has_succeeded
 from core.analysis.incidents.file_diffs import changed_lines, is_public
+from core.analysis.incidents.fixes.verification import Outcome, Result
 from core.analysis.incidents.grouping import CauseState, Incident, Origin, incidents
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.repairs import protected_objects, removes_protected
 from core.analysis.incidents.requests import incoming
 from core.analysis.incidents.story import Story, cause_text, change_text, story_of
 from core.analysis.incidents.tones import pods_with_failures, tones_of
-from core.analysis.incidents.undo import Outcome, Result, can_undo, undo_actions
+from core.analysis.incidents.undo import can_undo, undo_actions
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.references.model import Kind

@@ -3,8 +3,9 @@
 import pytest
 
 from core.analysis.incidents.file_diffs import is_public
+from core.analysis.incidents.fixes.verification import Outcome
 from core.analysis.incidents.grouping import incidents
-from core.analysis.incidents.undo import Outcome, can_undo, try_undo
+from core.analysis.incidents.undo import can_undo, try_undo
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.events import Continued
 from core.kubernetes.etcd import Group

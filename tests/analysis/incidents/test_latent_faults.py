@@ -3,7 +3,8 @@
 import pytest
 
 from core.analysis.incidents.changes import ChangeLog
-from core.analysis.incidents.undo import Outcome, try_undo
+from core.analysis.incidents.fixes.verification import Outcome
+from core.analysis.incidents.undo import try_undo
 from core.simulator.jobs.runner import state_of
 from tests.support.analysis.incidents.fix_cases import LATENT, base, play
 from tests.support.traffic.clusters import view_of

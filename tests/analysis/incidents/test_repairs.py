@@ -5,8 +5,9 @@ import json
 import pytest
 
 from core.analysis.incidents.changes import ChangeLog
+from core.analysis.incidents.fixes.verification import Outcome, Result
 from core.analysis.incidents.grouping import incidents
-from core.analysis.incidents.undo import Outcome, Result, try_undo
+from core.analysis.incidents.undo import try_undo
 from core.lib.chaos_mesh.kinds import RESOURCES
 from core.lib.instance.paths import STATIC
 from core.lib.kube.objects import owner_reference

@@ -2,8 +2,9 @@
 
 import pytest
 
+from core.analysis.incidents.fixes.verification import Outcome
 from core.analysis.incidents.grouping import incidents
-from core.analysis.incidents.undo import Outcome, try_undo
+from core.analysis.incidents.undo import try_undo
 from core.lib.kube.edits import reverted
 from core.models import Fault, JournalEntry
 from core.simulator.engine.lifecycle import checkpoint

@@ -6,10 +6,10 @@ from typing import cast
 from core.analysis.incidents.changes import Action, ChangeLog
 from core.analysis.incidents.deadlines import created
 from core.analysis.incidents.explanations import steps_of
-from core.analysis.incidents.fixes.calls import Call, failed_calls, typed_calls
+from core.analysis.incidents.fixes.calls import failed_calls, typed_calls
 from core.analysis.incidents.fixes.model import Progress, SearchResult
 from core.analysis.incidents.fixes.operations import readers_of
-from core.analysis.incidents.fixes.proposals import propose_edit
+from core.analysis.incidents.fixes.proposals.table import propose_edit
 from core.analysis.incidents.fixes.restores import can_restore, restoring_edits
 from core.analysis.incidents.fixes.search import Inputs, search
 from core.analysis.incidents.grouping import CauseState, Incident, Origin, candidate_changes
@@ -56,7 +56,9 @@ def _inputs(view: ClusterView, incident: Incident, now: float | None = None) -> 
     protected = protected_objects(view, subjects)
     calls = failed_calls(view, subjects)
     repeated = calls - typed_calls(view)
-    affected = [each for each in protected.values() if not controller_of(each)] + _oldest_caller(view, calls)
+    pods = (pod for call in calls if call.caller for pod in pods_in(view, call.caller))
+    callers = sorted((workload_of(view.objects, "pods", pod)[1] for pod in pods), key=created)
+    affected = [each for each in protected.values() if not controller_of(each)] + callers[:1]
     candidates = [] if incident.origin == Origin.NEW else candidate_changes(view, incident)
     changes = [each for each in candidates if can_restore(each, affected) and restoring_edits(view.objects, [each])]
     clauses = [each for subject in subjects for _, answer in steps_of(view, subject) for each in answer.clauses]
@@ -77,16 +79,10 @@ def _inputs(view: ClusterView, incident: Incident, now: float | None = None) -> 
     )
 
 
-def _oldest_caller(view: ClusterView, calls: frozenset[Call]) -> list[Obj]:
-    pods = (pod for call in calls if call.caller for pod in pods_in(view, call.caller))
-    return sorted((workload_of(view.objects, "pods", pod)[1] for pod in pods), key=created)[:1]
-
-
 def _outdated_pods(view: ClusterView, protected: Protected) -> Iterator[Obj]:
     log, namespaces = ChangeLog(view), {key.namespace for _, key in protected}
-    for change in (
-        each for resource in (CONFIGMAPS, SECRETS) for name in namespaces for each in log.writes(resource, name)
-    ):
+    writes = (each for resource in (CONFIGMAPS, SECRETS) for name in namespaces for each in log.writes(resource, name))
+    for change in writes:
         for pod in readers_of(view, change.resource, change.namespace, change.name):
             resource, owner = workload_of(view.objects, "pods", pod)
             if change.after and created(pod) + 1 < change.time and (resource, key_of(owner)) in protected:

@@ -104,9 +104,8 @@ def _of_workload(view: ClusterView, edit: Edit, edits: list[Edit], *, is_reading
     if edit.resource in ("pods", JOBS):
         owner = "cronjobs.batch", edit.namespace, (controller_of(before) or {}).get("name")
         if cronjob := next((each.after for each in edits if each[:3] == owner), None):
-            yield Operation(
-                Verb.REPLACE, edit, recreation_manifest(after | {"spec": cronjob["spec"]["jobTemplate"]["spec"]})
-            )
+            job = after | {"spec": cronjob["spec"]["jobTemplate"]["spec"]}
+            yield Operation(Verb.REPLACE, edit, recreation_manifest(job))
         elif is_reading or is_true(before, "Failed") or any(before is after or is_finished(pod) for pod in stuck):
             yield Operation(Verb.REPLACE, edit, recreation_manifest(after))
         return

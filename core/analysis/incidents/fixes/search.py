@@ -23,9 +23,9 @@ from core.analysis.incidents.fixes.model import (
     SearchResult,
 )
 from core.analysis.incidents.fixes.operations import operation_for, pod_replacements
-from core.analysis.incidents.fixes.proposals import propose_edit
 from core.analysis.incidents.fixes.proposals.containers import ROLLOUT_REMEDIES
 from core.analysis.incidents.fixes.proposals.model import value_at
+from core.analysis.incidents.fixes.proposals.table import propose_edit
 from core.analysis.incidents.fixes.restores import merged, restoring_edits
 from core.analysis.incidents.fixes.verification import AHEAD, STEP, Outcome, Result, Verifier, view_of
 from core.analysis.incidents.repairs import stops_workload
@@ -137,7 +137,10 @@ class _Search:
 
     def _without_fix(self, result: Result) -> SearchResult:
         reason = result_text(result)
-        if result.outcome == Outcome.ENDS_ANYWAY and (self.inputs.is_typed or not self._is_reproduced(result)):
+        has_recurred = result.seconds > STEP or any(each.subject in self.inputs.subjects for each in detect(self.view))
+        if result.outcome == Outcome.ENDS_ANYWAY and (
+            self.inputs.is_typed or not (has_recurred or self.verifier.calls)
+        ):
             reason = tr(
                 "No fix found: the failure did not recur on a copy, which does not repeat commands that you typed."
             )
@@ -151,10 +154,6 @@ class _Search:
         if result.outcome == Outcome.CONTINUES and not failing:
             failing = [tr("{caller}: calls do not succeed", caller=each) for each in callers_of(self.verifier.calls)]
         return SearchResult(None, reason, tuple(failing), len(self.attempts), self.gave_up)
-
-    def _is_reproduced(self, unaided: Result) -> bool:
-        has_problem = any(each.subject in self.inputs.subjects for each in detect(self.view))
-        return has_problem or unaided.seconds > STEP or bool(self.verifier.calls)
 
     def _undo(self, fault: Change) -> SearchResult:
         result = verify_undo(self.verifier, Runner.restore(self.inputs.state), fault)
@@ -251,9 +250,8 @@ class _Search:
             self.gave_up = len(self.attempts) >= TRIES_MAX or process_time() > self.deadline
             if self.gave_up:
                 return None
-            text = (
-                tr("Change {object}", object=short_list(list(map(name_of, edits)))) if edits else tr("Replace the Pods")
-            )
+            names = short_list(list(map(name_of, edits)))
+            text = tr("Change {object}", object=names) if edits else tr("Replace the Pods")
             yield Progress(len(self.attempts) + 1, text)
             self.attempts.append(attempt := self._run_copy(edits, restarted))
         return attempt if attempt.result.outcome == Outcome.ENDS else None
