@@ -93,7 +93,8 @@ def _targets(reference: Reference) -> Iterator[Field]:
 def _of_field(view: ClusterView, clause: Clause, field: Field, obj: Obj) -> Iterator[Fields]:
     faulty = clause.mismatch.field if clause.mismatch else field
     weight = Weight.CITED if faulty.resource in DECISIVE or "image" in field.path else Weight.USED
-    if "maxReplicas" in field.path and not clause.mismatch:  # more load is the likelier cause
+    if "maxReplicas" in field.path and not clause.mismatch:  # load outranks a maximum that nobody has lowered
+        yield _of_object(field, r"^spec\.maxReplicas")._replace(direction=-1)
         weight = Weight.INDIRECT
     editable = editable_field(view, field)
     if field.resource == JOBS and (owner := controller_of(obj)):
