@@ -59,11 +59,7 @@ def _alternatives(inputs: Inputs, subjects: Collection[str]) -> Iterator[Iterabl
     references = references_of(inputs.view, *map(Kind, RULES))
     scope = {owner_of(inputs, each) for each in _scope(inputs.view, subjects)}
     references = tuple(each for each in references if owner_of(inputs, each.source.address) in scope)
-    pods = {
-        f"{pod.root.namespace}/{pod.root.name}": pod
-        for pod in inputs.pods
-        if owner_of(inputs, pod.root.address) in scope
-    }
+    pods = {pod.root.address: pod for pod in inputs.pods if owner_of(inputs, pod.root.address) in scope}
     for pod in pods.values():
         for correct in (containers.near_image, containers.memory_unit):
             yield from (correct(inputs, pod.field(path)) for path, _ in pod.containers())
@@ -72,7 +68,8 @@ def _alternatives(inputs: Inputs, subjects: Collection[str]) -> Iterator[Iterabl
             yield from (rule(inputs, reference) for rule in RULES.get(reference.kind, ()))
     for call in recent_failures(inputs.view, SERIES_SECONDS):
         caller = inputs.get(PODS, *call.client.split("/")) if call.client else None
-        if caller and call.cause in CALL_RULES and (call.client in pods or call.pod in pods):
+        ends = call.client, call.pod
+        if caller and call.cause in CALL_RULES and any((PODS, *key.split("/")) in pods for key in ends):
             yield CALL_RULES[call.cause](inputs, call, caller)
     yield from (containers.cpu_request(inputs, pod) for pod in pods.values())
     yield from (containers.remedy(inputs, each) for each in sorted(scope) if each[0] == "deployments.apps")
