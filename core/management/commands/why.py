@@ -20,6 +20,8 @@ from core.management.commands._command import NAME_HELP, ClusterCommand, command
 from core.management.commands._fixes import fix_fields, fix_lines, search_with_progress
 from core.web.dashboard.incident_reports import incident_fields
 
+HEALTHY = "nothing is waiting or failing"
+
 
 class Command(ClusterCommand):
     help = "Explain why an object or component is waiting or failing, and what happens next."
@@ -30,8 +32,8 @@ class Command(ClusterCommand):
             "subject",
             nargs="?",
             metavar="SUBJECT",
-            help="what to explain, such as `pod/NAMESPACE/NAME`, `deployment/NAME`, `node/NAME`, `pvc/NAME` or `etcd` "
-            "(default: everything that is waiting or failing)",
+            help="what to explain, such as `pod/NAMESPACE/NAME`, `deployment/NAME`, `node/NAME`, `pvc/NAME`, `etcd`, "
+            "or `call/` for the last call that you typed (default: everything that is waiting or failing)",
         )
         parser.add_argument(
             "--json",
@@ -47,31 +49,30 @@ class Command(ClusterCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         view, subject = with_cached_reads(ClusterView.of(outside_drill(options["name"]))), options["subject"]
         with command_errors(subjects.UnknownSubject, NothingThere):
-            address = subjects.named(subject) if subject is not None else ""
+            address = subjects.named(subject) if subject not in (None, CALL) else ""
             chain = explain(view, address) if address else None
-        found = [each for each in incidents(view) if not address or each.affects(address)]
+        found = [each for each in incidents(view) if subject is None or (address and each.affects(address))]
         results = (search_with_progress(view, each, self.stderr) for each in found if options["fix"])
         failure = None if address else last_failure(view)
         if options["json"]:
             listed = [_as_json(view, each) for each in found]
             for fields, result in zip(listed, results, strict=False):
                 fields.update(fix_fields(result))
-            listed += [_call_as_json(view, failure)] if failure else []
+            listed += [_call_as_json(view, failure)] if failure and subject == CALL else []
             self.stdout.write(json.dumps(listed, indent=2))
             return
+        parts = []
         if address:
-            parts = [
-                as_text(subject, chain),
-                *("\n".join(_heading(view, each, story_of(view, each))) for each in found),
-            ]
-        else:
+            headings = ("\n".join(_heading(view, each, story_of(view, each))) for each in found)
+            parts = [as_text(subject, chain), *headings]
+        elif subject is None:
             parts = [*("\n".join(_story_lines(view, each)) for each in found), *_other_subjects(view, found, failure)]
             if not self.stdout.isatty():  # scripts for 0.3.0 read the whole explanation of each subject
                 explanations = (as_text(name.rstrip("/"), each) for name, each in problems(view))
-                parts += [text for text in explanations if text not in parts]
+                parts = [*parts, *(text for text in explanations if text not in parts)] or [HEALTHY]
         if failure:
             parts.append(as_text(f"{failure.title} {ago(failure.age)}", explain_failure(view, failure)))
-        self.stdout.write("\n\n".join(parts) or "nothing is waiting or failing")
+        self.stdout.write("\n\n".join(parts) or (as_text(CALL, None) if subject else HEALTHY))
         for incident, result in zip(found, results, strict=False):
             self.stdout.write("\n".join(["", *fix_lines(incident, result)]))
 
@@ -87,21 +88,8 @@ def _as_json(view: ClusterView, incident: Incident) -> dict[str, Any]:
 
 
 def _call_as_json(view: ClusterView, failure: Failure) -> dict[str, Any]:
-    """A typed call has all the fields of an incident, for existing scripts, but no problems."""
     chain = explain_failure(view, failure)
-    return {
-        "subject": CALL,
-        "title": failure.title,
-        "since": view.now - failure.age,
-        "failed_requests": 1,
-        "problems": [],
-        "cause": None,
-        "cause_state": "unexamined",
-        "commands": [],
-        "steps": [clause.text for clause in chain.clauses],
-        "next": [step.said for step in chain.next],
-        "story": story_fields(view, Story(failure.title, "", advice=chain.advice)),
-    }
+    return {"title": failure.title, "steps": [clause.text for clause in chain.clauses], "advice": chain.advice}
 
 
 def _other_subjects(view: ClusterView, found: list[Incident], failure: Failure | None) -> Iterator[str]:

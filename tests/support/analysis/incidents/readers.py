@@ -28,7 +28,6 @@ def why(world: World, *words: str, is_piped: bool = False) -> str:
 def agreed_incidents(world: World) -> Any:
     """Return `why --json`, after comparing it with the top bar, the line, the pane, Find, the text view and `why`."""
     incidents, report, page = json.loads(why(world, "--json")), get(world).json(), get(world, "text/").text
-    incidents = [each for each in incidents if each["subject"] != "call/"]
     subjects = {problem["subject"] for incident in incidents for problem in incident["problems"]}
     assert {problem["subject"] for problem in report.get("problems", ())} == subjects
     assert report.get("incidents", 0) == page.count('class="incident"') == len(incidents)

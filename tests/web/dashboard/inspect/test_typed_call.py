@@ -61,10 +61,11 @@ def test_a_failed_call_is_explained_and_is_no_incident(line, path, reason):
     world = typed(with_client(), line)
     report = get(world).json()
     assert not report.get("incidents")
-    (call,) = json.loads(why(world, "--json"))
-    assert (call["title"], call["problems"]) == (report["typed_call"]["title"], [])
+    assert json.loads(why(world, "--json")) == []
+    (call,) = json.loads(why(world, "call/", "--json"))
+    assert call["title"] == report["typed_call"]["title"]
     step = next(each for each in call["steps"] if reason in each)
-    assert why(world).count(step) == 1
+    assert why(world).count(step) == why(world, "call/").count(step) == 1
     assert escape(step) in (panel := get(world, "inspect/call/").text)
     assert "This explanation uses the current objects" in panel
     document = document_of(view_of(world), Query(["call/"]))
@@ -93,6 +94,12 @@ def test_the_offer_lasts_until_a_call_succeeds(failure, check, success):
     assert not is_offered(typed(world, success))
     assert "There is no failed call to explain" in get(world, "inspect/call/").text
     assert pause_after(read_batch(world.driver.host.server, Position(row.revision, row.journal_seq))) == TRAFFIC
+
+
+def test_a_typed_call_keeps_the_piped_line_of_a_healthy_cluster():
+    world = with_client()
+    assert json.loads(why(world, "call/", "--json")) == []
+    assert why(typed(world, f"{EXEC} curl wbe"), is_piped=True).startswith("nothing is waiting or failing\n")
 
 
 def test_background_clients_neither_make_nor_end_the_offer():
