@@ -8,6 +8,7 @@ from core.analysis.incidents.deadlines import NEVER, NOW, SETTLE_SECONDS, START_
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.failure_series import EXEC_MIN
+from core.analysis.references.calls import pods_in
 from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
 from core.analysis.why import target_port
@@ -54,6 +55,8 @@ def _is_callers_problem(view: ClusterView, service: str) -> bool:
     total = sum_of_edges([edge for edge in incoming(view, service) if is_troubled(edge)])
     series = [each for own in view.failure_series.values() for each in own]
     calls = [each for each in series if service in (each.call.target, service_of(view, each.call))]
+    pods = {str(key_of(pod)) for pod in pods_in(view, SERVICE + service)}  # direct calls count for their Service
+    calls += [each for each in series if each.call.pod in pods and not each.call.target]
     if calls and total.failed and (total.failed == 1 or total.requests < EXEC_MIN):
         return all(each.call.is_exec and not each.is_lasting for each in calls)
     cause = Cause.FORBIDDEN if service == "default/kubernetes" else Cause.NO_RULE

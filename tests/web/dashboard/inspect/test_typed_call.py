@@ -47,6 +47,11 @@ CASES = {
         "sent no response",
     ),
     "token": ("kubectl get pods --token wrong", "Terminal kubernetes", "invalid or expired"),
+    "pod-ip": (
+        f"{EXEC} curl web; {EXEC} curl $(kubectl get pod web -o jsonpath={{.status.podIP}}):81",
+        "client web",
+        "listens on 80",
+    ),
     "read": ("kubectl get pods --as jane", "jane API", "list pods"),
     "write": ("kubectl create cm a --as system:serviceaccount:default:default", "default API", "create configmaps"),
 }
