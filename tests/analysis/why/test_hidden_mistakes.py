@@ -82,6 +82,11 @@ def result_in(world):
             "RoleBinding read is for User ann",
             "No binding",
         ),
+        (
+            [script("wget $URL", env=[{"name": "URL", "value": "http://${API}/"}])],
+            "contains an unexpanded variable. Write it as $(NAME), and define NAME earlier in env",
+            "Create the Service",
+        ),
         (["taint node worker-1 team=a:NoSchedule", WEB], "team=a:NoSchedule", "Found instead"),
         ([with_spec(topologySpreadConstraints=[SPREAD])], "lack the label", "violate"),
     ],

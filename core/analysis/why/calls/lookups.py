@@ -90,6 +90,10 @@ def _missed(view: View, call: FailedCall, caller: Obj, miss: Miss) -> Answer:
         return answer(UNRESOLVED, wrong_field(view, text, advice, field))
     if not host:
         return answer(UNRESOLVED, fails(tr(HIDDEN, **values), f"pod/{call.client}", "spec", fields=[service]))
+    if "$" in host:
+        text = tr("{caller} calls {host}, which contains an unexpanded variable", **values)
+        advice = tr("Write it as $(NAME), and define NAME earlier in env. Values from a ConfigMap are never expanded.")
+        return answer(UNRESOLVED, wrong_field(view, text, advice, field._replace(path=field.path[:4])))
     if miss.reason == Reason.HOSTNAME:
         owner = host.partition(".")[0].rpartition("-")[0]
         replicas = Field("statefulsets.apps", service.namespace, owner, ("spec", "replicas"))
