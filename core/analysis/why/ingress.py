@@ -20,7 +20,7 @@ from core.lib.kube.objects import Obj, annotations_of, key_of
 from core.lib.kube.users import users_of
 from core.lib.language import marked, tr
 from core.linux.network.objects import ListedObjects
-from core.linux.network.route_misses import closest_rule
+from core.linux.network.route_misses import closest_rule, missed_rule
 
 NO_BACKEND = Symptom(marked("Why does a route have no backend?"), marked("{subject} has a route without a backend"))
 UNROUTED = Symptom(marked("Why do requests get status 404?"), marked("{subject} has requests that match no rule"))
@@ -28,6 +28,7 @@ NO_RULE = marked("No rule matches {request}. The closest is {route} (pathType: {
 NO_PATH = marked(
     "The Ingress {ingress} passes the path {path} on to {name}, which has no such path and responds with 404"
 )
+MISSED = marked("{path} goes to {name}, which responds with 404. The rule {route} (pathType: {kind}) does not match it")
 REWRITE = marked("Set the annotation {name} to a path that the server has, or change the rule's path.")
 ROUTES = (INGRESSES, HTTP_ROUTES, GATEWAYS)
 
@@ -129,6 +130,11 @@ def at_backend(view: View, call: FailedCall, path: str) -> Clause | None:
         if reference.is_problem and not call.pod:
             return _clause(view, reference)
         passed = "/" + reference.source.value.partition("/")[2]
+        missed = missed_rule(ListedObjects(view.objects.all), reference.source.value, path)
+        if call.status == HTTPStatus.NOT_FOUND and missed and not rewrite:
+            text = tr(MISSED, path=path, name=service, route=missed.text, kind=missed.path_type)
+            advice = tr("Exact matches the whole path, and Prefix whole segments. Correct the rule or the URL.")
+            return wrong_field(view, text, advice, Field.of(INGRESSES, missed.obj, missed.path, missed.text))
         if call.status == HTTPStatus.NOT_FOUND and (rewrite or passed != "/"):
             rule = reference.source._replace(path=(*reference.source.path[:-1], "path"), value=rewrite or passed)
             note = rule._replace(path=("metadata", "annotations", REWRITE_TARGET))

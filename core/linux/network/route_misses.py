@@ -36,6 +36,14 @@ def closest_rule(objects: ListedObjects, url: str) -> RouteRule | None:
     return max(_rules(objects, *url.partition("/")[::2]), key=closeness, default=None)
 
 
+def missed_rule(objects: ListedObjects, chosen: str, path: str) -> RouteRule | None:
+    """Return the longest Ingress rule with which a path starts, unless it matches. `chosen` is the rule that did."""
+    host = chosen.partition("/")[0]
+    rules = (each for each in _rules(objects, host, path[1:]) if (host + path).startswith(each.text.rstrip("/*")))
+    rule = max(rules, key=lambda each: (len(each.text), each.has_path), default=None)
+    return rule if rule and rule.resource == INGRESSES and rule.text != chosen and not rule.has_path else None
+
+
 def _rules(objects: ListedObjects, host: str, rest: str) -> Iterator[RouteRule]:
     for ingress in objects.list_all(INGRESSES):
         for path, text, _ in (each for each in backend_fields(ingress) if each[1] != "*"):

@@ -133,6 +133,12 @@ TYPED = {
     "empty backend": ([NODE_PORT, ingress("/=web:80")], OUTSIDE, "No Pod matches the selector"),
     "rewrite": ([WEB, ingress("/app*=web:80")], f"{OUTSIDE}/app/a", "passes the path /app/a on to web"),
     "exact": ([WEB, ingress("/app=web:80")], f"{OUTSIDE}/app/a", "a.example/app (pathType: Exact)"),
+    "other rule": (
+        [WEB, "k expose deploy web --name docs --port 80", ingress("/*=web:80") + " --rule a.example/docs=docs:80"],
+        f"{OUTSIDE}/docs/a",
+        "to web, which responds with 404. The rule a.example/docs (pathType: Exact) does not match it. "
+        "Exact matches the whole path, and Prefix whole segments",
+    ),
     "host": ([WEB, ingress("/=web:80")], "curl 198.51.100.1", "Host header must match"),
     "route path": ([WEB, *gateway("web")], f"curl {GATEWAY}/b", "/a (pathType: PathPrefix) in the HTTPRoute x"),
     "route backend": ([WEB, *gateway("wbe")], f"curl {GATEWAY}/a", "Service wbe does not exist"),
