@@ -164,6 +164,8 @@ def _with_start_field(view: View, pod: Subject, container: ContainerReport, fail
     if "exec: " in failure.message:
         key = "args" if container.spec.get("args") and not container.spec.get("command") else "command"
         advice = tr("Name a program that the image has, and put each argument into its own list item.")
+        if key == "command" and container.command.startswith("-"):
+            advice = tr("Move the options to args, because command replaces the image's entrypoint.")
         advice = tr(exits.MAKE_EXECUTABLE) if "permission denied" in failure.message else advice
         return with_field(view, failure, pod.field_at(*container.path, key), container.command, failure.message, advice)
     if "mount" in failure.message:

@@ -87,6 +87,7 @@ def result_in(world):
             "contains an unexpanded variable. Write it as $(NAME), and define NAME earlier in env",
             "Create the Service",
         ),
+        ([workload("Deployment", "web", command=["--verbose"])], "Move the options to args", "Name a program"),
         (["taint node worker-1 team=a:NoSchedule", WEB], "team=a:NoSchedule", "Found instead"),
         ([with_spec(topologySpreadConstraints=[SPREAD])], "lack the label", "violate"),
     ],
