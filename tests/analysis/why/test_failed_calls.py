@@ -91,7 +91,7 @@ CASES = {
     "scope": (
         [READER.replace("get deploy", "get deploy -A"), BINDING, "k create role r --verb list --resource deploy"],
         "",
-        ["grants that only in its own namespace"],
+        ["grants that only in its own namespace", "use a ClusterRole and a ClusterRoleBinding"],
     ),
     "route": (
         [

@@ -25,6 +25,7 @@ USER_GLOBAL = marked("The account {user} may not {permission} at the cluster sco
 BIND = marked(
     "This may be intended. If it is not, bind a role that allows “{permission}” to the ServiceAccount of {caller}."
 )
+CLUSTER_WIDE = marked("This may be intended. If it is not, use a ClusterRole and a ClusterRoleBinding.")
 ADVICE = {
     "rules": marked("This may be intended. If it is not, allow “{permission}” in the role {name}."),
     "roleRef": marked("Create that role, or recreate the binding with the right roleRef."),
@@ -55,7 +56,11 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
         return _denied_user(view, call, detail, fields)
     fields.append(own)
     part = str(fields[0].path[0])
-    advice = tr(ADVICE.get(part, BIND), name=fields[0].name, **values)
+    advice = tr(
+        ADVICE.get(part, CLUSTER_WIDE if part == "metadata" and not call.namespace else BIND),
+        name=fields[0].name,
+        **values,
+    )
     found = {"subjects": str(account), "metadata": namespace, "rules": permission}.get(part, "")
     return answer(DENIED, wrong_field(view, f"{text}. {detail}", advice, *fields, found=found))
 
