@@ -52,6 +52,8 @@ def _failure(view: View, pod: Subject, container: ContainerReport) -> Iterator[C
     elif is_denied:
         advice = tr("Correct the image's name. If the image is private, add a login to imagePullSecrets.")
     secrets = references_of(view, Kind.PULL_SECRET, sources=[pod.source]) if is_denied else ()
+    if any(not each.missing for each in secrets):
+        advice = tr("Check the image's name, and that the pull Secret has a valid login for its exact host and port.")
     fields = [pod.field_at(*container.path, name) for name in ("image", "imagePullPolicy")]
     if is_denied:
         fields.append(pod.field_at("spec", "imagePullSecrets"))

@@ -88,6 +88,14 @@ def result_in(world):
             "Create the Service",
         ),
         ([workload("Deployment", "web", command=["--verbose"])], "Move the options to args", "Name a program"),
+        (
+            [
+                "create secret docker-registry hub --docker-server=a.test --docker-username=a --docker-password=b",
+                with_spec(imagePullSecrets=[{"name": "hub"}], containers=[{"name": "a", "image": "ngnix"}]),
+            ],
+            "the pull Secret has a valid login for its exact host and port",
+            "add a login",
+        ),
         (["taint node worker-1 team=a:NoSchedule", WEB], "team=a:NoSchedule", "Found instead"),
         ([with_spec(topologySpreadConstraints=[SPREAD])], "lack the label", "violate"),
     ],
