@@ -5,11 +5,10 @@ from typing import NamedTuple
 
 from core.analysis.references.workloads import Workload
 from core.analysis.resilience.measuring.safeguards import always_passes, ignores_readiness
+from core.kubernetes.scheduler.framework import REQUIRED
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import HOSTNAME
 from core.terminal.kubectl.cli.kustomize.items import all_maps, maps_at
-
-REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 
 
 class Field(NamedTuple):
