@@ -83,11 +83,8 @@ def _from_conditions(view: View, scaler: Subject) -> Answer | None:
             return answer(NOT_SCALING, _failure(view, scaler, kind, found[kind]), then=look)
     status = scaler.obj.get("status") or {}
     if not status.get("currentMetrics"):
-        return answer(
-            NOT_SCALING,
-            waits(tr("It has not collected any metrics yet"), scaler.address, "status.currentMetrics"),
-            then=look,
-        )
+        text = tr("It has not collected any metrics yet")
+        return answer(NOT_SCALING, waits(text, scaler.address, "status.currentMetrics"), then=look)
     if found["ScalingLimited"].get("reason") == TOO_MANY[0]:
         most = tr(
             "The metrics call for more Pods than maxReplicas ({most}) allows", most=scaler.obj["spec"]["maxReplicas"]
