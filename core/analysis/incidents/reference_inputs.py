@@ -18,6 +18,7 @@ from core.analysis.why.cronjob import CRONJOBS
 from core.analysis.why.mismatches import editable_field
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import UnknownSubject, subject_at
+from core.analysis.why.symptoms import NOT_WORKING
 from core.journal.fault_verbs import REMOVED
 from core.kubernetes.apiserver.admission import limitranger, validatingpolicy
 from core.lib.kube.ingresses import INGRESSES
@@ -48,6 +49,8 @@ def of_clauses(view: ClusterView, answer: Answer) -> Iterator[Input]:
                 yield from of_program(view, obj, output, is_immediate=not (is_ready(obj) or has_exited(obj)))
             elif field.resource == "pods" and not field.path:  # it takes the place, CPU or requests of another
                 yield _of_object(editable_field(view, field), REPLICAS)._replace(direction=1, is_obstacle=True)
+            elif field.resource in WEBHOOK_CONFIGURATIONS and answer.symptom is NOT_WORKING:  # its server comes first
+                yield _of_object(field, "^webhooks", Weight.INDIRECT)._replace(is_obstacle=True)
             else:
                 yield from _of_field(view, clause, field, obj)
     for mismatch in [each.mismatch for each in answer.clauses if each.mismatch][-1:]:
