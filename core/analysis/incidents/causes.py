@@ -14,7 +14,7 @@ from core.analysis.incidents.component_inputs import needed_component, of_compon
 from core.analysis.incidents.deadlines import created
 from core.analysis.incidents.explanations import Step, steps_of
 from core.analysis.incidents.inputs import Faults, Weight, missing
-from core.analysis.incidents.objects import JOBS, pod_warn_at, warnings, workload_of
+from core.analysis.incidents.objects import JOBS, object_problems, pod_warn_at, workload_of
 from core.analysis.incidents.onsets import IDLE_SECONDS, QUIET_SECONDS, Onset, Outages, is_healthy, outages
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.reference_inputs import shared_defects
@@ -80,7 +80,7 @@ class CauseFinder:
 
     @cached_property
     def _warnings(self) -> dict[str, Problem]:
-        return {problem.subject: problem for problem in warnings(self.view.objects, self.view.now)}
+        return {each.subject: each for each in object_problems(self.view) if each.warn_at <= self.view.now}
 
     @cached_property
     def outages(self) -> Outages:

@@ -19,7 +19,7 @@ def detect(view: ClusterView) -> list[Problem]:
         return []
     found = [
         *component_problems(view),
-        *object_problems(view.objects, view.now),
+        *object_problems(view),
         *stuck_objects(view),
         *closed_ports(view),
         *request_problems(view),

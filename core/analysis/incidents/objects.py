@@ -12,9 +12,9 @@ from core.analysis.references.model import Kind
 from core.analysis.why.chains import ask
 from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.cronjob import CRONJOBS
+from core.analysis.why.endpoints import served_services
 from core.analysis.why.formatting import PODS_READY
-from core.analysis.why.ingress import ROUTES, broken_routes, missing_backend
-from core.analysis.why.mismatches import broken_references
+from core.analysis.why.ingress import broken_routes
 from core.analysis.why.rollout import LOOPS, SETS
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import address_of
@@ -22,9 +22,10 @@ from core.kubernetes.cloud.service import wants_load_balancer
 from core.kubernetes.controllers.batch.job.conditions import is_finished
 from core.kubernetes.scheduler.queue import SubQueue
 from core.lib.kube.events import failed_creation
+from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.nodes import pressures, readiness, word_of
-from core.lib.kube.objects import Key, Obj, condition, controller_of, is_deleting, is_true, key_of, labels_of
+from core.lib.kube.objects import Key, Obj, condition, controller_of, is_deleting, is_true, key_of
 from core.lib.kube.pods import is_ready
 from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import CHATTER, REGISTRY, WORKLOADS
@@ -32,7 +33,6 @@ from core.lib.kube.services import selects
 from core.lib.kube.storage import CLAIMS, is_bound
 from core.lib.kube.times import parse_timestamp
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
-from core.lib.kube.wellknown import SERVICE_NAME
 from core.lib.language import tr
 from core.linux.network.objects import SLICES
 
@@ -43,16 +43,12 @@ CRONJOBS_MAX = 50  # that are examined; each reads the Events of its namespace
 RESTARTS_MIN = 2  # of a container that runs again, for its last exit to count
 
 
-def warnings(objects: Objects, now: float) -> list[Problem]:
-    """Return the nodes, workloads, Pods, Services and Ingresses that are failing at the cluster time `now`."""
-    return [problem for problem in object_problems(objects, now) if problem.warn_at <= now]
-
-
-def object_problems(objects: Objects, now: float) -> list[Problem]:
-    """Return the same as `warnings`, and the objects that are still progressing."""
+def object_problems(view: ClusterView) -> list[Problem]:
+    """Return the nodes, workloads, Pods, Services and Ingresses that are failing or still progressing."""
+    objects, now = view.objects, view.now
     workloads = list(_workloads(objects, now))
     starting = [obj for obj, problem in workloads if problem.warn_at > now and not obj["spec"].get("paused")]
-    others = [*(problem for _, problem in workloads), *_services(objects, starting), *_ingresses(objects)]
+    others = [*(problem for _, problem in workloads), *_services(objects, starting), *_routes(view, INGRESSES)]
     return [*_nodes(objects), *sorted(others, key=lambda problem: problem.name)]
 
 
@@ -166,22 +162,12 @@ def _reason(pod: Obj) -> str:
 
 
 def _services(objects: Objects, starting: list[Obj]) -> Iterator[Problem]:
-    served = {
-        (key_of(each).namespace, labels_of(each).get(SERVICE_NAME))
-        for each in objects.all(SLICES)
-        if any((end.get("conditions") or {}).get("ready") is not False for end in each.get("endpoints") or ())
-    }
+    served = served_services(objects.all(SLICES))
     for service in objects.all("services"):
         if service["spec"].get("type") != "ExternalName" and key_of(service) not in served:
             is_waiting = any(selects(service, workload) for workload in starting)
             warn_at = NEVER if is_waiting else deadlines.link_deadline(service)
             yield _problem("services", service, tr("no ready endpoints"), warn_at)
-
-
-def _ingresses(objects: Objects) -> Iterator[Problem]:
-    for ingress in objects.all(INGRESSES):
-        if missing := missing_backend(objects, ingress):
-            yield _problem(INGRESSES, ingress, missing[1], deadlines.link_deadline(ingress))
 
 
 def stuck_objects(view: ClusterView) -> Iterator[Problem]:
@@ -194,7 +180,7 @@ def stuck_objects(view: ClusterView) -> Iterator[Problem]:
     for resource in WEBHOOK_CONFIGURATIONS:
         for configuration in view.objects.all(resource):
             yield from _if_blocked(view, resource, configuration, tr("writes are blocked"), START_SECONDS)
-    yield from _routes(view)
+    yield from _routes(view, HTTP_ROUTES, GATEWAYS)
     for cronjob in view.objects.all(CRONJOBS)[:CRONJOBS_MAX]:
         if not is_deleting(cronjob):
             yield from _if_blocked(view, CRONJOBS, cronjob, "FailedCreate")
@@ -206,14 +192,16 @@ def stuck_objects(view: ClusterView) -> Iterator[Problem]:
                 yield _problem(resource, obj, "Terminating", warn_at)
 
 
-def _routes(view: ClusterView) -> Iterator[Problem]:
-    for ingress in view.objects.all(INGRESSES):
-        if broken_references(view, (INGRESSES, *key_of(ingress)), Kind.CLASS):
-            yield _problem(INGRESSES, ingress, tr("no controller"), deadlines.link_deadline(ingress))
-    for resource in ROUTES:
-        for route in (each for each in view.objects.all(resource) if resource != INGRESSES or each["spec"].get("tls")):
-            for reference in broken_routes(view, resource, route)[:1]:
-                yield _problem(resource, route, reference.message.removesuffix("."), deadlines.link_deadline(route))
+def _routes(view: ClusterView, *resources: str) -> Iterator[Problem]:
+    first = {each.source.address: each for each in reversed(broken_routes(view)) if each.source.resource in resources}
+    for address, reference in sorted(first.items()):
+        resource, symptom = reference.source.resource, reference.message.removesuffix(".")
+        if (resource, reference.kind) == (INGRESSES, Kind.CLASS):
+            symptom = tr("no controller")
+        elif (resource, reference.kind) == (INGRESSES, Kind.BACKEND) and reference.missing:
+            symptom = tr("Service {name} not found", name=reference.missing.name)
+        if route := view.objects.get(*address):
+            yield _problem(resource, route, symptom, deadlines.link_deadline(route))
 
 
 def _if_blocked(

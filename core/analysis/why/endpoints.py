@@ -30,8 +30,8 @@ CONTROLLER = "controller/endpoint-slice"
 
 def why(view: View, service: Subject) -> Answer | None:
     """Whom its selector finds, and what these lack."""
-    selector = selector_of(service.obj)
-    if service.obj["spec"].get("type") == "ExternalName" or has_endpoint(view, service):
+    selector, slices = selector_of(service.obj), view.objects.all(SLICES, service.key.namespace)
+    if service.obj["spec"].get("type") == "ExternalName" or service.key in served_services(slices):
         return None
     if not selector:
         text = tr("The Service {name} has no spec.selector, so it selects no Pods", name=service.key.name)
@@ -138,14 +138,13 @@ def _may_be_meant(view: View, reference: Reference, labels: Field) -> bool:
     return bool(found) and own.keys() != {"run"} and not any(each.items() <= own.items() for each in selectors)
 
 
-def has_endpoint(view: View, service: Subject) -> bool:
-    """Whether connections lead to somebody; readiness that is not told counts as ready, as the API has it."""
-    return any(
-        (endpoint.get("conditions") or {}).get("ready") is not False
-        for piece in view.objects.all(SLICES, service.key.namespace)
-        if labels_of(piece).get(SERVICE_NAME) == service.key.name
-        for endpoint in piece.get("endpoints") or ()
-    )
+def served_services(slices: list[Obj]) -> set[Key]:
+    """Return the Services that have a ready endpoint. As in the API, an endpoint without the condition is ready."""
+    return {
+        Key(key_of(each).namespace, labels_of(each).get(SERVICE_NAME, ""))
+        for each in slices
+        if any((end.get("conditions") or {}).get("ready") is not False for end in each.get("endpoints") or ())
+    }
 
 
 def written(labels: dict[str, str]) -> str:

@@ -1,21 +1,20 @@
 """Route broken: an Ingress, a Gateway or an HTTPRoute names something that does not exist, or lacks a rule."""
 
 from collections.abc import Iterator
-from difflib import SequenceMatcher
 from http import HTTPStatus
 
-from core.analysis.references.model import Field, Kind, Reference, State
+from core.analysis.references.model import Address, Field, Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, answer
 from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.formatting import NAMED_MAX, short_list
-from core.analysis.why.mismatches import CORRECT_NAME, broken_references, field_text, reference_clause
+from core.analysis.why.mismatches import CORRECT_NAME, field_text, nearest_names, reference_clause
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_WORKING, Symptom
-from core.analysis.why.view import Objects, View
+from core.analysis.why.view import View
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
-from core.lib.kube.ingresses import INGRESSES, REWRITE_TARGET, is_backend_port, service_backends
+from core.lib.kube.ingresses import INGRESSES, REWRITE_TARGET
 from core.lib.kube.objects import Obj, annotations_of, key_of
 from core.lib.kube.users import users_of
 from core.lib.language import marked, tr
@@ -29,44 +28,38 @@ NO_PATH = marked(
     "The Ingress {ingress} passes the path {path} on to {name}, which has no such path and responds with 404"
 )
 MISSED = marked("{path} goes to {name}, which responds with 404. The rule {route} (pathType: {kind}) does not match it")
+ELSEWHERE = marked("It is in the namespace {other}, but must be in {namespace}")
 REWRITE = marked("Set the annotation {name} to a path that the server has, or change the rule's path.")
 ROUTES = (INGRESSES, HTTP_ROUTES, GATEWAYS)
 
 
 def why(view: View, route: Subject) -> Answer | None:
     """Name the first broken reference."""
-    for reference in broken_routes(view, route.kind, route.obj):
+    for reference in broken_routes(view, [(route.kind, *route.key)]):
         return answer(NO_BACKEND if reference.kind == Kind.BACKEND else NOT_WORKING, _clause(view, reference))
     return unrouted_users(view, route) if route.kind == INGRESSES else None
 
 
-def broken_routes(view: View, resource: str, obj: Obj) -> list[Reference]:
-    """Return the broken references of one of `ROUTES`.
+def broken_routes(view: View, sources: list[Address] | None = None) -> list[Reference]:
+    """Return the broken references of these `ROUTES`, or of all.
 
     An Ingress works without its certificate, which is often issued later, so that counts only if the Secret is misplaced
     or malformed.
     """
-    found = broken_references(view, (resource, *key_of(obj)), Kind.BACKEND, Kind.PARENT, Kind.CLASS, Kind.TLS)
-    return [each for each in found if each.found or (each.kind, resource) != (Kind.TLS, INGRESSES)]
+    references = references_of(view, Kind.BACKEND, Kind.PARENT, Kind.CLASS, Kind.TLS, sources=sources)
+    broken = (each for each in references if each.is_problem)
+    return [each for each in broken if each.found or (each.kind, each.source.resource) != (Kind.TLS, INGRESSES)]
 
 
 def _clause(view: View, reference: Reference) -> Clause:
     text, missing = f"{field_text(view, reference.source)}: {reference.message.removesuffix('.')}", reference.missing
     if missing and missing.namespace and reference.found:
-        text += ". " + tr(
-            "It is in the namespace {other}, but must be in {namespace}",
-            other=short_list([each.namespace for each in reference.found]),
-            namespace=missing.namespace,
-        )
-        advice = tr("Create both objects in the same namespace.")
-        return reference_clause(view, reference, text, advice)
+        other = short_list([each.namespace for each in reference.found])
+        text += ". " + tr(ELSEWHERE, other=other, namespace=missing.namespace)
+        return reference_clause(view, reference, text, tr("Create both objects in the same namespace."))
     if missing and missing.namespace:
-        others = (
-            each for each in view.objects.all(missing.resource, missing.namespace) if key_of(each).name != "kubernetes"
-        )
-        fields = [Field.of(missing.resource, each, (), key_of(each).name) for each in others]
-        fields.sort(key=lambda each: -SequenceMatcher(None, each.name, missing.name).ratio())
-        reference = reference._replace(found=tuple(fields[:NAMED_MAX]))
+        names = nearest_names(view, missing)[:NAMED_MAX]
+        reference = reference._replace(found=tuple(missing._replace(name=name, value=name) for name in names))
     if values := short_list([each.value for each in reference.found if each.value]):
         text += ". " + tr("Available: {names}", names=values)
     if reference.kind == Kind.CLASS and not missing:
@@ -80,10 +73,8 @@ def unrouted(view: View, call: FailedCall, caller: Obj | None = None) -> Answer 
     url = call.target or call.path
     if (rule := closest_rule(ListedObjects(view.objects.all), url)) is None:
         return None
-    field, subject = (
-        Field.of(rule.resource, rule.obj, rule.path, rule.text),
-        address_of(rule.resource, key_of(rule.obj)),
-    )
+    field = Field.of(rule.resource, rule.obj, rule.path, rule.text)
+    subject = address_of(rule.resource, key_of(rule.obj))
     kinds = (Kind.BACKEND,) if call.status else (Kind.CLASS, Kind.PARENT)
     for reference in references_of(view, *kinds, sources=[field.address]):
         if rule.has_host and reference.state == State.BROKEN:
@@ -141,17 +132,4 @@ def at_backend(view: View, call: FailedCall, path: str) -> Clause | None:
             text = tr(NO_PATH, ingress=name, path=path or rule.value, name=service)
             fields = (note, rule) if rewrite else (rule, note)
             return wrong_field(view, text, tr(REWRITE, name=REWRITE_TARGET), *fields)
-    return None
-
-
-def missing_backend(objects: Objects, ingress: Obj) -> tuple[str, str] | None:
-    """Return the name of the first Service that cannot be a backend, and the reason."""
-    for _, backend in service_backends(ingress):
-        name, port = backend.get("name", ""), backend.get("port") or {}
-        service = objects.get("services", key_of(ingress).namespace, name)
-        if service is None:
-            return name, tr("Service {name} not found", name=name)
-        desired, ports = port.get("number") or port.get("name", ""), service["spec"].get("ports")
-        if ports and not any(is_backend_port(each, desired) for each in ports):
-            return name, tr("Service {name} has no port {port}", name=name, port=desired)
     return None

@@ -105,20 +105,21 @@ def _of_other_kind(view: View, kind: str, missing: Field) -> Obj | None:
     return next(filter(None, (view.objects.get(*each) for each in places)), None)
 
 
+def nearest_names(view: View, missing: Field) -> list[str]:
+    """Return the names of the user's objects beside a missing one, the most similar first."""
+    others = view.objects.all(missing.resource, missing.namespace) if view.registry.find(missing.resource) else []
+    names = (key_of(each).name for each in others if key_of(each).name not in (ROOT_CA, "kubernetes"))
+    return sorted(names, key=lambda name: -SequenceMatcher(None, name, missing.name).ratio())
+
+
 def _found(view: View, reference: Reference) -> list[str]:
     """Of a ConfigMap or Secret, only names and keys appear."""
     if missing := reference.missing:
-        others = view.objects.all(missing.resource, missing.namespace) if view.registry.find(missing.resource) else []
-        names = [key_of(each).name for each in others if key_of(each).name != ROOT_CA]
-        names.sort(key=lambda name: -SequenceMatcher(None, name, missing.name).ratio())
         elsewhere = (each for each in reference.found if each.namespace != missing.namespace)
-        return [
-            *(
-                tr("{name} in the namespace {namespace}", name=each.name, namespace=each.namespace)
-                for each in elsewhere
-            ),
-            *names,
+        far = [
+            tr("{name} in the namespace {namespace}", name=each.name, namespace=each.namespace) for each in elsewhere
         ]
+        return far + nearest_names(view, missing)
     if reference.is_confidential:
         return [str(each.path[-1]) for each in reference.found if each.path]
     return [each.value for each in reference.found]

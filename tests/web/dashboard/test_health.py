@@ -5,11 +5,12 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
-from core.analysis.incidents.objects import warnings
+from core.analysis.incidents.objects import object_problems
 from core.lib.kube.requests import PatchType
 from core.simulator.engine.creation.demo import deployment
 from core.simulator.faults.verbs import act
 from tests.support.analysis.incidents.readers import agreed_incidents
+from tests.support.traffic.clusters import view_of
 from tests.support.web.dashboard.demo import working_world
 from tests.support.world import World
 
@@ -20,7 +21,7 @@ HERE = Path(__file__).parent
 
 def listed(world: World) -> list[str]:
     world.host.server.cache.catch_up()
-    return [f"{one.name}: {one.symptom}" for one in warnings(world.host.server.cache, world.now)]
+    return [f"{one.name}: {one.symptom}" for one in object_problems(view_of(world)) if one.warn_at <= world.now]
 
 
 def assert_quiet(world: World, seconds: int) -> None:
