@@ -7,13 +7,11 @@ If the caller can read Secrets, a name must also be in its manifest or ConfigMap
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator
-from functools import cache
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind, Reference, State
-from core.analysis.references.names import CONFIGMAPS, used_by
 from core.journal.events import FailuresCounted
 from core.journal.traffic import WINDOW, failed_percent, is_failing
 from core.lib.kube.failed_calls import Cause, FailedCall
@@ -40,17 +38,11 @@ LOOKUP_REASONS: dict[str, Phrase] = {
 
 
 def call_references(view: ClusterView) -> Iterator[Reference]:
-    """Yield the recent calls. One Pod stands for its replicas, unless the cause of a failure is known."""
-    pods_of = cache(lambda group: pods_in(view, group))
-    for edge in view.recent_traffic.edges:
-        callers = [Field.of("pods", pod) for pod in pods_of(edge.source)[:1]] if edge.source else [OUTSIDE]
-        kind, _, key = edge.target.partition("/")
-        pods = (Field.of("pods", pod) for pod in ([] if kind == "Service" else pods_of(edge.target)))
-        found = _existing(view, "services", key) if kind == "Service" else tuple(pods)
-        if callers and found:
-            met = Reference(Kind.CALL, callers[0], key.partition("/")[2], found, State.MET)
-            reason = phrase("{percent} % of the requests fail.", percent=failed_percent(edge))
-            yield met._replace(state=State.BROKEN, reason=reason) if is_failing(edge) else met
+    """Yield the failing calls. One Pod stands for its replicas, unless the cause of a failure is known."""
+    for edge in filter(is_failing, view.recent_traffic.edges):
+        reason = phrase("{percent} % of the requests fail.", percent=failed_percent(edge))
+        for caller in (Field.of("pods", pod) for pod in pods_in(view, edge.source)[:1] if edge.source):
+            yield Reference(Kind.CALL, caller, edge.target.rpartition("/")[2], (), State.BROKEN, reason=reason)
     yield from (reference for _, reference in failure_references(view))
 
 
@@ -81,7 +73,8 @@ def failure_references(view: ClusterView, seconds: float = WINDOW) -> Iterator[t
     for call in sorted(recent_failures(view, seconds)):
         callers = _existing(view, "pods", call.client) if call.client else (OUTSIDE,)
         if callers and (call.port or not call.via) and call.cause in DESCRIBERS:
-            yield call, reference_of(view, call)
+            found = reference_of(view, call)
+            yield call, found._replace(source=callers[0]) if found.is_confidential else found
 
 
 def caller_of(view: ClusterView, call: FailedCall) -> Obj | None:
@@ -92,50 +85,29 @@ def caller_of(view: ClusterView, call: FailedCall) -> Obj | None:
     return next((each.obj for each in view.versions("pods", *key) if each.obj), None)
 
 
-def lookup_reference(view: ClusterView, call: FailedCall) -> Reference:
-    """Return the reference of a failed lookup. If the name is in a ConfigMap, the source is that key."""
-    reference, pod = reference_of(view, call), caller_of(view, call)
-    for used in used_by(pod) if pod and reference.is_confidential and not call.is_exec else ():
-        resource, _, name = used.rstrip("?").partition("/")
-        obj = view.objects.get(resource, reference.source.namespace, name) if resource == CONFIGMAPS else None
-        for key, text in ((obj or {}).get("data") or {}).items():
-            if _host_pattern(call).search(text):
-                return reference._replace(source=Field(resource, reference.source.namespace, name, ("data", key)))
-    return reference
-
-
-def permission_text(view: ClusterView, call: FailedCall) -> str:
-    """Return the verb and the resource of a denied request."""
-    return reference_of(view, call).desired
-
-
 def reference_of(view: ClusterView, call: FailedCall) -> Reference:
     """Return the reference of a call whose cause is in `DESCRIBERS`. Its caller need not exist."""
     source = Field("pods", *call.client.partition("/")[::2]) if call.client else OUTSIDE
     return DESCRIBERS[call.cause](view, call, Reference(Kind.CALL, source, "", (), State.BROKEN))
 
 
-def _host_pattern(call: FailedCall) -> re.Pattern[str]:
-    return re.compile(rf"(?<![\w.-]){re.escape(call.target)}\.?(?![\w.-])", re.IGNORECASE)
-
-
 def _lookup(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
+    """The source is the field of the Pod or ConfigMap that has the name."""
     state = State.UNKNOWN if call.cause == Cause.NO_INTERNET else State.BROKEN
-    unnamed = broken._replace(state=state, reason=LOOKUP_REASONS[call.cause])
-    name = _host_pattern(call)
-    pod = caller_of(view, call)
+    unnamed, pod = broken.unmet(LOOKUP_REASONS[call.cause], state), caller_of(view, call)
     if pod is None or MASK in view.secrets.masked(pod, call.target):
         return unnamed
-    annotations = ((("metadata", "annotations", key), text, False) for key, text in annotations_of(pod).items())
-    for path, text, is_confidential in (*settings_of(view, PodSource(broken.source, pod)), *annotations):
-        if name.search(text):
-            if is_confidential:
-                return unnamed._replace(actual=call.target, is_confidential=True)
-            source = broken.source._replace(path=path, value=call.target)
+    confidential = unnamed._replace(actual=call.target, is_confidential=True)
+    annotations = ((("metadata", "annotations", key), text, None) for key, text in annotations_of(pod).items())
+    for path, text, stored in (*settings_of(view, PodSource(unnamed.source, pod)), *annotations):
+        if re.search(rf"(?<![\w.-]){re.escape(call.target)}\.?(?![\w.-])", text, re.IGNORECASE):
+            if stored:
+                return confidential if call.is_exec else confidential._replace(source=stored)
+            source = unnamed.source._replace(path=path, value=call.target)
             return unnamed._replace(source=source, desired=call.target, found=_namesakes(view, call))
     is_public = not secret_names(pod) and pod["spec"].get("serviceAccountName") == "default"
     is_shown = not view.secret_filter if call.is_exec else is_public
-    return unnamed._replace(actual=call.target, is_confidential=True) if is_shown else unnamed
+    return confidential if is_shown else unnamed
 
 
 def _namesakes(view: ClusterView, call: FailedCall) -> tuple[Field, ...]:

@@ -29,6 +29,7 @@ KEY = re.compile(r"""(?<![\w.-])[\w.-]++["']?(?: ?=|:(?![\w$]))""")
 HAS_ADDRESS = re.compile(r"//|\w[: ]\d\d|\.svc|host|addr|serv|url|endpoint|upstream|lookup", re.IGNORECASE)
 NOT_SERVICE = re.compile(r"^[\w-]+-\d+\.(?![\w-]+\.svc\b)|\.svc\b.*")
 FULL_ADDRESS = re.compile(r"(?:^|(?<!\S)(?:-[\w.-]++=|--[\w.-]++ ))(?:\w++://\S+|[\w.-]++:\d+)")
+Setting = tuple[Path, str, str, Field | None]
 ASSUMED = phrase("The Pod's configuration names this Service, so it probably calls it.")
 
 
@@ -48,8 +49,8 @@ def host_references(
     for pod in pods:
         paths: dict[Field, Path] = {}
         needs_address = is_strict and not unknown_containers(pod.pod)
-        for path, name, text, is_stored in _settings(inputs.view, pod, reads_secrets=reads_secrets):
-            if needs_address and is_stored:
+        for path, name, text, stored in _settings(inputs.view, pod, reads_secrets=reads_secrets):
+            if needs_address and stored:
                 break
             value = " ".join(FULL_ADDRESS.findall(text)) if needs_address else text
             for service in services_in(pod.root.namespace, f"{name}={value}") if value else ():
@@ -60,26 +61,26 @@ def host_references(
             yield Reference(Kind.HOST, source, found.name, (found,), State.UNKNOWN, is_optional=True, reason=ASSUMED)
 
 
-def settings_of(view: ClusterView, pod: PodSource) -> Iterator[tuple[Path, str, bool]]:
-    """Yield the path and text of each variable, command, file and probe, and whether it comes from a ConfigMap."""
-    yield from ((path, text, is_stored) for path, _, text, is_stored in _settings(view, pod, reads_secrets=False))
+def settings_of(view: ClusterView, pod: PodSource) -> Iterator[tuple[Path, str, Field | None]]:
+    """Yield the path and text of each variable, command, file and probe, and the ConfigMap's key that holds it."""
+    yield from ((path, text, stored) for path, _, text, stored in _settings(view, pod, reads_secrets=False))
     for path, container in pod.containers():
         for name, probe in container.items():
             if name.endswith("Probe") and probe and probe.get("exec"):
-                yield (*path, name, "exec", "command"), " ".join(probe["exec"].get("command") or ()), False
+                yield (*path, name, "exec", "command"), " ".join(probe["exec"].get("command") or ()), None
 
 
-def _settings(view: ClusterView, pod: PodSource, *, reads_secrets: bool) -> Iterator[tuple[Path, str, str, bool]]:
+def _settings(view: ClusterView, pod: PodSource, *, reads_secrets: bool) -> Iterator[Setting]:
     """Also yield the name of the variable or key, after the path. Stored values come last."""
     kinds = {CONFIGMAPS: "configMap"} | ({SECRETS: "secret"} if reads_secrets else {})
     uses: list[tuple[Path, str, str, Obj | None]] = []
     for path, container in pod.containers():
         for index, variable in enumerate(container.get("env") or ()):
             field, name, source = (*path, "env", index), variable["name"], variable.get("valueFrom") or {}
-            yield field, name, variable.get("value") or "", False
+            yield field, name, variable.get("value") or "", None
             uses += [(field, name, resource, source.get(f"{kind}KeyRef")) for resource, kind in kinds.items()]
         for part in ("command", "args"):
-            yield (*path, part), "", " ".join(container.get(part) or ()), False
+            yield (*path, part), "", " ".join(container.get(part) or ()), None
         for source in container.get("envFrom") or ():
             uses += [((*path, "envFrom"), "", resource, source.get(f"{kind}Ref")) for resource, kind in kinds.items()]
     origins = (each for volume in projected_volumes(pod.pod) for each in sources_of(volume))
@@ -92,7 +93,8 @@ def _settings(view: ClusterView, pod: PodSource, *, reads_secrets: bool) -> Iter
 
     for path, name, resource, use in uses:
         if use and (values := source_values(resource, use | {"optional": True}, find)):
-            yield from ((path, name or key, text, True) for key, text in values.items() if use.get("key", key) == key)
+            for key in (key for key in values if use.get("key", key) == key):
+                yield path, name or key, values[key], Field(resource, pod.root.namespace, use["name"], ("data", key))
 
 
 def named_services(view: ClusterView, pod: Obj) -> set[Key]:

@@ -71,9 +71,6 @@ TABLE = {
     Kind.HOST: Row(hosts.assumed_calls),
 }
 
-OBSERVED: dict[Kind, Callable[[ClusterView], Iterable[Reference]]] = {Kind.CALL: call_references}
-"""The kinds that come from the journal. They depend on the time, so they are not cached."""
-
 
 class Result(NamedTuple):
     """A row's references, the version of its inputs, and the cluster time at which it must read the nodes again."""
@@ -113,8 +110,8 @@ def references_of(
         found += result.references
     if view.secret_filter:
         found = view.secret_filter.masked(found)
-    for kind in OBSERVED.keys() & kinds:
-        found += (each for each in OBSERVED[kind](view) if sources is None or each.source.address in sources)
+    if Kind.CALL in kinds:  # calls depend on the time, so they are not cached
+        found += (each for each in call_references(view) if sources is None or each.source.address in sources)
     selected = frozenset(kinds)
     return tuple(each for each in found if each.kind in selected)
 

@@ -51,13 +51,13 @@ def test_a_lookup_counts_once_and_steady_load_by_its_rate() -> None:
     ]
 
 
-def test_a_repaired_call_is_met() -> None:
+def test_a_repaired_call_has_no_reference() -> None:
     world = failing_clients()
+    assert "typo" in {each.source.name for each in call_references(view_of(world))}
     kubectl(world, "expose deployment web --name=wbe --port=80")
     world.run(2)
     world.run(12)
-    found = [each for each in call_references(view_of(world)) if each.source.name == "typo"]
-    assert [(each.desired, each.state) for each in found] == [("wbe", "met")]
+    assert "typo" not in {each.source.name for each in call_references(view_of(world))}
 
 
 def test_names_stay_out_of_references_feeds_recordings_and_drills() -> None:

@@ -1,6 +1,6 @@
 """Why a host name does not resolve: where the caller has it, and which Service comes closest."""
 
-from core.analysis.references.calls import lookup_reference
+from core.analysis.references.calls import reference_of
 from core.analysis.references.model import Field
 from core.analysis.why import dns
 from core.analysis.why.answer import Answer, Mismatch, answer, fails
@@ -76,7 +76,7 @@ def _own_resolver(view: View, caller: Obj) -> Answer | None:
 
 
 def _missed(view: View, call: FailedCall, caller: Obj, miss: Miss) -> Answer:
-    reference, service = lookup_reference(view, call), Field("services", *miss.service)
+    reference, service = reference_of(view, call), Field("services", *miss.service)
     host, field, subject = reference.desired or reference.actual, reference.source, f"service/{miss.service}"
     place = f"{host} ({field_text(view, editable_field(view, field))})" if field.path else host
     values = {"caller": caller_name(caller), "host": place, "found": miss.found, **miss.service._asdict()}

@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from core.analysis.references.calls import masked_for, permission_text
+from core.analysis.references.calls import reference_of
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Answer, answer, fails
 from core.analysis.why.calls.clauses import wrong_field
@@ -22,6 +22,7 @@ LOCAL = marked("{caller} uses the ServiceAccount {account}, which may not {permi
 GLOBAL = marked("{caller} uses the ServiceAccount {account}, which may not {permission} at the cluster scope")
 USER_LOCAL = marked("The account {user} may not {permission} in the namespace {namespace}")
 USER_GLOBAL = marked("The account {user} may not {permission} at the cluster scope")
+USER_BIND = marked("This may be intended. If it is not, bind a role that allows “{permission}” to {user}.")
 BIND = marked(
     "This may be intended. If it is not, bind a role that allows “{permission}” to the ServiceAccount of {caller}."
 )
@@ -43,37 +44,23 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     account = Key(*call.user.removeprefix(SERVICE_ACCOUNT).rpartition(":")[::2])
     bindings = [*view.objects.all(BINDINGS), *view.objects.all(CLUSTER_BINDINGS)]
     misses = near_misses(bindings, view.objects.get, call, account)
-    is_granted = any(each.has_caller and each.is_in_scope and each.has_permission for each in misses)
-    if is_granted:
+    if any(each.has_caller and each.is_in_scope and each.has_permission for each in misses):
         return None
-    permission, namespace = permission_text(view, call), view.secrets.masked(caller, call.namespace)
-    values = {"caller": caller_name(caller), "account": account.name, "permission": permission}
-    text = tr(LOCAL if call.namespace else GLOBAL, namespace=namespace, **values)
-    own = Field.of("pods", caller, ("spec", "serviceAccountName"), account.name)
+    permission, namespace = reference_of(view, call).desired, view.secrets.masked(caller, call.namespace)
+    values = {"caller": caller_name(caller), "account": account.name, "user": call.user, "permission": permission}
     is_near = misses and (len(misses) == 1 or misses[0].has_caller or misses[0].has_permission)
     detail, fields = _near_miss(misses[0], account) if is_near else (tr("No binding gives it a role"), [])
-    if not (call.client and call.user.startswith(SERVICE_ACCOUNT)):
-        return _denied_user(view, call, detail, fields)
-    fields.append(own)
+    if is_pod := call.client and call.user.startswith(SERVICE_ACCOUNT):
+        fields.append(Field.of("pods", caller, ("spec", "serviceAccountName"), account.name))
+    in_namespace, in_cluster, bind = (LOCAL, GLOBAL, BIND) if is_pod else (USER_LOCAL, USER_GLOBAL, USER_BIND)
+    text = tr(in_namespace if call.namespace else in_cluster, namespace=namespace, **values)
+    if not fields:
+        return answer(DENIED, fails(f"{text}. {detail}. {tr(bind, **values)[:-1]}", "apiserver/"))
     part = str(fields[0].path[0])
-    advice = tr(
-        ADVICE.get(part, CLUSTER_WIDE if part == "metadata" and not call.namespace else BIND),
-        name=fields[0].name,
-        **values,
-    )
+    bind = CLUSTER_WIDE if part == "metadata" and not call.namespace else bind
+    advice = tr(ADVICE.get(part, bind) if is_pod or part != "subjects" else bind, name=fields[0].name, **values)
     found = {"subjects": str(account), "metadata": namespace, "rules": permission}.get(part, "")
     return answer(DENIED, wrong_field(view, f"{text}. {detail}", advice, *fields, found=found))
-
-
-def _denied_user(view: View, call: FailedCall, detail: str, fields: list[Field]) -> Answer:
-    values = {"user": call.user, "permission": permission_text(view, call)}
-    text = tr(USER_LOCAL if call.namespace else USER_GLOBAL, namespace=masked_for(view, call, call.namespace), **values)
-    advice = tr("This may be intended. If it is not, bind a role that allows “{permission}” to {user}.", **values)
-    if not fields:
-        return answer(DENIED, fails(f"{text}. {detail}. {advice[:-1]}", "apiserver/"))
-    if (part := str(fields[0].path[0])) in ("rules", "roleRef"):
-        advice = tr(ADVICE[part], name=fields[0].name, **values)
-    return answer(DENIED, wrong_field(view, f"{text}. {detail}", advice, *fields))
 
 
 def _near_miss(miss: NearMiss, account: Key) -> tuple[str, list[Field]]:
@@ -99,7 +86,5 @@ def _near_miss(miss: NearMiss, account: Key) -> tuple[str, list[Field]]:
 
 
 def _rule_text(rule: Obj) -> str:
-    fields = [
-        field for field in ("verbs", "resources", "apiGroups", "resourceNames", "nonResourceURLs") if rule.get(field)
-    ]
+    fields = filter(rule.get, ("verbs", "resources", "apiGroups", "resourceNames", "nonResourceURLs"))
     return "[" + "; ".join(f"{field}: " + ", ".join(each or '""' for each in rule[field]) for field in fields) + "]"
