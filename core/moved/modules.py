@@ -25,6 +25,7 @@ MOVED = {
     "analysis.resilience.web": "web.reports",
     "analysis.why.asking": "analysis.why.chains",
     "analysis.why.deeds": "analysis.why.last_fault",
+    "analysis.why.dns": "analysis.why.calls.lookups",
     "analysis.why.kin": "analysis.why.ownership",
     "analysis.why.plain": "analysis.why.text_output",
     "analysis.why.reasons": "analysis.why.scheduler_reasons",

@@ -13,13 +13,13 @@ from core.analysis.incidents.inputs import Faults, Fields, Input, Weight, named
 from core.analysis.incidents.onsets import QUIET_SECONDS, Onset
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.calls import LOOKUP_REASONS
-from core.analysis.why import dns
 from core.journal.events import FailuresCounted
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.selectors import matches
 from core.linux.network.dns_misses import service_key
 from core.linux.network.objects import POLICIES
+from core.linux.programs import dns_messages
 from core.models import JournalEntry
 
 FAILURES_MAX = 10_000  # of one caller, whose times are read
@@ -38,7 +38,7 @@ def of_call(view: ClusterView, call: FailedCall) -> Iterator[Input]:
         yield Fields("services", namespace, named(name), r"^spec\.(selector|ports.*targetPort)", needs_value=True)
     if server and call.cause == Cause.REFUSED:
         yield from pod_inputs.of_program(view, server)
-    if call.cause in LOOKUP_REASONS or call.port == dns.PORT:
+    if call.cause in LOOKUP_REASONS or call.port == dns_messages.PORT:
         yield from service_inputs.of_dns(view)
         yield Faults(f"service/{service_key(call.target, call.client.partition('/')[0])}", ("dns-errors",))
     yield from (_of_policies(pod) for pod in (caller, server) if pod and call.policy)

@@ -19,9 +19,10 @@ from core.analysis.incidents.reference_inputs import of_clauses
 from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.inputs import started_at
-from core.analysis.why import dns, floods, saturation
+from core.analysis.why import floods, saturation
 from core.analysis.why.answer import Answer
 from core.analysis.why.availability import active_instance
+from core.analysis.why.calls import lookups
 from core.analysis.why.cronjob import CRONJOBS
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.rollout import LOOPS, SETS
@@ -115,7 +116,7 @@ def _of_proofs(view: ClusterView, answer: Answer) -> Iterator[Input]:
             yield Faults(rest, tuple(IMPAIRMENTS), Weight.USED)
         elif word == "node" and answer.symptom in (FAILING, SLOW):
             yield Faults(clause.evidence.subject, weight=Weight.USED)
-        elif clause.evidence.what == dns.PROOF:
+        elif clause.evidence.what == lookups.PROOF:
             yield from service_inputs.of_dns(view)
 
 

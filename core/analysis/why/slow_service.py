@@ -5,10 +5,11 @@ from math import ceil
 
 from core.analysis.references.calls import LOOKUP_REASONS
 from core.analysis.references.model import Field
-from core.analysis.why import dns, kept_connections, request_examples, request_paths, saturation
+from core.analysis.why import kept_connections, request_examples, request_paths, saturation
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
 from core.analysis.why.autoscaler import next_check
 from core.analysis.why.calls import logins
+from core.analysis.why.calls.lookups import with_obstacle
 from core.analysis.why.calls.question import calls_from, calls_to, explain_first, results
 from core.analysis.why.saturation import Server
 from core.analysis.why.subjects import Subject, address_of
@@ -56,9 +57,7 @@ def why(view: View, service: Subject) -> Answer | None:
     steps = [*causes, *further] or results(view, failures[:1])
     found = answer(symptom, _figures(view, service, total), *steps, because=because)
     is_waiting = not further and server is not None and server.lacks_workers
-    return (
-        dns.with_obstacle(view, pods[0], found) if pods and (lookups or is_waiting) and not recorded.clauses else found
-    )
+    return with_obstacle(view, pods[0], found) if pods and (lookups or is_waiting) and not recorded.clauses else found
 
 
 def time_spent(view: View, service: Subject) -> Answer | None:

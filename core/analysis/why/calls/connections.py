@@ -3,7 +3,7 @@
 from http import HTTPStatus
 
 from core.analysis.references.model import Field
-from core.analysis.why import dns, ingress
+from core.analysis.why import ingress
 from core.analysis.why.answer import Answer, Clause, answer, fails
 from core.analysis.why.availability import unavailability_of
 from core.analysis.why.calls.clauses import wrong_field
@@ -24,6 +24,7 @@ from core.lib.language import marked, tr
 from core.linux.kernel.task import ANY_ADDRESS
 from core.linux.network.addresses import is_loopback
 from core.linux.network.objects import SLICES, ListedObjects, nodes_by_address, services_by_address, slices_by_service
+from core.linux.programs import dns_messages
 
 UNCONNECTED = Symptom(marked("Why do connections fail?"), marked("{subject} has failing connections"))
 NO_PORT = marked("The Service {name} has no port {port}, which {caller} calls. Its spec.ports has {ports}")
@@ -34,7 +35,7 @@ SELECTED = marked("The selector {labels} of the Service {name} also matches {pod
 
 def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     """A Service without endpoints has a problem of its own."""
-    if call.port == dns.PORT:
+    if call.port == dns_messages.PORT:
         return unanswered(view, caller)
     if call.status and not call.pod:
         return ingress.unrouted(view, call, caller)

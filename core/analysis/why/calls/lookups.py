@@ -1,23 +1,30 @@
-"""Why a host name does not resolve: where the caller has it, and which Service comes closest."""
+"""Why a host name does not resolve: what stops the query, or which Service comes closest to the name."""
+
+from dataclasses import replace
 
 from core.analysis.references.calls import reference_of
 from core.analysis.references.model import Field
-from core.analysis.why import dns
-from core.analysis.why.answer import Answer, Mismatch, answer, fails
+from core.analysis.why import floods
+from core.analysis.why.answer import Answer, Clause, Mismatch, answer, fails
 from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.mismatches import editable_field, field_text
-from core.analysis.why.policies import caller_name
+from core.analysis.why.policies import blocked, caller_name, peer_of
+from core.analysis.why.request_paths import pods_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.lib.kube.failed_calls import ABSOLUTE, Cause, FailedCall
 from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import is_ready
 from core.lib.language import marked, tr
 from core.linux.network.dns_misses import Miss, Reason, is_internal, why_unresolved
 from core.linux.network.objects import ListedObjects
 from core.linux.network.pod_files import is_cluster_first
 from core.linux.network.route_misses import closest_rule
+from core.linux.network.servers import DNS
+from core.linux.programs.dns_messages import PORT
 
 UNRESOLVED = Symptom(marked("Why do its DNS lookups fail?"), marked("{subject} cannot resolve a host name"))
+PROOF = "DNS"
 UNKNOWN_NAME = (Cause.NO_SUCH_NAME, Cause.NO_INTERNET)
 HIDDEN = marked(
     "{caller} looks up a host name that does not exist. The name can come from a Secret, so check the Pod's log"
@@ -56,7 +63,7 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
 
 def unanswered(view: View, caller: Obj) -> Answer | None:
     """Explain why a Pod's queries reach no DNS server."""
-    found = dns.with_obstacle(view, caller, answer(UNRESOLVED))
+    found = with_obstacle(view, caller, answer(UNRESOLVED))
     return found if found.clauses else _own_resolver(view, caller)
 
 
@@ -113,3 +120,26 @@ def _missed(view: View, call: FailedCall, caller: Obj, miss: Miss) -> Answer:
     mismatch = Mismatch(editable_field(view, field), host, miss.found, reference._replace(missing=missing), advice)
     clause = fails(text, f"pod/{call.client}", "spec", cited=[service.address], mismatch=mismatch)
     return answer(UNRESOLVED, clause._replace(fields=tuple(filter(None, (missing, field if field.path else None)))))
+
+
+def with_obstacle(view: View, pod: Obj, found: Answer) -> Answer:
+    """Add to an explanation what keeps a Pod's queries from the cluster's DNS, if anything does."""
+    if not is_cluster_first(pod) or not pod.get("status", {}).get("podIP") or (clause := _obstacle(view, pod)) is None:
+        return found
+    because = floods.DNS if clause.evidence.subject == floods.DNS else ""
+    return replace(found, clauses=(*found.clauses, clause), because=because)
+
+
+def _obstacle(view: View, pod: Obj) -> Clause | None:
+    server = DNS.peer
+    if view.status.get("layout") == "kubeadm":
+        if (service := view.objects.get("services", "kube-system", "kube-dns")) is None:
+            text = tr("Pods send their DNS queries to the Service kube-dns, which does not exist")
+            return fails(text, f"pod/{key_of(pod)}", PROOF, fields=[Field("services", "kube-system", "kube-dns")])
+        if (ready := next(filter(is_ready, pods_of(view, service)), None)) is None:
+            return fails(tr("No DNS server responds: the Service kube-dns has no ready Pod"), floods.DNS, PROOF)
+        if floods.dns_symptoms(view):
+            return fails(tr("The cluster's DNS is overloaded"), floods.DNS, PROOF)
+        server = peer_of(ready)
+    clause = blocked(view, peer_of(pod), server, "udp", PORT)
+    return clause and clause._replace(evidence=clause.evidence._replace(what=PROOF))

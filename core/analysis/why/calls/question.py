@@ -6,7 +6,7 @@ from functools import wraps
 
 from core.analysis.readmodel.failure_series import FailureSeries
 from core.analysis.references.calls import LOOKUP_REASONS, NO_RULE, caller_of, pods_in, recent_failures
-from core.analysis.why import dns, endpoints, ingress, target_port
+from core.analysis.why import endpoints, ingress, target_port
 from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, holds
 from core.analysis.why.calls import connections, logins, lookups, permissions
 from core.analysis.why.containers import reported
@@ -23,6 +23,7 @@ from core.lib.language import marked, tr
 from core.linux.kernel.processes import OOM_KILLED
 from core.linux.kernel.traces import SERVER_ERROR
 from core.linux.network.dns_misses import service_key
+from core.linux.programs import dns_messages
 
 EXPLAINERS: dict[str, Callable[[View, FailedCall, Obj], Answer | None]] = {
     **dict.fromkeys(LOOKUP_REASONS, lookups.explain),
@@ -154,7 +155,7 @@ def service_of(view: View, call: FailedCall) -> str:
     """Return the Service that a connection or a login was for, as `namespace/name`. A DNS query counts for its client."""
     if call.cause in logins.REASONS:
         return str(service_key(call.target, call.client.partition("/")[0]))
-    if call.cause not in CONNECTIONS or call.port == dns.PORT:
+    if call.cause not in CONNECTIONS or call.port == dns_messages.PORT:
         return ""
     server = None if call.target else view.objects.get("pods", *call.pod.partition("/")[::2])
     if server is None:
