@@ -27,6 +27,7 @@ MOVED = {
     "analysis.why.deeds": "analysis.why.last_fault",
     "analysis.why.dns": "analysis.why.calls.lookups",
     "analysis.why.kin": "analysis.why.ownership",
+    "analysis.why.kube_proxy": "analysis.why.unresponsive",
     "analysis.why.plain": "analysis.why.text_output",
     "analysis.why.reasons": "analysis.why.scheduler_reasons",
     "analysis.why.room": "analysis.why.node_capacity",

@@ -35,12 +35,10 @@ def call_problems(view: ClusterView) -> Iterator[Problem]:
             if view.objects.get("services", *service.partition("/")[::2]):
                 yield Problem(f"service/{service}", f"Service {service}", symptom, source=Source.REQUESTS)
             else:
-                yield _problem(resource, key, symptom)._replace(
-                    affected=tuple(f"pod/{each}" for each in clients if resource != "pods")
-                )
-    for resource, why in (
-        (("nodes", drain.why), (INGRESSES, ingress.unrouted_users)) if "" in view.failure_series else ()
-    ):
+                pods = tuple(f"pod/{each}" for each in clients if resource != "pods")
+                yield _problem(resource, key, symptom)._replace(affected=pods)
+    questions = ("nodes", drain.why), (INGRESSES, ingress.unrouted_users)
+    for resource, why in questions if "" in view.failure_series else ():
         for obj in view.objects.all(resource):
             if found := why(view, Subject(address_of(resource, key_of(obj)), resource, obj=obj)):
                 yield _problem(resource, key_of(obj), tr(SYMPTOMS[found.symptom.statement]))

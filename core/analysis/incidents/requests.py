@@ -117,9 +117,6 @@ def closed_ports(view: ClusterView) -> Iterator[Problem]:
     for service in idle[:IDLE_MAX]:
         key = key_of(service)
         if target_port.closed_port(view, Subject(f"service/{key}", "services", obj=service), references):
-            warn_at = (
-                view.now
-                - max((_ready_seconds(view, pod) for pod in pods_of(view, service)), default=0)
-                + SETTLE_SECONDS
-            )
+            ready_for = max((_ready_seconds(view, pod) for pod in pods_of(view, service)), default=0)
+            warn_at = view.now - ready_for + SETTLE_SECONDS
             yield Problem(f"service/{key}", f"Service {key}", tr("target port closed"), warn_at)

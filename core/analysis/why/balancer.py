@@ -21,11 +21,8 @@ def why(view: View, service: Subject) -> Answer | None:
         text = tr("This cluster has no cloud provider, so nothing creates a load balancer. Its node ports work")
         return answer(NO_ADDRESS, fails(text, service.address, "spec.type"))
     if unavailability := unavailability_of(view, "cloud-controller-manager"):
-        blocked = fails(
-            tr("No load balancer is being requested from the cloud provider: {silence}", silence=unavailability),
-            unavailability.subject,
-        )
-        return answer(NO_ADDRESS, blocked, because=unavailability.subject)
+        text = tr("No load balancer is being requested from the cloud provider: {silence}", silence=unavailability)
+        return answer(NO_ADDRESS, fails(text, unavailability.subject), because=unavailability.subject)
     text = tr("The cloud provider is provisioning a load balancer for it")
     later = Next(
         tr("the Service is reachable from outside once its status shows the IP address"), None, "controller/service"

@@ -56,22 +56,10 @@ def why(view: View, service: Subject) -> Answer | None:
         if found := closed_port(view, service, (each._replace(is_optional=False) for each in references)):
             return replace(found, symptom=NO_ENDPOINT)
     if unavailability := unavailability_of(view, "controller-manager"):
-        return answer(
-            NO_ENDPOINT,
-            fails(
-                tr("Its EndpointSlices are not being updated: {silence}", silence=unavailability),
-                unavailability.subject,
-            ),
-            because=unavailability.subject,
-        )
-    return answer(
-        NO_ENDPOINT,
-        waits(
-            tr("Its Pods are ready, and the EndpointSlice controller is adding their endpoints"),
-            CONTROLLER,
-            trc("a proof", "its recent activity"),
-        ),
-    )
+        text = tr("Its EndpointSlices are not being updated: {silence}", silence=unavailability)
+        return answer(NO_ENDPOINT, fails(text, unavailability.subject), because=unavailability.subject)
+    text = tr("Its Pods are ready, and the EndpointSlice controller is adding their endpoints")
+    return answer(NO_ENDPOINT, waits(text, CONTROLLER, trc("a proof", "its recent activity")))
 
 
 def _next_subject(view: View, pod: Obj) -> str:
@@ -93,12 +81,8 @@ def _without_pods(view: View, service: Subject) -> Answer | None:
         subject = address_of(field.resource, Key(field.namespace, field.name))
         names = {"kind": REGISTRY[field.resource].kind, "name": field.name}
         if workload.get("spec", {}).get("replicas") == 0:
-            mismatch = Mismatch(
-                field._replace(path=("spec", "replicas"), value="0"),
-                "0",
-                "",
-                advice=tr("Scale it to at least one replica."),
-            )
+            replicas = field._replace(path=("spec", "replicas"), value="0")
+            mismatch = Mismatch(replicas, "0", "", advice=tr("Scale it to at least one replica."))
             text = tr("{kind} {name} is scaled to 0 replicas", **names)
             return answer(NO_ENDPOINT, fails(text, subject, "spec.replicas", mismatch=mismatch), then=later)
         text = tr("The selector matches {kind} {name}, which has no running Pods", **names)
@@ -107,17 +91,13 @@ def _without_pods(view: View, service: Subject) -> Answer | None:
 
 
 def _unmatched(view: View, service: Subject, reference: Reference) -> Clause:
-    selector = selector_of(service.obj) or {}
-    text = tr("No Pod matches the selector {labels}", labels=written(selector))
+    text = tr("No Pod matches the selector {labels}", labels=written(selector_of(service.obj)))
     advice = tr("Create a workload whose Pods have these labels, or correct the selector.")
     near = tuple(each for each in reference.found if _may_be_meant(view, reference, each))
     matching = [pod for pod in view.objects.all("pods") if selects_labels(service.obj, labels_of(pod))]
     if ended := [pod for pod in matching if key_of(pod).namespace == service.key.namespace]:
-        return fails(
-            tr("{pod} matches the selector, but its containers have exited", pod=key_of(ended[0]).name),
-            f"pod/{key_of(ended[0])}",
-            "status.phase",
-        )
+        text = tr("{pod} matches the selector, but its containers have exited", pod=key_of(ended[0]).name)
+        return fails(text, f"pod/{key_of(ended[0])}", "status.phase")
     if near:
         text += ". " + tr("The closest match is {pod}, with {labels}", pod=near[0].name, labels=near[0].value)
         advice = tr("Make the Service's selector and the Pods' labels agree. A Pod needs every label of the selector.")

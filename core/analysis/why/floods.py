@@ -8,8 +8,8 @@ from core.analysis.references.calls import pods_in
 from core.analysis.references.model import Field
 from core.analysis.why import restarting, saturation
 from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, holds
-from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.containers import reported
+from core.analysis.why.mismatches import wrong_field
 from core.analysis.why.saturation import Server
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom

@@ -6,9 +6,8 @@ from http import HTTPStatus
 from core.analysis.references.model import Address, Field, Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, answer
-from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.formatting import NAMED_MAX, short_list
-from core.analysis.why.mismatches import CORRECT_NAME, field_text, nearest_names, reference_clause
+from core.analysis.why.mismatches import CORRECT_NAME, field_text, nearest_names, reference_clause, wrong_field
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_WORKING, Symptom
 from core.analysis.why.view import View

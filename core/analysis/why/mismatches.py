@@ -180,3 +180,11 @@ def field_text(view: View, field: Field) -> str:
     row = view.registry.find(field.resource)
     name = f"{row.kind if row else field.resource} {field.name}"
     return tr("{path} in {object}", path=path_text(field.path), object=name) if field.path else name
+
+
+def wrong_field(view: View, text: str, advice: str, field: Field, *others: Field, found: str = "") -> Clause:
+    """Return a failure. `field` is the one to edit, and `others` also decided."""
+    subject, fields = address_of(field.resource, Key(field.namespace, field.name)), (field, *others)
+    mismatch = Mismatch(editable_field(view, field), field.value, found, advice=advice)
+    cited = dict.fromkeys(each.address for each in fields if each.resource not in ("pods", "namespaces"))
+    return fails(text, subject, path_text(field.path[:2]), cited=cited, mismatch=mismatch, fields=fields)

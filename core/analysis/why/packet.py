@@ -1,6 +1,6 @@
 """Packet unanswered: the packet was dropped on its path, or no process accepted it."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
 from core.analysis.why import impairments
 from core.analysis.why.answer import Answer, Clause, answer, fails, holds
@@ -30,52 +30,37 @@ def why(view: View, packet: Subject) -> Answer | None:
     return answer(UNANSWERED, *clauses, because="" if walk.policies or injected else receiver(packet, walk))
 
 
-def place(walk: Walk, address: str) -> tuple[Clause, ...]:
+def place(walk: Walk, address: str) -> Iterator[Clause]:
     """Where it ended, and the rule that it met there."""
     if not walk.hops:
-        return (
-            fails(tr("Nothing was sent: the sender's machine is not running"), address, trc("a proof", "its path")),
-        )
+        yield fails(tr("Nothing was sent: the sender's machine is not running"), address, trc("a proof", "its path"))
+        return
     last = walk.hops[-1]
     there = {"place": term(last.place), "what": retold(last.text)}
     if last.node:
         text = tr("On {node} ({place}): {what}", node=last.node, **there)
     else:
         text = tr("Outside the cluster ({place}): {what}", **there)
-    ended = fails(text, address, trc("a proof", "its path"))
-    return (
-        ended,
-        *(
-            holds(tr("The matching rule: {rule}", rule=rule), f"node/{last.node}", trc("a proof", "its rules"))
-            for rule in last.rules[-1:]
-        ),
-    )
+    yield fails(text, address, trc("a proof", "its path"))
+    for rule in last.rules[-1:]:
+        yield holds(tr("The matching rule: {rule}", rule=rule), f"node/{last.node}", trc("a proof", "its rules"))
 
 
-def blocking(names: Iterable[str]) -> tuple[Clause, ...]:
-    """Return a clause for each NetworkPolicy that drops a connection."""
-    return tuple(
-        fails(
-            tr("The NetworkPolicy {name} selects the Pod, and none of its rules allows this connection", name=name),
-            f"object/{POLICIES}/{name}",
-            trc("a proof", "its rules"),
-        )
-        for name in names
-    )
+def blocking(names: Iterable[str]) -> Iterator[Clause]:
+    """Yield a clause for each NetworkPolicy that drops a connection."""
+    for name in names:
+        text = tr("The NetworkPolicy {name} selects the Pod, and none of its rules allows this connection", name=name)
+        yield fails(text, f"object/{POLICIES}/{name}", trc("a proof", "its rules"))
 
 
 def partitioned(view: View, links: Iterable[frozenset[str]]) -> tuple[Clause, ...]:
     """Return the clauses for the first of these links between nodes that is partitioned."""
     for ends in links:
         if ends in view.cuts:
-            one, other = sorted(ends)
-            text = tr(
-                "The network link between {one} and {other} has been partitioned for {span}",
-                one=one.partition("/")[2],
-                other=other.partition("/")[2],
-                span=span(view.cuts[ends]),
-            )
-            return (fails(text, one, trc("a proof", "its network links")), *last_fault(view, one))
+            node, peer = sorted(ends)
+            names = {"one": node.partition("/")[2], "other": peer.partition("/")[2], "span": span(view.cuts[ends])}
+            text = tr("The network link between {one} and {other} has been partitioned for {span}", **names)
+            return (fails(text, node, trc("a proof", "its network links")), *last_fault(view, node))
     return ()
 
 

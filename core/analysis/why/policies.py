@@ -6,8 +6,8 @@ from itertools import product
 from core.analysis.references.inputs import LABELS
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause
-from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.formatting import short_list
+from core.analysis.why.mismatches import wrong_field
 from core.analysis.why.view import View
 from core.kubernetes.apiserver.tables.columns import selector_text
 from core.lib.kube.objects import Obj, key_of, labels_of

@@ -86,13 +86,9 @@ def _failed_call(request: RequestSampled) -> Span | None:
 
 def _call_clause(view: View, service: Subject, request: RequestSampled, call: Span) -> Clause:
     target = call.target or masked_spans(view, request, (call,))[0].request
-    values = {"name": service.key.name, "target": target, "result": result_text(call)}
-    return fails(
-        tr("A call from {name} to {target} failed: {result}", **values),
-        *_proof(request),
-        message=target,
-        fields=programs_of(view, service.obj),
-    )
+    name, result = service.key.name, result_text(call)
+    text = tr("A call from {name} to {target} failed: {result}", name=name, target=target, result=result)
+    return fails(text, *_proof(request), message=target, fields=programs_of(view, service.obj))
 
 
 def _deleted_services(view: View, service: Subject) -> Iterator[Clause]:

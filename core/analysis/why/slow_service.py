@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from math import ceil
 
-from core.analysis.references.calls import LOOKUP_REASONS
+from core.analysis.references.calls import LOOKUP_REASONS, pods_in
 from core.analysis.references.model import Field
 from core.analysis.why import kept_connections, request_examples, request_paths, saturation
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
@@ -39,7 +39,10 @@ def why(view: View, service: Subject) -> Answer | None:
     total, pods = sum_of_edges(incoming), request_paths.pods_of(view, service.obj)
     symptom = FAILING if any(map(is_failing, incoming)) else SLOW
     server = saturation.busiest(view, pods)
-    causes = [*request_paths.obstacles(view, str(service.key), pods, total), *_overload(view, service, server, total)]
+    causes = [*request_paths.obstacles(view, str(service.key), pods, total)]
+    if server is not None:
+        causes += saturation.queue_clauses(server)
+        causes += added_load(view, service, server, total, saturation.cpu_clauses(server))
     connections = kept_connections.of_service(view, str(service.key))
     uneven = [*kept_connections.uneven(view, connections, pods, server)]
     lookups = [*request_examples.failed_lookup(view, service), *request_paths.dns_faults(view, pods)]
@@ -84,12 +87,6 @@ def _figures(view: View, service: Subject, total: EdgeCount) -> Clause:
     return fails(tr("{percent} % of the recent requests to {name} failed", percent=percent, name=name), *evidence)
 
 
-def _overload(view: View, service: Subject, server: Server | None, total: EdgeCount) -> Iterator[Clause]:
-    if server is not None:
-        yield from saturation.queue_clauses(server)
-        yield from added_load(view, service, server, total, saturation.cpu_clauses(server))
-
-
 def added_load(
     view: View, service: Subject, server: Server, total: EdgeCount, limits: Iterable[Clause] = ()
 ) -> Iterator[Clause]:
@@ -130,9 +127,7 @@ def _further_cause(
 
 
 def _is_overloaded(view: View, target: str) -> bool:
-    namespace, _, name = target.removeprefix("Service/").partition("/")
-    service = view.objects.get("services", namespace, name)
-    server = saturation.busiest(view, request_paths.pods_of(view, service)) if service else None
+    server = saturation.busiest(view, pods_in(view, target))
     return server is not None and server.is_overloaded
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from core.analysis.readmodel.packet_ends import is_up
 from core.analysis.references.model import Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, answer
@@ -33,17 +34,13 @@ def closed_port(view: View, service: Subject, references: Iterable[Reference]) -
     open_ports = {each.source for each in own if each.state == State.MET}
     for reference in (each for each in own if each.source not in open_ports):
         pods = (view.objects.get(*each.address) for each in reference.found)
-        pod = next((each for each in pods if each and is_ready(each) and _has_machine(view, each)), None)
+        pod = next((each for each in pods if each and is_ready(each) and is_up(view, node_of(each))), None)
         index = int(reference.source.path[2])
         for port in service.obj["spec"]["ports"][index : index + 1]:
-            if (
-                pod
-                and (port.get("protocol", "TCP") == "TCP" or not open_ports)
-                and (clause := _clause(view, reference, port, pod))
-            ):
-                return answer(
-                    REFUSES, *dropping_policy(view, str(service.key), [pod]), clause, *port_assumption(view, pod)
-                )
+            is_needed = port.get("protocol", "TCP") == "TCP" or not open_ports
+            if pod and is_needed and (clause := _clause(view, reference, port, pod)):
+                policy = dropping_policy(view, str(service.key), [pod])
+                return answer(REFUSES, *policy, clause, *port_assumption(view, pod))
     return None
 
 
@@ -54,20 +51,13 @@ def has_closed_port(view: View, service: Obj) -> bool:
     return any(not number or other_ports(view, pod, number) for pod, number in targets)
 
 
-def _has_machine(view: View, pod: Obj) -> bool:
-    """A Pod still counts as ready for a while after its machine has stopped."""
-    machine = view.parts.get(f"node/{node_of(pod)}")
-    return machine is None or machine.runs
-
-
 def other_ports(view: View, pod: Obj, port: int) -> str:
     """Return the TCP ports on which a Pod listens, or nothing if it also listens on `port`."""
     listeners = [each for each in listeners_of(view, pod) if each.protocol == TCP]
     if any(each.accepts(port) for each in listeners):
         return ""
-    return view.secrets.masked(
-        pod, short_list([str(each or "*") for each in sorted({each.port for each in listeners})])
-    )
+    ports = sorted({each.port for each in listeners})
+    return view.secrets.masked(pod, short_list([str(each or "*") for each in ports]))
 
 
 def _clause(view: View, reference: Reference, port: Obj, pod: Obj) -> Clause | None:
@@ -81,11 +71,8 @@ def _clause(view: View, reference: Reference, port: Obj, pod: Obj) -> Clause | N
         return None
     found = short_list(list(dict.fromkeys(each.value for each in reference.found if each.value)))
     wanted = reference.desired if reference.desired.isdigit() or not number else f"{reference.desired} ({number})"
-    values = {
-        "name": reference.source.name,
-        "port": wanted if protocol == "TCP" else f"{wanted}/{protocol}",
-        "ports": found or "–",
-    }
+    wanted += "" if protocol == "TCP" else f"/{protocol}"
+    values = {"name": reference.source.name, "port": wanted, "ports": found or "–"}
     text = tr("The Service {name} has targetPort {port}, but its Pods listen on {ports}", **values)
     advice = tr("Set targetPort to the port on which the server listens, or change the server's port.")
     if not number:

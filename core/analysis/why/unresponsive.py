@@ -1,9 +1,9 @@
 """Component not responding: a component is stopped, paused or unreachable."""
 
-from core.analysis.why.answer import Answer, Next, answer, fails
+from core.analysis.why.answer import Answer, Clause, Next, answer, fails
 from core.analysis.why.availability import APISERVER, CUT, Unavailability, outage, unavailability_of
-from core.analysis.why.kube_proxy import failing_pod
 from core.analysis.why.last_fault import last_fault
+from core.analysis.why.log_lines import last_line
 from core.analysis.why.members import absent
 from core.analysis.why.static_pods import causes, failing_api_servers, node_holding, remedy
 from core.analysis.why.subjects import MEMBER, Subject, part_at
@@ -11,6 +11,7 @@ from core.analysis.why.symptoms import NOT_RESPONDING, NOT_WORKING, Symptom
 from core.analysis.why.units import failing_unit, refused_kubelet
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import without_lease
+from core.lib.kube.controlplane import KUBE_PROXY
 from core.lib.language import marked, tr, trc
 from core.models import State
 
@@ -47,7 +48,7 @@ def why(view: View, subject: Subject) -> Answer | None:
             NOT_RESPONDING, state, *causes(view, unavailability.target), then=remedy(view, unavailability.target)
         )
     if unavailability.state == State.STOPPED and (
-        failing := failing_unit(view, unavailability.target) or failing_pod(view, unavailability.target, state)
+        failing := failing_unit(view, unavailability.target) or _failing_proxy(view, unavailability.target, state)
     ):
         return failing
     return answer(NOT_RESPONDING, state, *last_fault(view, unavailability.target), then=recovery_steps(unavailability))
@@ -57,3 +58,18 @@ def recovery_steps(unavailability: Unavailability) -> tuple[Next, ...]:
     """Here nothing of that heals by itself."""
     heals = REMEDIES.get(unavailability.state, marked("this does not resolve on its own: undo the fault"))
     return (Next(tr(heals), None, unavailability.subject),)
+
+
+def _failing_proxy(view: View, target: str, state: Clause) -> Answer | None:
+    """In the `kubeadm` layout, a kube-proxy runs only while the Pod of its DaemonSet works."""
+    kind, _, node = target.partition("/")
+    if kind != KUBE_PROXY or view.status.get("layout") != "kubeadm":
+        return None
+    clauses = [fails(tr("No Pod of the DaemonSet kube-proxy is working on {node}", node=node), f"node/{node}")]
+    if not view.is_past:
+        disk = view.disk(node)
+        containers = [each for each in disk.containers if each.name == KUBE_PROXY and each.config.host_network]
+        if containers:
+            clauses += last_line(view, disk, max(containers, key=lambda each: each.created_at))
+    text = tr("it runs again once its Pod works; check the DaemonSet kube-proxy in kube-system")
+    return answer(NOT_RESPONDING, state, *clauses, then=Next(text, None, f"node/{node}"))

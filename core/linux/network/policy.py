@@ -73,11 +73,8 @@ def nearest_rule(objects: Objects, direction: str, source: Peer, target: Peer, p
             met = admits(objects, peers, namespace, other), _allows_port(rule, target, protocol, port)
             if has_pod or all(met):
                 misses.append(NearMiss(policy, number, has_pod, *met))
-    return max(misses, key=lambda each: (each.has_peer + each.has_port, each.number >= 0, _is_specific(each.policy)))
-
-
-def _is_specific(policy: Obj) -> bool:
-    return bool(policy["spec"].get("podSelector"))
+    misses.sort(key=lambda each: not each.policy["spec"].get("podSelector"))  # a specific policy wins a tie
+    return max(misses, key=lambda each: (each.has_peer + each.has_port, each.number >= 0))
 
 
 def label_keys(policy: Obj, direction: str) -> set[str]:

@@ -6,10 +6,10 @@ from core.analysis.references.model import Field
 from core.analysis.why import ingress
 from core.analysis.why.answer import Answer, Clause, answer, fails
 from core.analysis.why.availability import unavailability_of
-from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.calls.lookups import unanswered
 from core.analysis.why.endpoints import written
 from core.analysis.why.formatting import short_list
+from core.analysis.why.mismatches import wrong_field
 from core.analysis.why.policies import caller_name
 from core.analysis.why.request_paths import pods_of, policy_clause
 from core.analysis.why.symptoms import Symptom

@@ -4,8 +4,7 @@ from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Evidence, answer
-from core.analysis.why.calls.clauses import wrong_field
-from core.analysis.why.mismatches import editable_field, field_text
+from core.analysis.why.mismatches import editable_field, field_text, wrong_field
 from core.analysis.why.policies import caller_name
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View

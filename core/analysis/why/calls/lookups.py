@@ -6,8 +6,7 @@ from core.analysis.references.calls import reference_of
 from core.analysis.references.model import Field
 from core.analysis.why import floods
 from core.analysis.why.answer import Answer, Clause, Mismatch, answer, fails
-from core.analysis.why.calls.clauses import wrong_field
-from core.analysis.why.mismatches import editable_field, field_text
+from core.analysis.why.mismatches import editable_field, field_text, wrong_field
 from core.analysis.why.policies import blocked, caller_name, peer_of
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.symptoms import Symptom

@@ -5,8 +5,8 @@ from functools import partial
 from core.analysis.references.calls import reference_of
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Answer, answer, fails
-from core.analysis.why.calls.clauses import wrong_field
 from core.analysis.why.formatting import short_list
+from core.analysis.why.mismatches import wrong_field
 from core.analysis.why.policies import caller_name
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View

@@ -9,6 +9,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Address, Field, Kind, Reference, State
 from core.analysis.references.ports import NOT_RUNNING
 from core.analysis.references.table import references_of
+from core.analysis.why.mismatches import path_text
 from core.analysis.why.subjects import address_of
 from core.lib.kube.objects import Key
 from core.web.dashboard.inspect.disclosure import disclosed_references
@@ -61,7 +62,7 @@ def _rows(references: Iterable[Reference]) -> list[UnmetReference]:
 
 def _row(reference: Reference, others: int) -> UnmetReference:
     source = reference.source
-    field = "".join(f"[{key}]" if isinstance(key, int) else f".{key}" for key in source.path).removeprefix(".")
+    field = path_text(source.path)
     if reference.kind in (Kind.VARIABLE, Kind.MOUNT):
         field = f"{field} ({source.value})"
     desired, found = (Truncator(text).chars(VALUE_MAX) for text in _values(reference))
