@@ -84,10 +84,10 @@ class RequestsCounted(JournalEvent):
 
 @dataclass(frozen=True, slots=True)
 class FailuresCounted(JournalEvent):
-    """Calls failed between the virtual times `start` and `end`. `failures` has up to 60 rows, and 12 for one client:
-    client Pod, cause, target, server Pod, port, NetworkPolicies, user, verb, namespace, number, and whether a user's
-    command made the calls. `failure_details` continues each row: Ingress or Gateway, source and destination address, HTTP
-    status, path, groups, and protocol. The target is a name for `no-such-name`, `no-internet`, `dns-error`, `dns-timeout`,
+    """Calls failed between the virtual times `start` and `end`. `failures` has up to 60 rows, and 12 for one client: client
+    Pod, cause, target, server Pod, port, NetworkPolicies, user, verb, namespace, number, and whether a user's command made
+    the calls. `failure_details` continues each row: Ingress or Gateway, source and destination address, HTTP status, path,
+    groups, protocol, and node. The target is a name for `no-such-name`, `no-internet`, `dns-error`, `dns-timeout`,
     `bad-certificate`, `wrong-password`, `no-such-user` and `no-such-database`, an API resource for `forbidden`, a Service
     for `refused`, `dropped`, `no-tls`, `no-response` and `http-error`, and a host and path for `no-rule`, a proxy's 404.
     `no-disruption` is a refused eviction, and `unauthorized` the API's 401. If a client waits over 30 seconds to connect,

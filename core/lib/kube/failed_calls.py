@@ -72,6 +72,7 @@ class FailedCall(NamedTuple):
     path: str = ""
     groups: str = ""
     protocol: str = "tcp"
+    node: str = ""  # on which a typed command ran
 
 
 def denied_call(client: str, message: str) -> FailedCall | None:

@@ -110,7 +110,7 @@ def count_failure(kernel: KernelTables, task: Task, client: Connection, route: R
     """Report a connection that could not be established, unless the rates of steady load include it."""
     is_steady = client.mode in (PROFILE, EXAMPLE) and client.protocol == TCP
     if not is_steady and (call := failed_connection(task.pod.name, route, outcome_of(errno), is_exec=client.is_exec)):
-        kernel.network.count_failure(call._replace(protocol=client.protocol), client.weight)
+        kernel.network.count_failure(call._replace(protocol=client.protocol, node=task.pod.node), client.weight)
 
 
 def pass_to_builtin(kernel: KernelTables, client: Connection, route: Route) -> bool:

@@ -247,7 +247,7 @@ def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str
 def count_rejection(kernel: KernelTables, task: Task, client: Connection, cause: Cause) -> None:
     """Report a call that reached another Pod, and failed there. An example has no caller by which to mask its path."""
     if client.pod and client.mode != PROFILE:
-        kernel.network.count_failure(_call_of(task, client, cause), client.weight)
+        kernel.network.count_failure(_call_of(task, client, cause)._replace(node=task.pod.node), client.weight)
 
 
 def _call_of(task: Task, client: Connection, cause: Cause) -> FailedCall:

@@ -48,7 +48,7 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     if call.cause not in UNKNOWN_NAME:
         return unanswered(view, caller)
     objects = ListedObjects(view.objects.all)
-    if not call.client and call.cause == Cause.NO_INTERNET:
+    if not call.client and (call.node or call.cause == Cause.NO_INTERNET):
         rule = closest_rule(objects, call.target)
         if is_internal(objects, call.target) or (rule and rule.has_host and not rule.text.startswith("/")):
             return answer(UNRESOLVED, fails(tr(OUTSIDE), ""))

@@ -181,7 +181,8 @@ def explain_first(view: View, calls: Iterable[FailedCall]) -> Answer | None:
 
 def _caller(view: View, call: FailedCall) -> Obj | None:
     """A client that is no Pod has no settings."""
-    return caller_of(view, call) if call.client else {"metadata": {"name": tr("Client")}, "spec": {"containers": []}}
+    name = call.node or tr("Client")
+    return caller_of(view, call) if call.client else {"metadata": {"name": name}, "spec": {"containers": []}}
 
 
 def _is_optional(view: View, call: FailedCall, pod: Obj) -> bool:

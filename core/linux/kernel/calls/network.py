@@ -232,7 +232,7 @@ class NetworkCalls(DescriptorCalls):
         """Count a failure that only the client sees."""
         if self._next >= len(self.process.results):
             call = FailedCall(self.task.pod.name, cause, host, verb=verb, is_exec=self.task.is_exec(self.process))
-            self.kernel.network.count_failure(call, self.process.weight)
+            self.kernel.network.count_failure(call._replace(node=self.task.pod.node), self.process.weight)
 
     def connect_time(self, fd: int) -> float:
         """Return the seconds since this process began to open a connection."""

@@ -28,6 +28,7 @@ class FailureCounts:
         """Add the calls between two virtual times. Steady load can add a fraction."""
         if call.is_exec:
             self._add_typed(call, end)
+        call = call._replace(node="")  # steady load reports the same calls without one
         if call not in self._calls:
             if not call.cause or len(self._calls) >= ROWS_MAX or self._rows[call.client] >= ROWS_PER_CLIENT:
                 return

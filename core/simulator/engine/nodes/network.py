@@ -218,7 +218,8 @@ class ClusterNetwork:
         reply = self.servers.respond(connection, draw)
         is_sent = connection.mode != PROFILE and not isinstance(draw, Decisions)
         if is_sent and isinstance(reply, Reply) and (call := _rejected_call(origin, connection, reply)):
-            self.count_failure(call._replace(is_exec=connection.is_exec), connection.weight)
+            node = origin.node if origin else ""
+            self.count_failure(call._replace(is_exec=connection.is_exec, node=node), connection.weight)
         return reply
 
     def certificate(self, connection: Connection) -> Certificate | None:

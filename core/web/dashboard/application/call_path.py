@@ -47,8 +47,8 @@ def call_document(view: ClusterView) -> Document | None:
 
 def _sender(call: FailedCall) -> Card:
     namespace, _, name = call.client.partition("/")
-    if name:
-        return Card("sender", "Pod", shortened(name), group=namespace)
+    if name or call.node:
+        return Card("sender", "Pod" if name else "Node", shortened(name or call.node), group=namespace)
     return Card("sender", "Client", shortened(call.user.rpartition(":")[2]) or tr("Terminal"), icon="users")
 
 
