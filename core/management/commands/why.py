@@ -58,7 +58,10 @@ class Command(ClusterCommand):
             listed = [_as_json(view, each) for each in found]
             for fields, result in zip(listed, results, strict=False):
                 fields.update(fix_fields(result))
-            listed += [_call_as_json(view, failure)] if failure and subject == CALL else []
+            if failure and subject == CALL:
+                chain = explain_failure(view, failure)
+                steps = [clause.text for clause in chain.clauses]
+                listed = [{"title": failure.title, "steps": steps, "advice": chain.advice}]
             self.stdout.write(json.dumps(listed, indent=2))
             return
         parts = []
@@ -85,11 +88,6 @@ def _as_json(view: ClusterView, incident: Incident) -> dict[str, Any]:
         | explanation
         | {"story": story_fields(view, story_of(view, incident))}
     )
-
-
-def _call_as_json(view: ClusterView, failure: Failure) -> dict[str, Any]:
-    chain = explain_failure(view, failure)
-    return {"title": failure.title, "steps": [clause.text for clause in chain.clauses], "advice": chain.advice}
 
 
 def _other_subjects(view: ClusterView, found: list[Incident], failure: Failure | None) -> Iterator[str]:
