@@ -97,6 +97,6 @@ EXAMPLES = [
     ),
     UsageSampled("worker-1", 40, 700, (PodUsage("default/web", "Pod/default/web", 5, 0, 8, 100, 200, 16, 64),)),
     RequestSampled("default/web", "typical", 5200, "", (Span(0, "call", 0, 1500, "default/web"), Span(1, "cpu", 0, 900))),
-    CallTyped((FailedCall("default/client", "no-such-name", "wbe", is_exec=True),)),
     FailuresCounted(5.0, 5.9, (FailedCall("default/client", "no-such-name", "wbe", calls=2),)),
+    CallTyped((FailedCall("default/client", "no-such-name", "wbe", is_exec=True),)),
 ]  # fmt: skip
