@@ -12,10 +12,12 @@ from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.incidents.story import Story, story_fields, story_of
 from core.analysis.incidents.typed_call import CALL, Failure, explain_failure, last_failure
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.analysis.references.calls import pods_in
 from core.analysis.why import subjects
 from core.analysis.why.formatting import ago
 from core.analysis.why.mismatches import field_text
 from core.analysis.why.text_output import as_text
+from core.lib.kube.objects import key_of
 from core.management.commands._command import NAME_HELP, ClusterCommand, command_errors, outside_drill
 from core.management.commands._fixes import fix_fields, fix_lines, search_with_progress
 from core.web.dashboard.incident_reports import incident_fields
@@ -83,11 +85,8 @@ class Command(ClusterCommand):
 def _as_json(view: ClusterView, incident: Incident) -> dict[str, Any]:
     chain = explanation_of(view, incident.problems[0])
     explanation = {"steps": [clause.text for clause in chain.clauses], "next": [step.said for step in chain.next]}
-    return (
-        incident_fields(view, incident, may_read_values=True)
-        | explanation
-        | {"story": story_fields(view, story_of(view, incident))}
-    )
+    story = story_fields(view, story_of(view, incident))
+    return incident_fields(view, incident, may_read_values=True) | explanation | {"story": story}
 
 
 def _other_subjects(view: ClusterView, found: list[Incident], failure: Failure | None) -> Iterator[str]:
@@ -95,7 +94,8 @@ def _other_subjects(view: ClusterView, found: list[Incident], failure: Failure |
     explained = [] if view.hidden else [explanation_of(view, incident.problems[0]) for incident in found]
     printed = {(each.text, each.evidence.subject) for chain in explained for each in chain.clauses}
     for subject, chain in problems(view):
-        is_called = failure and subject == f"service/{failure.call.target}"
+        pods = (str(key_of(pod)) for pod in pods_in(view, subject.replace("service/", "Service/", 1)))
+        is_called = failure and (subject == f"service/{failure.call.target}" or failure.call.pod in pods)
         if view.hidden or not (is_called or any(incident.affects(subject) for incident in found)):
             clauses = tuple(each for each in chain.clauses if (each.text, each.evidence.subject) not in printed)
             upcoming = tuple(each for each in chain.next if not any(each in other.next for other in explained))

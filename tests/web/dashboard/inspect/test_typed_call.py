@@ -74,6 +74,7 @@ def test_a_failed_call_is_explained_and_is_no_incident(line, path, reason):
     assert call["title"] == report["typed_call"]["title"]
     step = next(each for each in call["steps"] if reason in each)
     assert why(world).count(step) == why(world, "call/").count(step) == 1
+    assert "service/default/web: Why" not in why(world)
     assert escape(step) in (panel := get(world, "inspect/call/").text)
     assert "This explanation uses the current objects" in panel
     document = document_of(view_of(world), Query(["call/"]))
