@@ -119,7 +119,7 @@ def _found(view: View, reference: Reference) -> list[str]:
         far = [
             tr("{name} in the namespace {namespace}", name=each.name, namespace=each.namespace) for each in elsewhere
         ]
-        return far + nearest_names(view, missing)
+        return far + [name for name in nearest_names(view, missing) if not (far and name == "default")]
     if reference.is_confidential:
         return [str(each.path[-1]) for each in reference.found if each.path]
     return [each.value for each in reference.found]

@@ -49,7 +49,7 @@ def blocked(view: View, client: Peer, server: Peer, protocol: str, port: int) ->
         if decision.is_allowed:
             continue
         miss = nearest_rule(objects, direction, client, server, protocol, port)
-        peer = _pod_text(view, other.pod, key_of(miss.policy).namespace) if other.pod else other.address
+        peer = _pod_text(other.pod, key_of(miss.policy).namespace) if other.pod else other.address
         shown = view.secrets.masked(client.pod, port) if client.pod else port
         found = tr("{peers} on port {ports}", peers=peer, ports=f"{shown}/{protocol.upper()}")
         pod, target = (caller_name(each.pod) if each.pod else each.address for each in (client, server))
@@ -59,7 +59,8 @@ def blocked(view: View, client: Peer, server: Peer, protocol: str, port: int) ->
         field, detail, advice = _near_miss(miss, direction, found)
         policies = [miss.policy, *(view.find(POLICIES, *key.split("/")) for key in decision.policies)]
         fields = (each for policy in policies for each in _fields(policy, direction, client, server))
-        return wrong_field(view, f"{text}. {detail}", advice, field, *fields, found=found)
+        text = ". ".join([text, detail, *_namespace_labels(view, miss, direction, other.pod)])
+        return wrong_field(view, text, advice, field, *fields, found=found)
     return None
 
 
@@ -92,14 +93,21 @@ def caller_name(pod: Obj) -> str:
     return workload_of(pod).rpartition("/")[2]
 
 
-def _pod_text(view: View, pod: Obj, namespace: str) -> str:
+def _pod_text(pod: Obj, namespace: str) -> str:
     labels = {key: value for key, value in labels_of(pod).items() if key not in GENERATED_LABELS}
     text, home = _pods_text({"matchLabels": labels}) if labels else caller_name(pod), key_of(pod).namespace
     if home == namespace:
         return text
-    found = view.objects.get("namespaces", "", home)
-    own = f" ({selector_text({'matchLabels': labels_of(found)})})" if found and len(labels_of(found)) > 1 else ""
-    return tr("{pods} in the namespace {name}", pods=text, name=home + own)
+    return tr("{pods} in the namespace {name}", pods=text, name=home)
+
+
+def _namespace_labels(view: View, miss: NearMiss, direction: str, pod: Obj | None) -> Iterator[str]:
+    """Yield the labels of a rejected peer's namespace, if the policy asks for any."""
+    entries = (entry for _, peers in rules_of(miss.policy, direction) for entry in peers)
+    namespace = pod and view.objects.get("namespaces", "", key_of(pod).namespace)
+    if namespace and not miss.has_peer and any(entry.get("namespaceSelector") for entry in entries):
+        labels = selector_text({"matchLabels": labels_of(namespace)})
+        yield tr("The namespace {name} has only the labels {labels}", name=key_of(namespace).name, labels=labels)
 
 
 def _pods_text(selector: Obj) -> str:

@@ -7,7 +7,7 @@ from core.analysis.references.model import Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, answer
 from core.analysis.why.formatting import short_list
-from core.analysis.why.mismatches import reference_clause
+from core.analysis.why.mismatches import reference_clause, wrong_field
 from core.analysis.why.request_paths import dropping_policy, pods_of
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom
@@ -86,6 +86,8 @@ def _clause(view: View, reference: Reference, port: Obj, pod: Obj) -> Clause | N
         advice = tr("Check that the container's command starts a server. containerPort alone opens no port.")
     elif f"127.0.0.1:{number}" in found.split(", "):
         advice = tr("Only the Pod itself can reach 127.0.0.1. Make the server listen on 0.0.0.0.")
+        if found == f"127.0.0.1:{number}":  # no other target port would work
+            return wrong_field(view, text, advice, reference.found[0])
     elif protocol != "TCP":
         advice = tr("Check the protocol of the Service's port.")
     clause = reference_clause(view, reference, text, advice)

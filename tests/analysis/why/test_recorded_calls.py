@@ -319,3 +319,27 @@ def test_a_stored_row_keeps_its_released_length_and_needs_no_details():
     (call,) = FailuresCounted.from_wire({"start": 0.0, "end": 1.0, "failures": [row]}).failures
     view = view_of(cluster(WEB, "k run a --image=nginx:1.27"))
     assert "has no port 81/TCP" in text_of(question.explain_call(view, call))
+
+
+def test_a_server_on_loopback_is_blamed_instead_of_its_service():
+    server = "k create deploy web --image=busybox -- httpd -f -p 127.0.0.1:80"
+    text = why(cluster(server, "sleep 3", "k expose deploy web --port 80", "sleep 60"))
+    assert "created Deployment web" in text
+    assert "targetPort in Service" not in text
+
+
+def test_a_pod_that_names_no_account_is_the_object_to_correct():
+    binding = (
+        "k create sa reader; k create clusterrolebinding reader --clusterrole view --serviceaccount default:reader"
+    )
+    client = loop(f"curl -k {TOKEN} https://kubernetes/api/v1/pods")
+    text = why(cluster(client, "sleep 1", binding, "sleep 40"))
+    assert "Field: spec.serviceAccountName in Pod loop" in text
+    assert "created ClusterRoleBinding" not in text
+
+
+def test_a_rule_for_namespaces_is_compared_with_the_labels_that_the_namespace_has():
+    client = "k create ns b; " + CLIENT.replace("k run", "k -n b run")
+    world = cluster(WEB, client, policy(ingress=[{"from": ELSEWHERE}]))
+    run(world, "k -n b exec client -- curl -m2 web.default; sleep 2")
+    assert "The namespace b has only the labels kubernetes.io/metadata.name=b" in why(world)

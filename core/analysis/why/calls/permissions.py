@@ -60,7 +60,15 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     bind = CLUSTER_WIDE if part == "metadata" and not call.namespace else bind
     advice = tr(ADVICE.get(part, bind) if is_pod or part != "subjects" else bind, name=fields[0].name, **values)
     found = {"subjects": str(account), "metadata": namespace, "rules": permission}.get(part, "")
+    if is_pod and part == "subjects" and account.name == "default" and _has_account_beside(view, misses[0], account):
+        fields, found = fields[::-1], fields[0].value
     return answer(DENIED, wrong_field(view, f"{text}. {detail}", advice, *fields, found=found))
+
+
+def _has_account_beside(view: View, miss: NearMiss, account: Key) -> bool:
+    """Return whether a binding is for another existing ServiceAccount of this namespace."""
+    accounts = {str(key_of(each)) for each in view.objects.all("serviceaccounts", account.namespace)}
+    return not accounts.isdisjoint(miss.subjects)
 
 
 def _near_miss(miss: NearMiss, account: Key) -> tuple[str, list[Field]]:
