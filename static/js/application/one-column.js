@@ -4,7 +4,7 @@
 import { boundsOf, frameAround, groupBy } from './columns.js';
 import { FRAME, cardSize, portOffset, wrap } from './measure.js';
 
-const [GAP, ARC, LANE, LABEL] = [18, 30, 12, 90];
+const [GAP, ARC, LANE, LABEL, LABEL_GAP] = [18, 30, 12, 90, 4];
 
 /** @type {(graph: Graph) => Layout} */
 export function layOutColumn({ cards, edges, groups }) {
@@ -30,6 +30,11 @@ export function layOutColumn({ cards, edges, groups }) {
   });
   const x = right + ARC + lines.length * LANE;
   const labels = lines.map(({ edge, mark }) => ({ ...wrap(edge.label, LABEL), x, y: mark.y, state: edge.state }));
+  let free = 0;
+  for (const label of labels.sort((a, b) => a.y - b.y)) {
+    label.y = Math.max(label.y, free);
+    free = label.y + label.height + LABEL_GAP;
+  }
   const size = boundsOf([{ x: 0, y: 0, width: x, height: bottom }, ...frames, ...labels]);
   return { ...size, cards: [...boxes.values()], lines, labels, frames };
 }
