@@ -9,8 +9,10 @@ from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.why.subjects import OBJECT, RESOURCES
 from core.lib.kube.ingresses import INGRESSES, service_backends
 from core.lib.kube.objects import Key, Obj, controller_of, is_deleting, key_of
+from core.lib.kube.pods import containers_of, template_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.services import selects
+from core.lib.kube.storage import CLAIMS
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
 
 WITH_PODS = (*WORKLOADS, "pods")
@@ -40,6 +42,14 @@ def removes_protected(change: Change, protected: Protected) -> bool:
 def stops_workload(resource: str, before: Obj | None, after: Obj | None) -> bool:
     """Return whether an update leaves a workload without Pods."""
     return bool(resource in WORKLOADS and before and after and _is_active(before) and not _is_active(after))
+
+
+def mounted_claims(objects: Objects, workload: Obj) -> int:
+    """Return how many existing claims a workload mounts. With fewer, it would no longer keep its data."""
+    spec, namespace = template_of(workload)["spec"], key_of(workload).namespace
+    claims = {each["name"]: each.get("persistentVolumeClaim") or {} for each in spec.get("volumes") or ()}
+    mounted = {mount["name"] for each in containers_of(spec) for mount in each.get("volumeMounts") or ()}
+    return sum(bool(objects.get(CLAIMS, namespace, claims.get(name, {}).get("claimName", ""))) for name in mounted)
 
 
 def stopped_workloads(objects: Objects, protected: Protected) -> Iterator[str]:

@@ -28,7 +28,7 @@ from core.analysis.incidents.fixes.proposals.model import value_at
 from core.analysis.incidents.fixes.proposals.table import propose_edit
 from core.analysis.incidents.fixes.restores import merged, restoring_edits
 from core.analysis.incidents.fixes.verification import AHEAD, STEP, Outcome, Result, Verifier, view_of
-from core.analysis.incidents.repairs import stops_workload
+from core.analysis.incidents.repairs import WITH_PODS, mounted_claims, stops_workload
 from core.analysis.incidents.undo import verify_undo
 from core.analysis.references.model import Field
 from core.analysis.why.formatting import short_list
@@ -221,9 +221,12 @@ class _Search:
         return self._revert(restoring_edits(self.view.objects, changes))
 
     def _revert(self, fields: Sequence[Edit]) -> Steps:
-        edits = merged(fields)
+        edits, objects = merged(fields), self.view.objects
         if not edits or any(stops_workload(each.resource, each.before, each.after) for each in edits):
             return None
+        for before, after in ((each.before, each.after) for each in edits if each.resource in WITH_PODS):
+            if before and after and mounted_claims(objects, after) < mounted_claims(objects, before):
+                return None
         return (yield from self._try(edits, [])) or (yield from self._try(edits, self.inputs.callers))
 
     def _propose(self, accepts: Callable[[Edit], bool] = bool) -> Steps:
