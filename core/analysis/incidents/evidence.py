@@ -23,21 +23,23 @@ from core.analysis.why import floods, saturation
 from core.analysis.why.answer import Answer
 from core.analysis.why.availability import active_instance
 from core.analysis.why.calls import lookups
+from core.analysis.why.claim import users
 from core.analysis.why.cronjob import CRONJOBS
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.rollout import LOOPS, SETS
 from core.analysis.why.slow_service import FAILING, SLOW
 from core.analysis.why.subjects import MEMBER, Subject, UnknownSubject, part_at, subject_at
+from core.analysis.why.unready import partly_finished
 from core.analysis.why.webhooks import without_lease
 from core.journal.events import LeaseLost, QuorumChanged
 from core.journal.traffic import is_troubled
 from core.lib.impairments import ETCD, IMPAIRMENTS
 from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.objects import Obj, annotations_of, condition, is_deleting, is_true, key_of
-from core.lib.kube.pods import container_statuses, is_mirror, node_of
+from core.lib.kube.pods import container_statuses, is_mirror, node_of, phase_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.services import selects
-from core.lib.kube.storage import CLAIMS, CLASSES
+from core.lib.kube.storage import CLAIMS, CLASSES, is_bound
 from core.lib.kube.wellknown import IS_DEFAULT_CLASS
 
 CALLS_MAX = 4  # of one subject, that are examined
@@ -148,6 +150,9 @@ def onset_of(view: ClusterView, subject: Subject, outages: Outages, log: ChangeL
         return None
     if subject.kind == "pods" or subject.kind in LOOPS:
         return _workload_onset(view, log, subject)
+    for pod in users(view, subject.obj) if subject.kind == CLAIMS and is_bound(subject.obj) else ():
+        if phase_of(pod) == "Pending":  # the claim does not record since when a Pod has waited for it
+            return _workload_onset(view, log, subject_at(view, f"pod/{key_of(pod)}"))
     if subject.kind in (JOBS, CRONJOBS) and _has_succeeded_before(view, subject):
         return Onset(view.now)
     if subject.kind == "nodes" and not is_true(subject.obj, "Ready"):
@@ -173,7 +178,8 @@ def _workload_onset(view: ClusterView, log: ChangeLog, subject: Subject) -> Onse
     own = unhealthy_since(view, "pods", subject.obj, changes) if is_pod else Onset(view.now)
     resource, owner = workload_of(view.objects, subject.kind, subject.obj)
     if resource not in LOOPS:
-        return own._replace(has_worked=own.has_worked or _has_succeeded_before(view, subject))
+        has_worked = own.has_worked and not partly_finished(view, subject, FAILING)  # its purpose is to finish
+        return own._replace(has_worked=has_worked or _has_succeeded_before(view, subject))
     whole = unhealthy_since(view, resource, owner, changes)
     return Onset(own.time, whole.has_worked, whole.time)
 

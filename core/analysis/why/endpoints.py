@@ -9,6 +9,7 @@ from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, Mismatch, Next, answer, fails, waits
 from core.analysis.why.availability import unavailability_of
 from core.analysis.why.formatting import short_list
+from core.analysis.why.ingress import with_shadowed_rule
 from core.analysis.why.mismatches import editable_field, reference_clause
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
@@ -42,7 +43,8 @@ def why(view: View, service: Subject) -> Answer | None:
     pods = [pod for pod in view.objects.all("pods", service.key.namespace) if not is_finished(pod)]
     selected = sorted((pod for pod in pods if selects(service.obj, pod)), key=is_deleting)
     if not selected:
-        return _without_pods(view, service)
+        found = _without_pods(view, service)
+        return found and with_shadowed_rule(view, str(service.key), found)
     ready = [pod for pod in pods_behind(service.obj, selected) if is_ready(pod) and not is_deleting(pod)]
     if not ready:
         first = address_of("pods", key_of(selected[0]))

@@ -19,6 +19,7 @@ from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.cgroups import is_too_small_to_start
 from core.kubernetes.runtime.records import Container
 from core.kubernetes.runtime.tasks import observe
+from core.kubernetes.runtime.volume_mounts import DISK
 from core.lib.kube.pods import node_of
 from core.lib.kube.quantities import parse
 from core.lib.kube.secret_values import secret_names
@@ -139,28 +140,26 @@ def _read_only(view: View, pod: Subject, container: ContainerReport, record: Con
 def _denied(view: View, pod: Subject, container: ContainerReport, record: Container, path: str) -> Iterator[Clause]:
     if (user := record.config.user) is None:
         return
+    shown = pod.address, "securityContext"
     if not user.uid and user.lacks:
-        dropped = short_list(
-            ((container.spec.get("securityContext") or {}).get("capabilities") or {}).get("drop") or ()
-        )
-        clause = fails(
-            tr("The container drops these capabilities: {names}", names=quoted(dropped)), pod.address, "securityContext"
-        )
+        capabilities = (container.spec.get("securityContext") or {}).get("capabilities") or {}
+        dropped = short_list(capabilities.get("drop") or ())
+        clause = fails(tr("The container drops these capabilities: {names}", names=quoted(dropped)), *shown)
         advice = tr("Add the capabilities that the program needs, or use an image that needs none.")
         yield with_field(view, clause, security_field(pod, container, "capabilities"), f"drop: {dropped}", "", advice)
     elif path and (found := _nearest_file(view, pod, record, path)):
         path, inode = found
-        owner = tr(
-            "{path} belongs to user {uid} and has mode {mode}",
-            path=path,
-            uid=inode.uid,
-            mode=f"{inode.mode & 0o7777:04o}",
-        )
-        clause = fails(
-            tr("The container runs as user {uid}; {owner}", uid=user.uid, owner=owner), pod.address, "securityContext"
-        )
+        mode = f"{inode.mode & 0o7777:04o}"
+        owner = tr("{path} belongs to user {uid} and has mode {mode}", path=path, uid=inode.uid, mode=mode)
+        clause = fails(tr("The container runs as user {uid}; {owner}", uid=user.uid, owner=owner), *shown)
+        mounts = (each for each in record.config.volume_mounts if PurePosixPath(path).is_relative_to(each.path))
+        mount = max(mounts, key=lambda each: len(each.path), default=None)
         if container.last_end.get("exitCode") == 126:
             yield with_field(view, clause, pod.field_at(*container.command_path), path, owner, tr(MAKE_EXECUTABLE))
+        elif user.uid and mount and mount.kind == DISK and mount.group is None:
+            group, field = str(user.gid or user.uid), pod.field_at("spec", "securityContext", "fsGroup")
+            advice = tr("Set fsGroup to {group}, so that this user can write to the volume.", group=group)
+            yield with_field(view, clause, field, group, owner, advice)
         elif user.uid:
             advice = tr(
                 "Run as the owner, or mount a volume there that this user can use: an emptyDir, or one with fsGroup."

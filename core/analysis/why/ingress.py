@@ -1,7 +1,9 @@
 """Route broken: an Ingress, a Gateway or an HTTPRoute names something that does not exist, or lacks a rule."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from http import HTTPStatus
+from itertools import product
 
 from core.analysis.references.model import Address, Field, Kind, Reference, State
 from core.analysis.references.table import references_of
@@ -11,14 +13,18 @@ from core.analysis.why.mismatches import CORRECT_NAME, field_text, nearest_names
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_WORKING, Symptom
 from core.analysis.why.view import View
+from core.lib.kube.addons import INGRESS
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
-from core.lib.kube.ingresses import INGRESSES, REWRITE_TARGET
+from core.lib.kube.ingress_annotations import PREFIX
+from core.lib.kube.ingresses import INGRESSES, REWRITE_TARGET, backend_fields
 from core.lib.kube.objects import Obj, annotations_of, key_of
 from core.lib.kube.users import users_of
 from core.lib.language import marked, tr
+from core.linux.kernel.limits import STRING_MAX
+from core.linux.network.ingress_rules import is_too_large, settings_of
 from core.linux.network.objects import ListedObjects
-from core.linux.network.route_misses import closest_rule, missed_rule
+from core.linux.network.route_misses import closest_rule, controllers, missed_rule
 
 NO_BACKEND = Symptom(marked("Why does a route have no backend?"), marked("{subject} has a route without a backend"))
 UNROUTED = Symptom(marked("Why do requests get status 404?"), marked("{subject} has requests that match no rule"))
@@ -29,14 +35,34 @@ NO_PATH = marked(
 MISSED = marked("{path} goes to {name}, which responds with 404. The rule {route} (pathType: {kind}) does not match it")
 ELSEWHERE = marked("It is in the namespace {other}, but must be in {namespace}")
 REWRITE = marked("Set the annotation {name} to a path that the server has, or change the rule's path.")
+SHADOWS = marked("The Ingress {other} also has a rule for {route}, but the older Ingress {name} sends it to {service}")
+TOO_LARGE = marked("The ingress controller rejected the request's body as too large. The Ingress {name} allows {limit}")
 ROUTES = (INGRESSES, HTTP_ROUTES, GATEWAYS)
 
 
 def why(view: View, route: Subject) -> Answer | None:
     """Name the first broken reference."""
     for reference in broken_routes(view, [(route.kind, *route.key)]):
-        return answer(NO_BACKEND if reference.kind == Kind.BACKEND else NOT_WORKING, _clause(view, reference))
+        found = answer(NO_BACKEND if reference.kind == Kind.BACKEND else NOT_WORKING, _clause(view, reference))
+        return with_shadowed_rule(view, f"{route.key.namespace}/{reference.desired.partition(':')[0]}", found)
     return unrouted_users(view, route) if route.kind == INGRESSES else None
+
+
+def with_shadowed_rule(view: View, service: str, found: Answer) -> Answer:
+    """Begin an answer with the rule by which a Service gets the requests that a newer Ingress sends elsewhere."""
+    objects, (namespace, _, name) = ListedObjects(view.objects.all), service.partition("/")
+    rules = ((each, *field) for each in view.objects.all(INGRESSES, namespace) for field in backend_fields(each))
+    for ingress, path, route, _backend in (each for each in rules if each[3].get("name") == name):
+        proxies = controllers(objects, has_builtin=INGRESS not in view.cluster.missing_addons)
+        for proxy, is_exact in product(proxies, (False, True)):
+            backends = list(proxy.backends_for(route, is_exact=is_exact))
+            others = [key_of(each.ingress or {}) for each in backends if each.service != service]
+            if others and backends[0].ingress == ingress and others[0] != key_of(ingress):
+                names = {"name": key_of(ingress), "other": others[0], "route": route, "service": name}
+                advice = tr("If {other} should serve {route}, delete the Ingress {name} or its rule.", **names)
+                clause = wrong_field(view, tr(SHADOWS, **names), advice, Field.of(INGRESSES, ingress, path[:-1], route))
+                return found if clause in found.clauses else replace(found, clauses=(clause, *found.clauses))
+    return found
 
 
 def broken_routes(view: View, sources: list[Address] | None = None) -> list[Reference]:
@@ -74,6 +100,12 @@ def unrouted(view: View, call: FailedCall, caller: Obj | None = None) -> Answer 
         return None
     field = Field.of(rule.resource, rule.obj, rule.path, rule.text)
     subject = address_of(rule.resource, key_of(rule.obj))
+    is_limited = rule.resource == INGRESSES and is_too_large(settings_of(rule.obj, {}), STRING_MAX)
+    if call.status == HTTPStatus.REQUEST_ENTITY_TOO_LARGE and is_limited and rule.has_host:
+        field = field._replace(path=("metadata", "annotations", key := f"{PREFIX}proxy-body-size"), value="")
+        limit = annotations_of(rule.obj).get(key) or tr("the controller's limit, which is 1m by default")
+        advice = tr("Set the annotation {name} to a larger size.", name=key)
+        return answer(NOT_WORKING, wrong_field(view, tr(TOO_LARGE, name=field.name, limit=limit), advice, field))
     kinds = (Kind.BACKEND,) if call.status else (Kind.CLASS, Kind.PARENT)
     for reference in references_of(view, *kinds, sources=[field.address]):
         if rule.has_host and reference.state == State.BROKEN:

@@ -12,6 +12,7 @@ from core.analysis.why.view import View
 from core.kubernetes.apiserver.tables.columns import selector_text
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import TEMPLATE_HASH, workload_of
+from core.lib.kube.selectors import matches
 from core.lib.kube.wellknown import JOB_UID
 from core.lib.language import marked, tr
 from core.linux.network.objects import POLICIES, ListedObjects
@@ -33,6 +34,7 @@ BLOCKS_DNS = marked("The NetworkPolicy {name} blocks the DNS queries of {pod}: n
 ALLOWS_OTHERS = marked("Its {field} allows {allowed}, but not {found}")
 ALLOWS_NOTHING = marked("Its {field} has no rule for {found}")
 NEEDS_BOTH = marked("The rule {rule} lists this port, but a connection must also match the “{side}” of the same rule")
+SELECT_NAMESPACE = marked("This may be intended. If it is not, label the namespace, or select it with {label}.")
 UNUSED = marked("The NetworkPolicy {name} would allow them, but because of its {field}, it applies to no Pod")
 
 
@@ -59,7 +61,12 @@ def blocked(view: View, client: Peer, server: Peer, protocol: str, port: int) ->
         field, detail, advice = _near_miss(miss, direction, found)
         policies = [miss.policy, *(view.find(POLICIES, *key.split("/")) for key in decision.policies)]
         fields = (each for policy in policies for each in _fields(policy, direction, client, server))
-        text = ". ".join([text, detail, *_namespace_labels(view, miss, direction, other.pod)])
+        labels = list(_namespace_labels(view, miss, direction, other.pod))
+        if labels and other.pod and miss.has_port:
+            advice = tr(SELECT_NAMESPACE, label=f"kubernetes.io/metadata.name={key_of(other.pod).namespace}")
+        elif miss.has_peer and not miss.has_port and server.pod and sentence == DROPS:
+            advice += " " + tr("A NetworkPolicy applies to the Pod's port (targetPort), not to the Service's port.")
+        text = ". ".join([text, detail, *labels])
         return wrong_field(view, text, advice, field, *fields, found=found)
     return None
 
@@ -102,10 +109,11 @@ def _pod_text(pod: Obj, namespace: str) -> str:
 
 
 def _namespace_labels(view: View, miss: NearMiss, direction: str, pod: Obj | None) -> Iterator[str]:
-    """Yield the labels of a rejected peer's namespace, if the policy asks for any."""
+    """Yield the labels of a rejected peer's namespace, if the policy asks only for others."""
     entries = (entry for _, peers in rules_of(miss.policy, direction) for entry in peers)
+    wanted = [entry["namespaceSelector"] for entry in entries if entry.get("namespaceSelector")]
     namespace = pod and view.objects.get("namespaces", "", key_of(pod).namespace)
-    if namespace and not miss.has_peer and any(entry.get("namespaceSelector") for entry in entries):
+    if namespace and not miss.has_peer and wanted and not any(matches(each, labels_of(namespace)) for each in wanted):
         labels = selector_text({"matchLabels": labels_of(namespace)})
         yield tr("The namespace {name} has only the labels {labels}", name=key_of(namespace).name, labels=labels)
 

@@ -14,12 +14,14 @@ from core.analysis.why.subjects import Subject
 from core.analysis.why.unknown_image import port_assumption
 from core.analysis.why.view import View
 from core.kubernetes.kubelet import prober
+from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.records import Container
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import node_of
 from core.lib.language import marked, tr, trc
 from core.linux.kernel.state import ANY_PORT
 from core.linux.kernel.task import ANY_ADDRESS
+from core.linux.programs.servers.web import GRPC_HEALTH
 
 FAILING = marked("The {kind} probe of container {name} ({action}) is failing: {reason}")
 KILLED = marked("The kubelet killed container {name} because its {kind} probe failed ({action}): {reason}")
@@ -77,7 +79,7 @@ def clauses(
         advice = tr("Correct the probe's command, or provide what it checks.")
         yield with_field(view, failure, pod.field_at(*path, "command"), wanted, reason, advice)
     elif status and status[1].startswith("4"):
-        advice = tr("Point the probe at a path that the container serves, or provide that page.")
+        advice = " ".join(_path_advice(container, record if view.shows_commands else None, action, status[1]))
         yield with_field(view, failure, pod.field_at(*path, "path"), wanted, reason, advice)
     elif "HTTP response to HTTPS client" in message:
         advice = tr("Set the probe's scheme to HTTP.")
@@ -88,6 +90,20 @@ def clauses(
             yield from _closed_port(view, pod, container, (*path, "port"), action, report.get("sockets"))
         if record and report.get("sockets") == []:
             yield from last_line(view, view.disk(node_of(pod.obj)), record)
+
+
+def _path_advice(container: ContainerReport, record: Container | None, action: Obj, status: str) -> Iterator[str]:
+    if status == "401":
+        yield tr("This path requires a login. Point the probe at one that does not.")
+    else:
+        yield tr("Point the probe at a path that the container serves, or provide that page.")
+    responses = container_image(record.config).application.get("responses", ()) if record else ()
+    served = {each.get("path", "*") for each in responses if each.get("status", 200) == 200}
+    if paths := sorted(served - {"*", GRPC_HEALTH, action.get("path")}):
+        yield tr("The image has responses for {paths}.", paths=short_list(paths))
+    equal = [key for key, probe in container.spec.items() if key.endswith("Probe") and probe.get("httpGet") == action]
+    if len(equal) > 1:
+        yield tr("Change each probe that sends this request: {probes}.", probes=short_list(sorted(equal)))
 
 
 def _shares_file(container: ContainerReport, action: Obj) -> bool:
@@ -122,6 +138,9 @@ def _closed_port(
     else:
         text = tr("Nothing is listening on port {port}; the container has no open ports", port=port)
         advice = tr("If the server is still starting, give it more time. Otherwise, correct the command or the probe.")
+        path = path[:-2]  # no other port would work either
+        if path[-1] != "readinessProbe":
+            advice += " " + tr("For a slow start, use a startupProbe whose failureThreshold × periodSeconds covers it.")
     closed = fails(text, f"container/{pod.key}/{container.name}", trc("a proof", "its process"))
     yield with_field(view, closed, pod.field_at(*path), str(port), ports, advice)
     if ports:

@@ -1,10 +1,11 @@
-"""Explains a failed probe by a start that costs more CPU time than the container gets."""
+"""Explains a failed probe by a start that takes long, or costs more CPU time than the container gets."""
 
 from collections.abc import Iterator
 
 from core.analysis.why.answer import Clause, Verdict, clause
 from core.analysis.why.containers import reported
 from core.analysis.why.subjects import Subject
+from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.records import Container
 from core.lib.language import tr, trc
 from core.lib.language.durations import span
@@ -14,6 +15,10 @@ from core.linux.kernel.usage import ONE_CORE
 
 def clauses(pod: Subject, record: Container | None, at: float, verdict: Verdict) -> Iterator[Clause]:
     """Say how long a container's start takes and why, if it was still starting at the time `at`."""
+    seconds = container_image(record.config).application.get("start_seconds", 0) if record else 0
+    if record and record.started_at and verdict == Verdict.FAILS and 0 <= (age := at - record.started_at) < seconds:
+        text = tr("Its server needs {span} to start, but the probe allowed {age}", span=span(seconds), age=span(age))
+        yield clause(verdict, text, f"container/{pod.key}/{record.name}", trc("a proof", "its process"))
     if record is None or record.task is None or (startup := record.task.startup) is None:
         return
     if startup.ended and startup.ended <= at * SECOND:

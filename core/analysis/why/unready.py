@@ -27,6 +27,7 @@ from core.lib.language.durations import span
 from core.linux.kernel.errors import Errno
 
 PLAN = marked("its kubelet’s plan")
+OUTLIVED = marked("Container {name} has exited, but the Pod keeps running because of {others}")
 INIT_SECONDS = 30  # after which an init container gets advice
 
 
@@ -36,7 +37,7 @@ def why(view: View, pod: Subject) -> Answer | None:
         return None
     word, sync = summary(pod.obj).word, sync_context_of(view, pod.obj)
     symptom = NOT_READY if word == RUNNING else in_status(word)
-    if found := partly_finished(pod, symptom):
+    if found := partly_finished(view, pod, symptom):
         return found
     if sync is None:
         return latest_warning(view, pod, symptom)
@@ -49,7 +50,7 @@ def why(view: View, pod: Subject) -> Answer | None:
     )
 
 
-def partly_finished(pod: Subject, symptom: Symptom) -> Answer | None:
+def partly_finished(view: View, pod: Subject, symptom: Symptom) -> Answer | None:
     """Explain a Pod in which one container has succeeded and will not restart, while others still run."""
     policy = pod.obj["spec"].get("restartPolicy", "Always")
     statuses = (pod.obj.get("status") or {}).get("containerStatuses") or ()
@@ -58,12 +59,10 @@ def partly_finished(pod: Subject, symptom: Symptom) -> Answer | None:
     running = [name for name, state in states.items() if "running" in state]
     if policy == "Always" or not finished or not running:
         return None
-    text = tr(
-        "Container {name} has exited, but the Pod keeps running because of {others}",
-        name=finished[0],
-        others=short_list(running),
-    )
-    return answer(symptom, waits(text, pod.address, "status.containerStatuses"))
+    text = tr(OUTLIVED, name=finished[0], others=short_list(running))
+    advice = tr("If {name} is a sidecar, move it to initContainers with restartPolicy: Always.", name=running[0])
+    clause, field = waits(text, pod.address, "status.containerStatuses"), pod.field_at("spec", "containers")
+    return answer(symptom, with_field(view, clause, field, "", "", advice))
 
 
 def latest_warning(view: View, pod: Subject, symptom: Symptom, reason: str = "") -> Answer | None:

@@ -124,6 +124,13 @@ class Proxy:
             if (endpoint.get("conditions") or {}).get("ready") is not False and is_address(endpoint["addresses"][0])
         )
 
+    def backends_for(self, route: str, *, is_exact: bool) -> Iterator[Backend]:
+        """Yield the backends of the rules that have the same host and path. Only the first gets requests."""
+        host = route.partition("/")[0]
+        for path, entry, ingress in _paths(host, self._serving(host)):
+            if host + path == route and (entry.get("pathType") == "Exact") == is_exact:
+                yield _backend(ingress, entry["backend"], path)
+
     def _serving(self, host: str, *, canaries: bool = False) -> list[Obj]:
         """The oldest Ingress wins a conflict."""
         found = self.objects.find(INGRESSES, _by_host, host)

@@ -62,7 +62,8 @@ def explain_call(view: View, call: FailedCall) -> Answer:
     subject = Subject(f"service/{call.target}", "services", obj=service or {})
     if service and not found and not call.status and call.cause != Cause.NO_RESPONSE:
         found = target_port.why(view, subject) if call.pod else endpoints.why(view, subject)
-    return replace(found or _at_server(view, call), call=call)
+    found = replace(found or _at_server(view, call), call=call)
+    return ingress.with_shadowed_rule(view, call.target, found) if call.via else found
 
 
 def _at_server(view: View, call: FailedCall) -> Answer:
