@@ -178,3 +178,11 @@ def test_a_fix_edits_each_workload_that_shares_a_mistake():
     misspelled = [cases.workload("Deployment", name, envFrom=[{"configMapRef": {"name": "setings"}}]) for name in names]
     world = play(World("demo", members=1, workers=1), "create configmap settings", *misspelled, 70)
     assert sorted(edit.name for edit in result_in(world).fix.edits) == names
+
+
+@pytest.mark.parametrize("label", ['"v":"2"', '"app":"shop"'])
+def test_a_service_that_worked_is_not_pointed_at_another_workload(label):
+    patch = f"""patch svc web -p '{{"spec":{{"selector":{{{label}}}}}}}'"""
+    world = play(base(), f"create deploy other {cases.NGINX}", patch, "scale deploy web --replicas=0", 120)
+    selectors = [each.after["spec"]["selector"] for each in result_in(world).fix.edits if each.resource == "services"]
+    assert selectors == [{"app": "web"}]

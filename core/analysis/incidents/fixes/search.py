@@ -25,6 +25,7 @@ from core.analysis.incidents.fixes.model import (
 from core.analysis.incidents.fixes.operations import operation_for, pod_replacements
 from core.analysis.incidents.fixes.proposals.containers import ROLLOUT_REMEDIES
 from core.analysis.incidents.fixes.proposals.model import value_at
+from core.analysis.incidents.fixes.proposals.similarity import is_near
 from core.analysis.incidents.fixes.proposals.table import propose_edit
 from core.analysis.incidents.fixes.restores import merged, restoring_edits
 from core.analysis.incidents.fixes.verification import AHEAD, STEP, Outcome, Result, Verifier, view_of
@@ -129,10 +130,12 @@ class _Search:
         """Return whether an edit completes the user's change. Any other adapts what worked, or guesses a known amount."""
         changes = [each for each in self.inputs.changes if each.address == edit[:3]]
         earlier = {path: old for each in reversed(changes) for path, (old, _) in each.fields.items()}
+        is_new = any(each.action == Action.CREATE for each in changes)
         for path, (written, new) in edit.fields.items():
             if AMOUNT.search(path) and earlier.get(path):
                 return str(written).rstrip("mMGi") == str(new).rstrip("mMGi")  # only the unit was wrong
-        is_new = any(each.action == Action.CREATE for each in changes)
+            if path.startswith("spec.selector") and not is_new and not is_near(str(written), str(new)):
+                return False  # it would select another workload
         return is_new or edit.remedy in ROLLOUT_REMEDIES or any(path in earlier for path in edit.fields)
 
     def _without_fix(self, result: Result) -> SearchResult:
