@@ -120,7 +120,7 @@ class _Search:
             return SearchResult(replace(fix, is_rollback=bool(rollback)), tries=len(self.attempts))
         results = [each.result for each in self.attempts if each.edits]
         if not (unaided or results or self.gave_up):
-            reason = tr("No fix found: there is no change to revert, and no edit is clearly right.")
+            reason = tr("No fix found: no change can be reverted, and no edit is clearly right.")
             return SearchResult(None, reason, tries=len(self.attempts))
         results = results or [Result(Outcome.CONTINUES)]
         best = unaided or min(results, key=lambda each: (each.outcome == Outcome.REFUSED, len(each.problems)))
