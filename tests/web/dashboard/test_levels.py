@@ -78,9 +78,10 @@ def test_two_clicks_kill_a_member_or_a_node_at_every_level(machine: Machine, pag
             for button in (thing, kill):
                 expect(button).to_be_in_viewport(ratio=0.99)
                 button.click()
-            expect(thing).to_have_accessible_name(re.compile("stopped"))
+            status = re.compile("powered off" if target.startswith("node/") else "stopped")
+            expect(thing).to_have_accessible_name(status)
             cluster.fault("restart", target)
-            expect(thing).not_to_have_accessible_name(re.compile("stopped"))
+            expect(thing).not_to_have_accessible_name(status)
 
     choose(page, "Overview")
     page.locator("#first-command").get_by_role("button", name="kubectl run web").click()
