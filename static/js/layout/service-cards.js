@@ -12,6 +12,8 @@ import { namespaceOf } from '../model/subjects.js';
 import { CLIENTS } from '../model/traffic-summary.js';
 import { isSystemObject } from './pod-groups.js';
 
+const ICONS_MAX = 4; // with more Services, their icons would take a row from the Pods
+
 /**
  * Counts the endpoints of each Service. The `dead` ones are listed as ready although their machine is off.
  *
@@ -110,6 +112,7 @@ export function serviceCards(state, view) {
   const others = [...services.keys()].sort((a, b) => Number(isSystemService(a)) - Number(isSystemService(b)));
   const keys = [...new Set([...inCallOrder(calls), ...others])].filter((key) => services.has(key));
   const flow = flowOf(state, keys, view);
+  const hasIcons = keys.filter((key) => !isSystemService(key)).length <= ICONS_MAX;
   return keys.map((key) => {
     const figures = traffic?.services.get(key);
     const callers = calls
@@ -130,7 +133,7 @@ export function serviceCards(state, view) {
       ...(figures && figuresText(figures)),
       trafficTone: ['bad', 'wait'].find((tone) => callers.some((caller) => caller.tone === tone)),
       callers,
-      icon: { workload: counts.workload },
+      ...((key === flow?.key || hasIcons) && { icon: { workload: counts.workload } }),
       ...(key === flow?.key && { flow, warning }),
     };
   });
