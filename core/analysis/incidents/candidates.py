@@ -177,6 +177,8 @@ def _touches(change: Change, source: Fields, has_worked: bool) -> bool:
         return bool(_harmful_fields(change, source))
     if change.action == Action.DELETE:
         return source.direction <= 0
+    if change.replaced and change.as_update.fields and "clusterIP" in source.pattern:
+        return True  # a recreated Service gets a new address, which its diff leaves out
     return source.is_obstacle or (source.is_faulty and not has_worked)
 
 
