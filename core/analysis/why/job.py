@@ -80,19 +80,7 @@ def ttl_deletion(view: View, job: Subject) -> Iterator[Next]:
 
 def active_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
     """Explain a Job whose Pods are running, pending or in back-off."""
-    steps, clauses = list[Next](), list[Clause]()
-    if job_pods.failed:
-        limit = job.obj["spec"].get("backoffLimit", 6)
-        text = trn(
-            "{count} of its Pods has failed; the Job fails when that number exceeds its backoffLimit of {limit}",
-            "{count} of its Pods have failed; the Job fails when that number exceeds its backoffLimit of {limit}",
-            job_pods.failed,
-            limit=limit,
-        )
-        clauses.append(fails(text, job.address, "status.failed"))
-    if (left := deadline_in(job.obj, job.obj.get("status") or {}, view.now)) is not None:
-        text = tr("the Job reaches activeDeadlineSeconds, and its Pods are terminated")
-        steps.append(Next(text, max(0.0, left), CONTROLLER))
+    steps, clauses = list(deadline(view, job)), list(failures(job, job_pods))
     if not job_pods.active and (message := rejected_creation(view, job.obj)):
         rejected, service = rejection(view, job, message, "status")
         return answer(NOT_FINISHED, *clauses, *rejected, then=steps, because=service)
@@ -103,11 +91,33 @@ def active_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
             waits(tr("The Job controller is creating its next Pod"), CONTROLLER, trc("a proof", "its recent activity"))
         ]
         failed = [pod for pod in job_pods.pods if job_pods.has_failed(pod)]
-        because = address_of("pods", key_of(failed[-1])) if failed else ""
-        return answer(NOT_FINISHED, *clauses, then=steps, because=because)
+        return answer(
+            NOT_FINISHED, *clauses, then=steps, because=address_of("pods", key_of(failed[-1])) if failed else ""
+        )
     waiting = next((pod for pod in job_pods.active if not is_ready(pod)), None)
     if waiting is not None:
         return answer(NOT_FINISHED, *clauses, then=steps, because=address_of("pods", key_of(waiting)))
+    pod = job_pods.active[0]
     text = trn("{count} of its Pods is still running", "{count} of its Pods are still running", len(job_pods.active))
-    clauses.append(waits(text, address_of("pods", key_of(job_pods.active[0])), "status.phase"))
+    clauses.append(waits(text, address_of("pods", key_of(pod)), "status.phase"))
     return answer(NOT_FINISHED, *clauses, then=steps)
+
+
+def failures(job: Subject, job_pods: JobPods) -> Iterator[Clause]:
+    """Yield how much of the backoffLimit is used."""
+    if job_pods.failed:
+        limit = job.obj["spec"].get("backoffLimit", 6)
+        text = trn(
+            "{count} of its Pods has failed; the Job fails when that number exceeds its backoffLimit of {limit}",
+            "{count} of its Pods have failed; the Job fails when that number exceeds its backoffLimit of {limit}",
+            job_pods.failed,
+            limit=limit,
+        )
+        yield fails(text, job.address, "status.failed")
+
+
+def deadline(view: View, job: Subject) -> Iterator[Next]:
+    """Yield the Job's deadline."""
+    left = deadline_in(job.obj, job.obj.get("status") or {}, view.now)
+    if left is not None:
+        yield Next(tr("the Job reaches activeDeadlineSeconds, and its Pods are terminated"), max(0.0, left), CONTROLLER)
