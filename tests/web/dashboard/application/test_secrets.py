@@ -150,7 +150,8 @@ def test_an_explanation_names_no_host_from_a_secret():
     lookup = Span(1, "call", 0, 5, outcome="unresolved", request="http://planted-host/")
     example = RequestSampled("default/app", "failed", 0, "", (whole, lookup))
     view = replace(view_of(world), journal=lambda *kinds, **fields: [Mock(event=example, age=0)])
-    (clause,) = failed_lookup(view, Mock(key=Key("default", "app")))
+    service = {"metadata": {"namespace": "default", "name": "app"}, "spec": {"selector": {"app": "app"}}}
+    (clause,) = failed_lookup(view, Mock(key=Key("default", "app"), obj=service))
     assert clause.text.startswith("A call from app to")
     assert leaks(clause) == []
 
