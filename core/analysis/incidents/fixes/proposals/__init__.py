@@ -5,3 +5,7 @@ plausible for a broken reference, and an edit is proposed only if it has no alte
 
 Start with: `table.py`.
 """
+
+from core.analysis.incidents.fixes.proposals.table import propose_edit
+
+__all__ = ["propose_edit"]

@@ -44,8 +44,9 @@ CALL_RULES: dict[str, Callable[[Inputs, FailedCall, Obj], Iterable[Proposal]]] =
 }
 
 
-def propose_edit(view: ClusterView, subjects: Collection[str]) -> Edit | None:
+def propose_edit(view: ClusterView, subjects: Iterable[str]) -> Edit | None:
     """Return the edit for the first broken reference of these subjects that has exactly one plausible edit."""
+    subjects = list(subjects)
     inputs = Inputs(view, None, reads_nodes=True)
     for proposals in _alternatives(inputs, subjects):
         edits = [edit_of(inputs, each) for each in proposals]
