@@ -45,8 +45,8 @@ PAGES = {
 }
 DETAILS = {
     # file → the elements that it is cropped to, and a margin; the README shows these side by side
-    "election.png": ("#picture .member", 2),
-    "broken-reference.png": (".app-card", 6),
+    "election.png": ("#picture :is(.member, .power[data-fault-target^=etcd])", 2),
+    "broken-reference.png": (".app-card", 16),
     "tested-fix.png": (".incident-fix > :is(.diff, p)", 4),
 }
 DETAIL_HEIGHT = 360  # pixels; a table scales pictures of equal height alike
