@@ -89,11 +89,12 @@ def _path(view: ClusterView, service: Subject, pods: list[Obj]) -> Iterator[Inpu
     """A kube-proxy or an EndpointSlice that is out of date sends requests to Pods that are gone."""
     yield Faults(service.address, weight=Weight.USED)
     yield from (Faults(f"pod/{key_of(pod)}", weight=Weight.USED) for pod in pods)
-    edges = filter(is_troubled, incoming(view, str(service.key)))
+    key = str(service.key)
+    edges = filter(is_troubled, incoming(view, key))
     for node in sorted({node_of(pod) for edge in edges for pod in pods_in(view, edge.source)}):
         yield Faults(f"node/{node}", tuple(IMPAIRMENTS), Weight.USED)  # it also affects calls to a healthy Service
     present = {str(key_of(pod)) for pod in pods}
-    is_stale = any(path.service == str(service.key) and path.pod not in present for path in view.recent_traffic.paths)
+    is_stale = any(path.service == key and path.pod not in present for path in view.recent_traffic.paths)
     if any(part.kind == "kube-proxy" and not part.runs for part in view.parts.values()) and is_stale:
         yield from KUBE_PROXY
     for part in view.parts.values() if is_stale else ():

@@ -15,10 +15,10 @@ from core.lib.impairments import Links
 from core.lib.impairments.links import combined
 from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.masking import MASK
-from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready, node_of
 from core.lib.kube.rates import parse_rate, rate_at
-from core.lib.kube.services import selects
+from core.lib.kube.services import selects, selects_labels
 from core.lib.language import tr, trc
 from core.models import LOAD
 
@@ -26,7 +26,7 @@ from core.models import LOAD
 def pods_of(view: View, service: Obj) -> list[Obj]:
     """Return the Pods that a Service selects, ready or not."""
     pods = view.objects.all("pods", key_of(service).namespace)
-    return [pod for pod in pods if selects(service, pod) and not is_finished(pod)]
+    return [pod for pod in pods if selects_labels(service, labels_of(pod)) and not is_finished(pod)]
 
 
 def programs_of(view: View, service: Obj) -> list[Field]:
