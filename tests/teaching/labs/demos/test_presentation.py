@@ -104,7 +104,7 @@ def test_stack_states_only_what_all_its_pods_share() -> None:
         f"kubectl apply -f -\n| {manifest}\n> focus node/worker-1", "focus pod/default/web-*#nodeName+image"
     )
     assert "nodeAffinity: varies by Pod" in str(linked)
-    assert "nodeName: worker-1,worker-2" in str(named)
+    assert all(f"nodeName: {node}" in str(named) for node in ("worker-1", "worker-2"))
     assert "image: nginx" in str(named)
 
 
