@@ -5,6 +5,7 @@ import pytest
 from core.teaching.labs.course.topics import topics
 from core.teaching.labs.loading import registry
 from core.teaching.labs.runs.progress import Progress
+from core.teaching.labs.runs.result import Status
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -42,3 +43,11 @@ def test_the_course_counts_only_what_is_there():
 
 def test_an_exam_without_tasks_is_refused(client):
     assert client.post("/exams/cka/").status_code == 400
+
+
+@pytest.mark.parametrize(("reason", "is_complete"), [("", False), ("it requires openssl", True)])
+def test_a_topic_does_not_wait_for_an_exercise_that_cannot_start(settings, reason, is_complete):
+    settings.NEEDS_INSTALLATION["exercises"]["apps-jobs"] = reason
+    labs = [("lab", name) for name in CHOSEN]
+    assert Progress(exam_results=[("basics-namespaces", Status.PASSED)]).tally(labs).is_complete is is_complete
+    assert not Progress().tally(labs[:1]).is_complete

@@ -169,8 +169,8 @@ class Tally:
 
     @property
     def is_complete(self) -> bool:
-        """Whether it has items, and every one is passed."""
-        return self.passed == self.total > 0
+        """Whether an item is passed, and so is every other one that can start here."""
+        return self.passed > 0 and self.first_open() is None
 
     def find(self, key: str) -> Item | None:
         """Return the item with this key, or None."""
