@@ -71,7 +71,7 @@ def test_the_download_has_only_the_chosen_solutions(download):
 def test_each_file_fits_a_static_host_and_each_library_has_its_license(play_folder):
     assert max(path.stat().st_size for path in play_folder.rglob("*")) <= 25 << 20
     text = (play_folder / "licenses.txt").read_text().lower()
-    assert [name for name in LIBRARIES if f"\n{name.lower().replace('-', '_')}" not in text] == []
+    assert [name for name in [*LIBRARIES, "zstddec"] if f"\n{name.lower().replace('-', '_')}" not in text] == []
 
 
 @pytest.mark.system

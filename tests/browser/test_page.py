@@ -1,6 +1,5 @@
 """The outer page. Each start of Python takes seconds, so a test follows one visitor through related cases."""
 
-import gzip
 import json
 import re
 from base64 import urlsafe_b64encode
@@ -142,13 +141,14 @@ def test_a_new_build_keeps_the_work_even_if_its_download_breaks(tab, host):
     start_with_note(tab)
     manifest = json.loads((host.folder / "manifest.json").read_bytes())
     part = manifest["files"][0]["name"]
-    host.replaced = {"manifest.json": json.dumps(manifest | {"build": "next"}).encode(), part: gzip.compress(b"other")}
+    truncated = (host.folder / part).read_bytes()[:-1000]
+    host.replaced = {"manifest.json": json.dumps(manifest | {"build": "next"}).encode(), part: truncated}
     host.replaced["socket.js"] = (host.folder / "socket.js").read_bytes() + b"window.isNew = true;"
     tab.page.reload()
     tab.expect_message(f"{part}: wrong checksum")
 
     del host.replaced[part]
-    host.labels_gzip = True
+    host.compresses = True
     tab.press("Try again")
     tab.expect_note()
     assert tab.page.frames[1].evaluate("window.isNew")

@@ -4,9 +4,8 @@ import { showProgress } from './messages.js';
 import { tr } from './static/js/language.js';
 import { SITE } from './storage.js';
 
-/** @typedef {{ name: string, bytes: number, sha256: string, url?: string, type?: string }} Part */
+/** @typedef {{ name: string, size: number, sha256: string, url?: string, type?: string }} Part */
 /** @typedef {{ memory: Blob, files: Blob }} Program */
-const GZIP_MAGIC = 0x1f8b;
 
 /** @param {string} name */
 async function get(name) {
@@ -15,7 +14,7 @@ async function get(name) {
   return response;
 }
 
-/** @type {(part: Part, onBytes: (count: number) => void) => Promise<ArrayBuffer>} */
+/** @type {(part: Part, onBytes: (count: number) => void) => Promise<Uint8Array<ArrayBuffer>>} */
 async function fetchPart(part, onBytes) {
   const counter = new TransformStream({
     transform(chunk, output) {
@@ -23,11 +22,10 @@ async function fetchPart(part, onBytes) {
       output.enqueue(chunk);
     },
   });
-  let data = await new Response((await get(part.name)).body?.pipeThrough(counter)).arrayBuffer();
-  // If the host has labeled the part with Content-Encoding, the browser has already inflated it.
-  if (new DataView(data).getUint16(0) === GZIP_MAGIC) {
-    data = await new Response(new Response(data).body?.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
-  }
+  const decoder = new (await import(`${SITE}zstddec.js`)).ZSTDDecoder(); // browsers have only gzip in common
+  await decoder.init();
+  const compressed = await new Response((await get(part.name)).body?.pipeThrough(counter)).arrayBuffer();
+  const data = decoder.decode(new Uint8Array(compressed), part.size);
   const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', data));
   const sha256 = Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('');
   if (sha256 !== part.sha256) throw new Error(`${part.name}: wrong checksum`);

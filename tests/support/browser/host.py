@@ -1,5 +1,6 @@
 """A static host on loopback that serves the folder play/ below any prefix."""
 
+import gzip
 import mimetypes
 import threading
 import zlib
@@ -17,7 +18,7 @@ class Host(ThreadingHTTPServer):
         self.folder = folder
         self.url = f"http://127.0.0.1:{self.server_port}/my%20course/play/"
         self.replaced: dict[str, bytes] = {}
-        self.labels_gzip = False
+        self.compresses = False
         self.sent: list[tuple[str, int]] = []  # the name and the size of each body
         self.missing: list[str] = []
 
@@ -48,9 +49,10 @@ class Handler(BaseHTTPRequestHandler):
         self.send_response(200)
         self.send_header("ETag", tag)
         self.send_header("Content-Type", mimetypes.guess_type(name)[0] or "application/octet-stream")
-        self.send_header("Content-Length", str(len(body)))
-        if self.server.labels_gzip and body.startswith(b"\x1f\x8b"):
+        if self.server.compresses:
+            body = gzip.compress(body, compresslevel=0)
             self.send_header("Content-Encoding", "gzip")
+        self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
 

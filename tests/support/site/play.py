@@ -1,6 +1,5 @@
 """Builds `play/` for tests and benchmarks, and starts its snapshot in Node.js."""
 
-import gzip
 import json
 import os
 import subprocess
@@ -12,6 +11,7 @@ from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
 import pytest
+import zstandard
 
 from tests.support.machine import ROOT
 from tests.support.tools.table import system_path
@@ -39,7 +39,7 @@ def play_folder(tmp_path_factory) -> Path:
 
 def inflate(play: Path, kind: str) -> bytes:
     parts = json.loads((play / "manifest.json").read_bytes())[kind]
-    return b"".join(gzip.decompress((play / part["name"]).read_bytes()) for part in parts)
+    return b"".join(zstandard.decompress((play / part["name"]).read_bytes()) for part in parts)
 
 
 @contextmanager

@@ -1,7 +1,6 @@
 """Assembles `play/`: the page, Pyodide, the snapshot, the program's files and the manifest."""
 
 import fcntl
-import gzip
 import json
 from argparse import Namespace
 from collections.abc import Sequence
@@ -10,10 +9,12 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+import zstandard
+
 from core.lib.releases import CURRENT_RELEASE
 from tools.site.play.files import CACHE, Files, digest, read_files, write_files
 from tools.site.play.lessons import lesson_files, select_lessons
-from tools.site.play.node import WEB, runtime_files
+from tools.site.play.node import INSTALLATION, WEB, runtime_files
 from tools.site.play.program import licenses, program_files
 from tools.site.play.proving import prove_lessons
 from tools.site.play.snapshot import snapshot_files
@@ -46,6 +47,7 @@ def play_files(options: Namespace, demos: Sequence[str]) -> Files:
         print(f"Offering {passed} of {len(reasons)} {group} ({passed / len(reasons):.0%})")
     files = runtime | read_files(WEB, "**/*") | {name: program[name] for name in program if name.startswith("static/")}
     files |= {"offered.json": json.dumps(offered, indent=2).encode(), "licenses.txt": licenses()}
+    files["zstddec.js"] = (INSTALLATION / "node_modules/zstddec/dist/zstddec.mjs").read_bytes()
     snapshot["files"] = _append(snapshot["files"], "offered.json", files["offered.json"])
     return {f"play/{name}": content for name, content in _with_manifest(files, snapshot).items()}
 
@@ -75,5 +77,5 @@ def _with_manifest(assets: Files, snapshot: Files) -> Files:
 def _add_part(files: Files, kind: str, content: bytes) -> dict[str, object]:
     checksum = sha256(content).hexdigest()
     name = f"{kind}-{checksum[:16]}.bin"
-    files[name] = gzip.compress(content, compresslevel=7, mtime=0)
-    return {"name": name, "bytes": len(files[name]), "sha256": checksum}
+    files[name] = zstandard.compress(content, level=12)  # level 18 saves another 9 %, but takes five times as long
+    return {"name": name, "size": len(content), "sha256": checksum}

@@ -9,7 +9,7 @@ from core.lib.instance.paths import ROOT
 from core.lib.kube.definitions import VERSION
 from core.lib.language import LANGUAGES
 from tools.site.play.files import Files, read_files
-from tools.site.play.node import HERE
+from tools.site.play.node import HERE, INSTALLATION
 
 TABLE = tomllib.loads((HERE / "program.toml").read_text())
 OWN, LIBRARIES = TABLE["own"], TABLE["libraries"]
@@ -31,4 +31,5 @@ def licenses() -> bytes:
     paths = (path for name in LIBRARIES for path in distribution(name).files or ())
     texts = (f"{path}\n\n".encode() + path.read_binary() for path in paths if LICENSE.search(str(path)))
     pyaes = Path(str(distribution("pyaes").locate_file("pyaes/__init__.py"))).read_bytes()  # starts with its license
-    return b"\n\n".join([(HERE / "notices.txt").read_bytes(), *texts, b"pyaes", pyaes.partition(b"\n\n")[0]])
+    zstd = b"zstddec\n\n" + (INSTALLATION / "node_modules/zstddec/LICENSE").read_bytes()
+    return b"\n\n".join([(HERE / "notices.txt").read_bytes(), *texts, b"pyaes", pyaes.partition(b"\n\n")[0], zstd])
