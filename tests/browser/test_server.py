@@ -110,6 +110,15 @@ def test_what_is_not_offered_says_so_and_does_not_start(open_tab):
         assert tab.post("/link/exercise", kind=kind, name=name) == "/"
         assert NEEDS in tab.get("/")
     assert b"need an installation" in tab.get("/exams/cka/")
+    assert b"data-copy hidden" in tab.get(tab.post("/", start="blank")), "only this browser has the cluster"
+
+
+@pytest.mark.django_db
+def test_no_step_leads_to_a_lab_that_is_not_offered(client, settings):
+    settings.NEEDS_INSTALLATION = offered_without("admin-rbac")
+    page = client.get("/learn/steps/admin-rbac/role/").content
+    assert NEEDS in page
+    assert b"Try it in the lab" not in page
 
 
 @pytest.mark.django_db
