@@ -12,5 +12,5 @@ test('the clock stops where the server waits for a worker', () => {
 test('the notice tells a slow clock from a stopped one, and is empty otherwise', () => {
   assert.equal(slowClockNotice({ speed: 60, actual: null }), '');
   assert.match(slowClockNotice({ speed: 60, actual: 12 }), /runs at 12× instead of 60×/);
-  assert.match(slowClockNotice({ speed: 60, actual: 0 }), /waiting for the server/);
+  assert.match(slowClockNotice({ speed: 60, actual: 0 }), /waiting for the simulator/);
 });
