@@ -33,7 +33,7 @@ RESERVED_CLUSTERS = 1000  # caches in the snapshot know the IDs of the warm-up's
 SIZE_MAX = 128 << 20  # bytes of the database
 CHECK_SECONDS, IDLE_SECONDS = 0.5, 30.0
 ACTIVE_SECONDS = 3.0  # after an action, because its effects are stored a little later
-TIME_SHARE = 0.05  # of the thread, at most
+TIME_SHARE = 0.05  # of the thread, apart from the one save that follows each action
 NEWER = "Your saved work is from a newer version of this site. Reload the page to get that version."
 
 
@@ -125,8 +125,9 @@ class Saver:
         self._is_requested = False
 
     def note_action(self, **signal: Any) -> None:
-        """Save the changes of the next seconds promptly."""
+        """Save the changes of the next seconds promptly. Until then, the page asks before it closes."""
         self._active_until = loop.time() + ACTIVE_SECONDS
+        host.post({"kind": "action"}, b"")
 
     def request(self) -> None:
         """Save as soon as no transaction is open, even if nothing has changed."""
@@ -139,13 +140,14 @@ class Saver:
             return
         now, state = loop.time(), (_database().total_changes, dict(cookies))
         pause = self._duration / TIME_SHARE + (0 if self._saved_at < self._active_until else IDLE_SECONDS)
-        if self._is_requested or (state != self._state and now >= self._saved_at + pause):
-            _post_save()
+        has_action_ended = self._saved_at < self._active_until <= now
+        if self._is_requested or has_action_ended or (state != self._state and now >= self._saved_at + pause):
+            _post_save(has_all_actions=self._active_until <= now)
             self._state, self._is_requested = state, False
             self._saved_at, self._duration = now, loop.time() - now
 
 
-def _post_save() -> None:
+def _post_save(*, has_all_actions: bool) -> None:
     names = ("page_count", "freelist_count", "page_size")
     pages, free, page_size = (_database().execute(f"PRAGMA {name}").fetchone()[0] for name in names)
     if (pages - free) * page_size > SIZE_MAX:
@@ -154,4 +156,4 @@ def _post_save() -> None:
     if free > pages / 4:
         with suppress(sqlite3.OperationalError):  # a waiting call has a cursor open; the next save tries again
             _database().execute("VACUUM")
-    host.post({"kind": "save"}, pack(_database().serialize()))
+    host.post({"kind": "save", "has_all_actions": has_all_actions}, pack(_database().serialize()))

@@ -124,5 +124,5 @@ def _pass_to_socket(head: Head, body: bytes) -> None:
         _start(asgi.run_socket(head))
     if inbox := inboxes.get(head["id"]):
         inbox.put_nowait(head if head.get("text") is not None else head | {"bytes": body})
-        if head.get("text") != "here":  # the heartbeat of a feed
+        if head["type"] == "websocket.receive" and head.get("text") not in ("here", "hidden"):  # a feed's heartbeats
             saver.note_action()

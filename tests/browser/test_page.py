@@ -137,6 +137,16 @@ def test_one_tab_of_each_site_owns_the_work(tab, host):
     tab.expect_note()
 
 
+def test_a_reload_asks_first_only_while_an_action_is_not_saved(tab):
+    asks = "() => !dispatchEvent(new Event('beforeunload', { cancelable: true }))"
+    start_with_note(tab)
+    tab.page.wait_for_function(f"() => !({asks})()")
+    tab.page.evaluate(FILL_STORAGE)
+    tab.run("rm note")
+    tab.expect_message("Your work is not being saved")
+    assert tab.page.evaluate(asks)
+
+
 def test_a_new_build_keeps_the_work_even_if_its_download_breaks(tab, host):
     start_with_note(tab)
     manifest = json.loads((host.folder / "manifest.json").read_bytes())

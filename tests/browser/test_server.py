@@ -155,6 +155,15 @@ def test_a_reload_keeps_the_work_and_the_time(open_tab):
     reloaded.type("basics-pods", "echo $(cat order; kubectl get pod tea -o name)", "green pod/tea")
 
 
+def test_an_action_is_announced_and_then_saved_even_if_saving_is_slow(open_tab):
+    tab = open_tab()
+    tab.expect(kind="save")
+    tab.evaluate("setattr(saves, 'TIME_SHARE', 1e-9)")
+    tab.post("/link/manifests", text=POD)
+    assert tab.expect(kind="action")
+    assert b"nginx:1.27" in tab.expect(kind="save", has_all_actions=True)[1]
+
+
 def test_a_save_waits_for_the_end_of_a_transaction_and_has_a_limit(open_tab):
     tab = open_tab()
     empty = len(tab.expect(kind="save")[1])

@@ -86,6 +86,7 @@ async function start() {
 }
 
 onhashchange = () => (server && frame.isConnected ? readLink().then(openLink) : reload());
+addEventListener('beforeunload', (event) => frame.isConnected && server?.lastAction && event.preventDefault());
 addEventListener('pagehide', () => server?.stop());
 addEventListener('pageshow', (event) => event.persisted && reload());
 start().catch((error) => {

@@ -17,6 +17,7 @@ export class Server {
   clients = /** @type {Map<string, BroadcastChannel>} */ (new Map());
   unread = /** @type {(Message & { number: number })[]} */ ([]);
   sent = 0;
+  lastAction = /** @type {object | undefined} */ (undefined); // until a save has it
   pollId = '';
   silentSeconds = -Infinity; // until the worker has downloaded Pyodide
   onSaved = () => {};
@@ -95,7 +96,8 @@ export class Server {
   receive({ head, body, seen }) {
     this.acknowledge(seen);
     if (head.kind === 'failed') this.onFailure(head.type, head.detail);
-    else if (head.kind === 'save') this.store(body);
+    else if (head.kind === 'action') this.lastAction = head;
+    else if (head.kind === 'save') this.store({ head, body });
     else if (head.kind === 'save-refused') notify(TOO_LARGE);
     else if (head.kind === 'job') this.startJob({ head, body });
     else if (head.kind === 'job-end') {
@@ -113,11 +115,12 @@ export class Server {
     this.jobWorker.postMessage({ head: { kind: 'run' }, body });
   }
 
-  /** @param {Uint8Array} [save] */
-  async store(save) {
-    const { onSaved } = this;
+  /** @param {Message} save */
+  async store({ head, body }) {
+    const { onSaved, lastAction } = this;
     try {
-      await writeSave(save);
+      await writeSave(body);
+      if (head.has_all_actions && lastAction === this.lastAction) this.lastAction = undefined;
       [FULL, TOO_LARGE].forEach(withdraw);
     } catch {
       notify(FULL);
