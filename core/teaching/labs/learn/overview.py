@@ -94,7 +94,7 @@ class Overview:
 
     @property
     def completed(self) -> int:
-        """The number of topics whose core is passed."""
+        """The number of topics whose core is complete."""
         return sum(each.core.is_complete for each in self.topics)
 
     @cached_property
