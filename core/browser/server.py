@@ -6,6 +6,7 @@ A message has a head, which is a JSON object with a `kind`, and a body of bytes.
 import asyncio
 import json
 import os
+import re
 import sys
 from collections.abc import Callable, Coroutine
 from typing import Any
@@ -41,6 +42,8 @@ from core.models import LabRun
 from core.simulator.jobs.execution import prepare_for_copies
 
 FORM_HEADERS = {"content-type": "application/x-www-form-urlencoded", "x-csrftoken": ""}
+TERMINAL_INPUT = re.compile(r'\{"t": ?"(?!shown|transfers|complete)')  # these three change nothing
+COMMAND_END = '{"t":"mode","mode":"command"'
 
 saver = saves.Saver()
 _tasks: set[asyncio.Task[Any]] = set()  # the loop keeps only weak references
@@ -57,6 +60,8 @@ def serve(root: str, saved: Any, wait: Callable[[float], object], post: Callable
             ClusterAuthority(settings.DATA_DIR, 0, loop.time)  # otherwise the job worker would create a CA of its own
             body = saves.pack(body)
         post(json.dumps(head), to_js(body))
+        if head.get("text", "").startswith(COMMAND_END):
+            saver.note_action()
 
     saves.restore(_to_bytes(saved) if hasattr(saved, "__len__") else None)  # JavaScript has both null and undefined
     if OFFERED.exists():
@@ -124,5 +129,5 @@ def _pass_to_socket(head: Head, body: bytes) -> None:
         _start(asgi.run_socket(head))
     if inbox := inboxes.get(head["id"]):
         inbox.put_nowait(head if head.get("text") is not None else head | {"bytes": body})
-        if head["type"] == "websocket.receive" and head.get("text") not in ("here", "hidden"):  # a feed's heartbeats
+        if TERMINAL_INPUT.match(head.get("text") or ""):
             saver.note_action()

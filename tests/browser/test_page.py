@@ -141,6 +141,10 @@ def test_a_reload_asks_first_only_while_an_action_is_not_saved(tab):
     asks = "() => !dispatchEvent(new Event('beforeunload', { cancelable: true }))"
     start_with_note(tab)
     tab.page.wait_for_function(f"() => !({asks})()")
+    for _ in range(2):
+        tab.page.wait_for_event("response", lambda response: "/lab/step" in response.url)
+        tab.page.wait_for_timeout(500)
+        assert not tab.page.evaluate(asks), "the page's polling is no action"
     tab.page.evaluate(FILL_STORAGE)
     tab.run("rm note")
     tab.expect_message("Your work is not being saved")

@@ -164,6 +164,22 @@ def test_an_action_is_announced_and_then_saved_even_if_saving_is_slow(open_tab):
     assert b"nginx:1.27" in tab.expect(kind="save", has_all_actions=True)[1]
 
 
+def test_a_command_is_an_action_but_the_pages_own_messages_are_not(open_tab):
+    tab = open_tab()
+    tab.post("/link/exercise", name="basics-pods")
+    feed = tab.connect("/ws/clusters/basics-pods/?since=0.0")
+    terminal = tab.connect("/ws/clusters/basics-pods/workstation/")
+    tab.read_until(terminal, "prompt")
+    tab.save()
+    for socket, text in [(feed, "here"), (feed, "hidden"), (feed, "step tracked 1"), (terminal, '{"t":"shown"}')]:
+        tab.send(kind="ws", id=socket, type="websocket.receive", text=text)
+    tab.evaluate("0")
+    assert tab.expect(0, kind="action") is None
+    tab.send(kind="ws", id=terminal, type="websocket.receive", text='{"t":"line","text":"sleep 1"}')
+    assert tab.expect(kind="action")
+    assert tab.expect(kind="action"), "the command can change something until it ends"
+
+
 def test_a_save_waits_for_the_end_of_a_transaction_and_has_a_limit(open_tab):
     tab = open_tab()
     empty = len(tab.expect(kind="save")[1])

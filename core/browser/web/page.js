@@ -86,7 +86,9 @@ async function start() {
 }
 
 onhashchange = () => (server && frame.isConnected ? readLink().then(openLink) : reload());
-addEventListener('beforeunload', (event) => frame.isConnected && server?.lastAction && event.preventDefault());
+addEventListener('beforeunload', (event) => {
+  if (frame.isConnected && (server?.lastAction || server?.unansweredPosts.size)) event.preventDefault();
+});
 addEventListener('pagehide', () => server?.stop());
 addEventListener('pageshow', (event) => event.persisted && reload());
 start().catch((error) => {

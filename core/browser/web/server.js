@@ -18,6 +18,7 @@ export class Server {
   unread = /** @type {(Message & { number: number })[]} */ ([]);
   sent = 0;
   lastAction = /** @type {object | undefined} */ (undefined); // until a save has it
+  unansweredPosts = new Set();
   pollId = '';
   silentSeconds = -Infinity; // until the worker has downloaded Pyodide
   onSaved = () => {};
@@ -58,6 +59,7 @@ export class Server {
   /** @param {Message} message From sw.js or socket.js, which listen on a channel that is named after the ID. */
   accept({ head, body }) {
     if (!this.clients.has(head.id)) this.clients.set(head.id, new BroadcastChannel(head.id));
+    if (head.method === 'POST') this.unansweredPosts.add(head.id);
     if (head.kind === 'poll') {
       this.acknowledge(head.seen);
       this.pollId = head.id;
@@ -83,6 +85,7 @@ export class Server {
     if (kind === 'ws' && type !== 'websocket.close') return;
     this.clients.get(id)?.close();
     this.clients.delete(id);
+    this.unansweredPosts.delete(id);
   }
 
   /** @param {number} seen The number of the last message that the worker has read. */
