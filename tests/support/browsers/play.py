@@ -9,6 +9,7 @@ from tests.support.teaching.labs.hands import IS_PROMPT
 
 SOLUTION = ROOT / "core/teaching/catalog/labs/basics-pods/solution.txt"
 SHOW_TERMINAL = """document.querySelector('#pane-bar [data-pane-open="terminal"][aria-pressed="false"]')?.click()"""
+SHOW_QUESTION = "document.querySelector('.question').scrollIntoView({block: 'center'})"
 
 
 def enter_frame(visit: Visit) -> None:
@@ -34,6 +35,8 @@ def run(visit: Visit, command: str) -> None:
 
 
 def answer(visit: Visit, value: str) -> None:
+    visit.expect(".question")
+    visit.driver.execute_script(SHOW_QUESTION)  # WebKit's driver does not scroll to an element behind the lab's footer
     if value.isdigit():
         visit.click(".question .number input")
         visit.type(value)
