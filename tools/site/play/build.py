@@ -77,5 +77,5 @@ def _with_manifest(assets: Files, snapshot: Files) -> Files:
 def _add_part(files: Files, kind: str, content: bytes) -> dict[str, object]:
     checksum = sha256(content).hexdigest()
     name = f"{kind}-{checksum[:16]}.bin"
-    files[name] = zstandard.compress(content, level=12)  # level 18 saves another 9 %, but takes five times as long
+    files[name] = zstandard.compress(content, level=14)  # level 18 saves another 8 %, but takes three times as long
     return {"name": name, "size": len(content), "sha256": checksum}
