@@ -236,6 +236,8 @@ def _value(lines: _Lines, name: str, take: Taken, value: Any) -> Any:
 
 def _default(field: "Field[Any, Any]") -> Any:
     """As the database holds it; None where there is none, for what is always told."""
+    if isinstance(field, JSONField) and field.get_default() is not None:
+        return _stored_json(field.get_default())  # for PostgreSQL, Django returns an adapter instead of text
     return field.get_db_prep_save(field.get_default(), connection)
 
 
