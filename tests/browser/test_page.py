@@ -30,6 +30,7 @@ MANUAL_WATCHDOG = """if (window === top) {
 WATCH_SOCKETS = """(site) => {
   new BroadcastChannel(site).onmessage = ({ data }) => (window.hasClosed ||= data.head.type === 'websocket.disconnect');
 }"""
+ASKS = "() => !dispatchEvent(new Event('beforeunload', { cancelable: true }))"
 FILL_STORAGE = """() => {
   const { put } = IDBObjectStore.prototype;
   IDBObjectStore.prototype.put = function (value, key) {
@@ -138,17 +139,25 @@ def test_one_tab_of_each_site_owns_the_work(tab, host):
 
 
 def test_a_reload_asks_first_only_while_an_action_is_not_saved(tab):
-    asks = "() => !dispatchEvent(new Event('beforeunload', { cancelable: true }))"
     start_with_note(tab)
-    tab.page.wait_for_function(f"() => !({asks})()")
+    tab.page.wait_for_function(f"() => !({ASKS})()")
     for _ in range(2):
         tab.page.wait_for_event("response", lambda response: "/lab/step" in response.url)
         tab.page.wait_for_timeout(500)
-        assert not tab.page.evaluate(asks), "the page's polling is no action"
+        assert not tab.page.evaluate(ASKS), "the page's polling is no action"
     tab.page.evaluate(FILL_STORAGE)
     tab.run("rm note")
     tab.expect_message("Your work is not being saved")
-    assert tab.page.evaluate(asks)
+    assert tab.page.evaluate(ASKS)
+
+
+def test_a_reload_asks_first_while_a_command_waits_for_the_worker(tab):
+    start_with_note(tab)
+    tab.page.wait_for_function(f"() => !({ASKS})()")
+    tab.page.evaluate("() => { Worker.prototype.postMessage = (message) => (window.withheld += message.head.text); }")
+    tab.page.keyboard.type("rm note\n")
+    tab.page.wait_for_function("window.withheld?.includes('rm note')")
+    assert tab.page.evaluate(ASKS)
 
 
 def test_a_new_build_keeps_the_work_even_if_its_download_breaks(tab, host):

@@ -87,7 +87,8 @@ async function start() {
 
 onhashchange = () => (server && frame.isConnected ? readLink().then(openLink) : reload());
 addEventListener('beforeunload', (event) => {
-  if (frame.isConnected && (server?.lastAction || server?.unansweredPosts.size)) event.preventDefault();
+  const isQueued = server?.unread.some(({ head }) => head.text?.startsWith('{"t":"line"')); // a typed command
+  if (frame.isConnected && (isQueued || server?.lastAction || server?.unansweredPosts.size)) event.preventDefault();
 });
 addEventListener('pagehide', () => server?.stop());
 addEventListener('pageshow', (event) => event.persisted && reload());
