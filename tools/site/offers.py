@@ -6,7 +6,9 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from core.teaching.labs.demos.script_registry import load_script
 from core.teaching.labs.loading.curriculum import HEADINGS, PARTS
+from core.teaching.labs.loading.demo_files import scripts_in
 from core.teaching.labs.loading.loader import lab_name, read_lab
 from core.teaching.labs.loading.registry import folders, list_exercises, outage_names
 from tools.site.folder import BuildError
@@ -27,10 +29,12 @@ def read_offers(play: Mapping[str, bytes], own: Path | None = None) -> dict[str,
     paths = {lab_name(path): path for path in [*folders(), *(list_exercises(own, "") if own else [])]}
     left = {name: (read_lab(paths[name], is_strict=False), reason) for name, reason in reasons.items()}
     groups = [[left.pop(name) for name in names if name in left] for names in (outage_names(), *PARTS.values())]
+    live = [name for name, reason in offered.get("demos", {}).items() if not reason]
     return {
         "outages": groups[0],
         "parts": list(zip(map(HEADINGS.get, PARTS), PICTURES, groups[1:], strict=True)),
         "others": list(left.values()),
-        "live_demos": [name for name, reason in offered.get("demos", {}).items() if not reason],
+        "live_demos": live,
+        "own_demos": [(name, load_script(path)) for name in live if own for path in scripts_in(own, name)],
         "megabytes": round(json.loads(play["play/manifest.json"])["bytes"] / 1e6) if play else 0,
     }

@@ -8,7 +8,7 @@ import pytest
 from django.utils.html import escape
 
 from core.lib.language import speaking
-from core.teaching.labs.demos.script_registry import demo_scripts, offered
+from core.teaching.labs.demos.script_registry import demo_scripts, offered, script_files, script_named
 from core.teaching.labs.loading.registry import folders, lab_named, outage_names
 from core.web.dashboard.manual.files import page_names
 from tests.support.site.links import broken_links
@@ -79,6 +79,13 @@ def test_the_first_page_links_only_what_is_offered(code, name, tmp_path):
     assert "42 MB" in page
     with speaking(code):
         assert f'<a href="#run">{escape(helm.translations.say(helm.title))}</a>' in page
+
+
+def test_the_first_page_links_the_demos_of_a_teacher_that_play(tmp_path):
+    shutil.copy(script_files()["node"], tmp_path / "01 Mine.txt")
+    (tmp_path / "broken.txt").write_text("> cluster --typo")
+    page = first_pages([], read_offers(play_with({}, {"mine": "", "broken": "failed"}), tmp_path))["index.html"]
+    assert re.findall('#demo=(.*?)">(.*?)<', page.decode()) == [("mine", escape(script_named("node").title))]
 
 
 def test_the_check_reports_a_link_to_an_exercise_that_is_not_offered():
