@@ -35,7 +35,7 @@ def open_exercise(request: HttpRequest) -> HttpResponse:
         item = progress_of(request).item(kind, script_named(name).name if kind == DEMO else name)
         return redirect(open_item(item))
     except Http404:
-        return _refuse(request, tr("this site has no such exercise or demo"))
+        return _refuse(request, tr("this site has no exercise or demo named “{name}”", name=name[:80]))
     except (BadCluster, JobFailed) as error:
         return _refuse(request, retold(str(error)))
 

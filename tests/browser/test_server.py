@@ -85,7 +85,7 @@ def test_the_feed_renders_addresses_with_the_prefix(open_tab):
 def test_a_link_resumes_its_exercise_and_a_bad_link_creates_nothing(open_tab):
     tab = open_tab()
     assert tab.post("/link/exercise", name="nothing") == "/"
-    assert b"no such exercise" in tab.get("/")
+    assert "no exercise or demo named “nothing”" in tab.get("/").decode()
     for text in ("", "a: [", POD.replace("tea", "<i>tea")):
         assert tab.post("/link/manifests", text=text) == "/"
         assert b"Cannot open the link" in (page := tab.get("/"))

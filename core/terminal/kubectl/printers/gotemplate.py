@@ -20,7 +20,9 @@ NUMBER = re.compile(r"-?\d{1,18}(\.\d+)?")
 FIELDS = re.compile(r"\.|(\$\w*)?(\.[^\W\d]\w*)*")
 CONSTANTS = {"true": True, "false": False, "nil": None}
 UNSUPPORTED = ("define", "template", "block", "break", "continue", "call", "html", "js", "urlquery", "slice", "=")
-NOT_SUPPORTED = 'the built-in kubectl does not support "{word}" in a template: install kubectl on the server to use it'
+NOT_SUPPORTED = (
+    'the built-in kubectl does not support "{word}" in a template; you need an installation with the real kubectl'
+)
 
 Variables = ChainMap[str, Any]
 

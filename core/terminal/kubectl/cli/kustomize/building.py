@@ -50,7 +50,7 @@ LOCAL_CONFIG = "config.kubernetes.io/local-config"
 TWICE = "error: may not add resource with an already registered id: {item}"
 WRONG_KIND = "error: expected kind '{wanted}' for path '{path}' but got '{kind}'"
 NOT_BUILT_IN = marked(
-    "the built-in kubectl does not support the field {field}; install kubectl on the server to use it"
+    "the built-in kubectl does not support the field {field}; you need an installation with the real kubectl"
 )
 TOO_SLOW = marked("the kustomization takes too long to build")
 

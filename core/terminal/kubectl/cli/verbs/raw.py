@@ -23,7 +23,7 @@ NO_ARGUMENTS = "error: arguments may not be passed when --raw is specified"
 NO_OUTPUT = "error: --raw and --output are mutually exclusive"
 FAILED = "an error on the server ({body}) has prevented the request from succeeding"
 NO_STREAM = marked(
-    "the built-in kubectl get --raw does not support watches and proxies; to use them, install kubectl on the server's PATH"
+    "the built-in kubectl get --raw does not support watches and proxies; you need an installation with the real kubectl"
 )
 
 

@@ -190,14 +190,14 @@ HELP_ONLY = ("completion", "config", "kustomize")
 """Commands that are implemented outside this table."""
 
 NOT_BUILT_IN = marked(
-    "the built-in kubectl does not support {verb}; choose from: {verbs}. For more commands, install "
-    "kubectl on the server's PATH"
+    "the built-in kubectl does not support {verb}; choose from: {verbs}. For more commands, "
+    "you need an installation with the real kubectl"
 )
 NO_SUCH_FLAG = marked(
-    "the built-in kubectl {verb} does not support --{flag}; to use it, install kubectl on the server's PATH"
+    "the built-in kubectl {verb} does not support --{flag}; you need an installation with the real kubectl"
 )
 NOT_WATCHED = marked(
-    "the built-in kubectl get does not support --watch with --{flag}; to use both, install kubectl on the server's PATH"
+    "the built-in kubectl get does not support --watch with --{flag}; you need an installation with the real kubectl"
 )
 NO_STREAM_FLAG = marked(
     "kubectl {verb} does not support --{flag} in this terminal; use kubectl on your own computer for it"
