@@ -119,7 +119,7 @@ def _start(call: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
 
 async def _answer(head: Head, body: bytes) -> None:
     host.post(*await asgi.respond(head, body))
-    if head.get("method", "GET") != "GET":
+    if head.get("method", "GET") != "GET" and not head["url"].endswith("/do/follow"):  # a demo polls with POST
         saver.note_action()
 
 

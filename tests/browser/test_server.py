@@ -180,6 +180,17 @@ def test_a_command_is_an_action_but_the_pages_own_messages_are_not(open_tab):
     assert tab.expect(kind="action"), "the command can change something until it ends"
 
 
+def test_the_polling_of_a_demo_is_no_action(open_tab):
+    tab = open_tab()
+    page = tab.post("/link/exercise", kind="demo", name="election")
+    while tab.expect(1, kind="action"):
+        pass
+    assert tab.post(f"{page}do/follow", act=0) == 200
+    assert tab.expect(1, kind="action") is None
+    tab.post(f"{page}do/on", act=0)
+    assert tab.expect(kind="action")
+
+
 def test_a_save_waits_for_the_end_of_a_transaction_and_has_a_limit(open_tab):
     tab = open_tab()
     empty = len(tab.expect(kind="save")[1])

@@ -59,7 +59,7 @@ export class Server {
   /** @param {Message} message From sw.js or socket.js, which listen on a channel that is named after the ID. */
   accept({ head, body }) {
     if (!this.clients.has(head.id)) this.clients.set(head.id, new BroadcastChannel(head.id));
-    if (head.method === 'POST') this.unansweredPosts.add(head.id);
+    if (head.method === 'POST' && !head.url.endsWith('/do/follow')) this.unansweredPosts.add(head.id);
     if (head.kind === 'poll') {
       this.acknowledge(head.seen);
       this.pollId = head.id;
