@@ -8,7 +8,7 @@ import pytest
 from django.utils.html import escape
 
 from core.lib.language import speaking
-from core.teaching.labs.demos.script_registry import demo_scripts, offered, script_files, script_named
+from core.teaching.labs.demos.script_registry import demo_scripts, offered, script_files
 from core.teaching.labs.loading.registry import folders, lab_named, outage_names
 from core.web.dashboard.manual.files import page_names
 from tests.support.site.links import broken_links
@@ -81,11 +81,13 @@ def test_the_first_page_links_only_what_is_offered(code, name, tmp_path):
         assert f'<a href="#run">{escape(helm.translations.say(helm.title))}</a>' in page
 
 
-def test_the_first_page_links_the_demos_of_a_teacher_that_play(tmp_path):
+@pytest.mark.parametrize(("name", "title"), [("index.html", "Node failure"), ("de/index.html", "Mein Ausfall")])
+def test_the_first_page_links_the_demos_of_a_teacher_that_play(name, title, tmp_path):
     shutil.copy(script_files()["node"], tmp_path / "01 Mine.txt")
+    (tmp_path / "de.po").write_text('msgid "Node failure"\nmsgstr "Mein Ausfall"\n')
     (tmp_path / "broken.txt").write_text("> cluster --typo")
-    page = first_pages([], read_offers(play_with({}, {"mine": "", "broken": "failed"}), tmp_path))["index.html"]
-    assert re.findall('#demo=(.*?)">(.*?)<', page.decode()) == [("mine", escape(script_named("node").title))]
+    page = first_pages([], read_offers(play_with({}, {"mine": "", "broken": "failed"}), tmp_path))[name]
+    assert re.findall('#demo=(.*?)">(.*?)<', page.decode()) == [("mine", title)]
 
 
 def test_the_check_reports_a_link_to_an_exercise_that_is_not_offered():
