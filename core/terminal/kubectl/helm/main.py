@@ -31,7 +31,7 @@ BUILT_IN = {"repo": repo, "search": search, "pull": pull, "dependency": dependen
 """The verbs with which the real Helm would use the network."""
 
 NO_HELM = marked(
-    "helm: command not found. You need an installation with Helm: its operator can run `{command} install_clients`, "
+    "helm: command not found. This server has no Helm: its administrator can run `{command} install_clients`, "
     "or set CLUSTER_VIZ_HELM."
 )
 TOO_OLD = marked("the terminal requires Helm {version} or later on the server")
