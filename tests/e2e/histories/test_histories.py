@@ -5,7 +5,7 @@ import pytest
 from core.simulator.engine.injection.dispatch import VERBS
 from tests.support.histories import faults
 from tests.support.histories.baselines import POOL_SHAPES
-from tests.support.histories.history import history_of
+from tests.support.histories.history import POOL_EVERY, history_of, play_seed
 from tests.support.histories.instance import Kill
 from tests.support.histories.operations import WEIGHTS, change_pool
 from tests.support.soak import cases
@@ -31,6 +31,10 @@ def test_a_history_with_a_node_pool_passes(seed):
             history.operate(change_pool)
             history.step()
         history.play()
+
+
+def test_make_histories_has_seeds_in_which_a_node_pool_fails():
+    assert {"fail-create nodepool", "fail-join nodepool"} & play_seed(POOL_EVERY - 1).keys()
 
 
 def test_a_seed_repeats_its_history():

@@ -28,18 +28,16 @@ def seed_range(text: str) -> range:
 
 def run_seed(seed: int, counts: Counter[str], *, is_verbose: bool) -> bool:
     """Return whether the history passed, and add its steps to `counts`."""
-    from tests.support.histories.history import Violation, history_of
+    from tests.support.histories.history import Violation, play_seed
 
     signal.signal(signal.SIGVTALRM, _time_out)
     signal.setitimer(signal.ITIMER_VIRTUAL, CPU_MAX)
     try:
-        with history_of(seed, print if is_verbose else lambda line: None) as history:
-            history.play()
+        counts.update(play_seed(seed, print if is_verbose else lambda line: None))
     except Exception as error:
         reason = error if isinstance(error, Violation) else traceback.format_exc(limit=-8, chain=False)
         print(f"seed {seed} FAILED: {reason}\n  replay it with: make histories HISTORIES={seed}", flush=True)
         return False
-    counts.update(history.counts)
     return True
 
 

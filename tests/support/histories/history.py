@@ -9,13 +9,14 @@ from random import Random
 
 from core.simulator.engine import pacing
 from tests.support.histories import checks, faults, healing
-from tests.support.histories.baselines import SHAPES, Baseline, Shape, baseline_of
+from tests.support.histories.baselines import POOL_SHAPES, SHAPES, Baseline, Shape, baseline_of
 from tests.support.histories.instance import INSTANT, Instance, running
-from tests.support.histories.operations import WEIGHTS
+from tests.support.histories.operations import WEIGHTS, change_pool
 from tests.support.histories.snapshot import LOAD_WINDOW, Snapshot
 from tests.support.histories.writes import Client
 
 STEPS = 8
+POOL_EVERY = 11  # seeds; odd, so that these seeds use both of `POOL_SHAPES`
 PAUSES = {0.02: 30, 0.5: 30, 3.0: 25, 15.0: 11, 80.0: 4}  # the most seconds after a step → its weight
 OUTAGES = [(kind, verb) for kind, verb in faults.FAULTS if verb in ("kill", "pause", "partition", "terminate")]
 CONVERGENCE_MAX = 900.0  # seconds; a forced detach takes 6 minutes, and a container's backoff 5 more
@@ -54,6 +55,13 @@ class History:
         else:
             self.operate(*self.random.choices(list(WEIGHTS), list(WEIGHTS.values())))
         self._write_and_wait()
+
+    def disturb_pool(self) -> None:
+        """Change the node pool while its new machines fail. The fault may outlast this step."""
+        self.inject("nodepool", self.random.choice(("fail-create", "fail-join")))
+        self.operate(change_pool)
+        self.step()
+        self.inject("nodepool", self.random.choice([verb for kind, verb in faults.FAULTS if kind == "nodepool"]))
 
     def inject(self, kind: str, verb: str) -> None:
         """Apply a verb to a random target of this kind."""
@@ -146,6 +154,16 @@ def history_of(seed: int, log: Callable[[str], None] = print, shapes: Sequence[S
             yield history
         finally:
             logging.getLogger("core").removeHandler(history.errors)
+
+
+def play_seed(seed: int, log: Callable[[str], None] = print) -> Counter[str]:
+    """Play a history of `make histories`, and return the steps that took effect."""
+    has_pool = (seed + 1) % POOL_EVERY == 0
+    with history_of(seed, log, POOL_SHAPES if has_pool else SHAPES) as history:
+        if has_pool:
+            history.disturb_pool()
+        history.play()
+    return history.counts
 
 
 def _require(violations: Iterable[str]) -> None:
