@@ -48,7 +48,7 @@ class CloudNodeController(Reconciler):
             return None
         machine = self.machines.of(node)
         if machine is None:
-            return again(RETRY, UNKNOWN.format(name=key)) if _is_tainted(node) else None
+            return again(RETRY, UNKNOWN.format(name=key)) if awaits_initialization(node) else None
         patch = initialization_patch(node, machine)
         if launch := self.machines.launches.get(key):
             taints = [*launch.template["taints"], *(patch["spec"]["taints"] or ())]
@@ -63,7 +63,7 @@ class CloudNodeController(Reconciler):
 
 def is_initialized(node: Obj) -> bool:
     """Return whether the Node has this cloud's provider ID and no `uninitialized` taint."""
-    return is_cloud_node(node) and not _is_tainted(node)
+    return is_cloud_node(node) and not awaits_initialization(node)
 
 
 def initialization_patch(node: Obj, machine: Machine) -> Obj:
@@ -80,5 +80,6 @@ def addresses(machine: Machine) -> list[dict[str, str]]:
     return [{"type": "InternalIP", "address": machine.address}, {"type": "Hostname", "address": machine.name}]
 
 
-def _is_tainted(node: Obj) -> bool:
+def awaits_initialization(node: Obj) -> bool:
+    """Return whether the Node has the `uninitialized` taint."""
     return any(taint["key"] == UNINITIALIZED for taint in taints_of(node))

@@ -11,6 +11,7 @@ for those that are not ready.
 from core.kubernetes.client import Reconciler, Result, again
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.cloud.machines import CloudContext, is_cloud_node
+from core.kubernetes.cloud.node import awaits_initialization
 from core.lib.kube.objects import Obj, is_true
 from core.lib.kube.requests import service_account
 from core.lib.kube.taints import NO_SCHEDULE, SHUTDOWN, taints_of
@@ -42,7 +43,7 @@ class CloudNodeLifecycleController(Reconciler):
     async def reconcile(self, key: str) -> Result | None:
         """Delete an unready Node whose machine is gone, or taint it if the machine is shut down. Untaint a ready Node."""
         node: Obj | None = self.nodes.by_key(key)
-        if node is None or not is_cloud_node(node):
+        if node is None or not (is_cloud_node(node) or awaits_initialization(node)):
             return None
         if is_true(node, "Ready"):
             await self._set_shutdown_taint(node, is_shut_down=False)

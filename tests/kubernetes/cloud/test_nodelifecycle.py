@@ -4,7 +4,7 @@ import pytest
 
 from core.lib.kube.errors import NotFound
 from core.lib.kube.objects import is_true
-from core.lib.kube.taints import SHUTDOWN
+from core.lib.kube.taints import SHUTDOWN, UNINITIALIZED
 from core.models import Component, Container, Fault, Sandbox
 from tests.support.builders import make_pod
 from tests.support.kubernetes.cloud.machines import do, keys
@@ -33,6 +33,18 @@ def test_the_node_of_a_terminated_machine_is_deleted_once_it_is_missed(world):
     assert event["message"] == "Deleting node worker-1 because it does not exist in the cloud provider"
     assert event["source"]["component"] == "cloud-node-lifecycle-controller"
     assert is_true(world.get("nodes", "", "worker-2"), "Ready")
+
+
+def test_a_node_whose_machine_was_terminated_before_its_initialization_is_deleted(world):
+    do(world, "kill", "cloud-controller-manager")
+    do(world, "add", "node/worker-3")
+    world.run(10)
+    assert UNINITIALIZED in keys(world.get("nodes", "", "worker-3"))
+    do(world, "terminate", "node/worker-3")
+    do(world, "restart", "cloud-controller-manager")
+    world.run(SILENT)
+    with pytest.raises(NotFound):
+        world.get("nodes", "", "worker-3")
 
 
 def test_nobody_asks_the_cloud_while_its_controllers_are_dead(world):
