@@ -160,6 +160,18 @@ def test_a_reload_asks_first_while_a_command_waits_for_the_worker(tab):
     assert tab.page.evaluate(ASKS)
 
 
+def test_a_reload_asks_first_while_a_command_waits_for_the_first_prompt(tab):
+    tab.page.goto(LAB)
+    tab.expect_step(FIRST_STEP)
+    tab.page.evaluate("() => { Worker.prototype.postMessage = () => {}; }")
+    tab.frame.locator('#pane-bar [data-pane-open="terminal"]').dispatch_event("click")
+    terminal = tab.frame.locator("#shell .xterm:visible textarea")
+    terminal.focus()
+    assert not tab.page.frames[1].evaluate(ASKS)
+    tab.page.keyboard.type("touch note\n")
+    assert tab.page.frames[1].evaluate(ASKS)
+
+
 def test_a_new_build_keeps_the_work_even_if_its_download_breaks(tab, host):
     start_with_note(tab)
     manifest = json.loads((host.folder / "manifest.json").read_bytes())

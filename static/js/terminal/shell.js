@@ -30,6 +30,7 @@ export class Shell {
     this.terminal.registerLinkProvider(names(this.terminal, open));
     this.terminal.onData((key) => this.press(key));
     this.connection = new Connection(address, (message) => this.receive(message), (problem) => this.disconnected(problem));
+    addEventListener('beforeunload', (event) => room.isConnected && !this.hello && this.keys.includes('\r') && event.preventDefault());
     this.transfers = new Transfers(this.connection, (text) => this.note(text));
   }
 
