@@ -15,11 +15,14 @@ from typing import Any
 from django.utils.module_loading import import_string
 
 from core.browser.loop import block, host, loop, stack
+from core.lib.language import noted
 from core.simulator.jobs.execution import execute
 from core.simulator.jobs.kinds import KINDS
-from core.simulator.jobs.protocol import NO_PROGRESS, NO_RESULT, JobCanceled, JobDied, JobStalled, Reply, Request
+from core.simulator.jobs.protocol import JobCanceled, JobDied, JobStalled, Reply, Request
 
 SLOWDOWN = 6  # wall seconds for each CPU second of a kind's limit; WebAssembly and the visitor's device are slower
+NO_RESULT = noted("the simulation ended without a result; try again")
+REPLACED = noted("this tab runs one simulation at a time, and you started another one; try again")
 
 _ids = count(1)
 _running: dict[int, "Job"] = {}  # at most one
@@ -73,7 +76,7 @@ class Job:
             if self._deadline and loop.time() > self._deadline:
                 raise JobDied(NO_RESULT)
             if blocks_pages and self._kind.is_long:
-                raise JobStalled(NO_PROGRESS)
+                raise JobStalled(REPLACED)
         except Exception as error:  # the owner raises it
             self.add_reply(Reply.ERROR, error)
 

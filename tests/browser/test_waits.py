@@ -125,7 +125,7 @@ def test_a_canceled_job_leaves_the_queue(tab):
 def test_an_exclusive_caller_does_not_wait_for_a_long_job(tab):
     tab.durations = [500, 1]
     inner = Pool().submit(exclusive()(run))
-    with pytest.raises(JobStalled):
+    with pytest.raises(JobStalled, match="one simulation at a time"):
         run("report")
     assert inner.result(0) == [2]
 
