@@ -183,3 +183,12 @@ def test_inputs_of_an_expression(text, expected):
     inputs = Inputs()
     inputs.add(Expression(text))
     assert inputs == expected
+
+
+def test_the_step_of_the_class_benchmark_is_cached(client):
+    """A goal that reads `members` or `now` instead makes the lab checks of a class five times as slow."""
+    page = client.post("/labs/why-three/").headers["Location"]
+    for _ in range(2):
+        client.post(f"{page}do/on")
+    assert "You killed a member" in client.get(f"{page}step").text
+    assert step_state.cached_digest(LabRun.objects.get())
