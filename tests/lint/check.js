@@ -7,7 +7,7 @@ const here = import.meta.dirname;
 const shouldFix = process.argv.includes('--fix');
 const lines = readFileSync(join(here, 'exempt.txt'), 'utf8').split('\n');
 const exempt = lines.filter((line) => line && !line.startsWith('#'));
-const files = globSync('**/*.{js,mjs,cjs}', { exclude: ['**/node_modules/**', ...exempt] });
+const files = globSync('**/*.{js,mjs,cjs}', { exclude: ['**/node_modules/**', 'dist/**', ...exempt] });
 
 const COMMANDS = [
   ['eslint', '--config', join(here, 'eslint.config.js'), '--max-warnings=0', ...(shouldFix ? ['--fix'] : []), ...files],

@@ -22,11 +22,12 @@ CHECKED = "// @ts-check\n"
         pytest.param("static/js/new.js", CHECKED + "export const one = Math.abs('1');\n", ["tsc"], id="type"),
         pytest.param("tests/new.test.mjs", "missing( )\n", ["eslint", "prettier"], id="test"),
         pytest.param("static/js/zoom.js", "missing( )\n", [], id="exempt"),
+        pytest.param("dist/search.js", "missing( )\n", [], id="built"),
     ],
 )
 def test_checks_of_one_file(tmp_path, name, source, failing):
     (tmp_path / "static" / "js").mkdir(parents=True)
-    (tmp_path / "tests").mkdir()
+    (tmp_path / name).parent.mkdir(exist_ok=True)
     shutil.copy(ROOT / "tsconfig.json", tmp_path)
     shutil.copy(ROOT / "static/js/model/feed-types.js", tmp_path / "static" / "js")
     (tmp_path / name).write_text(source)
