@@ -41,7 +41,7 @@ def named(words: list[str], look: Callable[[], Seen]) -> list[str]:
     if not NAMES.keys() & set(words):
         return words
     seen = look()
-    return " ".join(NAMES[word](seen) if word in NAMES else word for word in words).split()
+    return " ".join([NAMES[word](seen) if word in NAMES else word for word in words]).split()
 
 
 def seen_in(view: ClusterView) -> Seen:
