@@ -135,7 +135,7 @@ def deadline(view: View, subject: Subject) -> Iterator[Next]:
             None,
             subject.address,
         )
-    elif known.get("lastUpdateTime") and (left := overdue_in(subject.obj, known, view.now)) > 0:
+    elif (left := overdue_in(subject.obj, known, view.now)) > 0:
         yield Next(
             tr("unless the rollout progresses, the Deployment reports ProgressDeadlineExceeded"), left, subject.address
         )

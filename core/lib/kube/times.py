@@ -7,7 +7,7 @@ write some other year. `parse_timestamp` and `is_timestamp` take exactly what Go
 
 import re
 from functools import lru_cache
-from typing import Final
+from typing import Any, Final
 
 from core.lib.kube.go.duration import parse_duration as parse_duration
 from core.lib.kube.numbers import clamped
@@ -52,6 +52,11 @@ def parse_timestamp(text: str) -> float:
             raise ValueError(f"{text[:40]!r} has no time zone")
         seconds -= (int(hours) * 3600 + int(minutes) * 60) * (1 if sign == "+" else -1)
     return seconds + (float(f"0.{fraction}") if fraction else 0.0)
+
+
+def time_of(condition: dict[str, Any], field: str = "lastTransitionTime") -> float:
+    """Return a time of a condition. If a client has left it out, return Go's zero time, which is in the year 1."""
+    return parse_timestamp(condition.get(field) or "0001-01-01T00:00:00Z")
 
 
 def shift_timestamp(text: str, seconds: int) -> str:

@@ -101,8 +101,13 @@ def odd_objects(seed: int) -> Iterator[Cluster]:
 
 
 def sparse_statuses(seed: int) -> Iterator[Cluster]:
+    world = with_sparse_statuses(seed)
+    yield _paused(world.cluster, world.now + 1)
+
+
+def with_sparse_statuses(seed: int) -> World:
     """Working and failing workloads, after a client has left random fields out of each status and Event."""
-    world, random = _mixed_workloads(), Random(seed)
+    world, random = mixed_workloads(), Random(seed)
     world.clock.time += 1
     for resource, row in STORED.items():
         for obj in world.all(resource):
@@ -112,11 +117,11 @@ def sparse_statuses(seed: int) -> Iterator[Cluster]:
             elif "status" in row.subresources and "status" in obj and random.random() < 0.7:
                 body = obj | {"status": _thinned(obj["status"], random)}
                 lives.ask(world, "update", resource, *key_of(obj), body, subresource="status")
-    yield _paused(world.cluster, world.now + 1)
+    return world
 
 
 @played_once
-def _mixed_workloads() -> World:
+def mixed_workloads() -> World:
     world = World(members=1, workers=2)
     world.apply(Path(__file__).parents[1] / "histories" / "workloads.yaml")
     for name, fields in FAILING.items():

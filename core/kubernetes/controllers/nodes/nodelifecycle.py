@@ -244,7 +244,7 @@ class NodeLifecycleController(Reconciler):
             ready = condition(pod, "Ready")
             if is_finished(pod) or ready is None or ready["status"] != "True":
                 continue
-            if ready.get("lastTransitionTime", "") > found["lastTransitionTime"]:
+            if (ready.get("lastTransitionTime") or "") > (found.get("lastTransitionTime") or ""):
                 continue  # the kubelet has reported the Pod as ready since then
             marked.append(pod)
             requests.append(update_request("pods", _unready(pod, self.now), "status"))

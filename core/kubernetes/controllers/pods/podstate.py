@@ -21,7 +21,7 @@ def is_terminating(pod: Obj) -> bool:
 def available_in(pod: Obj, min_ready_seconds: float, now: float) -> float | None:
     """Return the seconds until the Pod has been ready for `min_ready_seconds`: 0 if it has, or None if it is not ready."""
     found = condition(pod, "Ready")
-    if found is None or found["status"] != "True":
+    if found is None or found["status"] != "True" or (min_ready_seconds and not found.get("lastTransitionTime")):
         return None
     if not min_ready_seconds:
         return 0.0

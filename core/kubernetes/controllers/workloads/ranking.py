@@ -43,11 +43,8 @@ def pods_to_delete(pods: list[Obj], count: int, related: Iterable[Obj], now: flo
 def rank(pod: Obj, colocated: int, now: float) -> tuple[Any, ...]:
     """Return a Pod's sort key for a scale-down, lowest first. `colocated` is the number of related Pods on its node."""
     ready = is_ready(pod)
-    ready_for: float = 0.0
-    if ready:
-        found = condition(pod, "Ready")
-        assert found is not None
-        ready_for = now - parse_timestamp(found["lastTransitionTime"])
+    since = (condition(pod, "Ready") or {}).get("lastTransitionTime")
+    ready_for = now - parse_timestamp(since) if ready and since else 0.0
     age = now - parse_timestamp(pod["metadata"]["creationTimestamp"])
     return (
         bool(node_of(pod)),

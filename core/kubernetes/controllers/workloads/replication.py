@@ -115,7 +115,7 @@ class Replication(PodOwner):
         if failure is None:
             return others
         known = condition(owner, "ReplicaFailure")
-        if known is not None and known["reason"] == failure.reason:
+        if known is not None and known.get("reason") == failure.reason:
             # Each message names another Pod, so updating it would trigger another attempt without backoff.
             return [*others, known]
         since = known["lastTransitionTime"] if known else timestamp(self.now)

@@ -22,7 +22,7 @@ from core.lib.kube.objects import Obj, condition, is_deleting, is_true, key_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.podsummary import summary
 from core.lib.kube.taints import no_execute_taints
-from core.lib.kube.times import parse_timestamp
+from core.lib.kube.times import parse_timestamp, time_of
 from core.lib.language import tr
 from core.web.dashboard.inspect.autoscaler.facts import metrics
 from core.web.dashboard.marks.model import Timer
@@ -77,7 +77,7 @@ def progress_deadline(view: ClusterView, deployment: Obj) -> Iterator[Timer]:
     """Yield the deadline of a rollout that is neither complete nor paused."""
     known = condition(deployment, "Progressing") or {}
     if has_deadline(deployment) and known.get("status") == "True" and known.get("reason") != COMPLETE_REASON:
-        start, due = parse_timestamp(known["lastUpdateTime"]), view.now + overdue_in(deployment, known, view.now)
+        start, due = time_of(known, "lastUpdateTime"), view.now + overdue_in(deployment, known, view.now)
         yield from _timer(view, start, due, tr("progress deadline in {time}", time=TIME), tone="")
 
 

@@ -9,7 +9,7 @@ from typing import Any
 from core.kubernetes.controllers.batch.job.jobpods import JobPods
 from core.kubernetes.controllers.batch.job.policies import match_success_policy
 from core.lib.kube.objects import Obj, condition, is_true
-from core.lib.kube.times import parse_timestamp
+from core.lib.kube.times import LAST, parse_timestamp, time_of
 
 COMPLETIONS_REACHED = ("CompletionsReached", "Reached expected number of succeeded pods")
 BACKOFF_EXCEEDED = ("BackoffLimitExceeded", "Job has reached the specified backoff limit")
@@ -32,7 +32,7 @@ def interim_condition(job_pods: JobPods, status: Status, now: float) -> tuple[st
     for interim in TERMINAL_CONDITIONS:
         known = condition(job_pods.job, interim)
         if known is not None and known["status"] == "True":
-            return interim, known["reason"], known["message"]
+            return interim, known.get("reason", ""), known.get("message", "")
     failure = _failure(job_pods, status, now)
     if failure is not None:
         return ("FailureTarget", *failure)
@@ -80,10 +80,7 @@ def is_finished(job: Obj) -> bool:
 
 
 def finished_at(job: Obj) -> float:
-    """Return when a finished Job became Complete or Failed, in virtual seconds since the Unix epoch."""
-    ends = [
-        entry["lastTransitionTime"]
-        for entry in job["status"]["conditions"]
-        if entry["type"] in ("Complete", "Failed") and entry["status"] == "True"
-    ]
-    return parse_timestamp(max(ends))
+    """Return when a finished Job became Complete or Failed, in virtual seconds. Without a time, it never expires."""
+    conditions = job["status"]["conditions"]
+    ends = [entry for entry in conditions if entry["type"] in ("Complete", "Failed") and entry["status"] == "True"]
+    return max(time_of(entry) if entry["lastTransitionTime"] else LAST for entry in ends)

@@ -215,7 +215,7 @@ class JobController(PodOwner):
     def _finish(self, job: Obj, status: Status, end: str) -> None:
         interim = condition({"status": status}, end)
         assert interim is not None
-        reason, message = interim["reason"], interim["message"]
+        reason, message = interim.get("reason", ""), interim.get("message", "")
         self._set_condition(status, TERMINAL_CONDITIONS[end], reason, message)
         if end == "SuccessCriteriaMet":
             status["completionTime"] = timestamp(self.now)

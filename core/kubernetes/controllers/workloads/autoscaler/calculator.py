@@ -14,7 +14,7 @@ from core.lib.kube.checks import Path
 from core.lib.kube.objects import Obj, condition, is_deleting
 from core.lib.kube.pods import container_paths, is_finished, lasting_containers, phase_of, resources_of
 from core.lib.kube.quantities import milli
-from core.lib.kube.times import parse_timestamp
+from core.lib.kube.times import parse_timestamp, time_of
 
 CPU = "cpu"
 TOLERANCE = 0.1  # --horizontal-pod-autoscaler-tolerance
@@ -162,7 +162,7 @@ def _is_warming_up(pod: Obj, metric: PodMetric, now: float) -> bool:
     if found is None or not started:
         return True
     is_unready = found["status"] == "False"
-    transitioned = parse_timestamp(found["lastTransitionTime"])
+    transitioned = time_of(found)
     began = parse_timestamp(started)
     if began + CPU_INITIALIZATION > now:
         return is_unready or metric.at < transitioned + metric.window

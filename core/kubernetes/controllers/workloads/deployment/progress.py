@@ -12,7 +12,7 @@ from core.kubernetes.controllers.workloads.deployment.sizes import Limits, avail
 from core.kubernetes.controllers.workloads.replicas import replicas_of
 from core.lib.kube.conditions import new_condition, renewed, without_condition
 from core.lib.kube.objects import Obj, condition
-from core.lib.kube.times import parse_timestamp, timestamp
+from core.lib.kube.times import time_of, timestamp
 
 AVAILABLE = ("True", "MinimumReplicasAvailable", "Deployment has minimum availability.")
 UNAVAILABLE = ("False", "MinimumReplicasUnavailable", "Deployment does not have minimum availability.")
@@ -73,7 +73,7 @@ def set_condition(
     An existing condition with the same status and reason stays unchanged, unless `refresh` is true.
     """
     known = condition({"status": status}, kind)
-    if known and known["status"] == value and known["reason"] == reason and not refresh:
+    if known and known["status"] == value and known.get("reason") == reason and not refresh:
         return
     updated = new_condition(kind, value, timestamp(now), reason, message, lastUpdateTime=timestamp(now))
     status["conditions"] = [*without_condition(status.get("conditions"), kind), renewed(updated, known)]
@@ -89,10 +89,10 @@ def set_available(status: dict[str, Any], limit: Limits, now: float) -> None:
 def set_paused(deployment: Obj, status: dict[str, Any], now: float) -> None:
     """Update the Progressing condition when the Deployment is paused or resumed, so that a pause misses no deadline."""
     known = condition({"status": status}, "Progressing")
-    if not has_deadline(deployment) or (known and known["reason"] == DEADLINE_REASON):
+    if not has_deadline(deployment) or (known and known.get("reason") == DEADLINE_REASON):
         return
     paused = bool(deployment["spec"].get("paused"))
-    was_paused = known is not None and known["reason"] == PAUSED[1]
+    was_paused = known is not None and known.get("reason") == PAUSED[1]
     if paused != was_paused:
         value, reason, message = PAUSED if paused else RESUMED
         set_condition(status, "Progressing", value, reason, message, now)
@@ -105,7 +105,7 @@ def set_progressing(deployment: Obj, status: dict[str, Any], new: Obj | None, no
         return
     known = condition({"status": status}, "Progressing")
     is_settled = status.get("replicas", 0) == status.get("updatedReplicas", 0)
-    if is_settled and known is not None and known["reason"] == COMPLETE_REASON:
+    if is_settled and known is not None and known.get("reason") == COMPLETE_REASON:
         return
     kind, name = ("ReplicaSet", new["metadata"]["name"]) if new else ("Deployment", deployment["metadata"]["name"])
     subject = f'{kind} "{name}"'
@@ -140,21 +140,21 @@ def has_progressed(before: dict[str, Any], after: dict[str, Any]) -> bool:
 
 def has_timed_out(deployment: Obj, known: Condition | None, now: float) -> bool:
     """Return whether the rollout has exceeded its progress deadline. `known` is its Progressing condition."""
-    if known is None or known["reason"] == COMPLETE_REASON:
+    if known is None or known.get("reason") == COMPLETE_REASON:
         return False
-    return known["reason"] == DEADLINE_REASON or overdue_in(deployment, known, now) <= 0
+    return known.get("reason") == DEADLINE_REASON or overdue_in(deployment, known, now) <= 0
 
 
 def overdue_in(deployment: Obj, known: Condition, now: float) -> float:
     """Return the seconds until the progress deadline, counted from the last update of the Progressing condition `known`."""
-    return parse_timestamp(known["lastUpdateTime"]) + float(deployment["spec"]["progressDeadlineSeconds"]) - now
+    return time_of(known, "lastUpdateTime") + float(deployment["spec"]["progressDeadlineSeconds"]) - now
 
 
 def set_replica_failure(status: dict[str, Any], new: Obj | None, old: list[Obj], now: float) -> None:
     """Copy a ReplicaSet's ReplicaFailure condition to `status`, preferring the new one's, or remove it if none has one."""
     for entry in ([new] if new else []) + old:
-        found = condition(entry, "ReplicaFailure")
-        if found is not None:
-            set_condition(status, "ReplicaFailure", found["status"], found["reason"], found["message"], now)
+        if found := condition(entry, "ReplicaFailure"):
+            reason, message = found.get("reason", ""), found.get("message", "")
+            set_condition(status, "ReplicaFailure", found["status"], reason, message, now)
             return
     status["conditions"] = without_condition(status.get("conditions"), "ReplicaFailure")

@@ -23,7 +23,7 @@ async def sync_status(rollout: Rollout) -> Result | None:
     known = condition({"status": status}, "Progressing")
     if paused or known is None or not progress.has_deadline(deployment) or is_deleting(deployment):
         return None
-    if known["reason"] in (progress.COMPLETE_REASON, progress.DEADLINE_REASON):
+    if known.get("reason") in (progress.COMPLETE_REASON, progress.DEADLINE_REASON):
         return None
     return again(max(1.0, progress.overdue_in(deployment, known, rollout.now) + 1))
 
