@@ -18,6 +18,7 @@ from core.kubernetes.controllers.batch.job.conditions import BACKOFF_EXCEEDED, d
 from core.kubernetes.controllers.batch.job.jobpods import JobPods
 from core.lib.kube.objects import condition, is_true, key_of
 from core.lib.kube.pods import is_ready
+from core.lib.kube.times import LAST
 from core.lib.language import marked, tr, trc, trn
 
 NOT_FINISHED = Symptom(marked("Why has it not finished?"), marked("{subject} has not finished"))
@@ -44,7 +45,7 @@ def why(view: View, job: Subject) -> Answer | None:
 def failed_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
     """Explain which limit ended a Job, and continue at its last failed Pod."""
     told = condition(job.obj, "Failed") or {}
-    text = quoted(told.get("message", ""))
+    text = quoted(told.get("message") or told.get("reason") or "Failed")
     if told.get("reason") == BACKOFF_EXCEEDED[0]:
         limit = job.obj["spec"].get("backoffLimit", 6)
         text = trn(
@@ -73,7 +74,7 @@ def failed_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
 def ttl_deletion(view: View, job: Subject) -> Iterator[Next]:
     """Yield the deletion of a Job that has a TTL."""
     ttl = job.obj["spec"].get("ttlSecondsAfterFinished")
-    if ttl is not None:
+    if ttl is not None and finished_at(job.obj) < LAST:
         left = max(0.0, finished_at(job.obj) + float(ttl) - view.now)
         yield Next(tr("the Job and its Pods are deleted"), left, "controller/ttl-after-finished")
 

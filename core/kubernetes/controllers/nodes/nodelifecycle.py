@@ -40,7 +40,7 @@ from core.lib.kube.taints import (
     UNREACHABLE,
     UNSCHEDULABLE,
 )
-from core.lib.kube.times import parse_timestamp, timestamp
+from core.lib.kube.times import parse_timestamp, time_of, timestamp
 from core.lib.kube.wellknown import NODE_LEASES, ZONE
 
 GRACE = 50.0  # seconds; --node-monitor-grace-period, 40 before 1.32
@@ -244,7 +244,7 @@ class NodeLifecycleController(Reconciler):
             ready = condition(pod, "Ready")
             if is_finished(pod) or ready is None or ready["status"] != "True":
                 continue
-            if (ready.get("lastTransitionTime") or "") > (found.get("lastTransitionTime") or ""):
+            if found.get("lastTransitionTime") and time_of(ready) > time_of(found):
                 continue  # the kubelet has reported the Pod as ready since then
             marked.append(pod)
             requests.append(update_request("pods", _unready(pod, self.now), "status"))

@@ -73,7 +73,7 @@ def set_condition(
     An existing condition with the same status and reason stays unchanged, unless `refresh` is true.
     """
     known = condition({"status": status}, kind)
-    if known and known["status"] == value and known.get("reason") == reason and not refresh:
+    if known and known["status"] == value and known.get("reason", "") == reason and not refresh:
         return
     updated = new_condition(kind, value, timestamp(now), reason, message, lastUpdateTime=timestamp(now))
     status["conditions"] = [*without_condition(status.get("conditions"), kind), renewed(updated, known)]

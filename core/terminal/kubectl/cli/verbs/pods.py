@@ -59,7 +59,7 @@ def _stands_for(client: Client, pod: Obj, workload: Obj) -> bool:
 
 def rank(pod: Obj) -> tuple[bool, bool, bool, bool, str]:
     """Order Pods: assigned, running and ready ones first, and among those the one that has been ready longest."""
-    ready_since = (condition(pod, "Ready") or {}).get("lastTransitionTime", "")
+    ready_since = (condition(pod, "Ready") or {}).get("lastTransitionTime") or ""
     return is_deleting(pod), not node_of(pod), phase_of(pod) != "Running", not is_ready(pod), ready_since
 
 
