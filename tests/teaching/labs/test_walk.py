@@ -56,11 +56,11 @@ def test_walked_labs_use_every_feature_of_the_catalogue() -> None:
 @pytest.mark.parametrize("folder", CHOSEN, ids=lambda folder: folder.name)
 def test_lab_is_walked_from_first_to_last_step(empty_machine: Machine, browser: Browser, folder: Path) -> None:
     kind = WALKED.get(folder.name, Mouse)
-    context = browser.new_context(**kind.context)
-    page, problems = context.new_page(), []
-    page.on("pageerror", lambda error: problems.append(str(error)))
-    Player(empty_machine, kind(page), folder, own=folder.name in OWN_KUBECTL).play()
-    context.close()
+    empty_machine.delete_clusters()  # those of the earlier labs would slow this one down
+    with browser.new_context(**kind.context) as context:
+        page, problems = context.new_page(), []
+        page.on("pageerror", lambda error: problems.append(str(error)))
+        Player(empty_machine, kind(page), folder, own=folder.name in OWN_KUBECTL).play()
     assert not problems, f"{problems}\n{empty_machine.log()[-4000:]}"
 
 

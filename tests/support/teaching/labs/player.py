@@ -15,7 +15,9 @@ from core.lib.impairments import BY_VERB
 from core.simulator.faults import VERBS
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.runner.actions import with_continuation
 from core.teaching.labs.runner.placeholders import Seen, named
+from core.teaching.labs.runner.scenario import Exchange
 from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.scenarios import transcript
 from tests.support.teaching.labs.hands import IS_PROMPT, Mouse
@@ -27,6 +29,7 @@ FAST, PATIENCE = 60, 5.0
 HEAD = Position(x=10, y=10)
 """Where the name of a room stands; in the middle may be something else."""
 
+SCREEN = "#shell .xterm-accessibility-tree"
 CLOCK = (
     "() => document.getElementById('clock').textContent.split(':').reduce((sum, part) => 60 * sum + Number(part), 0)"
 )
@@ -77,7 +80,9 @@ class Player:
         eventually(lambda: len(cluster.ready_pods()) >= wanted, 90, 0.5)  # a person reads the first step meanwhile
 
     def go_on(self, words: list[str], given: list[str], expected: list[str]) -> None:
-        """Past a step that the page calls passed."""
+        """Past a step that the page calls passed. Goals that run a command need a check first."""
+        if (check := self.column.locator("#lab-check")).is_visible():
+            self.hand.press(check)
         expect(self.article).to_have_attribute("data-standing", "passed", timeout=60_000)
         if expected == ["the end"]:
             expect(self.column.locator("#course-continue")).to_be_visible()
@@ -156,10 +161,12 @@ class Player:
             for line in expected:  # only the built-in kubectl names the line of a manifest
                 assert re.sub(r"^line \d+: ", "", line) in output, output
             return
-        self.enter(f"kubectl {' '.join(words)}" + (f" <<EOF\n{text}\nEOF" if text else ""))
+        self.shell_line(["kubectl", *words], given, expected)
 
     def shell_line(self, words: list[str], given: list[str], expected: list[str]) -> None:
-        self.enter("\n".join([" ".join(words), *given]))
+        """Type the input as the rest of an incomplete command, or else as a here-document."""
+        line = with_continuation(Exchange(1, " ".join(words), given, [], is_current=True))
+        self.enter("\n".join([f"{line.command} <<'EOF'", *line.given, "EOF"]) if line.given else line.command)
 
     def enter(self, command: str) -> None:
         for button in self.article.locator("[data-type]").all():
@@ -169,13 +176,16 @@ class Player:
         else:
             self.hand.open_terminal()
             self.prompt()
+            screen = self.page.locator(SCREEN)
+            before = screen.text_content() or ""
             self.page.keyboard.type(f"{command}\n")
+            expect(screen).not_to_have_text(before, timeout=60_000)  # until then, the last line is the old prompt
         self.prompt()
         self.hand.leave_terminal()
 
     def prompt(self) -> None:
         """Wait until the terminal takes the next command."""
-        screen = self.page.locator("#shell .xterm-accessibility-tree")
+        screen = self.page.locator(SCREEN)
         self.page.wait_for_function(IS_PROMPT, arg=screen.element_handle(), timeout=60_000)
 
     def apply(self, words: list[str], given: list[str], expected: list[str]) -> None:
