@@ -4,6 +4,7 @@ import pytest
 
 from core.teaching.labs.course.topics import topics
 from core.teaching.labs.loading import registry
+from core.teaching.labs.pages import lab_references
 from core.teaching.labs.runs.progress import Progress
 from core.teaching.labs.runs.result import Status
 
@@ -14,14 +15,17 @@ CHOSEN = ("apps-jobs", "basics-namespaces")
 
 @pytest.fixture(autouse=True)
 def small_catalog(monkeypatch, settings):
+    """Return the list of the chosen exercises, which a test can extend."""
+    names = list(CHOSEN)
     settings.NEEDS_INSTALLATION = {"exercises": dict.fromkeys(CHOSEN, ""), "demos": {"election": ""}}
     complete = registry.list_exercises
 
     def chosen(*arguments):
-        return [folder for folder in complete(*arguments) if folder.name.endswith(CHOSEN)]
+        return [folder for folder in complete(*arguments) if folder.name.endswith(tuple(names))]
 
     monkeypatch.setattr(registry, "list_exercises", chosen)
     monkeypatch.setattr("core.simulator.jobs.client.prepare", lambda kind: None)
+    return names
 
 
 @pytest.mark.parametrize(
@@ -51,3 +55,14 @@ def test_a_topic_does_not_wait_for_an_exercise_that_cannot_start(settings, reaso
     labs = [("lab", name) for name in CHOSEN]
     assert Progress(exam_results=[("basics-namespaces", Status.PASSED)]).tally(labs).is_complete is is_complete
     assert not Progress().tally(labs[:1]).is_complete
+
+
+def test_every_step_opens_if_its_lab_refers_to_absent_labs(client, settings, small_catalog):
+    settings.NEEDS_INSTALLATION["exercises"]["why-three"] = ""
+    small_catalog.append("why-three")
+    lab_references._lab_numbered.cache_clear()
+    page = client.post("/labs/why-three/", follow=True)
+    assert page.status_code == 200
+    assert "<em>who-talks-to-etcd</em>" in page.text
+    for _ in registry.lab_named("why-three").steps:
+        assert client.post("/clusters/why-three/lab/do/on", follow=True).status_code == 200

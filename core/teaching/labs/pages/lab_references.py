@@ -4,7 +4,7 @@ import re
 from functools import cache
 
 from core.teaching.labs.loading.curriculum import ORDER
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.loading.registry import UnknownLab, lab_named
 from core.teaching.labs.model.lab import Lab
 
 REFERENCE = re.compile(r"\b[Ll]abs?\s\d+(?:(?:,|\s(?:and|or|und|oder))\s\d+)*")
@@ -24,7 +24,10 @@ def with_lab_titles(name: str, text: str) -> str:
 
 
 def _title(number: re.Match[str]) -> str:
-    lab = _lab_numbered(int(number[0]))
+    try:
+        lab = _lab_numbered(int(number[0]))
+    except UnknownLab:  # a site can leave it out
+        return f"*{ORDER[int(number[0]) - 1]}*"
     return f"*{lab.translations.say(lab.title)}*"
 
 
