@@ -74,8 +74,8 @@ def failed_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
 def ttl_deletion(view: View, job: Subject) -> Iterator[Next]:
     """Yield the deletion of a Job that has a TTL."""
     ttl = job.obj["spec"].get("ttlSecondsAfterFinished")
-    if ttl is not None and finished_at(job.obj) < LAST:
-        left = max(0.0, finished_at(job.obj) + float(ttl) - view.now)
+    if ttl is not None and (finished := finished_at(job.obj)) < LAST:
+        left = max(0.0, finished + float(ttl) - view.now)
         yield Next(tr("the Job and its Pods are deleted"), left, "controller/ttl-after-finished")
 
 
