@@ -28,6 +28,7 @@ try:
 except OSError as error:
     raise environment.unusable(DATA_DIR, error) from None
 DEBUG = os.environ.get("CLUSTER_VIZ_DEBUG") == "1"
+STRICT = os.environ.get("CLUSTER_VIZ_STRICT") == "1"
 
 PUBLIC = public.load(DATA_DIR, os.environ)  # the public URL and CLUSTER_VIZ_HOSTS (docs/deployment.md)
 NAMES = [*PUBLIC.hosts, PUBLIC.origin.host] if PUBLIC.origin else PUBLIC.hosts

@@ -7,6 +7,7 @@ from django.conf import settings
 from django.db.models import Model
 from django.db.models.signals import post_delete
 
+from core.lib.kube.unreadable import guard
 from core.lib.kubeadm import keys
 from core.simulator.engine.hooks import KitFiles, hooks
 
@@ -38,6 +39,7 @@ class CoreConfig(AppConfig):
         post_delete.connect(reclaim_after_delete, sender="core.Cluster")
         connect_signals()
         keys.use(settings.KEYS)
+        guard.is_strict = settings.STRICT
         hooks.find_kit = _find_kit
         hooks.read_fault_records = _read_fault_records
         hooks.host_calls["kubectl/step"] = _step_kubectl

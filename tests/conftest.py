@@ -17,6 +17,7 @@ from playwright.sync_api import expect
 from cluster_viz.cli import START_GC_THRESHOLD
 from core.lib.instance.frame_stack import call_with_reserve
 from core.lib.instance.public import EMBED_ORIGINS
+from core.lib.kube.unreadable import guard
 from core.moved.finder import AliasingLoader
 from core.simulator.engine import memory
 from core.simulator.engine.clock import WallClock
@@ -109,6 +110,13 @@ def machine_clock() -> Iterator[None]:
     WallClock.source = time.time
     yield
     WallClock.source = time.time
+
+
+@pytest.fixture
+def lenient_guard(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let the guard mark an unreadable object, as in the product. In every other test, it raises the exception."""
+    monkeypatch.setattr(guard, "is_strict", False)
+    monkeypatch.setattr(guard, "logged", {})
 
 
 @pytest.fixture

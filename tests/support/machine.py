@@ -62,6 +62,7 @@ class Machine:
             "CLUSTER_VIZ_API_PORT": str(self.api_port),
             "CLUSTER_VIZ_INSTANCES": str(Path(self.folder.name) / "instances"),
             "CLUSTER_VIZ_FETCH": "",  # so that no browser of a test requests a real host
+            "CLUSTER_VIZ_STRICT": "1",
             **ONE_OF_EACH,
             **(environment or {}),
         }

@@ -41,6 +41,7 @@ from core.lib.kube.registry import BUILT_IN, Registry
 from core.lib.kube.resources import CRDS, Resource
 from core.lib.kube.secret_values import SecretValues
 from core.lib.kube.times import parse_timestamp
+from core.lib.kube.unreadable import ControlFlow
 from core.lib.language import marked, tr
 from core.models import PARTITION, Cluster, ProxyMode, Revision, RoleState, State
 from core.simulator.engine.clock import WallClock
@@ -54,7 +55,7 @@ from core.simulator.engine.nodes.volume_contents import volumes_beside
 NO_PAST_PACKETS = marked("you can send packets only in the live view, because past iptables rules are not recorded")
 
 
-class NothingThere(LookupError):
+class NothingThere(ControlFlow, LookupError):
     """The requested subject does not exist. The message is shown to the user."""
 
 

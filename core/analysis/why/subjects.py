@@ -12,6 +12,7 @@ from core.analysis.why.view import Part, View
 from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.resources import REGISTRY, Resource, home_of
 from core.lib.kube.storage import ATTACHMENTS, CLAIMS, CLASSES, VOLUMES
+from core.lib.kube.unreadable import ControlFlow
 from core.lib.language import tr, trc
 from core.linux.network.topology import Walk
 
@@ -32,7 +33,7 @@ ETCD, MEMBER, APISERVER, PACKET = "etcd", "member", "apiserver", "packet"
 NAMESPACE = "default"
 
 
-class UnknownSubject(LookupError):
+class UnknownSubject(ControlFlow, LookupError):
     """The subject does not exist."""
 
 

@@ -11,12 +11,14 @@ from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Any
 
+from core.lib.kube.unreadable import ControlFlow
+
 STEPS_MAX = 3_000_000  # for one stage of a request, such as validation
 PAUSE_EVERY = 2_000
 EXCEEDED = "operation cancelled: actual cost limit exceeded"
 
 
-class StepLimitExceeded(Exception):
+class StepLimitExceeded(ControlFlow):
     """The work needs more steps than its counter allows."""
 
     def __init__(self) -> None:

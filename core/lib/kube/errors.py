@@ -7,6 +7,7 @@ clients match on.
 from typing import Any
 
 from core.lib.kube.objects import Obj
+from core.lib.kube.unreadable import ControlFlow
 
 
 def _status(outcome: str, **more: Any) -> Obj:
@@ -30,7 +31,7 @@ NOT_TLS = "http: server gave HTTP response to HTTPS client"
 MALFORMED_RESPONSE = "net/http: HTTP/1.x transport connection broken: malformed HTTP response"  # of Go's HTTP client
 
 
-class ApiError(Exception):
+class ApiError(ControlFlow):
     """A failed request. `status` is the `Status` object a client receives; `code` its HTTP status."""
 
     code = 500
@@ -243,5 +244,5 @@ def internal_error(message: str) -> ApiError:
     return ApiError(f"Internal error occurred: {message}", details={"causes": [{"message": message}]})
 
 
-class StaleState(Exception):
+class StaleState(ControlFlow):
     """Another process has changed or taken over the cluster. Any read can raise this, and only the driver may catch it."""

@@ -1,7 +1,9 @@
 """Limits a computation over users' objects by its steps, so that the result does not depend on the machine."""
 
+from core.lib.kube.unreadable import ControlFlow
 
-class TooComplex(Exception):
+
+class TooComplex(ControlFlow):
     """The objects need more work than one request may take."""
 
 

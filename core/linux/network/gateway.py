@@ -17,6 +17,7 @@ from core.lib.kube.gateways.listeners import attach, covers, gateway_of, specifi
 from core.lib.kube.gateways.references import Lookup, Problem, backend_problem, target_of
 from core.lib.kube.gateways.specs import ROUTE, items_of, raw_field, read, spec_field
 from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.unreadable import ControlFlow
 from core.linux.kernel.encoding import from_text, to_text
 from core.linux.network.gateway_filters import apply_filters, host_of, modified
 from core.linux.network.ingress import MATCH_SECONDS, SLOW_PATTERNS_MAX, TARGET_MAX, Backend
@@ -49,7 +50,7 @@ class Candidate(NamedTuple):
     match: Obj
 
 
-class TooMuchWork(Exception):
+class TooMuchWork(ControlFlow):
     """The routes of a host are past a limit. The message says which."""
 
 

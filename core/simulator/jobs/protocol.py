@@ -10,6 +10,7 @@ from contextvars import ContextVar
 from enum import Enum, auto
 from typing import NamedTuple
 
+from core.lib.kube.unreadable import ControlFlow
 from core.lib.language import noted
 
 TIMEOUT = 120.0  # wall seconds without a message; the start of the server on a busy machine counts
@@ -50,7 +51,7 @@ class Reply(Enum):
     DONE = auto()
 
 
-class JobFailed(Exception):
+class JobFailed(ControlFlow):
     """A job has no result. The message says why; for an exercise, it may reveal the solution."""
 
 

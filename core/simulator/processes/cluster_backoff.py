@@ -13,9 +13,10 @@ from core.journal import announce
 from core.kubernetes.client import LoopId
 from core.kubernetes.etcd import Group
 from core.lib.kube.backoff import backoff
+from core.lib.kube.unreadable import format_error
 from core.models import Cluster, Failure
 from core.simulator.engine.clock import WallClock
-from core.simulator.engine.loop.failures import INITIAL_BACKOFF, MAX_BACKOFF, Failing, format_error, record
+from core.simulator.engine.loop.failures import INITIAL_BACKOFF, MAX_BACKOFF, Failing, record
 from core.simulator.engine.roles import ROLES
 
 logger = logging.getLogger(__name__)

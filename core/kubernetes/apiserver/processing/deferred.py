@@ -15,6 +15,7 @@ from typing import Any
 from core.kubernetes.apiserver.processing.webhook_calls import PendingCall
 from core.lib.apimachinery.steps import STEPS_MAX, StepCounter, counting
 from core.lib.kube.errors import ApiError, ServerTimeout, TooManyRequests
+from core.lib.kube.unreadable import ControlFlow
 from core.lib.kube.webhooks import Outcome, Post
 
 BATCH_STEPS = 2 * STEPS_MAX  # after which a batch starts no more calls, because its thread also serves other clusters
@@ -43,7 +44,7 @@ class Call:
         return counter.spent
 
 
-class Deferred(Exception):
+class Deferred(ControlFlow):
     """Raised to suspend a request until these calls have run outside the transaction. Handlers must not catch it."""
 
     def __init__(self, *calls: Call | PendingCall) -> None:

@@ -17,6 +17,7 @@ from django.db.models import Q, QuerySet
 from core.journal.events import SAMPLES
 from core.journal.reading import rows_as_of
 from core.kubernetes.etcd import Change, group_status_then, kept_since, newest_versions, values_of
+from core.lib.kube.unreadable import ControlFlow
 from core.lib.language import noted
 from core.models import Cluster, Component, Failure, Fault, JournalEntry, Revision
 from core.models.prepared import prepared
@@ -25,7 +26,7 @@ from core.simulator.engine.lifecycle.status import Status, described
 M = TypeVar("M", Component, Failure)
 
 
-class Forgotten(LookupError):
+class Forgotten(ControlFlow, LookupError):
     """The time lies before the stored history. `earliest` is the first time that can be shown."""
 
     def __init__(self, earliest: float) -> None:

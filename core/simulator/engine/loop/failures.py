@@ -6,14 +6,13 @@ The other loops keep running. The rows are written in the host's next fenced tra
 """
 
 import logging
-import traceback
 from dataclasses import dataclass
-from pathlib import Path
 
 from core.journal.events import Before, LoopChanged
 from core.kubernetes.client import LoopId
 from core.kubernetes.etcd import Transaction
 from core.lib.kube.backoff import backoff
+from core.lib.kube.unreadable import format_error
 from core.models import Failure
 from core.models.store import store
 from core.simulator.engine.roles import accepts_roles, role_of
@@ -22,7 +21,6 @@ logger = logging.getLogger(__name__)
 
 INITIAL_BACKOFF, MAX_BACKOFF = 1.0, 300.0  # virtual seconds; doubling, as a kubelet restarts a container that crashes
 BACKOFF_RESET_AFTER = 2 * MAX_BACKOFF  # virtual seconds a loop has to run before its failures are forgotten
-ERROR_MAX = 500  # characters
 
 SHOWN = ("key", "keys", "error", "since", "tries", "next_try")
 ID = ("component", "node", "loop")
@@ -159,10 +157,3 @@ def record(transaction: Transaction, loop_id: LoopId, failing: Failing | None) -
     transaction.record(Before("failure", {"/".join(filter(None, loop_id)): next(map(dict, rows), None)}))
     error, key = (failing.error, failing.key) if failing is not None else ("", "")
     transaction.record(LoopChanged(loop_id.target, loop_id.loop, failing is not None, error, key))
-
-
-def format_error(error: Exception) -> str:
-    """Format an exception on one line, with its source location: `KeyError: 'spec' (deployment.py:97)`."""
-    frames = traceback.extract_tb(error.__traceback__)
-    place = f" ({Path(frames[-1].filename).name}:{frames[-1].lineno})" if frames else ""
-    return f"{type(error).__name__}: {' '.join(str(error).split())}"[: ERROR_MAX - len(place)] + place

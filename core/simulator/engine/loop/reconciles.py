@@ -12,7 +12,8 @@ from core.kubernetes.client import Call, LoopId, Phase, Reconciler, Result, agai
 from core.lib.kube.errors import ApiError, StoreTimeout
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request
-from core.simulator.engine.loop.failures import Failures, format_error
+from core.lib.kube.unreadable import format_error
+from core.simulator.engine.loop.failures import Failures
 from core.simulator.engine.loop.units import Units
 from core.simulator.engine.notes import Notes
 

@@ -15,6 +15,7 @@ from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.client.transport import WatchEvent
 from core.lib.kube.cluster_options import parse_options
 from core.lib.kube.resources import CHATTER
+from core.lib.kube.unreadable import ControlFlow
 from core.lib.language import retold
 from core.models import Cluster, Revision
 from core.simulator.engine.clock import WallClock
@@ -29,7 +30,7 @@ from core.web.dashboard.feed.traffic import call_ids
 BEHIND_MAX = 5000  # changes or entries a browser may be behind and still catch up; beyond, a snapshot is cheaper
 
 
-class TooOld(Exception):
+class TooOld(ControlFlow):
     """The position asked for has fallen out of the window: take a new snapshot."""
 
 
