@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from core.lib.language import tr
 from core.models import Assignment, Week
-from core.teaching.classroom.gradebook import Column, Gradebook, Row, is_due_or_finished
+from core.teaching.classroom.gradebook import Column, Gradebook, Row, is_due_or_finished, is_zero_withdrawn
 from core.teaching.classroom.grades import Grade
 from core.teaching.labs.course.topics import topics
 
@@ -87,12 +87,15 @@ class UnitGrade(NamedTuple):
     """The result of the `grades` that are not excused. `points` is None until one has points, or the unit is missed.
 
     A unit that `counts` is part of the total. It `is_missed` if it is due without a result, and then has 0 points.
+    `points` has two decimals, for display. Percentages come from the `exact` values.
     """
 
     grades: Sequence[Grade]
     points: float | None
     maximum: float
     points_on_time: float
+    exact_points: float
+    exact_points_on_time: float
     is_excused: bool
     is_manual: bool
     counts: bool
@@ -101,7 +104,7 @@ class UnitGrade(NamedTuple):
     @property
     def percent(self) -> float | None:
         """The points as a percentage of the maximum, or None without points."""
-        return 100 * self.points / self.maximum if self.points is not None and self.maximum else None
+        return 100 * self.exact_points / self.maximum if self.points is not None and self.maximum else None
 
     @property
     def extension(self) -> float | None:
@@ -141,30 +144,36 @@ def units_of(book: Gradebook) -> list[Unit]:
 def grade_in(unit: Unit, row: Row, now: float) -> UnitGrade:
     """Return a student's grade in a unit. Every page, export and platform link reads it here."""
     parts = parts_in(unit, row)
+    course = unit.source.course
     points = maximum = manual_maximum = on_time = 0.0
     has_result, is_due = False, True
     for column, grade, own_maximum, factor in parts:
         maximum += own_maximum
         if grade.work.override is not None:
             manual_maximum += own_maximum
-        if grade.points is not None:
+        is_withdrawn = is_zero_withdrawn(grade, column.assignment, now) and not course.has_earlier_grading
+        if grade.points is not None and not is_withdrawn:
             has_result = True
             points += factor * grade.points
             on_time += factor * (grade.points_on_time or 0)
         if own_maximum and is_due:
             is_due = is_due_or_finished(grade, column.assignment, now)
-    course = unit.source.course
     if course.has_earlier_grading:
         counts, is_missed = unit.is_open(now) or not course.is_weighted, False
     else:
         counts, is_missed = is_due, is_due and maximum > 0 and not has_result
+    is_manual = 0 < manual_maximum == maximum
+    if is_manual:  # the instructor has entered two decimals, which the exercises' shares only approximate
+        points, on_time = round(points, 2), round(on_time, 2)
     return UnitGrade(
         [grade for _, grade, _, _ in parts],
         round(points, 2) if has_result or is_missed else None,
         round(maximum, 2),
         round(on_time, 2),
+        exact_points=points,
+        exact_points_on_time=on_time,
         is_excused=bool(unit.columns) and not parts,
-        is_manual=0 < manual_maximum == maximum,
+        is_manual=is_manual,
         counts=counts and maximum > 0,
         is_missed=is_missed,
     )
@@ -195,8 +204,8 @@ def total_of(units: Sequence[Unit], grades: Sequence[UnitGrade]) -> Total:
     for unit, grade in zip(units, grades, strict=True):
         if grade.counts:
             weight = unit.weight_with(grade.maximum)
-            earned += weight * (grade.points or 0) / grade.maximum
-            on_time += weight * grade.points_on_time / grade.maximum
+            earned += weight * grade.exact_points / grade.maximum
+            on_time += weight * grade.exact_points_on_time / grade.maximum
             weights += weight
             points += grade.points or 0
             maximum += grade.maximum
