@@ -88,6 +88,10 @@ class ResourceLink(models.Model):
     line_item = models.TextField(
         blank=True, help_text="URL of the platform's grade column; empty if it takes no scores"
     )
+    maximum_grade = models.FloatField(null=True, help_text="the value that the activity should have on the platform")
+    is_outdated = models.BooleanField(
+        default=False, help_text="the maximum grade has changed, and the instructor has not sent the scores again"
+    )
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["provider", "context", "key"], name="one_link_per_key")]

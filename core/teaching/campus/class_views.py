@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods
 from core.lib.language import tr
 from core.models import Course, Identity, IdentityProvider, ResourceLink
 from core.models.turns import turn
-from core.teaching.campus import grade_service, lti, outbox, remedies
+from core.teaching.campus import grade_service, lti, maximum_grades, outbox, remedies
 from core.teaching.classroom import gradebook, roster, week_grades
 from core.teaching.classroom.lookup import course_to_edit
 from core.web.common.security import HtmxHttpRequest
@@ -36,7 +36,7 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
     links = ResourceLink.in_course(course.pk).select_related("provider", "assignment", "week")
     host_problems = {grade_service.host_problem(link.provider, link.line_item) for link in links if link.line_item}
     listed = {unit.source: unit for unit in week_grades.units_of(book)}
-    weights = {target: unit.weight_with(unit.maximum) for target, unit in listed.items()}
+    weights, outdated = maximum_grades.listed_in(book), maximum_grades.outdated_links(course)
     listed |= {link.target: units[link.target] for link in links if link.target in units}
     causes = unsent.exclude(cause="").order_by("cause").values_list("cause", flat=True).distinct()
     context = {
@@ -49,6 +49,8 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
             (unit, f"{lti.PARAMETER}={lti.assignment_key(target)}", weights.get(target, 0))
             for target, unit in listed.items()
         ],
+        "outdated": [(link, units.get(link.target)) for link in outdated],
+        "shown_maximum_grades": maximum_grades.fingerprint(outdated),
         "sent_count": sent.count(),
         "undated": [(score, units.get(score.link.target)) for score in undated.order_by("pk")[:UNSENT_SHOWN]],
         "unsent_count": unsent.count(),
@@ -66,6 +68,7 @@ def _act(request: HtmxHttpRequest, course: Course) -> None:
     with turn():
         if "resend" in request.POST:
             outbox.scores_of(course).update(retry_at=0, failures=0)
+            maximum_grades.confirm(course, request.POST.get("maximum-grades"))
             messages.info(request, tr("The scores are queued again."))
         for identity in Identity.objects.filter(enrollment__course=course, pk=int(number) if number.isdecimal() else 0):
             roster.reset_word(course.enrollments.get(identities=identity))

@@ -14,7 +14,7 @@ from django.db.models import F, Q, QuerySet
 from core.models import Assignment, Course, Identity, IdentityProvider, OutgoingScore, ResourceLink, Week
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
-from core.teaching.campus import grade_service, remedies
+from core.teaching.campus import grade_service, maximum_grades, remedies
 from core.teaching.campus.active_classes import active_between
 from core.teaching.campus.endpoints import EndpointError
 from core.teaching.classroom import gradebook, week_grades
@@ -28,6 +28,7 @@ LEASE_SECONDS = 60  # after which the round of a killed worker is repeated
 BACKOFF_MAX = 900
 ACTIVE_SECONDS = 600  # for which a class counts as active, because results follow the work with a delay
 RESYNC_EVERY = 3600
+SCORE_DECIMALS = 6
 
 
 def scores_of(course: Course) -> QuerySet[OutgoingScore]:
@@ -38,7 +39,11 @@ def scores_of(course: Course) -> QuerySet[OutgoingScore]:
 def enqueue(course: Course) -> None:
     """Put every grade that has changed into the outbox."""
     stored = {(each.link_id, each.identity_id): each for each in scores_of(course)}
-    changed = [each for each in _current_scores(course) if _differs(each, stored.get((each.link_id, each.identity_id)))]
+    links, now = maximum_grades.graded_links(course), WallClock().wall()
+    book = gradebook.read(course, now)
+    maximum_grades.record(book, links)
+    current = _current_scores(book, links, now)
+    changed = [each for each in current if _differs(each, stored.get((each.link_id, each.identity_id)))]
     if changed:
         with turn(), transaction.atomic():
             OutgoingScore.objects.bulk_create(
@@ -59,10 +64,11 @@ def resume(course: Course, *, overwrite: bool) -> None:
 
 
 def _differs(score: OutgoingScore, stored: OutgoingScore | None) -> bool:
-    """A score from an earlier release gets its date only with its next change, so an upgrade sends nothing."""
+    """An upgrade sends nothing: an earlier release's score gets its date and more decimals with its next change."""
     if stored is None or stored.points is None:
         return score.points is not None
-    if (score.points, score.maximum) != (stored.points, stored.maximum):
+    has_same_points = score.points is not None and stored.points in (score.points, round(score.points, 2))
+    if not has_same_points or score.maximum != stored.maximum:
         return True
     was_sent_undated = stored.retry_at is None and stored.handed_in is None and stored.accepted_hand_in == 0
     return score.handed_in != stored.handed_in and not was_sent_undated
@@ -110,11 +116,9 @@ def linkable_units(book: gradebook.Gradebook) -> dict[Assignment | Week, week_gr
     return {unit.source: unit for unit in units}
 
 
-def _current_scores(course: Course) -> Iterator[OutgoingScore]:
-    links = list(ResourceLink.in_course(course.pk).exclude(line_item="").select_related("assignment", "week"))
+def _current_scores(book: gradebook.Gradebook, links: list[ResourceLink], now: float) -> Iterator[OutgoingScore]:
+    course = book.course
     people = list(Identity.objects.filter(enrollment__course=course))
-    now = WallClock().wall()
-    book = gradebook.read(course, now)
     rows = {row.enrollment.pk: row for row in book.rows}
     units = linkable_units(book)
     for link, person in product(links, people):
@@ -124,7 +128,7 @@ def _current_scores(course: Course) -> Iterator[OutgoingScore]:
             score = OutgoingScore(link=link, identity=person, maximum=grade.maximum, retry_at=0)
             is_visible = grade.counts or unit.is_open(now) or course.has_earlier_grading
             if is_visible and score.maximum and grade.points is not None:
-                score.points = grade.points
+                score.points = round(grade.exact_points, SCORE_DECIMALS)
                 score.handed_in = _hand_in_of_week(grade.grades) if unit.week else _hand_in_of(grade.grades[0])
             yield score
 

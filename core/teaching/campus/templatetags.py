@@ -39,3 +39,11 @@ def has_held_scores(course: Course) -> bool:
 def failed_scores(course: Course) -> int:
     """Count the scores that a platform has not accepted."""
     return OutgoingScore.objects.filter(link__in=ResourceLink.in_course(course.pk)).exclude(error="").count()
+
+
+@register.simple_tag
+def has_outdated_activities(course: Course) -> bool:
+    """Return whether the instructor has to change a maximum grade on a platform."""
+    from core.teaching.campus.maximum_grades import outdated_links  # it loads the labs
+
+    return bool(outdated_links(course))

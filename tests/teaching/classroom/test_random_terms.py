@@ -556,6 +556,7 @@ class CourseTerm(Assigned):
             self.platform.connect(person)
         for unit in self.units:
             self.platform.link(unit)
+        self.platform.follow_recipe(self.teacher.get(f"{self.base}campus/").text)
         self.weigh(None, exam)
 
     def play(self, *events):
@@ -567,7 +568,7 @@ class CourseTerm(Assigned):
             short, detailed = self.totals("&by=week"), self.totals("")
             assert short == detailed
             for person in self.people:
-                assert short[person.name] == pytest.approx(self.total(person), abs=0.06)  # a week has two decimals
+                assert short[person.name] == pytest.approx(self.total(person), abs=0.006)
                 if all(self.is_due(person, unit) for unit in opened):
                     assert self.platform.total(person.name) == pytest.approx(short[person.name], abs=0.006)
                     self.compared += 1
@@ -621,7 +622,7 @@ class CourseTerm(Assigned):
         self.teacher.post(
             f"{self.base}assignments/weights", {f"weight-{unit._meta.model_name}-{unit.pk}": self.weights[unit]}
         )
-        self.platform.follow_recipe(self.teacher.get(f"{self.base}campus/").text)
+        self.platform.follow_page(self.teacher, f"{self.base}campus/")
 
     def wait(self, person, unit):
         """Only time passes."""

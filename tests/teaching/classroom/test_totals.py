@@ -7,8 +7,8 @@ import pytest
 
 from core.models import Assignment, Course, Enrollment, GradeChange
 from core.teaching.campus import outbox
-from core.teaching.classroom import assignments, courses
-from tests.support.teaching.campus.course_total import PlatformGradebook
+from core.teaching.classroom import assignments, courses, scores
+from tests.support.teaching.campus.course_total import PlatformGradebook, resend_form
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.exam_attempts import graded
 
@@ -96,3 +96,68 @@ def test_the_switch_warns_of_an_exam_that_it_leaves_without_tasks(linked):
     linked.add_exam(title="Placement")
     page = linked.teacher.post(f"{linked.base}gradebook/rules/", follow=True).text
     assert "Placement: Too few tasks: the draw has 0 of 6." in page
+
+
+def set_weight(linked, weight):
+    linked.teacher.post(f"{linked.base}assignments/weights", {f"weight-assignment-{linked.lab.pk}": weight})
+
+
+def is_update_requested(linked):
+    return "update the platform" in linked.teacher.get(f"{linked.base}gradebook/").text
+
+
+def grade_by_points(linked):
+    Course.objects.update(is_weighted=False)
+
+
+def move_into_a_week(linked):
+    linked.lab.course.weeks.create(number=1).assignments.add(linked.lab)
+
+
+@pytest.mark.parametrize("change", [lambda linked: set_weight(linked, 10), grade_by_points, move_into_a_week])
+def test_a_changed_maximum_grade_is_reported_until_the_scores_are_sent_again(linked, change):
+    linked.lab.students.create(enrollment=linked.ada, maximum=4, **graded(3))
+    assert (linked.sent_after(15), is_update_requested(linked)) == (75, False)
+    change(linked)
+    linked.sent_after(4000)
+    assert is_update_requested(linked)
+    linked.platform.follow_page(linked.teacher, f"{linked.base}campus/")
+    assert not is_update_requested(linked)
+    assert linked.sent_after(15) == (None if change is move_into_a_week else 75)
+    assert linked.platform.posted == 2
+
+
+def test_an_old_page_does_not_confirm_a_later_weight(linked):
+    url = f"{linked.base}campus/"
+    set_weight(linked, 10)
+    form = resend_form(linked.teacher.get(url).text)
+    set_weight(linked, 1)  # the first weight, but the platform may have 10 by now
+    linked.teacher.post(url, form)
+    assert is_update_requested(linked)
+
+
+def test_an_extension_withdraws_the_0_of_collected_work(linked):
+    now = linked.clock.time
+    Assignment.objects.update(due=now - 600)
+    work = linked.lab.students.create(enrollment=linked.ada, joined=now - 900, maximum=4)
+    scores.collect(Assignment.objects.get())
+    assert linked.sent_after(15) == 0
+    work.extension = now + 9000
+    work.save(update_fields=["extension"])
+    assert (linked.sent_after(4000), linked.row()["Total (%)"]) == (None, "")
+    assert (linked.sent_after(6000), linked.row()["Total (%)"]) == (0, "0")
+
+
+def test_a_percentage_comes_from_unrounded_points(linked):
+    week = linked.lab.course.weeks.create(number=1)
+    other = linked.lab.course.assignments.create(kind="cluster", lab="managed", manual_maximum=1, week=week)
+    week.assignments.add(linked.lab)
+    linked.platform.link(week)
+    linked.platform.follow_recipe(linked.teacher.get(f"{linked.base}campus/").text)
+    linked.lab.students.create(enrollment=linked.ada, maximum=1, **graded(1))
+    other.students.create(enrollment=linked.ada, override=0.25)
+    minutes = assignments.choice_of(linked.lab).minutes
+    expected = pytest.approx(100 * (minutes + 30 * 0.25) / (minutes + 30), abs=0.0051)
+    row = linked.row("&by=week")
+    assert [float(row[f"{name} (%)"]) for name in ("Week 1", "Total", "Total by the due dates")] == [expected] * 3
+    assert linked.sent_after(15) == expected

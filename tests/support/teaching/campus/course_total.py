@@ -13,11 +13,16 @@ ORIGIN = "http://localhost"
 shared_key = cache(_new_key)
 
 
+def resend_form(campus_page):
+    """Return what the button *Send all scores again* posts."""
+    return {"resend": "", **dict(re.findall(r'name="(maximum-grades)" value="(.*?)"', campus_page))}
+
+
 class PlatformGradebook:
     """Has several grade columns. It takes the requests of the outbox in place of the network."""
 
     def __init__(self, monkeypatch):
-        self.scores, self.posted = {}, 0
+        self.scores, self.points, self.maxima, self.posted = {}, {}, {}, 0
         self.provider = IdentityProvider.objects.create(
             name="Campus",
             secret=shared_key(),
@@ -29,8 +34,12 @@ class PlatformGradebook:
         monkeypatch.setattr(grade_service, "send", self.take_score)
 
     def take_score(self, url, body, headers):
-        score = json.loads(body)
-        self.scores[score["userId"], url.split("/")[-2]] = score
+        """Like Canvas, scale a score once, to the maximum grade that its activity has at that time."""
+        score, key = json.loads(body), url.split("/")[-2]
+        self.scores[score["userId"], key] = score
+        self.points.pop((score["userId"], key), None)
+        if "scoreGiven" in score:
+            self.points[score["userId"], key] = self.maxima[key] * score["scoreGiven"] / score["scoreMaximum"]
         self.posted += 1
 
     def connect(self, person):
@@ -45,11 +54,18 @@ class PlatformGradebook:
         rows = re.findall(r'Maximum grade: ([\d.]+)<.*?data-copy="assignment=(.+?)"', campus_page, re.DOTALL)
         self.maxima = {key: float(maximum) for maximum, key in rows}
 
+    def follow_page(self, teacher, url):
+        """Do what the Campus page asks for, and nothing else."""
+        page = teacher.get(url).text
+        if 'id="outdated"' in page:
+            self.follow_recipe(page)
+            teacher.post(url, resend_form(page))
+
     def total(self, name):
-        """A platform scales each score to the activity's maximum grade, and sums those that it has."""
+        """A platform sums the scores that it has."""
         earned = possible = 0
-        for (user, key), score in self.scores.items():
-            if user == name and "scoreGiven" in score:
-                earned += self.maxima[key] * score["scoreGiven"] / score["scoreMaximum"]
+        for (user, key), points in self.points.items():
+            if user == name:
+                earned += points
                 possible += self.maxima[key]
         return 100 * earned / possible if possible else None
