@@ -100,8 +100,8 @@ wheel: setup ## build the wheel into dist/
 test: setup ## run the quick tests of every package and a real instance; needs only Python
 	@$(PYTEST) --suite=quick -n logical --maxprocesses 3
 
-check: setup ## run lint and all tests, and record their costs; resumes at the same commit, or after a fix with RESUME=ID
-	@$(RESUMABLE) check lint test test-long test-system
+check: setup ## run lint and all tests, require complete translations, and record their costs; resumes at the same commit, or after a fix with RESUME=ID
+	@CHECK_TRANSLATIONS=1 $(RESUMABLE) check lint test test-long test-system
 
 check-wheels: setup ## check that every run-time dependency has a wheel for each supported platform (queries the package index)
 	@bin/check-wheels $(VENV)
@@ -120,7 +120,7 @@ test-selected: test-tools $(JS_CHECKS) ## run the part of test-long and test-sys
 	  $(PY) -m tests.support.tools.selection && $(PY) -m tests.support.system.recordings && exit $$status
 
 durations: test-tools $(JS_CHECKS) ## run all tests and record each file's cost, which divides `test` from `test-long`
-	@$(PYTEST) --record-durations -m "not system"
+	@$(PYTEST) --record-durations -m "not system and not translation"
 	@$(PYTEST) --record-durations --suite=system
 
 test-browsers: setup ## run a smoke test of the dashboard and an exported demo in Firefox and WebKit (both, or BROWSERS="…"); not part of CI
@@ -132,7 +132,7 @@ test-tools: setup ## install the programs of the system tests into .venv/test-to
 	@$(PY) -m tests.support.tools.install
 
 test-fast: setup ## run only the fast tests: no processes, browsers, long scenarios or fuzzing
-	@$(PY) -m pytest -q -n 2 --dist loadfile -m "not slow and not long and not system"
+	@$(PY) -m pytest -q -n 2 --dist loadfile -m "not slow and not long and not system and not translation"
 
 scenarios: setup ## run the scenario transcripts; REWRITE=1 updates their expected output
 	@$(PY) -m pytest -q tests/e2e/scenarios tests/kubernetes/etcd/test_transcripts.py $(if $(REWRITE),--rewrite)

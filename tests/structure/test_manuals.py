@@ -7,6 +7,8 @@ from tools.docs import script_commands
 from tools.docs.packages import CORE, ROOT, manual_of
 from tools.docs.written import WRITTEN
 
+pytestmark = pytest.mark.consistency
+
 FOLDERS = sorted(path.parent for path in CORE.rglob("__init__.py") if path.parent.name != "migrations")
 
 

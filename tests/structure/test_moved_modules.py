@@ -12,6 +12,8 @@ from core.moved import MOVED, RENAMED, RENAMED_PARAMETERS
 from core.moved.aliases import add_aliases
 from tests.support.structure.code import ROOT
 
+pytestmark = pytest.mark.consistency
+
 
 @pytest.mark.parametrize(("old", "new"), MOVED.items())
 def test_an_old_path_returns_the_moved_module(old, new):

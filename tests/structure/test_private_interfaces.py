@@ -3,6 +3,8 @@
 import ast
 import re
 
+import pytest
+
 from tests.support.machine import ROOT
 
 DOCUMENTED = {"_meta", "_default_manager", "_base_manager", "_asdict", "_replace", "_fields", "_make", "_exit"}
@@ -29,6 +31,7 @@ def private_names(sources):
     return {name for name in used - defined if re.match(r"_[^_]", name)}, inherited
 
 
+@pytest.mark.consistency
 def test_each_private_name_is_in_the_table():
     section = (ROOT / "docs/internals/extending.md").read_text().split("## Private interfaces")[1].split("\n## ")[0]
     listed = set(re.findall(r"`(_\w+)`", section))

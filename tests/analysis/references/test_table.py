@@ -23,6 +23,7 @@ from tests.support.hostile.generators import stored_objects
 from tests.support.hostile.lives import batches, create_all, delete_all, start
 from tests.support.hostile.samples import STORED
 from tests.support.traffic.clusters import kubectl, view_of
+from tests.support.translations import required_translations
 from tests.support.web.dashboard.scene import scene
 from tests.support.world import World
 
@@ -34,6 +35,7 @@ def values(view):
     return {each.source.value: (each.state, each.actual) for each in references_of(view, Kind.VARIABLE, Kind.MOUNT)}
 
 
+@pytest.mark.consistency
 def test_the_generator_covers_every_kind():
     found = references(application())
     assert [each for each in found if each.state != State.MET] == []
@@ -50,7 +52,7 @@ def test_a_mistake_breaks_its_kind_and_shows_both_ends(mistake):
         assert wrong in f"{each.desired} {each.message}"
         assert each.missing or each.found
         with speaking("de"):
-            assert each.message != each.reason
+            assert required_translations({each.message} & {each.reason}) == []
 
 
 @pytest.mark.parametrize(

@@ -18,6 +18,7 @@ from core.teaching.labs.parsing.fields import BadLab
 from core.teaching.labs.runner.virtual_cluster import START
 from tests.support.access.workarounds import OPEN_POLICY, OWN_ADMIN_ROLE
 from tests.support.teaching.labs.drills.verdicts import drill_in, verdicts
+from tests.support.translations import required_translations
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -48,7 +49,8 @@ def test_solution(name, case):
         reason = verdict.failures[0].reason
         assert fnmatchcase(reason or verdict.problems[0], Template(case["reason"]).substitute(values))
         with speaking("de"):
-            assert {"the", "new", "every", "external"}.isdisjoint(retold(reason).split()), retold(reason)
+            english = {"the", "new", "every", "external"} & set(retold(reason).split())
+            assert required_translations(english) == [], retold(reason)
 
 
 def test_a_run_stores_the_snapshot_only_for_access_goals(tmp_path):

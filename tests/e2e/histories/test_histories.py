@@ -51,6 +51,7 @@ def test_a_cluster_converges_after_every_operation():
         history.verify()
 
 
+@pytest.mark.consistency
 def test_histories_draw_every_verb():
     assert {verb for _, verb in faults.FAULTS} == set(VERBS)
     assert set(faults.ARGUMENTS) == set(VERBS), "give a new verb its arguments in tests/support/histories/faults.py"

@@ -74,6 +74,7 @@ def upload(client, settings, tmp_path):
     return post
 
 
+@pytest.mark.consistency
 def test_each_built_in_exercise_names_a_release_without_leniencies():
     cards = list((ROOT / "core/teaching/catalog").rglob("lab.yaml"))
     lines = {f"release: {number}" for number in NUMBERS if not any(each.is_of(number) for each in LENIENCIES)}

@@ -16,6 +16,8 @@ from tests.support.upgrade.clusters import FIXTURES
 from tools.docs.cli import parsers
 from tools.docs.packages import ROOT
 
+pytestmark = pytest.mark.consistency
+
 MODULES = (FIXTURES / "modules.txt").read_text().split()
 
 

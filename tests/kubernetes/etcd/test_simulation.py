@@ -48,5 +48,6 @@ def test_the_runs_are_eventful() -> None:
     assert {simulation.pre_vote for simulation in slow} == {True, False}
 
 
+@pytest.mark.consistency
 def test_every_role_has_its_handlers() -> None:
     assert set(steps.HANDLERS) == set(Role)

@@ -31,11 +31,13 @@ def forms(entry):
     return [(entry.msgid, entry.msgstr_plural[0]), (entry.msgid_plural, entry.msgstr_plural[max(entry.msgstr_plural)])]
 
 
+@pytest.mark.translation
 def test_what_is_compiled_is_what_the_code_says(catalogue):
     written = files(catalogue.metadata["Language"], catalogue)
     assert [path.name for path, content in written.items() if path.read_bytes() != content] == [], "run `make messages`"
 
 
+@pytest.mark.translation
 def test_every_message_is_translated(catalogue):
     assert [entry.msgid for entry in catalogue if not entry.translated()] == []
 
@@ -56,6 +58,13 @@ def test_no_translation_ends_an_attribute(catalogue):
     assert [said for english, said in pairs if said.count('"') > english.count('"')] == []
 
 
+def test_the_places_of_a_note_are_separated():
+    """Otherwise, a stored message does not show where one value ends and the next begins."""
+    notes = [form for message in messages() if message.context == NOTED for form in (message.one, message.many) if form]
+    assert [note for note in notes if not all(Mould.of(note, "", "").words[1:-1])] == []
+
+
+@pytest.mark.translation
 def test_no_note_is_taken_for_another(catalogue):
     def filled(form, numbers, count):
         pieces = Formatter().parse(form)
@@ -68,7 +77,6 @@ def test_no_note_is_taken_for_another(catalogue):
         for entry in (entry for entry in catalogue if entry.msgctxt == NOTED):
             for count, (english, said) in enumerate(forms(entry), 1):
                 mould = Mould.of(english, "", "")
-                assert all(mould.words[1:-1]), f"{english!r}: where does one place end, and the next begin?"
                 assert retold(filled(english, mould.numbers, count)) == filled(said, mould.numbers, count)
 
 

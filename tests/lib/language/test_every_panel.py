@@ -94,6 +94,11 @@ def english(pages: dict[str, str]) -> dict[str, list[str]]:
     return {subject: found for subject, page in pages.items() if (found := english_in(page))}
 
 
+@pytest.mark.consistency
+def test_every_kind_of_panel_has_a_subject() -> None:
+    assert {subject.partition("/")[0] for subject in (*PROCESSES, *THINGS, *STORAGE, "controller")} == set(PANELS)
+
+
 def test_every_kind_of_panel() -> None:
     world = busy()
     stored = [f"{kind}/{world.all(resource)[0]['metadata']['name']}" for kind, resource in STORAGE.items()]
@@ -105,7 +110,6 @@ def test_every_kind_of_panel() -> None:
         for subject, page in pages.items()
         if bodies.get(subject.split("/")[0], '<dl class="facts">') not in page
     ] == []
-    assert {subject.partition("/")[0] for subject in pages} == set(PANELS)
     assert "Was wird außerdem gelöscht? 1 × ReplicaSet und 3 × Pod. Der Garbage Collector" in pages[f"delete/{HELLO}"]
 
 

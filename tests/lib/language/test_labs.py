@@ -45,6 +45,7 @@ def folder(tmp_path: Path) -> Path:
     return tmp_path
 
 
+@pytest.mark.translation
 @pytest.mark.parametrize("code", OTHERS)
 @pytest.mark.parametrize("home", [*builtin_folders(), SHIPPED], ids=lambda home: home.name)
 def test_what_ships_is_translated_completely(home: Path, code: str) -> None:

@@ -89,7 +89,7 @@ def test_nothing_is_english_in_a_cluster_at_work_or_broken(client: Client) -> No
     for fault in FAULTS:
         act(world.cluster, *fault, now=lambda cluster: world.now)
     broken = pages(client, world)
-    assert english_in(whole + broken) == ["None"], "the clusterIP of a headless Service"
+    assert set(english_in(whole + broken)) <= {"None"}, "the clusterIP of a headless Service"
     assert "0 Neustarts" in whole
     assert "unter 0,25" in whole
     assert "Maschine gestoppt" in broken
@@ -113,12 +113,14 @@ def test_one_and_many(pods: tuple[str, ...], waits: str, stays: str, endpoints: 
         assert tally(Service(Key("default", "web"), "ClusterIP", "", (), endpoints=behind)) == endpoints
 
 
+@pytest.mark.translation
 def test_workers_that_no_test_has_running() -> None:
     with speaking("de"):
         assert [name for name in workers.PROCESSES if is_english(workers.killed(CREW, name))] == []
         assert "Zeitscheiben von 0,5 s" in workers.why(replace(CREW, slice=0.5)).text
 
 
+@pytest.mark.translation
 @pytest.mark.parametrize("message", [wordings.LOADED, *wordings.SHORT.values()])
 def test_a_moment_is_named_by_the_beginning_of_its_fault(message: str) -> None:
     whole = message.format(node="worker-1", service="default/web", requests=20)

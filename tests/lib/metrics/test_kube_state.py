@@ -53,6 +53,7 @@ def test_the_workload_alerts_find_their_series(api):
     assert needed <= set(scrape(api, PATH).types)
 
 
+@pytest.mark.consistency
 def test_every_field_that_a_row_reads_is_in_the_schema():
     """A misspelled path would be read as 0."""
     for table in kube_state.TABLES:

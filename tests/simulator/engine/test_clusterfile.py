@@ -76,6 +76,7 @@ def test_header_alone_agrees_with_the_whole_file(lines):
     assert state.cluster.with_values(created_at=None) == whole.cluster.with_values(created_at=None)
 
 
+@pytest.mark.consistency
 def test_every_part_of_a_cluster_is_in_the_file():
     assert set(PARTS.values()) == set(checkpoint.PARTS) - {ChaosExperiment, Prediction}
     kept_by_reset = {"revision", "compacted", "journal_seq", "leniencies"}

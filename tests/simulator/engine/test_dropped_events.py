@@ -144,6 +144,7 @@ def test_what_cannot_be_is_refused(world: World, asked: tuple[str, ...], why: st
         do(world, *asked)
 
 
+@pytest.mark.consistency
 def test_every_component_either_watches_or_is_known_not_to() -> None:
     World(workers=1, options=ClusterOptions(autoscale=(1, 2)))
     kinds = set(Component.objects.values_list("kind", flat=True)) - {"node"}

@@ -112,6 +112,7 @@ def test_no_handler_meets_a_loop_with_half_of_its_watches(world):
     assert failures(restarted(world)) == []
 
 
+@pytest.mark.consistency
 def test_every_loop_has_an_id_of_its_own():
     for kind, loops in CONTROL_LOOPS.items():
         names = [loop.name for loop in loops]

@@ -20,6 +20,7 @@ pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 COME_AND_GO = ("events", "jobs.batch", "pods")
 
 
+@pytest.mark.consistency
 def test_there_is_an_example_of_every_kind():
     assert sorted((obj["apiVersion"], obj["kind"]) for obj in examples()) == sorted(STORED)
 

@@ -22,6 +22,7 @@ def do(world: World, verb: str, target: str, peer: str = "") -> str:
     return act(world.cluster, verb, target, peer, by="test", now=world.clock.now).message
 
 
+@pytest.mark.consistency
 def test_every_verb_can_be_told() -> None:
     assert set(VERBS) == set(FAULT_VERBS)
 

@@ -19,7 +19,7 @@ from tests.support.machine import ROOT
 from tests.support.web.dashboard.demo import moment_of, working_world
 from tests.support.world import World
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.consistency]
 
 DOCS = ROOT / "docs"
 NUMBERS = [*range(1, 63), "62b", *range(63, 84)]

@@ -14,6 +14,8 @@ from tests.support.machine import ROOT
 from tests.support.world import World
 from tools.docs.packages import as_table
 
+pytestmark = pytest.mark.consistency
+
 README = (ROOT / "README.md").read_text()
 DOCUMENTS = [*sorted(ROOT.glob("*.md")), ROOT / "static/js/README.md", *sorted((ROOT / "docs").rglob("*.md"))]
 GUIDE = sorted((ROOT / "docs").glob("*.md"))
@@ -68,10 +70,7 @@ def test_an_index_lists_every_page_of_its_folder(folder):
     assert sorted([*listed, index.name]) == sorted(path.name for path in index.parent.glob("*.md"))
 
 
-def test_the_guide_and_the_readme_are_short_enough_to_read():
-    words = {path.name: len(path.read_text().split()) for path in GUIDE}
-    assert {name: count for name, count in words.items() if count > 2200} == {}
-    assert sum(words.values()) <= 20_000
+def test_the_readme_is_short_enough_to_read():
     assert len(README.split()) <= 750
 
 

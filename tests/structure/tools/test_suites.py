@@ -30,9 +30,10 @@ def options_of(target):
     return shlex.split(options)
 
 
-def collect(options):
+def collect(options, *, checks_translations=True):
     command = [sys.executable, "-m", "pytest", *options, "--collect-only", "--verbosity=-1", "-n0"]
-    return subprocess.check_output(command, cwd=ROOT, text=True)
+    environment = os.environ | {"CHECK_TRANSLATIONS": str(int(checks_translations))}
+    return subprocess.check_output(command, cwd=ROOT, env=environment, text=True)
 
 
 def ids_in(output):
@@ -65,6 +66,34 @@ def test_every_test_is_in_exactly_one_target():
     assert outputs[0].endswith(f"{suites.NOT_RUN}\n")
     assert {sample.partition("::")[2] for sample in durations.SAMPLES} <= {test.partition("::")[2] for test in quick}
     assert packages_of(everything) - packages_of(quick) == {"lint", "e2e/tutorials"}
+
+
+@pytest.mark.slow
+@pytest.mark.long
+@pytest.mark.parametrize("checks_translations", [False, True])
+def test_markers_decide_before_costs(checks_translations):
+    files = ["tests/e2e/histories/test_histories.py", "tests/lib/language/test_catalogues.py"]
+    assert set(files) <= suites.LONG_FILES
+    long = collect(["--suite=long", *files], checks_translations=checks_translations)
+    assert "::test_a_message_has_one_plural_or_none" in long
+    assert "::test_histories_draw_every_verb" not in long
+    assert ("::test_every_message_is_translated" in long) == checks_translations
+
+
+def test_make_test_imports_a_costly_file_only_for_a_consistency_test():
+    config = SimpleNamespace(rootpath=ROOT, option=SimpleNamespace(suite="quick", selected=False))
+    assert not suites.pytest_ignore_collect(ROOT / "tests/e2e/histories/test_histories.py", config)
+    assert suites.pytest_ignore_collect(ROOT / "tests/structure/test_copies.py", config)
+
+
+def test_no_record_takes_a_kept_file_out_of_make_test():
+    costs = dict.fromkeys(durations.KEPT_FILES, 20) | {"tests/new/test_cheap.py": 0.1}
+    assert durations.files_of_make_test(costs) == costs.keys()
+
+
+@pytest.mark.consistency
+def test_every_kept_file_exists():
+    assert [file for file in durations.KEPT_FILES if not (ROOT / file).exists()] == [], "update quick.txt"
 
 
 def packages_of(tests):
@@ -122,6 +151,11 @@ def test_no_test_needs_the_unittest_plugin():
 def test_check_runs_all_targets():
     recipe = subprocess.check_output(["make", "--dry-run", "check"], cwd=ROOT, text=True)
     assert " check lint test test-long test-system\n" in recipe
+
+
+def test_only_check_requires_translations():
+    (line,) = (line for line in (ROOT / "Makefile").read_text().splitlines() if "CHECK_TRANSLATIONS=1" in line)
+    assert "$(RESUMABLE) check " in line
 
 
 @pytest.mark.parametrize("failing", ["lint", "test", "test-selected", "nothing"])

@@ -11,8 +11,11 @@ import pytest
 RECORD = Path(__file__).with_name("durations.json")
 ROOT = RECORD.parents[3]
 
+KEPT_FILES = frozenset(RECORD.with_name("quick.txt").read_text().split())
+"""These files stay in `make test`, whatever the record says."""
+
 QUICK_SECONDS = 150
-"""The total of the files in `make test`. The workers share it, and also collect the tests and run `SAMPLES`."""
+"""The total of the files that `make test` gets for their low cost."""
 
 FOLDER_SECONDS = 8
 """The most that `make test` spends to have a file of a folder. A package without such a file needs a sample."""
@@ -79,6 +82,11 @@ def quick_files(durations: Durations, budget: float = QUICK_SECONDS) -> set[str]
             chosen.add(file)
             total += durations[file]
     return chosen
+
+
+def files_of_make_test(durations: Durations) -> set[str]:
+    """Return the files that `make test` runs as a whole. A new record can add to them, but displaces no kept file."""
+    return quick_files(durations) | KEPT_FILES
 
 
 def shards(files: Iterable[str], durations: Durations, count: int) -> list[set[str]]:

@@ -124,7 +124,7 @@ def select(costs: Durations, near: Sequence[str], seed: str, budget: float) -> d
 def costs_after_make_test() -> dict[str, float]:
     """Return what each recorded file costs in `make test-long` and `make test-system` together."""
     record = durations.read()
-    quick = durations.quick_files(record["python"])
+    quick = durations.files_of_make_test(record["python"])
     costs = Counter(record["system"])
     costs.update({file: cost for file, cost in record["python"].items() if file not in quick})
     return {file: costs[file] for file in sorted(costs) if (ROOT / file).exists() and file not in NEVER}

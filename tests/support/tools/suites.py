@@ -1,6 +1,6 @@
 """A pytest plugin that puts each test into one suite: `make test`, `make test-long` or `make test-system`.
 
-The marker `system` decides on the last one, and the recorded duration of a test's file on the first two.
+The markers `system` and `consistency` decide first, and then the recorded cost of a test's file.
 """
 
 import os
@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.tools import costs, durations, ledger, selection
+from tests.support.translations import CHECKS_TRANSLATIONS
 
 SYSTEM_FIXTURES = {"browser", "real_kubectl"}
 """A test that uses one of these fixtures is a system test without a marker of its own."""
@@ -20,7 +21,7 @@ SYSTEM_TEST = re.compile(r"mark\.system|real_kubectl|playwright|def test_\w+\([^
 """Finds a system test that a file has gained since its duration was recorded."""
 
 RECORDED = durations.read()
-LONG_FILES = {*RECORDED["python"], *RECORDED["system"]} - durations.quick_files(RECORDED["python"])
+LONG_FILES = {*RECORDED["python"], *RECORDED["system"]} - durations.files_of_make_test(RECORDED["python"])
 """A new file has no duration yet, and is part of `make test`."""
 
 NOT_RUN = """Not run: the longer tests (`make test-long`), and those that need a browser, kubectl or another program
@@ -69,6 +70,8 @@ def samples_in(file: str) -> list[str]:
 def suite_of(item: pytest.Item) -> str:
     if is_system(item):
         return "system"
+    if item.get_closest_marker("consistency"):
+        return "quick"
     is_long = file_of(item) in LONG_FILES and item.name not in samples_in(file_of(item))
     return "long" if is_long else "quick"
 
@@ -85,7 +88,8 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
         has_none_recorded = file in RECORDED["python"] and file not in RECORDED["system"]
         return (has_none_recorded and not SYSTEM_TEST.search(collection_path.read_text())) or None
     if config.option.suite == "quick":
-        return (file in LONG_FILES and not samples_in(file)) or None
+        is_long = file in LONG_FILES and not samples_in(file)
+        return (is_long and "mark.consistency" not in collection_path.read_text()) or None
     return file not in LONG_FILES or None
 
 
@@ -102,6 +106,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     seconds = RECORDED["system" if suite == "system" else "python"]
     number, count = config.option.shard
     selected = [item for item in items if suite in (None, suite_of(item))]
+    if suite and not CHECKS_TRANSLATIONS:
+        selected = [item for item in selected if not item.get_closest_marker("translation")]
     shard = durations.shards(set(map(file_of, selected)), seconds, count)[number - 1]
     selected = [item for item in selected if file_of(item) in shard]
     selected = ledger.unfinished(selected, ledger.passed_earlier(config))

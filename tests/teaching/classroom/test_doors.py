@@ -44,6 +44,7 @@ def people(settings: Any, monkeypatch: pytest.MonkeyPatch) -> People:
     return gather()
 
 
+@pytest.mark.consistency
 def test_each_door_of_a_cluster_is_kept_for_it() -> None:
     for route in ROUTES:
         named = {name for name, converter in route.pattern.converters.items() if isinstance(converter, ClusterName)}

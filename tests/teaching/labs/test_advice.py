@@ -11,6 +11,7 @@ from core.teaching.labs.pages import step_state
 from core.teaching.labs.pages.feedback import with_reasons, without_answers
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
+from tests.support.translations import required_translations
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -118,7 +119,7 @@ def test_mistake_gets_a_reason_in_both_languages(tmp_path, goal, commands, expec
     assert " | ".join(rest) == before
     assert expected in reason
     with speaking("de"):
-        assert not {"the", "this", "has", "is"} & set(retold(reason).lower().split())
+        assert required_translations({"the", "this", "has", "is"} & set(retold(reason).lower().split())) == []
 
 
 def test_goal_that_is_not_begun_and_a_requested_fault_get_no_reason(tmp_path):

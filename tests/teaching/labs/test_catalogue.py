@@ -122,6 +122,7 @@ def assert_graded_alike(desk: words.Desk) -> None:
     assert [row.right for row in told.rows if row.right is not None] == [fact.is_met for fact in desk.at.facts()]
 
 
+@pytest.mark.consistency
 @pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
 def test_lab_has_a_solution_and_wrong_ways(folder: Path) -> None:
     names = {path.stem for path in folder.glob("*.txt")}

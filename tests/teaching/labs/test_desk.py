@@ -23,6 +23,7 @@ def desk(client: Client) -> str:
     return str(client.post("/labs/why-three/").headers["Location"])
 
 
+@pytest.mark.consistency
 def test_every_lab_that_ships_is_on_the_shelf(client: Client) -> None:
     page = client.get("/labs/").content.decode()
     assert not lab_catalog().problems

@@ -185,6 +185,7 @@ def path(model: type[Model], rest: str = "") -> str:
     return f"/admin/core/{model._meta.model_name}/{rest}"
 
 
+@pytest.mark.consistency
 def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
     ours = {model for model in admin.site._registry if model._meta.app_label == CoreConfig.name}
     assert (

@@ -51,6 +51,7 @@ def test_the_order_of_lines_counts(prefix):
     assert compare(f"{prefix}A\n{prefix}B\n", f"{prefix}B\n{prefix}A\n").lines
 
 
+@pytest.mark.consistency
 def test_the_manual_explains_each_known_difference():
     manual = (ROOT / "docs/internals/comparisons.md").read_text()
     assert [topic for topic in known() if f"| {topic} |" not in manual] == []

@@ -64,6 +64,7 @@ def test_aggregated_discovery_has_an_etag(api: Client, path: str) -> None:
     assert (again.code, again.body) == (304, b"")
 
 
+@pytest.mark.consistency
 def test_aggregated_discovery_lists_every_resource(api: Client) -> None:
     found = set()
     for path in ("/api", "/apis"):

@@ -59,6 +59,7 @@ def unread(definition: str, path: tuple[str, ...], covered: set[tuple[str, ...]]
             yield from unread(target, below, covered)
 
 
+@pytest.mark.consistency
 @pytest.mark.parametrize("resource", SPECS)
 def test_every_field_of_a_spec_is_read_or_said_to_be_silent(resource: str) -> None:
     schema = definitions()[definition_name(REGISTRY[resource])]["properties"].get("spec", {})
@@ -68,6 +69,7 @@ def test_every_field_of_a_spec_is_read_or_said_to_be_silent(resource: str) -> No
     assert list(unread(schema["$ref"].removeprefix(REFERENCE), ("spec",), covered)) == []
 
 
+@pytest.mark.consistency
 @pytest.mark.parametrize(
     "row", [row for row in TABLE if row.path and row.path[0] == "spec"], ids=lambda row: shown(row.path)
 )

@@ -10,6 +10,7 @@ from core.teaching.labs.demos.script_registry import SHIPPED, script_named
 from core.teaching.labs.demos.virtual import VirtualDemo
 from core.teaching.labs.parsing.text import html
 from tests.support.teaching.labs.demo_claims import DRAWN, NAMES, drawn_in, scene_problems
+from tests.support.translations import required_translations
 
 pytestmark = pytest.mark.long
 
@@ -39,9 +40,10 @@ def test_has_the_form(name: str) -> None:
     assert 3 <= script.minutes <= 5
     english, german = captions_in(script, "en"), captions_in(script, "de")
     assert [each for each in english + german if len(each.split()) > 30] == []
-    assert not set(english) & set(german), "not translated"
+    assert required_translations(set(english) & set(german)) == []
 
 
+@pytest.mark.consistency
 def test_every_topic_has_a_demo() -> None:
     assert [topic.name for topic in topics() if not topic.demos] == []
     assert sorted(name for topic in topics() for name in topic.demos) == NAMES

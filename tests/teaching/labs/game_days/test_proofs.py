@@ -10,6 +10,7 @@ from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.loading.registry import GAME_DAYS, game_day_catalog, lab_catalog
 from core.teaching.labs.runner.script import read_script
 from tests.support.soak import cases
+from tests.support.translations import required_translations
 
 FOLDERS = sorted(path for path in GAME_DAYS.iterdir() if path.is_dir() and "own-application" not in path.name)
 
@@ -44,9 +45,10 @@ def test_game_day_is_proven_and_no_scale_command_wins_it(folder, more):
     assert len(notes) >= 4
 
 
+@pytest.mark.consistency
 def test_game_days_are_translated_and_not_among_the_labs():
     game_days = game_day_catalog()
     assert list(game_days) == ["losing-a-node", "losing-a-zone", "bad-rollout", "traffic-spike", "your-own-application"]
-    for lab in game_days.values():
-        assert (lab.translations.lacking, list(lab.translations.problems)) == ({"de": 0}, [])
+    assert [problem for lab in game_days.values() for problem in lab.translations.problems] == []
+    assert required_translations(name for name, lab in game_days.items() if lab.translations.lacking != {"de": 0}) == []
     assert game_days.keys().isdisjoint(lab_catalog().labs)

@@ -92,6 +92,7 @@ def test_commands_are_found_in_each_form_and_judged() -> None:
     assert [bool(refusal(args)) for args in found] == [False, True, True]
 
 
+@pytest.mark.consistency
 @pytest.mark.parametrize("pattern", SOURCES.values(), ids=SOURCES)
 def test_every_shipped_command_is_built_in(pattern: str) -> None:
     found = [(path, args) for path in sorted(ROOT.glob(pattern)) for args in commands_in(text_of(path))]

@@ -36,6 +36,7 @@ def test_there_is_nothing_built_in_that_cannot_be_said() -> None:
     ] == []
 
 
+@pytest.mark.consistency
 def test_help_describes_every_command_and_flag_and_its_examples_are_supported() -> None:
     described = set()
     for name in {*BUILT_IN, *verbs(), *HELP_ONLY}:

@@ -108,6 +108,7 @@ def test_runtime_lists_its_containers_with_their_state(client: Client) -> None:
     assert "<td>running</td>" in page
 
 
+@pytest.mark.consistency
 def test_every_kind_is_asked_here() -> None:
     others = {
         "pod",
