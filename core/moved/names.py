@@ -518,7 +518,11 @@ RENAMED = {
     "kubernetes.kubelet.pod.rules.restart": {"restarts": "should_restart"},
     "kubernetes.kubelet.pod.rules.running": {"attend": "sync_running"},
     "kubernetes.kubelet.pod.rules.sandbox": {"prepare": "ensure_sandbox"},
-    "kubernetes.kubelet.pod.rules.start": {"began": "start_time"},
+    "kubernetes.kubelet.pod.rules.start": {
+        "began": "kubernetes.kubelet.pod.crash_loop:start_time",
+        "start_time": "kubernetes.kubelet.pod.crash_loop:start_time",
+        "is_changed": "kubernetes.kubelet.pod.crash_loop:is_changed",
+    },
     "kubernetes.kubelet.pod.rules.termination": {"End": "Termination", "end_of": "termination_of"},
     "kubernetes.kubelet.pod.rules.volumes": {"SOURCES": "RESOURCES", "mount": "check_mounts", "write": "write_volumes"},
     "kubernetes.kubelet.pod.sizes": {"Size": "PodResources"},

@@ -147,6 +147,7 @@ RENAMED_PARAMETERS = {
         "container_config": {"look": "sync", "slot": "info"},
         "updated_config": {"look": "sync", "slot": "info"},
     },
+    "kubernetes.kubelet.pod.crash_loop": {"is_changed": {"slot": "info"}},
     "kubernetes.kubelet.pod.container_facts": {
         "ContainerFacts.__init__": {"slot": "info"},
         "container_facts": {"look": "sync"},
@@ -201,7 +202,7 @@ RENAMED_PARAMETERS = {
         "notices": {"look": "sync"},
     },
     "kubernetes.kubelet.pod.rules.sandbox": {"ensure_sandbox": {"look": "sync"}, "sandbox_error": {"look": "sync"}},
-    "kubernetes.kubelet.pod.rules.start": {"create": {"look": "sync", "slot": "info"}, "is_changed": {"slot": "info"}},
+    "kubernetes.kubelet.pod.rules.start": {"create": {"look": "sync", "slot": "info"}},
     "kubernetes.kubelet.pod.rules.stop": {
         "stop_all": {"look": "sync"},
         "stop_one": {"look": "sync", "slot": "info"},

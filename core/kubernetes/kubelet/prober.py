@@ -2,6 +2,7 @@
 
 They run as hidden processes in the container (`core.linux.programs.kubelet`), and store their results in its record. A
 prober checks every `periodSeconds`, counted from when it is started, and skips the checks within `initialDelaySeconds`.
+Liveness and startup probes keep their rhythm across restarts, because upstream has one ticker for the Pod's whole life.
 """
 
 from collections.abc import Iterator, Mapping
@@ -112,17 +113,16 @@ def start_prober(
     success: bool | None = None,
     *,
     runs: bool = True,
+    previous: Container | None = None,
 ) -> None:
     """Start one of a running container's probes. `success` is the result that it has until a threshold is reached.
 
-    A probe that never `runs` keeps that result.
+    A probe that never `runs` keeps that result. `previous` is the container's instance before the latest restart.
     """
     if (task := tasks.running(container, now)) is None:
         return
-    probe, begun = spec[f"{kind}Probe"], microseconds(now)
-    period = _period(probe) * SECOND
-    allowed = microseconds(container.started_at or now) + probe.get("initialDelaySeconds", 0) * SECOND
-    first = begun + max(-((begun - allowed + SECOND // 1000) // period), 0) * period
+    probe = spec[f"{kind}Probe"]
+    first = _first_check(container, previous, kind, probe, now)
     task.state.reports[kind] = {"first": first, "success": success, "streak": 0, "history": [], "message": ""}
     if not runs or (kind == STARTUP and success):
         return
@@ -169,6 +169,17 @@ def probed_ports(spec: Obj) -> Iterator[int]:
         for action in (handler[way] for way in HANDLER_TYPES if way in handler) if handler else ():
             if isinstance(action.get("port"), int) and not action.get("host"):
                 yield action["port"]
+
+
+def _first_check(container: Container, previous: Container | None, kind: str, probe: Obj, now: float) -> int:
+    """Return when a probe first checks a container, in microseconds."""
+    period, tick = _period(probe) * SECOND, microseconds(now)
+    delay: int = probe.get("initialDelaySeconds", 0) * SECOND
+    allowed = microseconds(container.started_at or now) + delay - SECOND // 1000
+    if kind != READINESS and previous is not None and previous.task is not None and has_begun(previous, kind):
+        allowed = max(allowed, tick + 1)  # a tick at this very time belonged to the previous instance
+        tick = previous.task.reports[kind]["first"]
+    return tick + max(-((tick - allowed) // period), 0) * period
 
 
 def _period(probe: Obj) -> int:

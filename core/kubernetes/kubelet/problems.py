@@ -40,6 +40,8 @@ def pod_entries(disk: Disk, since: float) -> Iterator[Entry]:
             if pull.failures:
                 yield _failure(sandbox, name, pull.reason, pull.message, max(since, pull.done_at))
         for container in {each.name: each for each in disk.containers.of_pod(sandbox.pod)}.values():
+            if container.name in sandbox.pulls:  # the restart has begun
+                continue
             if container.exits_at is not None and (delay := _delay(container, container.exits_at)):
                 message = f"back-off {go_duration(delay)} restarting failed container={container.name}"
                 yield _failure(sandbox, container.name, "CrashLoopBackOff", message, max(since, container.exits_at))

@@ -10,7 +10,7 @@ from dataclasses import replace
 from core.kubernetes.client.recorder import Recorder
 from core.kubernetes.kubelet.admission import NOT_ENOUGH, AdmittedPods, Rejection, pod_requests
 from core.kubernetes.kubelet.pod.actions import Action, Wait
-from core.kubernetes.kubelet.pod.allocation import as_allocated, resources_in, sandbox_of
+from core.kubernetes.kubelet.pod.allocation import Resources, as_allocated, resources_in, sandbox_of
 from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.resizing import resize_error, still_applied
 from core.kubernetes.runtime.disk import Disk
@@ -97,6 +97,13 @@ class ResizeManager:
         allocated = resources_in(pod["spec"])
         applied = resources_in(before["spec"]) if sandbox.applied is None else sandbox.applied
         self.disk.sandboxes.put(replace(sandbox, allocated=allocated, applied=applied, resize_generation=generation))
+        self._clear_backoffs(pod, resources_in(before["spec"]), allocated)
+
+    def _clear_backoffs(self, pod: Obj, before: Resources, after: Resources) -> None:
+        """Clear the back-off of each resized container. Upstream, its resources are part of the back-off's key."""
+        for container in self.disk.containers.of_pod(str(key_of(pod))):
+            if container.backoff and before.get(container.name) != after.get(container.name):
+                self.disk.containers.put(replace(container, backoff=0.0))
 
     def _postpone(self, pod: Obj, rejection: Rejection, now: float) -> Obj:
         """Report a resize that does not fit, remember a deferred one for a retry, and return its PodResizePending

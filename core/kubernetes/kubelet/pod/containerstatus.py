@@ -16,6 +16,8 @@ WAS_RUNNING = "The container could not be located when the pod was deleted.  The
 
 def container_status(facts: ContainerFacts, *, has_inits: bool = False) -> Obj:
     """Return a container's ContainerStatus. With `has_inits`, the default waiting reason is PodInitializing."""
+    if facts.held is not None:
+        return facts.held
     info, record = facts.info, facts.info.record
     spec, is_ephemeral = info.spec, info.kind is Kind.EPHEMERAL
     status: Obj = {"name": info.name}

@@ -71,9 +71,9 @@ class Executor:
                 container, spec = self._container(sync, action.container), sync.container(action.container).spec
                 prober.start_hook(self.runtime.tasks, container, spec, action.hook, now)
             case StartProbes():
-                container, spec = self._container(sync, action.container), sync.container(action.container).spec
+                container, info = self._container(sync, action.container), sync.container(action.container)
                 for kind in action.kinds:
-                    prober.start_prober(self.runtime.tasks, container, spec, kind, now)
+                    prober.start_prober(self.runtime.tasks, container, info.spec, kind, now, previous=info.previous)
             case UpdateContainer():
                 self.runtime.update_container(self._container(sync, action.container), action.config, now)
             case StopContainer():

@@ -114,13 +114,14 @@ def rejected_status(pod: Obj, reason: str, message: str, now: float) -> Obj:
 def phase_of(every: Sequence[ContainerFacts], *, done: bool) -> str:
     """Return a Pod's phase from the states of its containers. `done` means that none of them will run again."""
     waiting = running = stopped = succeeded = 0
+    has_begun = any(each.info.record is not None for each in mains_of(every))
     for each in every:
         if each.info.kind is Kind.INIT:
             if each.has_succeeded:
                 continue
             return FAILED if done else PENDING
         if each.info.kind is Kind.SIDECAR:
-            if not done and not each.started:
+            if not (done or each.started or has_begun):
                 return PENDING
             continue
         if each.state is State.RUNNING:

@@ -175,6 +175,6 @@ def test_a_restart_carries_twice_the_back_off() -> None:
     assert (created.attempt, created.backoff) == (1, 40.0)
 
 
-def test_nothing_is_held_against_a_new_definition() -> None:
+def test_a_new_image_begins_a_new_back_off() -> None:
     _, created, *_ = plan(ended(backoff=20.0, image="busybox"))
-    assert (created.attempt, created.backoff, created.config.image) == (1, 0.0, "busybox")
+    assert (created.attempt, created.backoff, created.config.image) == (1, 10.0, "busybox")

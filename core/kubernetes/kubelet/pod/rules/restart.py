@@ -5,12 +5,13 @@ Upstream: kubelet `kuberuntime_manager.go` (computePodActions, doBackOff).
 
 from collections.abc import Iterator
 
-from core.kubernetes.kubelet.backoff import go_duration, restart_delay, times
+from core.kubernetes.kubelet.backoff import go_duration, times
 from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, Wait
 from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext, restart_policy
+from core.kubernetes.kubelet.pod.crash_loop import delay_after_exit, is_changed, is_killed_for_restart
 from core.kubernetes.kubelet.pod.rules.images import SHOW_ERROR_FOR
-from core.kubernetes.kubelet.pod.rules.start import create, is_changed, start_time
-from core.kubernetes.kubelet.prober import POST_START, has_failed_probe, hook_result
+from core.kubernetes.kubelet.pod.rules.start import create
+from core.kubernetes.kubelet.prober import POST_START, hook_result
 from core.kubernetes.runtime.tasks import START_ERROR
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
@@ -34,10 +35,10 @@ def restart(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
     if is_changed(info):
         yield from create(sync, info, noted("the spec changed"))  # a new definition has no backoff
         return
-    if not record.reported:
+    if not record.reported and not is_killed_for_restart(sync, info):
         yield Wait(now, noted("the exit of container {container} is reported before the restart", container=info.name))
         return
-    delay = restart_delay(record.backoff, start_time(record), record.exits_at)
+    delay = delay_after_exit(sync, info)
     resumes = record.exits_at + delay
     if now >= resumes:
         yield from create(
@@ -72,7 +73,11 @@ def should_restart(sync: SyncContext, info: ContainerInfo) -> bool:
         if (info.record.code in codes.get("values", ())) == (codes["operator"] == "In"):
             return True
     policy = restart_policy(sync, info)
-    return policy == "Always" or (policy == "OnFailure" and (info.record.code != 0 or has_failed_probe(info.record)))
+    if policy == "Always" or (policy == "OnFailure" and info.record.code != 0):
+        return True
+    # Only the sync that killed the container knows why it exited. After a back-off, the exit code alone decides.
+    has_exited = info.record.exits_at is not None
+    return is_killed_for_restart(sync, info) and has_exited and not delay_after_exit(sync, info)
 
 
 def _format_pod(pod: Obj) -> str:

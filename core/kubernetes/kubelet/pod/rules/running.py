@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, UpdateContainer, Wait
 from core.kubernetes.kubelet.pod.config import updated_config
 from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext
+from core.kubernetes.kubelet.pod.crash_loop import is_changed
 from core.kubernetes.kubelet.pod.resizing import needs_restart
 from core.kubernetes.kubelet.pod.rules.hooks import awaits_post_start, post_start
 from core.kubernetes.kubelet.pod.rules.probes import probe
-from core.kubernetes.kubelet.pod.rules.start import is_changed
 from core.kubernetes.kubelet.pod.rules.stop import continue_stopping, stop_one
 from core.lib.language import noted
 from core.linux.kernel.encoding import to_text

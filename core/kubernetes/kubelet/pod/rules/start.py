@@ -5,15 +5,14 @@ Upstream: kubelet `kuberuntime_container.go` startContainer.
 
 from collections.abc import Iterator
 
-from core.kubernetes.kubelet.backoff import next_backoff
 from core.kubernetes.kubelet.pod.actions import Action, CreateContainer, EmitEvent, StartContainer, Wait
 from core.kubernetes.kubelet.pod.assumptions import assumptions
 from core.kubernetes.kubelet.pod.config import container_config
 from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext
+from core.kubernetes.kubelet.pod.crash_loop import successor_backoff
 from core.kubernetes.kubelet.pod.image_volumes import pull_volumes
 from core.kubernetes.kubelet.pod.rules.images import ensure_image, pulled_text, report_missing_secrets
 from core.kubernetes.kubelet.pod.validation import Refused
-from core.kubernetes.runtime.records import Container
 from core.lib.language import noted
 
 CREATED = "Container created"
@@ -33,29 +32,13 @@ def create(sync: SyncContext, info: ContainerInfo, why: str = WANTED) -> Iterato
     except Refused as refused:
         yield from _report_create_error(sync, info, refused)
         return
-    before, backoff = info.record, 0.0
-    if before is not None and not is_changed(info):
-        backoff = next_backoff(before.backoff, start_time(before), before.exits_at or sync.now)
+    attempt = 0 if info.record is None else info.record.attempt + 1
     yield from report_missing_secrets(sync)
     yield EmitEvent("Normal", "Pulled", pulled_text(sync, info), info.name)
-    yield CreateContainer(info.name, config, before.attempt + 1 if before is not None else 0, backoff, why)
+    yield CreateContainer(info.name, config, attempt, successor_backoff(sync, info), why)
     yield EmitEvent("Normal", "Created", CREATED, info.name)
     yield from (EmitEvent("Warning", "NotSimulated", text, info.name) for text in assumptions(sync, info, config))
     yield StartContainer(info.name, noted("the container has been created"))
-
-
-def is_changed(info: ContainerInfo) -> bool:
-    """Return whether a container must be recreated, because its image has changed or it was stopped for replacement.
-
-    As in the upstream container hash, resources do not count, because they change in place.
-    """
-    record = info.record
-    return record is not None and (record.replaced or record.config.image != info.spec["image"])
-
-
-def start_time(container: Container) -> float:
-    """Return when a container started, or when it was created if it never started."""
-    return container.created_at if container.started_at is None else container.started_at
 
 
 def _report_create_error(sync: SyncContext, info: ContainerInfo, refused: Refused) -> Iterator[Action]:
