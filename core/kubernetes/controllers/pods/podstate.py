@@ -3,6 +3,8 @@
 Upstream: `pkg/api/v1/pod` and `pkg/controller/controller_utils.go`.
 """
 
+from collections.abc import Iterable
+
 from core.lib.kube.objects import Obj, condition, is_deleting
 from core.lib.kube.pods import is_finished, is_sidecar, lasting_containers, node_of
 from core.lib.kube.times import parse_timestamp
@@ -26,6 +28,13 @@ def available_in(pod: Obj, min_ready_seconds: float, now: float) -> float | None
     if not min_ready_seconds:
         return 0.0
     return max(0.0, parse_timestamp(found["lastTransitionTime"]) + min_ready_seconds - now)
+
+
+def next_available_in(pods: Iterable[Obj], min_ready_seconds: float, now: float) -> float:
+    """Return the seconds until the next ready Pod becomes available, or 0 if no Pod waits for that."""
+    if not min_ready_seconds:
+        return 0.0
+    return min(filter(None, (available_in(pod, min_ready_seconds, now) for pod in pods)), default=0.0)
 
 
 def restarts_of(pod: Obj) -> tuple[int, int]:

@@ -1,7 +1,8 @@
 """Decides which nodes should run a DaemonSet's Pod, and which Pods to create and delete next.
 
 A rolling update deletes unavailable old Pods immediately, and available ones as far as `maxUnavailable` allows. With
-`maxSurge`, it creates the new Pod first, and deletes the old one when the new one is available.
+`maxSurge`, it creates the new Pod first, and deletes the old one when the new one is available or the old one is not
+ready. A terminating Pod does not count toward `maxSurge`.
 
 Upstream: `daemon_controller.go` and `update.go` in `pkg/controller/daemon`.
 """
@@ -14,7 +15,7 @@ from core.kubernetes.controllers.workloads.replicas import scaled
 from core.lib.kube.grouping import group_by
 from core.lib.kube.nodeselectors import is_wanted_node
 from core.lib.kube.objects import Obj, clone, is_deleting, labels_of, owner_reference
-from core.lib.kube.pods import is_finished
+from core.lib.kube.pods import is_finished, is_ready
 from core.lib.kube.taints import (
     DISK_PRESSURE,
     MEMORY_PRESSURE,
@@ -52,6 +53,11 @@ class Placement:
     may_stay: bool
     pods: list[Obj]
 
+    @property
+    def undeleted(self) -> list[Obj]:
+        """The Pods that are not being deleted."""
+        return [pod for pod in self.pods if not is_deleting(pod)]
+
 
 @dataclass(slots=True)
 class Plan:
@@ -63,9 +69,12 @@ class Plan:
 
 
 def placements_for(owner: Obj, nodes: Iterable[Obj], pods: Iterable[Obj]) -> list[Placement]:
-    """Return a DaemonSet's Pods and eligibility for each node. Deleted nodes that still have Pods come last."""
-    oldest_first = sorted(pods, key=lambda pod: (pod["metadata"]["creationTimestamp"], pod["metadata"]["name"]))
-    by_node = group_by(oldest_first, target_node_name)
+    """Return a DaemonSet's Pods and eligibility for each node. Deleted nodes that still have Pods come last.
+
+    A Pod that has finished and is being deleted no longer occupies its node.
+    """
+    present = [pod for pod in pods if not (is_deleting(pod) and is_finished(pod))]
+    by_node = group_by(sorted(present, key=_seniority), target_node_name)
     spec = owner["spec"]["template"]["spec"]
     tolerations = [*(spec.get("tolerations") or ()), *daemon_tolerations(spec)]
     placements = []
@@ -74,6 +83,11 @@ def placements_for(owner: Obj, nodes: Iterable[Obj], pods: Iterable[Obj]) -> lis
         should_run, may_stay = node_should_run_daemon_pod(spec, tolerations, node)
         placements.append(Placement(name, should_run, may_stay, by_node.pop(name, [])))
     return placements + [Placement(name, False, False, gone) for name, gone in by_node.items()]
+
+
+def _seniority(pod: Obj) -> tuple[bool, str, str]:
+    """Sort key: scheduled Pods come first, and among them the oldest."""
+    return not pod["spec"].get("nodeName"), pod["metadata"]["creationTimestamp"], pod["metadata"]["name"]
 
 
 def node_should_run_daemon_pod(spec: Obj, tolerations: list[Obj], node: Obj) -> tuple[bool, bool]:
@@ -90,23 +104,22 @@ def plan(owner: Obj, placements: list[Placement], digest: str, is_available: IsA
     """Return the Pods to create and delete next, so that each eligible node runs one Pod of the current revision."""
     result = Plan()
     surge, unavailable = rolling_update_limits(owner, sum(each.should_run for each in placements))
+    is_rolling = (owner["spec"].get("updateStrategy") or {}).get("type", "RollingUpdate") == "RollingUpdate"
+    allows_surge = is_rolling and surge > 0
     for each in placements:
-        inactive = [pod for pod in each.pods if is_deleting(pod) or is_finished(pod)]
-        running = [pod for pod in each.pods if pod not in inactive]
         if not each.may_stay:
-            result.delete += [pod for pod in each.pods if not is_deleting(pod)]
+            result.delete += each.undeleted
             continue
-        result.ended += [pod for pod in inactive if not is_deleting(pod)]
-        if each.should_run and not each.pods:
+        result.ended += filter(is_finished, each.undeleted)
+        if each.should_run and not (each.undeleted if allows_surge else each.pods):
             result.create.append(each.node)
-        new = [pod for pod in running if hash_of(pod) == digest]
-        old = [pod for pod in running if hash_of(pod) != digest]
-        if surge and new and old:
-            result.delete += new[1:] + (old if is_available(new[0]) else old[1:])
-        else:
-            result.delete += running[1:]
-    if (owner["spec"].get("updateStrategy") or {}).get("type", "RollingUpdate") == "RollingUpdate":
-        (_surge if surge else _replace)(result, placements, digest, is_available, surge or unavailable)
+        running = [pod for pod in each.undeleted if not is_finished(pod)]
+        result.delete += _excess_in_surge(running, digest, is_available) if allows_surge else running[1:]
+    staying = [each for each in placements if each.should_run or (each.may_stay and each.pods)]
+    if allows_surge:
+        _surge(result, staying, digest, is_available, surge)
+    elif is_rolling:
+        _replace(result, staying, digest, is_available, unavailable)
     return result
 
 
@@ -117,37 +130,64 @@ def rolling_update_limits(owner: Obj, desired: int) -> tuple[int, int]:
     return surge, max(scaled(rolling.get("maxUnavailable", 1), desired, up=True), 0 if surge else 1)
 
 
+def _by_revision(pods: list[Obj], digest: str) -> tuple[list[Obj], list[Obj]]:
+    """Split Pods into those of the current revision and the old ones."""
+    return [pod for pod in pods if hash_of(pod) == digest], [pod for pod in pods if hash_of(pod) != digest]
+
+
+def _excess_in_surge(running: list[Obj], digest: str, is_available: IsAvailable) -> list[Obj]:
+    """Return a node's Pods to delete. A ready old Pod stays until the new one is available."""
+    new, old = _by_revision(running, digest)
+    is_replaced = bool(new and old) and (is_available(new[0]) or not is_ready(old[0]))
+    return new[1:] + (old if is_replaced else old[1:])
+
+
 def _replace(
     result: Plan, placements: list[Placement], digest: str, is_available: IsAvailable, unavailable: int
 ) -> None:
     """Add the deletions of a rolling update to `result`: all unavailable old Pods, and others up to `maxUnavailable`."""
     missing, candidates = 0, []
     for each in placements:
-        if not each.should_run:
+        if len(each.undeleted) != 1:
+            missing += 1  # until the node has one Pod again
             continue
-        old = [pod for pod in each.pods[:1] if hash_of(pod) != digest and not is_deleting(pod) and not is_finished(pod)]
-        if not any(map(is_available, each.pods)):
-            missing += 1
-            result.delete += [pod for pod in old if pod not in result.delete]
-        else:
+        _, old = _by_revision(each.undeleted, digest)
+        if is_available(each.undeleted[0]):
             candidates += old
+        else:
+            missing += 1
+            result.delete += [pod for pod in old if not is_finished(pod)]
     result.delete += candidates[: max(0, unavailable - missing)]
 
 
 def _surge(result: Plan, placements: list[Placement], digest: str, is_available: IsAvailable, surge: int) -> None:
-    """Add surge Pods to `result`: beside all unavailable old Pods, and beside others up to `maxSurge`."""
-    surging, candidates = 0, []
+    """Add surge Pods to `result`: beside all unavailable old Pods, and beside others up to `maxSurge`.
+
+    An old Pod on a node that is no longer eligible gets no successor. It stays until enough other Pods are available.
+    """
+    surging = available = 0
+    candidates: list[str] = []
+    misscheduled: list[Obj] = []
     for each in placements:
-        if not each.should_run or not each.pods or all(map(is_finished, each.pods)):
+        new, old = _by_revision(each.undeleted, digest)
+        if len(new) > 1 or len(old) > 1:
+            surging += 1  # until the excess Pods are deleted
             continue
-        new = [pod for pod in each.pods if hash_of(pod) == digest]
+        available += any(map(is_available, old or new))
+        if not old or is_finished(old[0]):
+            continue
         if new:
-            surging += len(each.pods) > len(new)
-        elif any(map(is_available, each.pods)):
+            surging += not is_available(new[0])
+        elif each.should_run and is_available(old[0]):
             candidates.append(each.node)
-        else:
+        elif each.should_run:
             result.create.append(each.node)
-            surging += 1
+        elif is_available(old[0]):
+            misscheduled += old
+        else:
+            result.delete += old
+    spare = available - sum(each.should_run for each in placements)
+    result.delete += misscheduled[: max(0, spare)]
     result.create += candidates[: max(0, surge - surging)]
 
 

@@ -4,18 +4,19 @@ A node is eligible if it matches the template's node selector and affinity, and 
 controller adds tolerations for cordoned nodes and node problems. It gives each Pod a required affinity for one node,
 and the scheduler binds the Pod. `daemonpods.py` plans the changes, including rolling updates.
 
-Upstream: `pkg/controller/daemon`. This controller plans missing Pods and the rolling update in one pass, and also backs
-off before it replaces a Pod that succeeded.
+Upstream: `pkg/controller/daemon`. This controller plans missing Pods and the rolling update in one pass. It backs off
+before it replaces any finished Pod, also one that succeeded and also with `maxSurge`. It deletes its Pods on a deleted
+node, which Kubernetes leaves to the Pod garbage collector.
 """
 
-from typing import Any
+from typing import Any, NamedTuple
 
 from core.kubernetes.client import Context, Result, again
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.pods.ownership import OWNER_INDEXES, adopt_and_release
 from core.kubernetes.controllers.pods.podcontrol import create_pods, delete_pods
 from core.kubernetes.controllers.pods.podowner import PodOwner
-from core.kubernetes.controllers.pods.podstate import available_in
+from core.kubernetes.controllers.pods.podstate import available_in, next_available_in
 from core.kubernetes.controllers.workloads import daemonpods, history
 from core.kubernetes.controllers.workloads.daemonpods import Placement, Plan
 from core.lib.kube.errors import ApiError
@@ -30,6 +31,14 @@ FAILED_POD = "Found failed daemon pod {namespace}/{name} on node {node}, will tr
 SUCCEEDED_POD = "Found succeeded daemon pod {namespace}/{name} on node {node}, will try to delete it"
 
 
+class Backoff(NamedTuple):
+    """The delay before a node's finished Pod is replaced, and when it ends. A new `generation` of the spec resets it."""
+
+    generation: int
+    delay: float = 0.0
+    until: float = 0.0
+
+
 class DaemonSetController(PodOwner):
     """Runs one Pod of each DaemonSet on every eligible node. The backoff for failed Pods is kept in memory."""
 
@@ -40,7 +49,7 @@ class DaemonSetController(PodOwner):
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)
-        self.backoff: dict[tuple[str, str], tuple[float, float]] = {}  # (key, node) → the delay, and when it ends
+        self.backoff: dict[tuple[str, str], Backoff] = {}  # by key and node
 
     def start(self) -> None:
         """Watch DaemonSets, Pods, Nodes and ControllerRevisions."""
@@ -83,11 +92,12 @@ class DaemonSetController(PodOwner):
         live = {digest, *map(history.hash_of, claimed.kept)}
         named = {each["metadata"]["name"] for each in revisions if history.hash_of(each) in live}
         await history.truncate_history(self.client, owner, revisions, named)
-        status, until_available = self._calculate_status(owner, placements, digest, collisions)
+        status = self._calculate_status(owner, placements, digest, collisions)
         if status != owner.get("status"):
             await self.client.update_status(self.resource, {**owner, "status": status})
         if error is not None:
             raise error
+        until_available = next_available_in(claimed.kept, owner["spec"].get("minReadySeconds") or 0, self.now)
         waits = [each for each in (wait, until_available) if each]
         return again(min(waits)) if waits else None
 
@@ -106,11 +116,13 @@ class DaemonSetController(PodOwner):
         If that is 0, also record an Event and double the backoff for the Pod's node.
         """
         node, meta = daemonpods.target_node_name(pod), pod["metadata"]
-        delay, until = self.backoff.get((key, node), (0.0, 0.0))
+        generation = owner["metadata"].get("generation", 0)
+        known = self.backoff.get((key, node))
+        _, delay, until = known if known and known.generation == generation else Backoff(generation)
         if until > self.now:
             return until - self.now
         delay = BACKOFF if self.now - until > 2 * BACKOFF_MAX else min(delay * 2 or BACKOFF, BACKOFF_MAX)
-        self.backoff[key, node] = delay, self.now + delay
+        self.backoff[key, node] = Backoff(generation, delay, self.now + delay)
         fields = {"namespace": meta["namespace"], "name": meta["name"], "node": node}
         if phase_of(pod) == "Failed":
             self.events.warning(owner, "FailedDaemonPod", FAILED_POD.format(**fields))
@@ -124,11 +136,10 @@ class DaemonSetController(PodOwner):
 
     def _calculate_status(
         self, owner: Obj, placements: list[Placement], digest: str, collisions: int
-    ) -> tuple[dict[str, Any], float]:
-        """Return the DaemonSet's status, and the seconds until the next ready Pod becomes available, or else 0."""
+    ) -> dict[str, Any]:
+        """Return the DaemonSet's status, which counts only the oldest Pod of each node."""
         seconds = owner["spec"].get("minReadySeconds") or 0
         desired = current = misscheduled = ready = available = updated = 0
-        waits: list[float] = []
         for placement in placements:
             if not placement.should_run:
                 misscheduled += bool(placement.pods)
@@ -140,10 +151,7 @@ class DaemonSetController(PodOwner):
             pod = placement.pods[0]
             ready += is_ready(pod)
             updated += history.hash_of(pod) == digest
-            wait = available_in(pod, seconds, self.now)
-            available += wait == 0
-            if wait:
-                waits.append(wait)
+            available += available_in(pod, seconds, self.now) == 0
         status: dict[str, Any] = {
             "currentNumberScheduled": current,
             "numberMisscheduled": misscheduled,
@@ -157,7 +165,7 @@ class DaemonSetController(PodOwner):
             "numberUnavailable": desired - available,
             "collisionCount": collisions,
         }
-        return status | {name: number for name, number in numbers.items() if number}, min(waits, default=0.0)
+        return status | {name: number for name, number in numbers.items() if number}
 
 
 def _constraints(node: Obj) -> tuple[Any, Any]:

@@ -162,3 +162,25 @@ def test_deleting_the_set_leaves_nothing(world):
     world.api("delete", SETS, "default", "agent")
     world.run(60)
     assert world.all("pods") == world.all("controllerrevisions.apps") == []
+
+
+def test_a_surge_replaces_each_old_pod_when_its_successor_is_available(world):
+    world.create(SETS, daemon_set(minReadySeconds=10, updateStrategy=rolling(maxSurge=1, maxUnavailable=0)))
+    world.run(20)
+    world.patch(SETS, "default", "agent", {"spec": {"template": template("nginx:1.28")}})
+    updated = []
+    for seconds in (9, 2, 10, 10):
+        world.run(seconds)
+        updated.append(status(world).get("updatedNumberScheduled", 0))
+    assert updated == [0, 1, 2, 3]
+
+
+def test_a_new_template_resets_the_backoff_of_failed_pods(world):
+    too_large = template(nodeName="worker-1")
+    too_large["spec"]["containers"][0]["resources"] = {"requests": {"cpu": "1000"}}
+    world.create(SETS, daemon_set(template=too_large))
+    world.run(140)
+    assert [pod["status"]["phase"] for pod in pods(world)] == ["Failed"]
+    world.patch(SETS, "default", "agent", {"spec": {"template": template()}})
+    world.run(2)
+    assert status(world)["numberReady"] == 1
