@@ -14,10 +14,11 @@ from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import rejected_creation
+from core.kubernetes.controllers.pods.podstate import available_in, is_active
 from core.kubernetes.controllers.workloads.deployment.progress import DEADLINE_REASON, has_deadline, overdue_in
 from core.kubernetes.controllers.workloads.deployment.revisions import revision_number
 from core.kubernetes.controllers.workloads.replicas import replicas_of
-from core.lib.kube.objects import Obj, condition, is_true, key_of
+from core.lib.kube.objects import Obj, condition, is_deleting, is_true, key_of
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.language import marked, tr, trc
 
@@ -32,6 +33,9 @@ LOOPS = {
     "daemonsets.apps": "daemonset",
     "replicationcontrollers": "replication",
 }
+REPLACE_IN_PLACE = ("statefulsets.apps", "daemonsets.apps")  # a Pod's successor needs its name or its node
+
+Reason = tuple[tuple[Clause, ...], str, tuple[Next, ...]]
 
 
 class ReplicaCounts(NamedTuple):
@@ -64,7 +68,7 @@ def shortage(numbers: ReplicaCounts) -> Symptom:
     )
 
 
-def reason(view: View, subject: Subject) -> tuple[tuple[Clause, ...], str, tuple[Next, ...]]:
+def reason(view: View, subject: Subject) -> Reason:
     """Return the clauses, the subject that causes them, and what happens next."""
     obj, loop = subject.obj, LOOPS[subject.kind]
     if unavailability := unavailability_of(view, "controller-manager"):
@@ -87,16 +91,49 @@ def reason(view: View, subject: Subject) -> tuple[tuple[Clause, ...], str, tuple
         sets = controlled_by(view, SETS, obj) if subject.kind == DEPLOYMENTS else ()
         steps = tuple(step for each in sets for step in retry(view, "replicaset", str(key_of(each))))
         return *rejection(view, subject, message, "status.conditions[ReplicaFailure]"), steps
-    if unready:
+    waiting = awaited_availability(view, subject, pods)
+    is_starting = any(not is_ready(pod) and not is_deleting(pod) for pod in pods)
+    if unready and (is_starting or waiting is None):
         return (), unready, ()
     if message := rejected_creation(view, obj):
         return *rejection(view, subject, message, "status"), tuple(retry(view, loop, str(subject.key)))
+    if waiting is not None:
+        return waiting
+    if has_outdated_pods_on_delete(obj):
+        text = tr("Its update strategy is OnDelete, so it does not replace running Pods")
+        deleted = Next(tr("each Pod gets the new template once you delete it"), None, subject.address)
+        return (waits(text, subject.address, "spec.updateStrategy.type"),), "", (deleted,)
+    if subject.kind in REPLACE_IN_PLACE and (terminating := next(filter(is_deleting, pods), None)):
+        return (), address_of("pods", key_of(terminating)), ()
     text = (
         tr("The existing Pods are ready, and the next ones are being created")
         if pods
         else tr("Its Pods are being created")
     )
     return (waits(text, f"controller/{loop}", trc("a proof", "its recent activity")),), "", ()
+
+
+def awaited_availability(view: View, subject: Subject, pods: list[Obj]) -> Reason | None:
+    """Explain a rollout that waits for a ready Pod to reach `minReadySeconds`, or return None if no Pod is in that state."""
+    seconds = subject.obj["spec"].get("minReadySeconds") or 0
+    waiting = [(left, key_of(pod)) for pod in filter(is_active, pods) if (left := available_in(pod, seconds, view.now))]
+    if not waiting or subject.kind not in (DEPLOYMENTS, *REPLACE_IN_PLACE):
+        return None
+    left, key = min(waiting)
+    text = tr(
+        "{pod} is ready, but counts as available only after {seconds} s (minReadySeconds)",
+        pod=key.name,
+        seconds=seconds,
+    )
+    available = Next(tr("{pod} becomes available if it stays ready", pod=key.name), left, address_of("pods", key))
+    return (waits(text, subject.address, "spec.minReadySeconds"),), "", (available,)
+
+
+def has_outdated_pods_on_delete(obj: Obj) -> bool:
+    """Return whether a workload has all its Pods, and leaves it to the user to delete the outdated ones."""
+    numbers = replica_counts(obj)
+    is_on_delete = (obj["spec"].get("updateStrategy") or {}).get("type") == "OnDelete"
+    return is_on_delete and numbers.updated < numbers.want <= numbers.ready
 
 
 def pods_of(view: View, subject: Subject) -> Iterator[Obj]:

@@ -105,6 +105,47 @@ def test_next_pods_are_made_when_those_there_are_ready() -> None:
     )
 
 
+def ready_pod(name: str, owner: Obj, since: float) -> Obj:
+    ready = {"type": "Ready", "status": "True", "lastTransitionTime": stamp(since)}
+    return make_pod(name).owned_by(owner).obj() | {"status": {"conditions": [ready]}}
+
+
+def outdated_daemon_set(**spec: Any) -> Obj:
+    status = {"desiredNumberScheduled": 1, "numberReady": 1, "observedGeneration": 2}
+    return workload("DaemonSet") | {"spec": spec, "status": status}
+
+
+@pytest.mark.parametrize(
+    ("resource", "obj"),
+    [
+        ("daemonsets.apps", outdated_daemon_set()),
+        ("statefulsets.apps", workload("StatefulSet", readyReplicas=2)),
+        ("deployments.apps", workload(replicas=4)),
+    ],
+)
+def test_rollout_waits_for_min_ready_seconds(resource: str, obj: Obj) -> None:
+    obj = obj | {"spec": obj["spec"] | {"minReadySeconds": 10}}
+    owner = SET if obj["kind"] == "Deployment" else obj
+    pods = ready_pod("old", owner, 100), ready_pod("new", owner, 4)
+    text, _ = asked(scene(obj, SET, *pods), f"object/{resource}/default/web")
+    assert "new is ready, but counts as available only after 10 s (minReadySeconds)." in text
+    assert "→ In 6 s: new becomes available if it stays ready." in text
+
+
+def test_on_delete_waits_for_the_user() -> None:
+    daemons = outdated_daemon_set(updateStrategy={"type": "OnDelete"})
+    text, _ = asked(scene(daemons, ready_pod("old", daemons, 100)), "object/daemonsets.apps/default/web")
+    assert "Its update strategy is OnDelete" in text
+
+
+def test_daemon_set_waits_for_a_terminating_pod() -> None:
+    daemons = outdated_daemon_set()
+    pod = ready_pod("old", daemons, 100)
+    pod["metadata"] |= {"deletionTimestamp": stamp(-20), "deletionGracePeriodSeconds": 30}
+    text, _ = asked(scene(daemons, pod), "object/daemonsets.apps/default/web")
+    assert "old has not been deleted yet" in text
+
+
 def test_workload_that_has_what_it_wants_raises_no_question() -> None:
     daemons = workload("DaemonSet", "d") | {
         "status": {"desiredNumberScheduled": 2, "numberReady": 2, "updatedNumberScheduled": 2}
