@@ -9,6 +9,7 @@ starts no helper Pods, and uses the service account of the disk driver.
 """
 
 from contextlib import suppress
+from functools import partial
 
 from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.transport import WatchEvent
@@ -17,6 +18,7 @@ from core.kubernetes.cloud.provisioning import (
     FAILED,
     PROVISIONED,
     PROVISIONING,
+    enqueue_claims_of_class,
     is_to_be_deleted,
     new_volume,
     provisioner_of,
@@ -39,10 +41,11 @@ class HostPathProvisioner(Reconciler):
     user = DriverLoop.user
 
     def start(self) -> None:
-        """Watch the claims and volumes of the local-path and minikube provisioners."""
-        self.classes, self.nodes = self.informers(CLASSES), self.informers("nodes")
+        """Watch the claims and volumes of the local-path and minikube provisioners, and StorageClasses."""
+        self.nodes = self.informers("nodes")
         self.claims = self.watch(CLAIMS, self._on_claim)
         self.volumes = self.watch(VOLUMES, self._on_volume)
+        self.classes = self.watch(CLASSES, partial(enqueue_claims_of_class, self))
 
     def _on_claim(self, event: WatchEvent) -> None:
         if provisioner_of(event.object) in DIRECTORIES or class_of(event.object) in LOCAL_CLASSES:

@@ -6,7 +6,8 @@ Upstream: `kubernetes-sigs/sig-storage-lib-external-provisioner`.
 from collections.abc import Mapping
 
 from core.kubernetes.client import Reconciler, Result
-from core.lib.kube.objects import Obj, annotations_of, is_deleting
+from core.kubernetes.client.transport import WatchEvent
+from core.lib.kube.objects import Obj, annotations_of, is_deleting, key_of
 from core.lib.kube.storage import CLAIMS, PROVISIONED_BY, PROVISIONERS, SELECTED_NODE, class_of
 from core.lib.language import noted
 
@@ -21,6 +22,15 @@ def provisioner_of(claim: Obj) -> str:
     if claim["spec"].get("volumeName") or is_deleting(claim):
         return ""
     return next(filter(None, map(annotations_of(claim).get, reversed(PROVISIONERS))), "")
+
+
+def enqueue_claims_of_class(loop: Reconciler, event: WatchEvent) -> None:
+    """Handle a new StorageClass: enqueue the claims that have asked its provisioner for a volume of that class."""
+    if event.type != "ADDED":
+        return
+    for claim in loop.informers(CLAIMS):
+        if class_of(claim) == event.key.name and provisioner_of(claim) == event.object["provisioner"]:
+            loop.enqueue(key_of(claim), event.revision)
 
 
 def is_to_be_deleted(volume: Obj) -> bool:

@@ -11,6 +11,7 @@ the other provisioners in `DISK_PROVISIONERS`, and ignores their parameters.
 
 from collections.abc import Iterable
 from contextlib import suppress
+from functools import partial
 from zlib import crc32
 
 from core.kubernetes.client import Result, again
@@ -20,6 +21,7 @@ from core.kubernetes.cloud.provisioning import (
     FAILED,
     PROVISIONED,
     PROVISIONING,
+    enqueue_claims_of_class,
     is_to_be_deleted,
     new_volume,
     provisioner_of,
@@ -55,11 +57,12 @@ class DiskProvisioner(DriverLoop):
     name = "csi-provisioner"
 
     def start(self) -> None:
-        """Watch PersistentVolumeClaims, PersistentVolumes and VolumeAttachments."""
-        self.classes, self.nodes = self.informers(CLASSES), self.informers("nodes")
+        """Watch PersistentVolumeClaims, PersistentVolumes, VolumeAttachments and StorageClasses."""
+        self.nodes = self.informers("nodes")
         self.claims = self.watch(CLAIMS)
         self.volumes = self.watch(VOLUMES)
         self.attachments = self.watch(ATTACHMENTS, self.on_attachment)
+        self.classes = self.watch(CLASSES, partial(enqueue_claims_of_class, self))
 
     def on_attachment(self, event: WatchEvent) -> None:
         """Enqueue the volume of a deleted VolumeAttachment, because a released disk can be deleted once it is detached."""

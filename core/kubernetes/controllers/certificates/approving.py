@@ -3,10 +3,9 @@ approval.
 
 The controller approves a CertificateSigningRequest (CSR) if the requester can create
 `certificatesigningrequests/nodeclient`, or `selfnodeclient` for its own name. This lets nodes join and renew their
-certificates without an administrator.
+certificates without an administrator. If the requester lacks the permission, the controller retries with backoff.
 
-Upstream: `pkg/controller/certificates/approver`. This controller does not retry a CSR whose requester lacks the
-permission.
+Upstream: `pkg/controller/certificates/approver`.
 """
 
 from typing import NamedTuple
@@ -15,6 +14,7 @@ from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.controllers.certificates.requests import RESOURCE, Subject, is_decided, parse_csr, pem_of
 from core.kubernetes.controllers.certificates.signers import validate_kubelet_client
 from core.lib.kube.conditions import new_condition
+from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import service_account
 from core.lib.kube.times import timestamp
@@ -22,6 +22,7 @@ from core.lib.kube.wellknown import KUBELET_CLIENT
 from core.lib.language import noted
 
 REASON = "AutoApproved"
+NOT_AUTHORIZED = 'recognized csr "{name}" as [{tried}] but subject access review was not approved'
 
 
 class Recognizer(NamedTuple):
@@ -50,10 +51,13 @@ class ApprovingController(Reconciler):
         request: Obj | None = self.requests.by_key(key)
         if request is None or is_decided(request):
             return None
-        for recognizer in recognizers_for(request):
+        recognizers = recognizers_for(request)
+        for recognizer in recognizers:
             if await self._authorize(request["spec"], recognizer):
                 await self._approve(request, recognizer)
                 return Result(note=noted("approved a kubelet's certificate request"))
+        if recognizers:
+            raise ApiError(NOT_AUTHORIZED.format(name=key, tried=" ".join(each.subresource for each in recognizers)))
         return None
 
     async def _authorize(self, spec: Obj, recognizer: Recognizer) -> bool:

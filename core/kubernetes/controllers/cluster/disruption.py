@@ -88,8 +88,12 @@ class DisruptionController(Reconciler):
             self.events.warning(pod, "MultiplePodDisruptionBudgets", message)
 
     def on_workload(self, event: WatchEvent) -> None:
-        """Enqueue all PodDisruptionBudgets of the namespace when a workload is created, deleted or scaled."""
-        if event.type == "MODIFIED" and event.old is not None and replicas_of(event.old) == replicas_of(event.object):
+        """Enqueue all PodDisruptionBudgets of the namespace when a workload is created, deleted, scaled or adopted."""
+        if (
+            event.type == "MODIFIED"
+            and event.old is not None
+            and _scale_inputs(event.old) == _scale_inputs(event.object)
+        ):
             return
         for budget in self.budgets.by_index("namespace", event.key.namespace):
             self.enqueue(f"{event.key.namespace}/{budget['metadata']['name']}", event.revision)
@@ -205,6 +209,11 @@ class DisruptionController(Reconciler):
     async def _update_status(self, budget: Obj, status: dict[str, Any]) -> None:
         if status != budget.get("status"):
             await self.client.update_status(BUDGETS, {**budget, "status": status})
+
+
+def _scale_inputs(workload: Obj) -> tuple[int, Obj | None]:
+    """Return what a workload contributes to the expected Pods: its replicas, and the owner whose replicas replace them."""
+    return replicas_of(workload), controller_of(workload)
 
 
 def selects(budget: Obj, pod: Obj) -> bool:

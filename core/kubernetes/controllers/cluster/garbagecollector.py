@@ -250,14 +250,13 @@ class GarbageCollector(Reconciler):
         return Result(note=noted("orphaned {count} dependents", count=len(requests)))
 
     async def _delete_dependents(self, resource: str, owner: Obj) -> Result | None:
-        """Enqueue the dependents that block the owner's foreground deletion, or remove its finalizer if none is left."""
+        """Enqueue the dependents of an owner in foreground deletion, or remove its finalizer if none of them blocks it."""
         uid = owner["metadata"]["uid"]
         dependents = self._dependents(uid)
-        blocking = [pair for pair in dependents if _blocks_owner(pair[1], uid)]
-        if not blocking:
+        if not any(_blocks_owner(dependent, uid) for _, dependent in dependents):
             await self._remove_finalizer(resource, owner, FOREGROUND)
             return Result(note=noted("its dependents have been deleted"))
-        for name, dependent in blocking:
+        for name, dependent in dependents:
             if not is_deleting(dependent):
                 self._enqueue(name, dependent, 0)
         return None

@@ -36,7 +36,9 @@ class ResourceQuotaController(Reconciler):
             self._informer_for(name)
 
     def on_quota(self, event: WatchEvent) -> None:
-        """Enqueue a ResourceQuota, unless this controller made the change."""
+        """Enqueue a ResourceQuota, unless this controller made the change. A deleted one also frees usage of the others."""
+        if event.type == "DELETED":
+            self.on_content(event)
         if event.actor != self.user.name:
             self.enqueue(event.key, event.revision)
 

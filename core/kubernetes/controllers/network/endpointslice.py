@@ -78,13 +78,14 @@ class EndpointSliceController(Reconciler):
     def on_slice(self, event: WatchEvent) -> None:
         """Enqueue the Service when another client changes or deletes one of its EndpointSlices."""
         if event.actor != self.user.name:
-            for service in by_service(event.object):
+            for service in by_service(event.object) + by_service(event.old or event.object):
                 self.enqueue(service, event.revision)
 
     def on_node(self, event: WatchEvent) -> None:
-        """Enqueue every Service when a node's zone label changes, because each endpoint includes its zone."""
+        """Enqueue every Service when a node's zone changes or is gone, because each endpoint includes its zone."""
         before = labels_of(event.old).get(ZONE) if event.old else None
-        if event.type != "DELETED" and labels_of(event.object).get(ZONE) != before:
+        after = None if event.type == "DELETED" else labels_of(event.object).get(ZONE)
+        if after != before:
             for key in self.services.objects:
                 self.enqueue(key, event.revision)
 

@@ -45,7 +45,7 @@ class EndpointSliceMirroringController(Reconciler):
     def on_slice(self, event: WatchEvent) -> None:
         """Enqueue the Endpoints when another client changes or deletes a slice that mirrors them."""
         if event.actor != self.user.name:
-            for key in by_endpoints(event.object):
+            for key in by_endpoints(event.object) + by_endpoints(event.old or event.object):
                 self.enqueue(key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:

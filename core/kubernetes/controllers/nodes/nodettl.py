@@ -54,7 +54,11 @@ class NodeTTLController(Reconciler):
         self.nodes = self.watch("nodes", self.on_node)
 
     def on_node(self, event: WatchEvent) -> None:
-        """Enqueue a Node that was added or changed."""
+        """Enqueue a Node that was added or changed, and all Nodes when the size of the cluster calls for another TTL."""
+        before, self.step = self.step, next_step(self.step, len(self.nodes.objects))
+        if self.step != before:
+            for key in self.nodes.objects:
+                self.enqueue(key, event.revision)
         if event.type != "DELETED":
             self.enqueue(event.key, event.revision)
 
@@ -63,7 +67,6 @@ class NodeTTLController(Reconciler):
         node: Obj | None = self.nodes.by_key(key)
         if node is None:
             return None
-        self.step = next_step(self.step, sum(1 for _ in self.nodes))
         ttl = str(STEPS[self.step].ttl)
         if (node["metadata"].get("annotations") or {}).get(ANNOTATION) == ttl:
             return None

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import ClassVar
 
-from core.kubernetes.client import Reconciler
+from core.kubernetes.client import Reconciler, Result, again
 from core.kubernetes.client.reconciler import by_controller_uid
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.pods.ownership import (
@@ -12,6 +12,7 @@ from core.kubernetes.controllers.pods.ownership import (
     Matches,
     claim_objects,
 )
+from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj, controller_of, labels_of
 from core.lib.kube.selectors import object_selector
 
@@ -36,12 +37,16 @@ class PodOwner(Reconciler):
         return object_selector(selector)
 
     def on_pod(self, event: WatchEvent) -> None:
-        """Enqueue the Pod's current and previous owner. For an orphan, enqueue every workload that could adopt it."""
+        """Enqueue the workloads that own the Pod or could adopt it."""
+        self.on_dependent(event)
+
+    def on_dependent(self, event: WatchEvent) -> None:
+        """Enqueue an object's current and previous owner. For an orphan, enqueue every workload that could adopt it."""
         orphaned = False
-        for pod in (event.object, event.old):
-            owner = controller_of(pod) if pod else None
+        for obj in (event.object, event.old):
+            owner = controller_of(obj) if obj else None
             if owner is None:
-                orphaned = orphaned or pod is event.object
+                orphaned = orphaned or obj is event.object
             elif owner["kind"] == self.kind:
                 self.enqueue(f"{event.key.namespace}/{owner['name']}", event.revision)
         if orphaned and event.type != "DELETED":
@@ -49,6 +54,17 @@ class PodOwner(Reconciler):
             for key, owner in self.sets.objects.items():
                 if key.namespace == event.key.namespace and self.selector(owner)(labels):
                     self.enqueue(key, event.revision)
+
+    def requeue(self, key: str, wait: float, error: ApiError | None = None) -> Result | None:
+        """End a reconciliation, and repeat it in `wait` seconds unless that is 0. Raises `error`, if there is one.
+
+        The timer also applies after an error, whose backoff can end long after a deadline or `minReadySeconds`.
+        """
+        if error is None:
+            return again(wait) if wait else None
+        if wait:
+            self.queue.add_after(key, wait)
+        raise error
 
     def can_adopt(self, owner: Obj, pod: Obj) -> bool:
         """Return whether `owner` can adopt an orphaned Pod that matches its selector. Subclasses add restrictions."""

@@ -71,10 +71,9 @@ class AttachDetachController(Reconciler):
     user = service_account("kube-system", "attachdetach-controller")
 
     def start(self) -> None:
-        """Watch PersistentVolumeClaims, Pods, VolumeAttachments and Nodes."""
+        """Watch PersistentVolumeClaims, Pods, VolumeAttachments, Nodes, PersistentVolumes and CSIDrivers."""
         self.detach_requested: dict[str, float] = {}  # attachment → since when no Pod needs it
         self.refused: set[tuple[str, str]] = set()  # (volume, node) pairs with a reported Multi-Attach error
-        self.drivers, self.volumes = self.informers(CSI_DRIVERS), self.informers(VOLUMES)
         self.claims = self.watch(CLAIMS, self.on_claim)
         self.pods = self.watch("pods", self.on_pod, claims=by_claim)
         self.attachments = self.watch(
@@ -84,6 +83,21 @@ class AttachDetachController(Reconciler):
             node=lambda attachment: [node_name_of(attachment)],
         )
         self.nodes = self.watch("nodes", self.on_node)
+        self.volumes = self.watch(VOLUMES, self.on_volume)
+        self.drivers = self.watch(CSI_DRIVERS, self.on_driver)
+
+    def on_volume(self, event: WatchEvent) -> None:
+        """Enqueue a CSI volume, and a status update for each node that it is attached to."""
+        if driver_of(event.object):
+            self.enqueue(event.key, event.revision)
+        for attachment in self.attachments.by_index("volume", event.key.name):
+            self.enqueue(NODE + node_name_of(attachment), event.revision)
+
+    def on_driver(self, event: WatchEvent) -> None:
+        """Enqueue the volumes of a CSIDriver, whose `attachRequired` decides whether they need a VolumeAttachment."""
+        for volume in self.volumes:
+            if driver_of(volume) == event.key.name:
+                self.enqueue(volume["metadata"]["name"], event.revision)
 
     def on_claim(self, event: WatchEvent) -> None:
         """Enqueue the volume that a PersistentVolumeClaim is bound to."""

@@ -73,6 +73,18 @@ def by_binding(claim: Obj) -> list[str]:
     return [] if BIND_COMPLETED in annotations_of(claim) else [UNBOUND]
 
 
+def by_volume_name(claim: Obj) -> list[str]:
+    """Index function: return the name of the volume that a PersistentVolumeClaim names, if any."""
+    name = claim["spec"].get("volumeName")
+    return [name] if name else []
+
+
+def by_claim_ref(volume: Obj) -> list[str]:
+    """Index function: return the `namespace/name` of the claim that a PersistentVolume names, if any."""
+    claim = claimed_by(volume)
+    return [claim] if claim else []
+
+
 class PersistentVolumeController(Reconciler):
     """Binds claims to volumes, and reclaims released volumes.
 
@@ -84,24 +96,28 @@ class PersistentVolumeController(Reconciler):
 
     def start(self) -> None:
         """Watch PersistentVolumeClaims, PersistentVolumes, StorageClasses and Pods."""
-        self.claims = self.watch(CLAIMS, self.on_claim, unbound=by_binding)
-        self.volumes = self.watch(VOLUMES, self.on_volume)
+        self.claims = self.watch(CLAIMS, self.on_claim, unbound=by_binding, volume_name=by_volume_name)
+        self.volumes = self.watch(VOLUMES, self.on_volume, claim_ref=by_claim_ref)
         self.classes = self.watch(CLASSES, self.enqueue_unbound_claims)
         self.pods = self.watch("pods", self.on_pod, claims=by_claim)
 
     def on_claim(self, event: WatchEvent) -> None:
-        """Enqueue the claim, and the volume that it is bound to."""
+        """Enqueue the claim, the volume that it names, and the volumes that name it."""
         self.enqueue(event.key, event.revision)
         if volume := event.object["spec"].get("volumeName"):
             self.enqueue(volume, event.revision)
+        for reserved in self.volumes.by_index("claim_ref", str(event.key)):
+            self.enqueue(key_of(reserved), event.revision)
 
     def on_volume(self, event: WatchEvent) -> None:
-        """Enqueue the volume and its claim, or all unbound claims if the volume has none."""
+        """Enqueue the volume and its claim, or all unbound claims if it has none. Also enqueue the claims that name it."""
         self.enqueue(event.key, event.revision)
         if claim := claimed_by(event.object):
             self.enqueue(claim, event.revision)
         else:
             self.enqueue_unbound_claims(event)
+        for naming in self.claims.by_index("volume_name", event.key.name):
+            self.enqueue(key_of(naming), event.revision)
 
     def enqueue_unbound_claims(self, event: WatchEvent) -> None:
         """Enqueue every unbound claim, because a changed volume or StorageClass may now satisfy it."""

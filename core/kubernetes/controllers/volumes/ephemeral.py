@@ -4,8 +4,7 @@ those claims.
 The claim is named `POD-VOLUME` and owned by the Pod, so it is deleted with the Pod. If an unrelated claim has that
 name, the controller leaves it alone, and the Pod waits.
 
-Upstream: `pkg/controller/volume/ephemeral`. This controller does not react to the deletion of a claim, and records no
-FailedBinding Event.
+Upstream: `pkg/controller/volume/ephemeral`. This controller records no FailedBinding Event.
 """
 
 from contextlib import suppress
@@ -13,21 +12,27 @@ from contextlib import suppress
 from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.transport import WatchEvent
 from core.lib.kube.errors import AlreadyExists
-from core.lib.kube.objects import Obj, is_deleting, owner_reference
+from core.lib.kube.objects import Obj, is_deleting, key_of, owner_reference
 from core.lib.kube.requests import service_account
-from core.lib.kube.storage import CLAIMS
+from core.lib.kube.storage import CLAIMS, by_claim
 
 
 class EphemeralVolumeController(Reconciler):
-    """Creates the PersistentVolumeClaims for the generic ephemeral volumes of each new Pod."""
+    """Creates the PersistentVolumeClaims for the generic ephemeral volumes of each Pod."""
 
     name = "ephemeral-volume"
     user = service_account("kube-system", "ephemeral-volume-controller")
 
     def start(self) -> None:
-        """Watch Pods. Claims are only cached, so deleting one does not trigger its recreation."""
-        self.claims = self.informers(CLAIMS)
-        self.pods = self.watch("pods", self.on_pod)
+        """Watch Pods and PersistentVolumeClaims."""
+        self.pods = self.watch("pods", self.on_pod, claims=by_claim)
+        self.claims = self.watch(CLAIMS, self.on_claim)
+
+    def on_claim(self, event: WatchEvent) -> None:
+        """Enqueue the Pods that use a deleted claim, because one of them may need it for an ephemeral volume."""
+        if event.type == "DELETED":
+            for pod in self.pods.by_index("claims", str(event.key)):
+                self.enqueue(key_of(pod), event.revision)
 
     def on_pod(self, event: WatchEvent) -> None:
         """Enqueue a new Pod that has a generic ephemeral volume."""

@@ -11,7 +11,7 @@ node, which Kubernetes leaves to the Pod garbage collector.
 
 from typing import Any, NamedTuple
 
-from core.kubernetes.client import Context, Result, again
+from core.kubernetes.client import Context, Result
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.pods.ownership import OWNER_INDEXES, adopt_and_release
 from core.kubernetes.controllers.pods.podcontrol import create_pods, delete_pods
@@ -55,7 +55,7 @@ class DaemonSetController(PodOwner):
         """Watch DaemonSets, Pods, Nodes and ControllerRevisions."""
         super().start()
         self.nodes = self.watch("nodes", self.on_node)
-        self.revisions = self.watch(history.RESOURCE, self.enqueue_owner(self.kind), **OWNER_INDEXES)
+        self.revisions = self.watch(history.RESOURCE, self.on_dependent, **OWNER_INDEXES)
 
     def on_node(self, event: WatchEvent) -> None:
         """Enqueue every DaemonSet when a node is added or deleted, or when its labels or taints change."""
@@ -95,11 +95,9 @@ class DaemonSetController(PodOwner):
         status = self._calculate_status(owner, placements, digest, collisions)
         if status != owner.get("status"):
             await self.client.update_status(self.resource, {**owner, "status": status})
-        if error is not None:
-            raise error
         until_available = next_available_in(claimed.kept, owner["spec"].get("minReadySeconds") or 0, self.now)
         waits = [each for each in (wait, until_available) if each]
-        return again(min(waits)) if waits else None
+        return self.requeue(key, min(waits, default=0.0), error)
 
     async def _sync_nodes(self, key: str, owner: Obj, plan: Plan, digest: str) -> tuple[float, ApiError | None]:
         """Delete and create the planned Pods. Return the seconds until a node's backoff ends, and the first error."""

@@ -9,7 +9,7 @@ duplicate Pods. Here, a reconciliation starts only after the informers have caug
 
 from typing import Any, ClassVar, NamedTuple
 
-from core.kubernetes.client import Result, again
+from core.kubernetes.client import Result
 from core.kubernetes.controllers.pods.ownership import adopt_and_release
 from core.kubernetes.controllers.pods.podcontrol import create_pods, delete_pods
 from core.kubernetes.controllers.pods.podowner import PodOwner
@@ -69,8 +69,8 @@ class Replication(PodOwner):
         if status != owner.get("status"):
             await self.client.update_status(self.resource, {**owner, "status": status})
         if failure is not None and not failure.error.has_cause(NAMESPACE_TERMINATING):
-            raise failure.error
-        return again(wait) if wait else None
+            return self.requeue(key, wait, failure.error)
+        return self.requeue(key, wait)
 
     async def _manage_replicas(self, owner: Obj, active: list[Obj]) -> tuple[int, Failure | None]:
         """Create or delete Pods to reach `spec.replicas`. Return the change in their number, and the failure, if any."""

@@ -16,7 +16,8 @@ Pod.
 from functools import partial
 from typing import Any
 
-from core.kubernetes.client import Result, again
+from core.kubernetes.client import Result
+from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.pods.ownership import OWNER_INDEXES, adopt_and_release
 from core.kubernetes.controllers.pods.poddeletion import pod_deletion
 from core.kubernetes.controllers.pods.podowner import PodOwner
@@ -47,10 +48,20 @@ class StatefulSetController(PodOwner):
     kind = "StatefulSet"
 
     def start(self) -> None:
-        """Watch StatefulSets, Pods and ControllerRevisions. Claims are only cached, and trigger no reconciliation."""
+        """Watch StatefulSets, Pods, PersistentVolumeClaims and ControllerRevisions."""
         super().start()
-        self.claims = self.watch(CLAIMS, lambda event: None)
-        self.revisions = self.watch(history.RESOURCE, self.enqueue_owner(self.kind), **OWNER_INDEXES)
+        self.claims = self.watch(CLAIMS, self.on_claim)
+        self.revisions = self.watch(history.RESOURCE, self.on_dependent, **OWNER_INDEXES)
+
+    def on_claim(self, event: WatchEvent) -> None:
+        """Enqueue a claim's StatefulSet when another client creates or deletes the claim, or changes its owners."""
+        keeps_owners = event.old is not None and _owners(event.old) == _owners(event.object)
+        if event.actor == self.user.name or (event.type == "MODIFIED" and keeps_owners):
+            return
+        prefix, _, _ = event.key.name.rpartition("-")
+        for key in self.sets.objects:
+            if key.namespace == event.key.namespace and prefix.endswith(f"-{key.name}"):
+                self.enqueue(key, event.revision)
 
     def can_adopt(self, owner: Obj, pod: Obj) -> bool:
         """Return whether an orphaned Pod can be adopted: its name must be the StatefulSet's name plus an ordinal."""
@@ -92,9 +103,7 @@ class StatefulSetController(PodOwner):
         new_status, wait = self._calculate_status(view, collisions)
         if new_status != status:
             await self.client.update_status(self.resource, {**owner, "status": new_status})
-        if failure is not None:
-            raise failure
-        return again(wait) if wait else None
+        return self.requeue(key, wait, failure)
 
     async def _update_claim_owners(self, view: StatefulSetView) -> None:
         """Update the owner references of each Pod's claims to match the StatefulSet's retention policy."""
@@ -103,7 +112,7 @@ class StatefulSetController(PodOwner):
                 name = ordinals.claim_name(view.owner, template, ordinal)
                 claim = self.claims.get(view.owner["metadata"]["namespace"], name)
                 owners = retention.owners(view.owner, pod, claim, is_wanted=ordinal in view.ordinals) if claim else None
-                if claim is not None and owners != claim["metadata"].get("ownerReferences", []):
+                if claim is not None and owners != _owners(claim):
                     await self.client.update(
                         CLAIMS, {**claim, "metadata": {**claim["metadata"], "ownerReferences": owners}}
                     )
@@ -215,6 +224,10 @@ class StatefulSetController(PodOwner):
         }
         numbers = {"readyReplicas": ready, "currentReplicas": current, "updatedReplicas": updated}
         return status | {name: number for name, number in numbers.items() if number}, min(waits, default=0.0)
+
+
+def _owners(claim: Obj) -> list[Obj]:
+    return list(claim["metadata"].get("ownerReferences") or ())
 
 
 def _name(obj: Obj) -> str:

@@ -2,7 +2,7 @@
 
 from contextlib import suppress
 
-from core.kubernetes.client import Result, again
+from core.kubernetes.client import Result
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.batch.job.conditions import (
     TERMINAL_CONDITIONS,
@@ -84,10 +84,9 @@ class JobController(PodOwner):
                 await self._delete_pods(job, status, job_pods.active)
         except ApiError as error:
             failure = error
+            wait = max(0.0, deadline_in(job, status, self.now) or 0.0)
         await self._track_job_status(job_pods, status, end[0] if end else "")
-        if failure is not None:
-            raise failure
-        return again(wait) if wait else None
+        return self.requeue(key, wait, failure)
 
     async def _sync_orphan_pod(self, pod: Obj | None) -> None:
         """Remove the tracking finalizer from a Pod that has no controller.
