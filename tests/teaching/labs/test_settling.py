@@ -23,6 +23,10 @@ SLOW = """kubectl patch deployment web -p '{"spec":{"minReadySeconds":15}}'"""
 REQUEST = "kubectl set resources deployment web --requests=cpu="
 AUTOSCALE = f"{WEB}; {EXPOSE}; {REQUEST}10m; kubectl autoscale deployment web --cpu=50% --max=3"
 BREAK = "kubectl exec app -- rm /tmp/ok"
+KILL = "kill node/worker-1"
+OUT_OF_SERVICE = "kubectl taint node worker-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+NEEDS_MAP = {"spec": {"containers": [{"name": "app", "image": "nginx", "envFrom": [{"configMapRef": {"name": "a"}}]}]}}
+BOTH_MOVED = r"\A(.*1/1 +Running.*worker-2.*\n){2}\Z"
 PODS, NODES = "kubectl get pods", "kubectl get nodes"
 
 
@@ -52,6 +56,16 @@ CASES = {  # the commands, the most seconds after the last one, and a command wi
     "job": (["kubectl create job once --image=busybox -- sleep 20"], 40, "kubectl get jobs", "Complete"),
     "killed node": ([WEB, "kill node/worker-1"], 65, NODES, "worker-1 +NotReady"),
     "restarted node": (["kill node/worker-1", "restart node/worker-1"], 30, NODES, "worker-1 +Ready"),
+    "out of service": ([WEB, KILL, OUT_OF_SERVICE], 40, f"{PODS} -o wide --no-headers", BOTH_MOVED),
+    "deleted node": ([WEB, KILL, "kubectl delete node worker-1"], 80, f"{PODS} -o wide --no-headers", BOTH_MOVED),
+    "terminated node": (["terminate node/worker-1"], 65, f"{NODES} -o name", r"\Anode/worker-2\n\Z"),
+    "killed Pod": (["kubectl run app --image=nginx", "kill pod/default/app"], 30, PODS, "1/1 +Running +1 "),
+    "late ConfigMap": (
+        [f"kubectl run app --image=nginx --overrides='{json.dumps(NEEDS_MAP)}'", "sleep 70", "kubectl create cm a"],
+        30,
+        PODS,
+        "1/1 +Running",
+    ),
     "no scheduler": (["kill scheduler", WEB], 10, PODS, "Pending"),
     "no controllers": (["kill controller-manager", "kill node/worker-1"], 10, NODES, "worker-1 +Ready"),
     "no API server": (["kill apiserver"], 10, PODS, "ServiceUnavailable"),
@@ -70,7 +84,7 @@ def cluster() -> Iterator[DemoCluster]:
 
 def seconds_to_settle(cluster: DemoCluster, command: str) -> int:
     since = mark(cluster.look())
-    if command.startswith(("kill", "restart")):
+    if command.startswith(("kill", "restart", "terminate")):
         cluster.turn(*command.split())
     else:
         result = cluster.shell(command)

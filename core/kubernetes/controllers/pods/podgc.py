@@ -81,7 +81,7 @@ class PodGCController(Reconciler):
             if not is_deleting(pod):
                 continue
             node = self.nodes.get("", node_of(pod)) if node_of(pod) else None
-            if not node_of(pod) or (node is not None and _is_out_of_service(node)):
+            if not node_of(pod) or (node is not None and is_out_of_service(node)):
                 found.append(pod)
         return found
 
@@ -101,5 +101,6 @@ class PodGCController(Reconciler):
         return {**pod, "status": status}
 
 
-def _is_out_of_service(node: Obj) -> bool:
+def is_out_of_service(node: Obj) -> bool:
+    """Return whether the terminating Pods of a node are force deleted."""
     return not is_true(node, "Ready") and is_tainted(node, OUT_OF_SERVICE)

@@ -16,6 +16,8 @@ from core.journal.actors import SENT_FROM_OUTSIDE
 from core.journal.events import Intervened
 from core.kubernetes.client.leaderelection import LEASE_SECONDS
 from core.kubernetes.controllers.batch.job.conditions import is_finished as has_job_finished
+from core.kubernetes.controllers.pods.podgc import is_out_of_service
+from core.kubernetes.kubelet.pod.rules.start import CONFIG_RETRY
 from core.lib.kube.events import happened_at, newest_about
 from core.lib.kube.nodes import readiness
 from core.lib.kube.objects import Obj, condition, is_deleting, key_of
@@ -27,7 +29,8 @@ from core.teaching.labs.cel_context import Mark
 
 SETTLE_MAX = 120  # cluster seconds
 AUTOSCALER_DELAY = 45  # seconds for a whole window of metrics, and the autoscaler's next check
-UNRECORDED = re.compile(r"\b(exec|debug|cp|ssh|scp|curl)\b")  # these can change a container or a node without a write
+UNRECORDED = re.compile(r"\b(exec|debug|cp|ssh|scp|curl|kill)\b")
+"""These commands can change a container or a node without a write. A node journals `kill pod/…` only later."""
 BEFORE_BACK_OFF = ("ErrImagePull", "Error", "Completed")
 
 
@@ -64,8 +67,12 @@ def _pending_changes(view: ClusterView, acted: float) -> Iterator[bool]:
             yield _is_pod_changing(view, pod, acted)
     if unavailability_of(view, "controller-manager"):
         return
+    yield any(_awaits_garbage_collection(view, pod) for pod in view.objects.all("pods"))
     for node in view.objects.all("nodes"):
-        yield (key_of(node).name in unreachable) != (readiness(node) == "Unknown")
+        if f"node/{key_of(node).name}" in view.parts:
+            yield (key_of(node).name in unreachable) != (readiness(node) == "Unknown")
+        else:
+            yield readiness(node) == "True"  # although its machine is gone
         yield readiness(node) == "False" and view.now < created(node) + START_SECONDS
     for workload in (each for resource in LOOPS for each in view.objects.all(resource)):
         status = workload["status"]
@@ -76,6 +83,14 @@ def _pending_changes(view: ClusterView, acted: float) -> Iterator[bool]:
     yield any(view.now < problem.warn_at for problem in stuck_objects(view))
 
 
+def _awaits_garbage_collection(view: ClusterView, pod: Obj) -> bool:
+    """Return whether the Pod garbage collector has yet to force delete a Pod, because no kubelet will stop it."""
+    if not node_of(pod) or pod["metadata"].get("deletionGracePeriodSeconds") == 0:
+        return False
+    node = view.objects.get("nodes", "", node_of(pod))
+    return node is None or (is_deleting(pod) and is_out_of_service(node))
+
+
 def _is_pod_changing(view: ClusterView, pod: Obj, acted: float) -> bool:
     if is_deleting(pod):
         return view.now < parse_timestamp(pod["metadata"]["deletionTimestamp"]) + REST
@@ -84,6 +99,8 @@ def _is_pod_changing(view: ClusterView, pod: Obj, acted: float) -> bool:
     shown = summary(pod)
     if shown.word.removeprefix("Init:") in BEFORE_BACK_OFF or (shown.word == "Running" and shown.restarts):
         return view.now < acted + START_SECONDS
+    if shown.word.removeprefix("Init:") == "CreateContainerConfigError":
+        return view.now < acted + CONFIG_RETRY + REST
     deadlines = pod_deadline(pod, shown) or NOW, *_probe_ends(view, pod, acted)
     return view.now < max(deadlines)
 
