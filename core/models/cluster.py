@@ -37,7 +37,8 @@ class Cluster(models.Model):
     (`core.simulator.engine.lifecycle.suspension`). Changing speed or pausing re-anchors, so time never jumps.
 
     The clock waits for the cluster's worker: it is held at `clock_limit` until the worker reports progress
-    (`core.simulator.engine.pacing`). The time that it spent there is dropped, not made up.
+    (`core.simulator.engine.pacing`). The time that it spent there is dropped, not made up. It is also held at
+    `clock_stop`, which a demo sets to the end of a wait.
     """
 
     class Profile(models.TextChoices):
@@ -93,6 +94,10 @@ class Cluster(models.Model):
     nodes_until = models.FloatField(
         null=True, blank=True, help_text="virtual seconds at which the clock waits for the nodes; null: no limit"
     )
+    clock_stop = models.FloatField(
+        null=True, blank=True, help_text="virtual seconds that the clock cannot pass; null: no stop"
+    )
+    pauses_at_stop = models.BooleanField(default=False, help_text="whether the worker pauses the clock at clock_stop")
     lag = models.FloatField(default=0, help_text="the fraction of recent wall-clock time for which the clock was held")
     lag_at = models.FloatField(default=0, help_text="wall-clock time at which lag was measured")
 
@@ -231,7 +236,13 @@ class Cluster(models.Model):
 
     @property
     def clock_limit(self) -> float:
-        """The virtual time at which the clock waits for the worker. It never decreases."""
+        """The virtual time at which the clock waits, for the worker or at `clock_stop`. Only a new stop lowers it."""
+        if self.clock_stop is None:
+            return self._worker_limit
+        return min(self._worker_limit, max(self.clock_base, self.clock_stop))
+
+    @property
+    def _worker_limit(self) -> float:
         if self.control_plane_until is None or self.nodes_until is None:
             return inf
         return max(self.clock_base, min(self.control_plane_until, self.nodes_until))
@@ -251,7 +262,11 @@ class Cluster(models.Model):
         return self.clock_base + (wall - self.clock_anchor) * self.speed
 
     def held_for(self, wall: float) -> float:
-        """Wall seconds for which the clock has been at its limit; 0 while it runs, is paused or sleeps."""
+        """Wall seconds for which the clock has waited for the worker; 0 while it runs, is paused or sleeps."""
+        is_stop_next = self.clock_stop is not None and self.clock_stop <= self._worker_limit
+        return 0.0 if is_stop_next else self._seconds_at_limit(wall)
+
+    def _seconds_at_limit(self, wall: float) -> float:
         excess = 0.0 if self.stands else self._unheld_time(wall) - self.clock_limit
         return excess / self.speed if excess > 0 else 0.0
 
@@ -269,14 +284,14 @@ class Cluster(models.Model):
         if self.stands or self.speed <= 0:
             return inf
         left = (due - self.virtual_time(wall)) / self.speed
-        return max(left, min(self.held_for(wall), POLL_MAX)) if left > 0 else 0.0
+        return max(left, min(self._seconds_at_limit(wall), POLL_MAX)) if left > 0 else 0.0
 
     def anchor(self, wall: float, *, now: float | None = None) -> None:
         """Re-anchor at `wall`, keeping virtual time or setting it to `now`; call before changing speed or pausing."""
         self.clock_base = self.virtual_time(wall) if now is None else now
         self.clock_anchor = wall
         self.lag = 0.0
-        if now is not None and self.clock_limit < inf:
+        if now is not None and self._worker_limit < inf:
             self.extend_clock(wall, UNTIL_FIELDS, now)
 
     def extend_clock(self, wall: float, roles: Collection[str], progress: float) -> None:

@@ -85,7 +85,8 @@ def start() -> None:
 
 @prepared
 def _running() -> QuerySet[Cluster]:
-    return Cluster.objects.filter(paused=False, asleep=None).only("speed", "paused", "asleep", *CLOCK_FIELDS)
+    running = Cluster.objects.filter(paused=False, asleep=None)
+    return running.only("speed", "paused", "asleep", "clock_stop", *CLOCK_FIELDS)
 
 
 def _is_absent(running: list[Cluster], wall: float) -> bool:

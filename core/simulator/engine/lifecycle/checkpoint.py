@@ -51,8 +51,15 @@ RESTORED_COLUMNS = (
 )
 """What a cluster's own row says of it as it was, besides its numbers and its clock."""
 
-NO_LIMIT = {"control_plane_until": None, "nodes_until": None, "lag": 0.0, "lag_at": 0.0}
-"""How far the workers have come is no part of a checkpoint (`core.simulator.engine.pacing`)."""
+NO_LIMIT = {
+    "control_plane_until": None,
+    "nodes_until": None,
+    "clock_stop": None,
+    "pauses_at_stop": False,
+    "lag": 0.0,
+    "lag_at": 0.0,
+}
+"""A checkpoint has neither the progress of the workers (`core.simulator.engine.pacing`) nor the stop of a demo."""
 
 
 @dataclass(frozen=True, slots=True)

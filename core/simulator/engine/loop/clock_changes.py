@@ -1,7 +1,9 @@
-"""Changes a cluster's clock in a transaction, and skips ahead to a later time.
+"""Changes a cluster's clock in a transaction, skips ahead to a later time, and stops the clock at a given time.
 
 A skip runs the clock fast until a given time, so every timer on the way fires as usual. Its `ClockSet` journal event holds
 that time and the clock to return to. The cluster's worker ends the skip, and so does any other change of the clock.
+
+A stop is a column of the cluster's row, so no reader sees a later time, even if the worker is late.
 """
 
 from collections.abc import Callable, Iterator
@@ -38,7 +40,7 @@ def changing_clock(cluster: Cluster) -> Iterator[Transaction]:
             row.speed = skip.speed_after
         yield transaction
         row.topology += 1
-        row.save(update_fields=["paused", "speed", "topology", *CLOCK_FIELDS])
+        row.save(update_fields=["paused", "speed", "topology", "clock_stop", *CLOCK_FIELDS])
     announce(transaction, topology=True)
     cluster.refresh_from_db()
 
@@ -55,6 +57,7 @@ def skip_to(cluster: Cluster, time: float, *, by: str = "") -> None:
         speed = max(2, row.speed, min(SKIP_SPEED_MAX, seconds // SKIP_WALL_SECONDS))
         transaction.record(ClockSet(False, speed, by=by, skip_to=time, speed_after=row.speed, paused_after=was_paused))
         row.paused, row.speed = False, speed
+        row.clock_stop = None
 
 
 def schedule_skip_end(agenda: Agenda[Reconciler], current_row: Callable[[], Cluster]) -> None:
@@ -70,3 +73,46 @@ def _end_skip(cluster: Cluster, skip: ClockSet) -> None:
         row = transaction.cluster
         row.paused |= skip.paused_after
         transaction.record(ClockSet(row.paused, row.speed))
+
+
+def stop_at(cluster: Cluster, time: float | None, *, pauses: bool = False) -> None:
+    """Let the clock run only until the virtual `time`, or remove that limit. With `pauses`, the worker pauses it there.
+
+    This is not journaled, because the clock keeps its speed.
+    """
+    current = Cluster.read(cluster.pk)
+    if current.clock_stop == time and (time is None or current.pauses_at_stop == pauses):
+        return
+    clock = WallClock()
+    with Group(cluster.pk, clock.now).transaction() as transaction:
+        row = transaction.cluster
+        row.anchor(clock.wall())
+        row.clock_stop, row.pauses_at_stop = time, pauses
+        row.topology += 1
+        row.save(update_fields=["clock_stop", "pauses_at_stop", "topology", *CLOCK_FIELDS])
+    announce(transaction, topology=True)
+
+
+def schedule_pause_at_stop(agenda: Agenda[Reconciler], current_row: Callable[[], Cluster]) -> None:
+    """Set the timer that pauses the clock at its stop, if `stop_at` has asked for that."""
+    row = current_row()
+    if row.clock_stop is not None and row.pauses_at_stop:
+        agenda.at(row.clock_stop, lambda: _pause_at_stop(current_row()))
+
+
+def _pause_at_stop(cluster: Cluster) -> None:
+    if not _is_pause_due(cluster):
+        return
+    with changing_clock(cluster) as transaction:
+        row = transaction.cluster
+        row.paused |= _is_pause_due(row)  # another process may have moved the stop
+        transaction.record(ClockSet(row.paused, row.speed))
+
+
+def _is_pause_due(cluster: Cluster) -> bool:
+    return is_at_stop(cluster) and cluster.pauses_at_stop and not cluster.paused
+
+
+def is_at_stop(cluster: Cluster) -> bool:
+    """Return whether the clock has reached the time of `stop_at`."""
+    return cluster.clock_stop is not None and WallClock().now(cluster) >= cluster.clock_stop

@@ -11,7 +11,7 @@ from core.models import Cluster, RoleState
 from core.simulator.engine import memory
 from core.simulator.engine.clock import SPEEDS, ManualClock, WallClock
 from core.simulator.engine.loop import stepping
-from core.simulator.engine.loop.clock_changes import changing_clock
+from core.simulator.engine.loop.clock_changes import changing_clock, is_at_stop
 from core.simulator.engine.loop.drive import Driven, Driver
 from core.simulator.engine.loop.fence import Fenced
 from core.simulator.engine.loop.host import Host
@@ -29,10 +29,16 @@ def pause(cluster: Cluster, *, by: str = "") -> None:
     _set_clock(cluster, lambda row: setattr(row, "paused", True), by=by)
 
 
-def resume(cluster: Cluster, *, by: str = "") -> None:
-    """Restart the cluster's virtual clock from the time at which it was paused."""
+def resume(cluster: Cluster, *, by: str = "", keeps_stop: bool = False) -> None:
+    """Restart the cluster's virtual clock from the time at which it was paused, and remove a stop that it has reached."""
+
+    def restart(row: Cluster) -> None:
+        row.paused = False
+        if is_at_stop(row) and not keeps_stop:
+            row.clock_stop = None
+
     _forget(cluster.pk)
-    _set_clock(cluster, lambda row: setattr(row, "paused", False), by=by)
+    _set_clock(cluster, restart, by=by)
 
 
 def set_speed(cluster: Cluster, speed: float, *, by: str = "") -> None:

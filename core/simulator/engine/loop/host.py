@@ -28,7 +28,7 @@ from core.simulator.engine.injection.node_drain import Drains
 from core.simulator.engine.injection.pod_faults import PodFaults
 from core.simulator.engine.injection.traffic import Traffic
 from core.simulator.engine.loop import maintenance
-from core.simulator.engine.loop.clock_changes import schedule_skip_end
+from core.simulator.engine.loop.clock_changes import schedule_pause_at_stop, schedule_skip_end
 from core.simulator.engine.loop.component_host import ComponentHost
 from core.simulator.engine.loop.raft_ticks import RaftTicker
 from core.simulator.engine.loop.restarts import restart_after_lost_lease
@@ -96,6 +96,7 @@ class Host(ComponentHost):
             self._sync_topology()
             if isinstance(self.clock, WallClock):
                 schedule_skip_end(self.agenda, lambda: self.cluster)
+                schedule_pause_at_stop(self.agenda, lambda: self.cluster)
         self.audit_log.catch_up(self.server.configuration.of(self.cluster), self.now())
         self.slow_writes.catch_up()
         if self.units:

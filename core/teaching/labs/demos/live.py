@@ -68,6 +68,7 @@ class LivePlayback(Playback):
             with suppress(Interrupted):  # also if the cluster was deleted
                 self._move(problem=str(error) or repr(error), request="", busy=False)
                 logger.exception("The demo %s failed", self.script.name)
+                self.driver.stop_at(None)
         finally:
             connections.close_all()
 

@@ -76,6 +76,8 @@ class Playback(ScenePlayer):
             self._rows().filter(is_off_script=False).update(left_at=Coalesce("left_at", "act"), is_off_script=stops)
         )
         self.row.refresh_from_db(fields=["left_at", "is_off_script"])
+        if self.is_off_script:
+            self.driver.stop_at(None)
         if is_new and resumes and self.script.is_current:
             self.driver.pace(min(max(self.script.speed_before(self.row.act + 1) or 1, 1), FIRST_SPEED))
         elif is_new and resumes and self.record().get("held"):

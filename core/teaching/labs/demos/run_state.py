@@ -86,7 +86,11 @@ class RunState:
     @property
     def hold_delay(self) -> float | None:
         """The cluster seconds from the last command until this scene holds, or None if it keeps running."""
-        return replace(self.script, pauses_scenes=self.pauses).hold_delay(self.row.act)
+        return self.hold_delay_of(self.row.act)
+
+    def hold_delay_of(self, scene: int) -> float | None:
+        """Return `hold_delay` for any scene."""
+        return replace(self.script, pauses_scenes=self.pauses).hold_delay(scene)
 
     @property
     def is_held(self) -> bool:

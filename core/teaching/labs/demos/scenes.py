@@ -1,6 +1,7 @@
 """Runs the lines of a demo's scenes, and stores the result of each. The caller has claimed the run."""
 
 from dataclasses import asdict
+from math import inf, nextafter
 from typing import Any
 
 import orjson
@@ -13,7 +14,7 @@ from core.teaching.labs.cel_context import Mark, mark
 from core.teaching.labs.demos import detours
 from core.teaching.labs.demos.commands import DEMO_WORDS
 from core.teaching.labs.demos.run_state import RunState
-from core.teaching.labs.demos.script import Script
+from core.teaching.labs.demos.script import Script, waits_for_clock
 from core.teaching.labs.demos.shell_state import restore_shell, save_shell
 from core.teaching.labs.demos.touched import touched_by_fault, touched_by_line
 from core.teaching.labs.runner.actions import (
@@ -29,6 +30,8 @@ from core.teaching.labs.runner.scenario import Exchange
 from core.terminal.workstation.shell_result import ShellResult
 from core.terminal.workstation.task_files import decode_files, encode_files
 
+POLL = 0.4  # wall seconds between two polls of a demo's page
+POLLS_AHEAD = 2  # for which the clock can run after a condition was last checked
 STORED_MAX = 20_000  # characters of a command's output
 RECORDS_MAX = 16 << 20  # bytes of all scenes
 
@@ -54,6 +57,8 @@ class ScenePlayer(RunState):
         records = {**self.row.acts, str(number): {"seen": self._seen(), **record}}
         if number == len(self.script.acts) - 1:
             records[COMPLETED] = {}
+        will_hold = self.hold_delay_of(number) is not None
+        self.driver.stop_at(self.driver.now() if will_hold else None)  # so that only its lines take time
         if self.script.acts[number].needs_clock and (was_held or self.hold_delay is not None):
             self._resume(number)
         self._move(act=number, line=0, waits=None, problem="", acts=records, is_off_script=False)
@@ -64,6 +69,21 @@ class ScenePlayer(RunState):
             self.row.refresh_from_db(fields=["is_off_script"])
         if self.is_about_to_hold and (not self.hold_delay or self.driver.now() >= self._since().time + self.hold_delay):
             self._hold()
+        self._set_stop()
+
+    def _set_stop(self) -> None:
+        """In a scene that pauses, keep the clock from passing the end of the current wait before the next poll."""
+        action, delay = self.action, self.hold_delay
+        if delay is not None and self.is_about_to_hold:
+            self.driver.stop_at(self._since().time + delay, pauses=True)
+        elif delay is None or action is None or not self.is_playing:
+            self.driver.stop_at(None)
+        elif action.word == "run":
+            is_last = not any(map(waits_for_clock, self.act.actions[self.row.line + 1 :]))
+            end = _time_after(self.row.waits or self.driver.now(), float(action.argument.removesuffix("s")))
+            self.driver.stop_at(end, pauses=is_last)
+        else:
+            self.driver.stop_at(self.driver.now() + POLLS_AHEAD * POLL * self.driver.current_speed())
 
     def _hold(self) -> None:
         self.driver.pace(0)
@@ -96,6 +116,7 @@ class ScenePlayer(RunState):
         line, record = filled(action.typed, context.known), dict(self.record())
         try:
             if action.turns:
+                self.driver.stop_at(None)  # a command can wait for the cluster
                 line = context.substitute(action.typed)
                 self._note(running=[[line, ""]])
             result = self._attempt(action, context, record)
@@ -170,6 +191,12 @@ class ScenePlayer(RunState):
             raise Interrupted
         for name, value in changes.items():
             setattr(self.row, name, value)
+
+
+def _time_after(start: float, seconds: float) -> float:
+    """Add seconds to a time, and round up, so that a wait is over at the result."""
+    end = start + seconds
+    return end if end - start >= seconds else nextafter(end, inf)
 
 
 def _released_problem(action: ScriptAction, result: ShellResult) -> str:

@@ -48,6 +48,7 @@ SEED = 1
 PAUSE_OPTION = "--pause-scenes"
 RELEASE_OPTION = "--release"
 FIRST_WITH_PAUSES = "0.3.0"
+FIRST_WITH_EXACT_WAITS = "0.6.0"
 OPTIONS = (*SHAPE, PAUSE_OPTION, RELEASE_OPTION, *OPTION_FLAGS.values())
 FIRST_SPEED = 5.0
 WAITS = ("within", "run", "settle")
@@ -68,6 +69,11 @@ NO_ACTS = "a demo script needs at least one scene"
 NO_CAPTION = "a scene must end with a caption"
 LATE = "the actions of a scene must come before its caption"
 NAMELESS = "{name!r} is not defined; set it with `let` first"
+
+
+def waits_for_clock(action: ScriptAction) -> bool:
+    """Return whether an action may need cluster time to finish."""
+    return action.turns or action.word in (*WAITS, "let")
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,7 +98,7 @@ class DemoScene:
     def needs_clock(self) -> bool:
         """Whether an action may have to wait for the cluster before the scene sets a speed of its own."""
         earlier = takewhile(lambda action: action.word != "speed", self.actions)
-        return any(action.turns or action.word in (*WAITS, "let") for action in earlier)
+        return any(map(waits_for_clock, earlier))
 
     def opens(self, known: dict[str, Any]) -> str:
         """The panel that is to be open then."""
@@ -119,6 +125,8 @@ class Script:
     line: int = 1  # of the `cluster` command
     is_current: bool = False  # whether it names release 0.5.0 or a later one
     can_switch_pausing: bool = False
+    predates_exact_waits: bool = False
+    rounds_waits: bool = False  # in a check, a wait then ends at the next poll, as it did before release 0.6.0
     source: str = field(default="", compare=False)
 
     @property
@@ -216,6 +224,8 @@ def parse_script(path: Path, text: str, is_strict: bool = False) -> Script:
     script = Script(path.stem, title, about, beginning, scenes, pauses_scenes=pauses, file=path.name, line=wanted.line)
     _check_names(path.name, script, acts)
     script = replace(script, is_current=is_current, can_switch_pausing=PAUSE_OPTION not in options, source=text)
+    has_exact_waits = is_at_least(options.get(RELEASE_OPTION, ""), FIRST_WITH_EXACT_WAITS)
+    script = replace(script, predates_exact_waits=not has_exact_waits)
     return replace(script, acts=tuple(_with_settling(script))) if is_current else script
 
 

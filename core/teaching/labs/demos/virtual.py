@@ -17,6 +17,7 @@ from core.simulator.engine.injection.node_drain import stop_drain
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put_back, take
 from core.simulator.jobs.runner import Runner
 from core.teaching.labs.demos.playback import Playback
+from core.teaching.labs.demos.scenes import POLL as POLL
 from core.teaching.labs.demos.script import SEED, Script, parse_script, scene_error
 from core.teaching.labs.runner.actions import ActionContext, ScriptAction
 from core.teaching.labs.runner.virtual_cluster import START, ScriptFailed, VirtualCluster
@@ -25,7 +26,6 @@ from core.terminal.kubectl.manifest.resources import requests_for
 from core.terminal.workstation.script_shell import ScriptShell
 from core.terminal.workstation.shell_result import ShellResult
 
-POLL = 0.4  # wall seconds between two polls of a demo's page
 WAIT_MAX, CLUSTER_SECONDS_MAX, SCENES_MAX = 600, 7200, 100
 
 TOO_LONG = f"a demo can wait for at most {WAIT_MAX} s in all, and let {CLUSTER_SECONDS_MAX} s of cluster time pass"
@@ -42,11 +42,17 @@ class DemoCluster(VirtualCluster):
 
     def __init__(self, cluster: Cluster, now: float, *, is_watched: bool = True) -> None:
         self.speed = 1.0
+        self.stop: float | None = None
+        self.ignores_stops = False
         self.on_wait: Callable[[], object] = lambda: None
         super().__init__(cluster, now, is_watched=is_watched)
 
     def run(self, seconds: float) -> None:
-        """Let virtual time pass. Then stop the stored clock at that time, because views read it."""
+        """Let virtual time pass, at most until the script's stop."""
+        self._run(seconds if self.stop is None else min(seconds, max(0.0, self.stop - self.now())))
+
+    def _run(self, seconds: float) -> None:
+        """Afterward, stop the stored clock at the new time, because views read it."""
         super().run(seconds)
         now = self.now()
         Cluster.objects.filter(pk=self.cluster.pk).update(clock_base=now, control_plane_until=now, nodes_until=now)
@@ -59,7 +65,7 @@ class DemoCluster(VirtualCluster):
         if not host.transport.reachable:
             raise outage_error(host.cluster, host.server.now)
         verify_certificate(host.cluster, host.server.now)
-        batcher = Batcher(host.server, self.clock.wall, 0.0, run_until=lambda time: self.run(time - self.now()))
+        batcher = Batcher(host.server, self.clock.wall, 0.0, run_until=lambda time: self._run(time - self.now()))
         self._resources.callback(batcher.close)
         return Client(Entry(host.server, batcher, host.cluster, 0.0, True), ADMIN)
 
@@ -73,6 +79,14 @@ class DemoCluster(VirtualCluster):
         """Set the virtual seconds that pass in a second of the demo."""
         self.speed = speed
 
+    def stop_at(self, time: float | None, *, pauses: bool = False) -> None:
+        """Set the time that `run` does not pass. The next poll follows at once, and pauses the clock."""
+        self.stop = None if self.ignores_stops else time
+
+    def current_speed(self) -> float:
+        """Return the speed that the script has set."""
+        return self.speed
+
     def checkpoint(self) -> Checkpoint:
         """Return the current state, with its recent history."""
         self.save()
@@ -81,6 +95,7 @@ class DemoCluster(VirtualCluster):
     def reset(self, state: Checkpoint) -> None:
         """Restore a state."""
         put_back(state, self.cluster)
+        self.stop = None
         Runner.__init__(self, self.cluster, state.time, is_watched=True)
 
     def _create_workstation(self) -> ScriptShell:
@@ -141,6 +156,7 @@ class VirtualDemo:
         self.script = script
         self.wall_seconds = 0.0
         self.driver = DemoCluster.create(script.beginning, SEED, START)
+        self.driver.ignores_stops = script.rounds_waits
         row = DemoRun.objects.create(cluster=self.driver.cluster, script=script.name)
         self.playback = VirtualPlayback(row, script, self.driver, can_go_back=False)
         self.playback.is_check = True

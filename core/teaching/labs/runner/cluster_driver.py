@@ -12,7 +12,7 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.injection import dispatch
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
-from core.simulator.engine.loop import control
+from core.simulator.engine.loop import clock_changes, control
 from core.simulator.faults import NothingToDo, UnknownTarget
 from core.terminal.kubectl.cli.arguments import Command, Manifest
 from core.terminal.kubectl.cli.grammar import parse_command
@@ -125,7 +125,15 @@ class ClusterDriver:
             control.pause(self.cluster)
             return
         control.set_speed(self.cluster, speed)
-        control.resume(self.cluster)
+        control.resume(self.cluster, keeps_stop=True)
+
+    def stop_at(self, time: float | None, *, pauses: bool = False) -> None:
+        """Let the clock run only until a virtual time, or remove that limit. With `pauses`, it is then paused."""
+        clock_changes.stop_at(self.cluster, time, pauses=pauses)
+
+    def current_speed(self) -> float:
+        """Return the virtual seconds that pass in a second while the clock runs."""
+        return Cluster.read(self.cluster.pk).speed
 
 
 def _with_files(command: Command, files: Tree) -> Command:
