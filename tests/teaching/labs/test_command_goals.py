@@ -205,8 +205,24 @@ def test_starting_over_discards_a_running_check(client, home, queue):
     learner = Learner(client)
     learner.do("check")
     learner.do("over")
+    assert not SavedCheckpoint.objects.filter(about="check").exists()
     queue.pop()()
     assert 'data-standing="open"' in learner.column()
+
+
+@pytest.mark.parametrize("is_reset", [True, False])
+def test_a_reset_during_a_check_takes_back_the_work_but_not_the_point(client, home, queue, is_reset):
+    following = f"---\nkind: act\ntitle: Then\nafter: Do\nwants: [{PAUSED}]\n---\n"
+    write_lab(home, f"---\nkind: act\ntitle: Do\nwants: [{MET}]\n---\n{following}", f"{CARD}release: 0.5.0\n")
+    learner = Learner(client)
+    learner.do("check")
+    if is_reset:
+        assert client.post("/api/clusters/mine/reset", content_type="application/json").status_code < 300
+    queue.pop()()
+    learner.do("on")
+    learner.fault("pause", "scheduler")
+    learner.column()
+    assert learner.points == (1 if is_reset else 2)
 
 
 def test_a_check_is_refused_after_the_closing(home, queue, wall_clock):

@@ -39,6 +39,7 @@ from core.teaching.labs.game_days.step import Experiment
 from core.teaching.labs.runner import checks
 from core.teaching.labs.runner.jobs import with_retry
 from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.labs.runs.record_store import store_restore
 from core.teaching.labs.teacher_undo import without_instructor
 
 logger = logging.getLogger(__name__)
@@ -176,9 +177,10 @@ class GameDaySession:
         for run in (run for run in self.runs if run.number == wanted):
             self.session.lock_predictions()
             try:
-                forks.go_back(self.cluster, run.checkpoint)
+                forks.go_back(self.cluster, run.checkpoint, notify=store_restore)
             except forks.NoCheckpoint:
                 raise BadAnswer(NO_CHECKPOINT) from None
+            self.session.run.refresh_from_db(fields=["steps"])
 
     def live(self) -> Result | None:
         """Return the estimate from the requests of the learner's cluster so far, while its experiment runs."""

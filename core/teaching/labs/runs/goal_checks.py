@@ -30,7 +30,7 @@ from core.teaching.labs.runner.script import Script
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.policy import CLOSED
-from core.teaching.labs.runs.record_store import store_if
+from core.teaching.labs.runs.record_store import store_check_result, store_if
 from core.teaching.labs.runs.result import lab_of
 from core.teaching.labs.steps.act import command_goals
 from core.teaching.labs.teacher_undo import without_instructor
@@ -110,7 +110,7 @@ def _finish(run_id: int, step_id: str, check: dict[str, Any]) -> None:
     except Exception:
         logger.exception("Cannot check a step of run %s", run_id)
         result = {"verdict": ["not evaluated"]}
-    store_if(run, step_id, "check", check, result | {"check": {}})
+    store_check_result(run, step_id, check["checkpoint"], result)
     with turn():
         saved.delete()
 

@@ -299,6 +299,7 @@ class LabSession:
         )
         if is_locked and record.truth:
             return
+        self.run.cluster.checkpoints.filter(pk=record.check.get("checkpoint", 0)).delete()
         lasting = {name: getattr(record, name) for name in LASTING_FIELDS}
         fresh = Record(mark(self.cluster_view), has_earlier_pass=has_passed(asdict(record)), **lasting)
         if isinstance(self.step, Write):

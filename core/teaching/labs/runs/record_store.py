@@ -39,6 +39,18 @@ def store_if(run: LabRun, step_id: str, name: str, request: dict[str, Any], fiel
     return True
 
 
+def store_check_result(run: LabRun, step_id: str, checkpoint_id: int, result: dict[str, Any]) -> None:
+    """End the step's check of this checkpoint, unless the step has started over since."""
+    with turn(), transaction.atomic():
+        row = LabRun.objects.select_for_update().filter(pk=run.pk).first()
+        check = row.steps[step_id].get("check", {}) if row else {}
+        if check.get("checkpoint") != checkpoint_id:
+            return
+        if "work_changes" in result:  # `store_restore` has kept the stored request up to date
+            result = result | {"work_changes": check["earned"]["work_changes"]}
+        store_if(run, step_id, "check", check, result | {"check": {}})
+
+
 def is_blocked(run: LabRun, step: Step) -> bool:
     """Return whether the cluster lacks the work of the step that this one names in `after`."""
     return isinstance(step, ActStep) and step.after in run.steps and not record_of(run.steps[step.after]).has_work()
@@ -59,6 +71,11 @@ def store_restore(saved: SavedCheckpoint) -> None:
             record = record_of(stored)
             stored["work_changes"] = with_work(run, record, record.has_work(saved.pk)).work_changes
             stored["is_supplied"] |= counts_as_supplied(stored) and record.has_work(saved.pk)
+        for stored in run.steps.values():
+            earned = stored.get("check", {}).get("earned", {})  # what an unfinished check will store if it passes
+            if earned.get("work_changes"):
+                record = replace(record_of(stored), work_changes=earned["work_changes"])
+                earned["work_changes"] = with_work(run, record, record.has_work(saved.pk)).work_changes
         run.save(update_fields=["steps"])
 
 

@@ -27,7 +27,9 @@ from core.teaching.labs.game_days.measuring import measure
 from core.teaching.labs.game_days.session import GameDaySession
 from core.teaching.labs.loading.registry import GAME_DAYS, lab_named
 from core.teaching.labs.pages import study
+from core.teaching.labs.records import record_of
 from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.record_store import with_work
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.labs.drills.instructor import send
 from tests.support.teaching.labs.game_days.runs import Learner
@@ -253,3 +255,16 @@ def test_a_measurement_whose_job_dies_is_repeated(client):
         learner.do("start-experiment")
         checks.wait(LabRun.objects.get().pk)
     assert ExperimentRun.objects.get().outcome["problems"] == []
+
+
+def test_a_rewind_takes_back_the_work_of_later_steps(client):
+    learner = Learner(client, client.post("/labs/short/").url)
+    learner.do("start-experiment")
+    learner.do("skip-experiment")
+    run = LabRun.objects.get()
+    checks.wait(run.pk)
+    step_id, record = next(iter(run.steps.items()))
+    run.steps[step_id] = asdict(with_work(run, record_of(record), True))
+    run.save()
+    learner.do("rewind")
+    assert not record_of(LabRun.objects.get().steps[step_id]).has_work()
