@@ -5,7 +5,7 @@ from functools import partial
 from typing import NamedTuple
 
 from core.teaching.labs.cel_context import CelContext, mark
-from core.teaching.labs.command_tester import CommandTester
+from core.teaching.labs.command_tester import CommandTester, page_text
 from core.teaching.labs.drills.access.comparison import access_difference
 from core.teaching.labs.drills.access.snapshot import AccessState
 from core.teaching.labs.drills.goals import Criteria, Goal
@@ -87,7 +87,8 @@ class GoalTester(CommandTester):
         if goal.request and not wrong.status:
             shows, url = (self.values.hide(self.values.fill(each)) for each in (goal.shows, goal.request))
             response = self.values.hide(wrong.output)
-            return False, Finding(wrong_response(url, excerpt(response)), output_mismatch(response, shows, url))
+            reason = wrong_response(url, excerpt(page_text(response)))
+            return False, Finding(reason, output_mismatch(response, shows, url))
         return False, self._reason(goal, wrong.output)
 
     def _reason(self, goal: Goal, output: str) -> Finding:

@@ -111,3 +111,12 @@ def test_a_missing_file_is_named_for_the_programs_that_goals_use(tmp_path):
     verdict = verdict_after(task(tmp_path, *({"run": f"{reader} /tmp/answer"} for reader in readers)))
     reasons = {readers[each.goal]: each.reason for each in verdict.failures}
     assert reasons == dict.fromkeys(readers, "The check cannot find the file /tmp/answer.")
+
+
+def test_a_wrong_page_is_quoted_without_its_markup(tmp_path):
+    setup = "> kubectl run page --image=nginx:1.27 --port=80 --expose\n> run 20s\n"
+    goal = "wants: [{say: Unmet., request: 'http://page.default', shows: tea}]"
+    drill = drill_in(tmp_path, "drill", goal, f"== setup\n{setup}== repair: r\n> true\n")
+    (reason,) = (each.reason for each in verdict_after(drill).failures)
+    assert "Welcome to nginx" in reason
+    assert "<" not in reason
