@@ -13,12 +13,13 @@ from typing import Any
 from core.models import Assignment, AssignmentWork
 from core.teaching.classroom.assignments import lab_of
 from core.teaching.classroom.progress import Seat
+from core.teaching.classroom.submissions.read_only import filter_of_run
 from core.teaching.labs.answer_types import Choice, Say
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.question import Question
 from core.teaching.labs.records import has_passed
 from core.teaching.labs.runs.shuffling import shuffled
-from core.teaching.labs.steps import Predict, Step
+from core.teaching.labs.steps import Predict, Step, Write
 
 FIELDS = ("student", "step", "kind", "first", "answer", "truth", "right", "tries", "hints", "passed")
 
@@ -117,13 +118,18 @@ def misconceptions(assignment: Assignment, lab: Lab | None, seats: list[Seat]) -
     return found
 
 
-def table(assignment: Assignment, say: Say = str, only: AssignmentWork | None = None) -> Iterator[dict[str, Any]]:
+def table(
+    assignment: Assignment, say: Say = str, only: AssignmentWork | None = None, *, hides_secrets: bool = False
+) -> Iterator[dict[str, Any]]:
     """A row a student and step that was begun: `FIELDS`. Unknown is None."""
     lab = lab_of(assignment)
     for work in [only] if only else assignment.seated:
         run = getattr(work.cluster, "run", None)
         for step in lab.steps if lab else ():
             if run and (record := run.steps.get(step.id)):
+                if hides_secrets and isinstance(step, Write) and record["given"] is not None:
+                    mask = filter_of_run(run).text
+                    record = record | {"given": mask(record["given"]), "first": mask(_first(record))}
                 yield {
                     "student": work.name,
                     "step": say(step.heading),

@@ -34,6 +34,7 @@ from core.teaching.classroom.console_rows import render_exam_tables, render_rows
 from core.teaching.classroom.lookup import course_with, current_assignment, current_of
 from core.teaching.classroom.room import own_polls
 from core.teaching.classroom.room.views import console_context
+from core.teaching.classroom.submissions.views import is_assistant
 from core.teaching.labs.game_days.activity import GameDayActivity, ranking
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.runs.policy import holds_debriefs
@@ -173,8 +174,11 @@ def projector(request: HtmxHttpRequest, code: str) -> HttpResponse:
 def results(request: HtmxHttpRequest, code: str, form: str) -> HttpResponse:
     """Export the answers or exam tasks of an assignment as CSV or JSON, in English. JSON adds polls and misconceptions."""
     assignment = _exported(request, code)
-    source = exam_results if assignment.kind == "exam" else answers
-    rows = list(source.table(assignment))
+    if assignment.kind == "exam":
+        fields, rows = list(exam_results.FIELDS), list(exam_results.table(assignment))
+    else:
+        hides_secrets = is_assistant(request, assignment.course)
+        fields, rows = list(answers.FIELDS), list(answers.table(assignment, hides_secrets=hides_secrets))
     if form == "json":
         lab, seats = assignments.lab_of(assignment), progress.seats_of(assignment)
         return JsonResponse(
@@ -188,7 +192,7 @@ def results(request: HtmxHttpRequest, code: str, form: str) -> HttpResponse:
             }
         )
     headers = {"Content-Disposition": f'attachment; filename="{assignment.code}.csv"'}
-    return HttpResponse(as_csv(source.FIELDS, rows), "text/csv; charset=utf-8", headers=headers)
+    return HttpResponse(as_csv(fields, rows), "text/csv; charset=utf-8", headers=headers)
 
 
 def _exported(request: HtmxHttpRequest, code: str) -> Assignment:

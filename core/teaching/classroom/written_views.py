@@ -14,6 +14,8 @@ from core.models import ArchivedRun, Assignment, AssignmentWork, Course, LabRun
 from core.teaching.classroom import assignments, grade_changes
 from core.teaching.classroom.grades import Work, minutes_late
 from core.teaching.classroom.lookup import course_to_edit
+from core.teaching.classroom.submissions.read_only import filter_of_run
+from core.teaching.classroom.submissions.views import is_assistant
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.parsing.numbers import read_number
 from core.teaching.labs.runs.written_answers import BadAward, WrittenAnswer, written_answers
@@ -26,6 +28,7 @@ class Row(NamedTuple):
     work: AssignmentWork
     run: LabRun | ArchivedRun
     answer: WrittenAnswer
+    shown_text: str
 
     @property
     def is_archived(self) -> bool:
@@ -63,7 +66,7 @@ class Sheet(NamedTuple):
 def page(request: HttpRequest, code: str) -> HttpResponse:
     """List the answers by question. A POST stores the points that were changed in the form of one question."""
     course = course_to_edit(request, code)
-    sheets = list(_sheets(course))
+    sheets = list(_sheets(course, hides_secrets=request.method == "GET" and is_assistant(request, course)))
     if request.method == "GET":
         return render(request, "classroom/written_answers.html", {"course": course, "sheets": sheets})
     saved = sum(_save(request, row) for sheet in sheets if sheet.key == request.POST.get("sheet") for row in sheet.rows)
@@ -71,15 +74,21 @@ def page(request: HttpRequest, code: str) -> HttpResponse:
     return redirect("written-answers", course.code)
 
 
-def _sheets(course: Course) -> Iterator[Sheet]:
+def _sheets(course: Course, *, hides_secrets: bool) -> Iterator[Sheet]:
     for assignment in course.assignments.order_by("pk"):
         lab = assignments.lab_of(assignment)
         if lab is None or not (steps := [step for step in lab.steps if isinstance(step, Write)]):
             continue
-        rows = [Row(work, run, answer) for work, run in _runs(assignment) for answer in written_answers(run, lab)]
+        rows = [row for work, run in _runs(assignment) for row in _rows(work, run, lab, hides_secrets=hides_secrets)]
         for step in steps:
             key = f"{assignment.pk}-{lab.steps.index(step)}"
             yield Sheet(key, lab, step, [row for row in rows if row.answer.step is step])
+
+
+def _rows(work: AssignmentWork, run: LabRun | ArchivedRun, lab: Lab, *, hides_secrets: bool) -> list[Row]:
+    answers = written_answers(run, lab)
+    show = filter_of_run(run).text if answers and hides_secrets else str
+    return [Row(work, run, answer, show(answer.text)) for answer in answers]
 
 
 def _runs(assignment: Assignment) -> Iterator[tuple[AssignmentWork, LabRun | ArchivedRun]]:

@@ -2,9 +2,13 @@
 
 import pytest
 
+from core.models import AssignmentWork, Cluster
+from core.simulator.engine.creation import clusters
 from core.teaching.classroom import roster
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.runs.lab_run import LabSession
+from tests.support.teaching.classroom.staff import staffed
+from tests.support.teaching.classroom.submissions import hand_in, work_on
 from tests.support.teaching.labs.custom_lab import home, write_lab
 
 __all__ = ["home"]
@@ -41,3 +45,21 @@ def test_grade_can_be_given_lowered_and_withdrawn(client, home):
         text, points = grade(typed, digest)
         assert (error in text, points) == (True, 1)
     assert grade("")[1] == 0
+
+
+@pytest.mark.django_db(transaction=True)
+def test_an_assistant_grades_an_answer_without_its_secrets(home, settings):
+    settings.IS_SHARED = True
+    write_lab(home, "---\nkind: write\ntitle: Explain\nask: Why?\n---\n")
+    work, colleague, assistant, _ = staffed("lab/mine")
+    secret = {"metadata": {"name": "login", "namespace": "default"}, "stringData": {"a": "planted-1"}}
+    work_on("alpha").create("secrets", secret)
+    work.do("answer", "It is planted-1.")
+    hand_in(work)
+    url, run = f"{work.base}written-answers/", f"runs/{AssignmentWork.objects.get().pk}/"
+    assert "It is planted-1." in colleague.get(url).text
+    assert "It is •••" in assistant.get(url).text
+    for path in ("", "results.csv", "results.json", run, f"{run}review/"):
+        assert "planted" not in assistant.get(work.base + path, follow=True).text, path
+    clusters.delete(Cluster.objects.get())
+    assert "It is •••" in assistant.get(url).text

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from core.analysis.readmodel.secret_filter import CheckpointFilter, SecretFilter
-from core.models import Cluster, DrillEvent, FrozenSubmission
+from core.models import ArchivedRun, Cluster, DrillEvent, FrozenSubmission, LabRun
 from core.simulator.engine.history.clusterfile import BadFile, read
 from core.simulator.engine.lifecycle.servers import server_of
 from core.teaching.labs.drills.timeline import Entry
@@ -17,7 +17,20 @@ def filter_of(submission: FrozenSubmission) -> SecretFilter:
     if submission.cluster:
         with suppress(BadFile):
             return CheckpointFilter(read(io.BytesIO(submission.cluster))[1])
-    if cluster := Cluster.objects.filter(pk=submission.source_id or 0).first():
+    return _live_filter(submission.source_id)
+
+
+def filter_of_run(run: LabRun | ArchivedRun) -> SecretFilter:
+    """Return the filter for the answers of a run. Once its cluster is deleted, the last submission has the Secrets."""
+    if isinstance(run, LabRun):
+        return _live_filter(run.cluster_id)
+    submissions = FrozenSubmission.objects.filter(student=run.student_id, source_id=run.source_id)
+    submission = submissions.exclude(cluster=None).order_by("pk").last()
+    return filter_of(submission) if submission else CheckpointFilter(None)
+
+
+def _live_filter(cluster_id: int | None) -> SecretFilter:
+    if cluster := Cluster.objects.filter(pk=cluster_id or 0).first():
         server_of(cluster.pk).cache.catch_up()
         return SecretFilter(cluster.pk)
     return CheckpointFilter(None)
