@@ -30,7 +30,7 @@ from core.models import (
 )
 from core.models.refusals import FULL, NotWritable
 from core.simulator.engine.creation import clusters
-from core.simulator.engine.history import forks
+from core.simulator.engine.history import clusterfile, forks
 from core.teaching.classroom import courses, grade_changes, personal_data, retention, runs, scores
 from core.teaching.classroom.submissions import closing, contents
 from core.teaching.labs.drills import jobs
@@ -38,6 +38,7 @@ from core.teaching.labs.drills.verdict import Verdict
 from core.teaching.labs.exams import ending
 from core.teaching.labs.loading.registry import editions_folder
 from core.teaching.labs.runner import checks
+from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 from core.teaching.labs.runs.result import lab_of
 from core.teaching.labs.runs.written_answers import written_answers
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder, in_hours
@@ -52,7 +53,7 @@ from tests.support.teaching.classroom.submissions import (
     work_on,
     write,
 )
-from tests.support.teaching.labs.custom_lab import home, write_lab
+from tests.support.teaching.labs.custom_lab import CARD, home, write_lab
 from tests.support.teaching.labs.drills.exams import outcomes
 from tests.support.teaching.labs.drills.tasks import NAME, PARTIAL
 
@@ -451,3 +452,22 @@ def test_a_submission_names_the_labs_that_its_lesson_refers_to():
     submission = FrozenSubmission.objects.get()
     page = work.teacher.get(reverse("submission", args=[submission.student.classroom.code, submission.pk]))
     assert "(lab <em>Pods" in page.text
+
+
+def test_a_submission_keeps_its_node_pools(home):
+    write_lab(home, QUESTION, f'{CARD}autoscale: "1:3"\n')
+    work = Assigned()
+    work.open()
+    work_on("alpha").run(30)
+    hand_in(work)
+    clusters.delete(Cluster.objects.get())
+    submission = FrozenSubmission.objects.get()
+    (pool,) = (obj for obj in contents.objects_of(submission) if obj["kind"] == "NodePool")
+    assert (
+        "worker-1" in work.teacher.get(f"{work.base}submissions/{submission.pk}/?object={pool['metadata']['uid']}").text
+    )
+    _, state = clusterfile.read(io.BytesIO(submission.cluster))
+    with VirtualCluster.restore(state) as copy:
+        copy.shell("kubectl scale nodepool worker --replicas=2")
+        copy.run(120)
+        assert [node["metadata"]["name"] for node in copy.all("nodes")] == ["worker-1", "worker-2"]
