@@ -14,7 +14,7 @@ from core.lib.apimachinery.validation.pods import containers, scheduling
 from core.lib.kube.definitions import Definition, definition_name, definitions, resolve, type_of
 from core.lib.kube.resources import REGISTRY
 from core.teaching.labs.answer_types import Choice, Click, Number, Order
-from core.teaching.labs.model.hidden_parts import parts_of
+from core.teaching.labs.model.hidden_parts import first_parts
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.question import Question
 from core.teaching.labs.recent_traffic import FIGURES
@@ -151,7 +151,7 @@ def variable_schemas(lab: Lab, questions: Iterable[Question]) -> dict[str, Schem
     start = lab.beginning
     members = tuple(f"etcd-{number}" for number in range(start.members))
     member = Schema("string", usual=members)
-    parts = parts_of(start.workers, start.members, start.layout, start.options)
+    parts = first_parts(start)
     part = Schema("string", usual=(*members, *sorted(parts)))
     links = tuple(f"{one} {other}" for one in members for other in members if one < other)
     answers: dict[str, Schema] = {}

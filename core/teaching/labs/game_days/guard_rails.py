@@ -93,7 +93,7 @@ def machine_problems(view: ClusterView, beginning: Beginning) -> Iterator[str]:
     """Yield how the nodes and components differ from those of the healthy initial cluster."""
     components = Component.objects.filter(cluster=view.cluster)
     members = EtcdMember.objects.filter(cluster=view.cluster)
-    nodes = {f"worker-{number}" for number in range(1, beginning.workers + 1)}
+    nodes = set(beginning.worker_names())
     if {row.node for row in components if row.kind == "node"} != nodes or len(members) != beginning.members:
         yield OTHER_MACHINES
     has_stopped = any(rows.exclude(state=State.RUNNING).exists() for rows in (components, members))

@@ -32,7 +32,7 @@ BYPASSED = noted("Requests were answered without the Service {name}.")
 
 def chaos_experiment(view: ClusterView, beginning: Beginning, step: Experiment) -> str:
     """Return the text of the chaos experiment for the cluster as it is now, including its clients."""
-    nodes = [f"worker-{number}" for number in range(1, beginning.workers + 1)]
+    nodes = beginning.worker_names()
     tiers = [
         [each.get("nodeName", "") for each in guard_rails.ready_endpoints(view.objects, tier)] for tier in step.tiers
     ]

@@ -227,13 +227,15 @@ def _beginning(card: Fields, objects: tuple[Obj, ...]) -> Beginning:
 def _unknown_parts(card: Fields, lab: Lab) -> Iterator[BadLab]:
     """Yield an error for each component in `names` or `targets` that the lab's cluster does not have."""
     start = lab.beginning
-    there = hidden_parts.parts_of(start.workers, start.members, start.layout, start.options)
+    there = hidden_parts.first_parts(start)
+    # Released labs can hide a numbered worker that their node pools do not start with.
+    hideable = there | hidden_parts.parts_of(start.workers, start.members, start.layout, start.options)
     hidden = [
         (CARD, card.lines.get("fog", 1), lab.fog),
         *((LESSON, step.line_of("fog"), step.fog) for step in lab.steps),
     ]
     for place, line, names in hidden:
-        for part in (each for each in names if not hidden_parts.covered([each], there)):
+        for part in (each for each in names if not hidden_parts.covered([each], hideable)):
             yield BadLab(place, line, f"'fog' names {part!r}, which is not a component of this cluster")
     for step in lab.steps:
         for target in sorted(set(step.targets) - there) if isinstance(step, Diagnose) else ():
