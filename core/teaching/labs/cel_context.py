@@ -177,9 +177,7 @@ class CelContext:
     def read_roles(self) -> dict[str, str]:
         """Return the role of each etcd member."""
         members = self.view.status["etcd"]["members"]
-        roles = {
-            member["name"]: self.teacher.faults.roles.get(member["name"], member["role"] or "") for member in members
-        }
+        roles = {member["name"]: member["role"] or ("" if member["votes"] else "learner") for member in members}
         return {name: role for name, role in (roles | self.teacher.faults.roles).items() if role is not None}
 
     def read_traffic(self) -> dict[str, dict[str, float]]:

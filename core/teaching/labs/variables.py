@@ -29,7 +29,8 @@ VARIABLES = {
     "history": Variable(
         list_of(DYN),
         "The writes since the step started, oldest first. Each has `at`, `resource`, `namespace`, `name`, `did` "
-        "(`created`, `changed` or `deleted`), `by` (the user) and `object` (after a deletion, its last version)",
+        "(`created`, `changed` or `deleted`), `by` (the user) and `object` (after a deletion, its last version). "
+        "`resource` includes the API group, as in `deployments.apps`",
         lambda context, expression: context.read_history(expression),
     ),
     "journal": Variable(
@@ -47,7 +48,7 @@ VARIABLES = {
     ),
     "roles": Variable(
         map_of(STRING, STRING),
-        "The Raft role of each etcd member, such as `leader`",
+        "The Raft role of each etcd member, such as `leader`. A stopped voter has `''`, and a stopped learner `learner`",
         lambda context, _: context.read_roles(),
     ),
     "cuts": Variable(
