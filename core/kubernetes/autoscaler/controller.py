@@ -58,6 +58,7 @@ class ClusterAutoscaler(Reconciler):
         """Scan the cluster once."""
         snapshot = Snapshot(self._get, lambda resource: list(self.listers[resource]), self.now, self.timers)
         self.interval = snapshot.flags["scan-interval"]
+        self.timers.daemon_requests = snapshot.daemon_pods.requests
         stored = self._get("configmaps", NAMESPACE, STATUS)
         self.status = stored or status_map(snapshot)
         with suppress(ApiError):  # a scan does not depend on its report

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable
 from math import floor, inf
 
+from core.kubernetes.autoscaler.daemon_pods import DaemonPods
 from core.kubernetes.autoscaler.flags import NAME, NAMESPACE, parse_flags
 from core.kubernetes.autoscaler.timers import STATUS, Timers, stored_timers
 from core.kubernetes.scheduler.diagnosis import Diagnosis
@@ -54,6 +55,7 @@ class Snapshot(Diagnosis):
         for name in self.nodes:
             for pod in self.cache.nominated.get(name, {}).values():
                 self.cache.add_pod(pod, name)
+        self.daemon_pods = DaemonPods(every("daemonsets.apps"), self.pods, self.timers.daemon_requests)
         self.readiness = {name: self._readiness(node) for name, node in self.nodes.items()}
         self.pools = [Pool(self, obj) for obj in sorted(every(NODE_POOLS), key=key_of) if not is_deleting(obj)]
         self.pool_of = {name: pool for pool in self.pools for name in pool.nodes}
@@ -96,11 +98,10 @@ class Snapshot(Diagnosis):
         node = template_node(pool.obj, name)
         info = self.cache.set_node(node)
         for owner in self.every("daemonsets.apps"):
-            template, spec = owner["spec"]["template"], owner["spec"]["template"]["spec"]
+            spec = owner["spec"]["template"]["spec"]
             is_tolerated = not taints.first_untolerated(info.hard_taints, spec.get("tolerations", ()))
             if is_tolerated and is_wanted_node(spec, node):
-                metadata = template["metadata"] | key_of(owner)._asdict() | {"uid": f"{key_of(owner)}/{name}"}
-                self.cache.add_pod(pod_info({"metadata": metadata, "spec": spec}), name)
+                self.cache.add_pod(pod_info(self.daemon_pods.pod_for(owner, name)), name)
         return info
 
     def remove_node(self, node: NodeInfo) -> None:

@@ -19,10 +19,14 @@ class Timers:
     backoffs: dict[str, Obj] = field(default_factory=dict)  # `at`, `until`, `errorCode` and `errorMessage`, by pool
     unneeded: dict[str, float] = field(default_factory=dict)  # by node
     draining: dict[str, float] = field(default_factory=dict)  # by node
+    daemon_requests: dict[str, dict[str, str]] = field(default_factory=dict)  # see `DaemonPods.requests`
 
     def encode(self) -> str:
         """Return the value of the annotation."""
-        text = json.dumps(asdict(self))
+        fields = asdict(self)
+        if not self.daemon_requests:
+            del fields["daemon_requests"]  # so the annotation of a stored cluster stays the same
+        text = json.dumps(fields)
         return f"{crc32(text.encode())} {text}"
 
 

@@ -1,5 +1,7 @@
 """The cluster autoscaler with failed nodes, several zones, priorities and failed requests."""
 
+from itertools import groupby
+
 import pytest
 
 from core.kubernetes.autoscaler.controller import CANDIDATE, TO_BE_DELETED
@@ -7,6 +9,7 @@ from core.kubernetes.autoscaler.timers import STATUS, TIMERS
 from core.lib.kube.wellknown import ZONE
 from core.models import Cluster
 from core.models.limits import GUEST
+from tests.support.analysis.incidents.readers import why
 from tests.support.kubernetes.autoscaling import Autoscaled, pod_spec
 
 pytestmark = pytest.mark.django_db
@@ -162,3 +165,49 @@ def test_the_time_to_register_starts_again_when_a_node_is_deleted():
     assert world.size() == 2
     world.run(50)
     assert world.size() == 1
+
+
+def add_agent(world, resources, **spec):
+    container = {"name": "agent", "image": "registry.k8s.io/pause:3.10", "resources": resources}
+    pod = {"containers": [container], "priorityClassName": "system-node-critical", **spec}
+    template = {"metadata": {"labels": {"app": "agent"}}, "spec": pod}
+    body = {"selector": {"matchLabels": {"app": "agent"}}, "template": template}
+    world.create("daemonsets.apps", {"metadata": {"namespace": "kube-system", "name": "agent"}, "spec": body})
+    world.run(1)
+
+
+def add_default_request(world):
+    spec = {"limits": [{"type": "Container", "defaultRequest": {"cpu": "1"}}]}
+    world.create("limitranges", {"metadata": {"namespace": "kube-system", "name": "defaults"}, "spec": spec})
+
+
+@pytest.mark.parametrize("source", ["limit", "limit range"])
+def test_the_defaulted_request_of_a_daemonset_counts_on_a_new_node(source):
+    world = Autoscaled(1, (1, 6))
+    if source == "limit range":
+        add_default_request(world)
+    add_agent(world, {"limits": {"cpu": "1"}} if source == "limit" else {})
+    world.deploy(1, "3500m")
+    world.run(30)
+    assert world.size() == 1
+    assert world.messages("NotTriggerScaleUp") == {"pod didn't trigger scale-up: 1 Insufficient cpu"}
+    text = why(world, world.pending()[0])
+    assert "would not help: Insufficient cpu" in text
+    assert "maxSize" not in text
+
+
+def test_an_empty_pool_adds_a_useless_node_only_once():
+    world = Autoscaled(0, (0, 6), scale_down_unneeded_time="20s", scale_down_delay_after_add="20s")
+    add_default_request(world)
+    add_agent(world, {})
+    world.deploy(1, "3500m")
+    sizes = []
+    for _ in range(30):
+        world.run(15)
+        sizes.append(world.size())
+    assert [size for size, _ in groupby(sizes)] == [1, 0]
+
+    template = {"spec": {"containers": [pod_spec("100m")["containers"][0]]}}
+    world.patch("daemonsets.apps", "kube-system", "agent", {"spec": {"template": template}})
+    world.run(100)
+    assert world.pending() == []
