@@ -169,13 +169,14 @@ def written_requests(spec: Obj) -> dict[str, str]:
     return as_written(resources_of(containers), containers)
 
 
-def as_written(together: Amounts, spec: Obj) -> dict[str, str]:
-    """Sums over a pod, each in the units of the first that asks for it."""
+def as_written(together: Amounts, spec: Obj, field: str = "requests") -> dict[str, str]:
+    """Sums over a pod, each in the units of the first that asks for it, and there of its `field`."""
     units: dict[str, str] = {}
     for each in (*containers_of(spec), spec):
         resources = each.get("resources") or {}
-        for name, quantity in (*(resources.get("requests") or {}).items(), *(resources.get("limits") or {}).items()):
-            units.setdefault(name, quantity)
+        for side in (field, "requests", "limits"):
+            for name, quantity in (resources.get(side) or {}).items():
+                units.setdefault(name, quantity)
     return {name: write_like(value, units.get(name, "0")) for name, value in together.items()}
 
 

@@ -283,3 +283,61 @@ def test_quota_on_cpu_makes_asking_a_duty(world, refused):
     world.create("resourcequotas", quota(requests_cpu="1"))
     error = refused("create", "pods", "default", body=pod("a"))
     assert error.message == 'pods "a" is forbidden: failed quota: q: must specify requests.cpu for: c'
+
+
+def refusal_under(world, refused, limit, resource, body):
+    meta = {"name": "lr", "namespace": "default"}
+    world.create("limitranges", {"metadata": meta, "spec": {"limits": [limit]}})
+    return refused("create", resource, "default", body=body).message.partition(" is forbidden: ")[2]
+
+
+@pytest.mark.parametrize(
+    ("limit", "containers", "message"),
+    [
+        (
+            {"type": "Container", "max": {"memory": "500Mi"}},
+            [{"requests": {"memory": "100M"}, "limits": {"memory": "1Gi"}}],
+            "maximum memory usage per Container is 500Mi, but limit is 1Gi",
+        ),
+        (
+            {"type": "Container", "min": {"memory": "500Mi"}},
+            [{"requests": {"memory": "100Mi"}}],
+            "minimum memory usage per Container is 500Mi, but request is 100Mi",
+        ),
+        (
+            {"type": "Pod", "max": {"memory": "900Mi"}},
+            [{"limits": {"memory": "1G"}}, {"limits": {"memory": "512Mi"}}],
+            "maximum memory usage per Pod is 900Mi, but limit is 1536870912",
+        ),
+        (
+            {"type": "Pod", "min": {"memory": "100Mi"}, "max": {"memory": "900Mi"}},
+            [{"requests": {"memory": "1Gi"}}, {"limits": {"memory": "10Mi"}}],
+            "[minimum memory usage per Pod is 100Mi, but limit is 10Mi, "
+            "maximum memory usage per Pod is 900Mi, but request is 1034Mi]",
+        ),
+        (
+            {"type": "Pod", "min": {"cpu": "10m"}, "max": {"memory": "900Mi"}},
+            [{}],
+            "[minimum cpu usage per Pod is 10m.  No request is specified, "
+            "maximum memory usage per Pod is 900Mi.  No limit is specified]",
+        ),
+        (
+            {"type": "Pod", "maxLimitRequestRatio": {"memory": "2"}},
+            [{"requests": {"memory": "1Gi"}}],
+            "memory max limit to request ratio per Pod is 2, but no limit is specified or limit is 0",
+        ),
+    ],
+)
+def test_a_limit_range_refuses_a_pod_as_a_real_server_does(world, refused, limit, containers, message):
+    body = pod("p")
+    body["spec"]["containers"] = [
+        {"name": f"c{number}", "image": "nginx", "resources": each} for number, each in enumerate(containers)
+    ]
+    assert refusal_under(world, refused, limit, "pods", body) == message
+
+
+def test_a_limit_range_names_the_request_of_a_claim(world, refused):
+    limit = {"type": "PersistentVolumeClaim", "max": {"storage": "2Gi"}}
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "3Gi"}}}
+    message = refusal_under(world, refused, limit, "persistentvolumeclaims", {"metadata": {"name": "c"}, "spec": spec})
+    assert message == "maximum storage usage per PersistentVolumeClaim is 2Gi, but request is 3Gi"

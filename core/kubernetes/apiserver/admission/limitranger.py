@@ -12,20 +12,21 @@ from core.kubernetes.apiserver.admission.base import Attempt, Plugin
 from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.checks import Check, Field, Path
 from core.lib.kube.objects import Obj, clone
-from core.lib.kube.pods import container_paths, resources_of
-from core.lib.kube.quantities import amounts, parse, write
+from core.lib.kube.pods import as_written, container_paths, resources_of
+from core.lib.kube.quantities import amounts, parse
 from core.lib.language import noted
 
 ANNOTATION = "kubernetes.io/limit-ranger"
 CLAIM = "PersistentVolumeClaim"
 SET = "LimitRanger plugin set: "
 
-ABOVE_MAX = "maximum {name} usage per {type} is {bound}, but limit is {given}"
-NO_LIMIT = "maximum {name} usage per {type} is {bound}. No limit is specified"
-BELOW_MIN = "minimum {name} usage per {type} is {bound}, but request is {given}"
-NO_REQUEST = "minimum {name} usage per {type} is {bound}. No request is specified"
+ABOVE_MAX = "maximum {name} usage per {type} is {bound}, but {side} is {given}"
+NO_MAX = "maximum {name} usage per {type} is {bound}.  No {side} is specified"
+BELOW_MIN = "minimum {name} usage per {type} is {bound}, but {side} is {given}"
+NO_REQUEST = "minimum {name} usage per {type} is {bound}.  No request is specified"
 RATIO = "{name} max limit to request ratio per {type} is {bound}, but provided ratio is {given:.6f}"
-NO_RATIO = "{name} max limit to request ratio per {type} is {bound}, but no request is specified or request is 0"
+NO_RATIO = "{name} max limit to request ratio per {type} is {bound}, but no {side} is specified or {side} is 0"
+REQUEST, LIMIT = "request", "limit"
 
 
 class LimitRanger(Plugin):
@@ -122,35 +123,48 @@ def violations(spec: Obj, limit_range: Obj) -> Iterator[Check]:
     for kind, places in parts.items():
         for item, (path, part) in product(_items(limit_range, kind), places):
             index = limit_range["spec"]["limits"].index(item)
-            for key, name, message in _check(item, kind, part):
+            for key, name, side, message in _check(item, kind, part):
                 bound = Field.of("limitranges", limit_range, ("spec", "limits", index, key, name), str(item[key][name]))
-                side = "requests" if key == "min" or kind == CLAIM else "limits"
-                yield Check(message, (*path, "resources", side, name), "", (bound,))
+                yield Check(message, (*path, "resources", f"{side}s", name), "", (bound,))
 
 
-def _check(item: Mapping[str, Any], kind: str, spec: Obj) -> Iterator[tuple[str, str, str]]:
-    if kind == CLAIM:
-        requests = limits = amounts((spec.get("resources") or {}).get("requests"))
-    else:
-        requests, limits = resources_of(spec, "requests"), resources_of(spec, "limits")
+def _check(item: Mapping[str, Any], kind: str, spec: Obj) -> Iterator[tuple[str, str, str, str]]:
+    """Yield the key and the resource of each violated bound, whether the request or the limit is wrong, and why."""
+    given = _quantities(kind, spec)
+    requests, limits = amounts(given[REQUEST]), amounts(given[LIMIT])
     for name, bound in (item.get("default") or {}).items():
         if requests.get(name, 0) > parse(bound) == limits.get(name):  # validation rejects such a Pod first
-            yield "default", name, f"must be less than or equal to {name} limit"
+            yield "default", name, LIMIT, f"must be less than or equal to {name} limit"
     for name, bound in sorted((item.get("min") or {}).items()):
-        given = requests.get(name)
-        if given is None:
-            yield "min", name, NO_REQUEST.format(name=name, type=kind, bound=bound)
-        elif given < parse(bound):
-            yield "min", name, BELOW_MIN.format(name=name, type=kind, bound=bound, given=write(given))
+        fields = {"name": name, "type": kind, "bound": bound}
+        too_low = [side for side in (REQUEST, LIMIT) if parse(given[side].get(name, bound)) < parse(bound)]
+        if name not in requests:
+            yield "min", name, REQUEST, NO_REQUEST.format(**fields)
+        elif too_low:
+            side = too_low[0]
+            yield "min", name, side, BELOW_MIN.format(**fields, side=side, given=given[side][name])
     for name, bound in sorted((item.get("max") or {}).items()):
-        given = limits.get(name)
-        if given is None:
-            yield "max", name, NO_LIMIT.format(name=name, type=kind, bound=bound)
-        elif given > parse(bound):
-            yield "max", name, ABOVE_MAX.format(name=name, type=kind, bound=bound, given=write(given))
-    for name, bound in sorted((item.get("maxLimitRequestRatio") or {}).items()):
+        fields = {"name": name, "type": kind, "bound": bound}
+        too_high = [side for side in (LIMIT, REQUEST) if parse(given[side].get(name, bound)) > parse(bound)]
+        if kind == CLAIM and name not in requests:
+            yield "max", name, REQUEST, NO_MAX.format(**fields, side=REQUEST)
+        elif kind != CLAIM and name not in limits:
+            yield "max", name, LIMIT, NO_MAX.format(**fields, side=LIMIT)
+        elif too_high:
+            side = too_high[0]
+            yield "max", name, side, ABOVE_MAX.format(**fields, side=side, given=given[side][name])
+    for name, bound in sorted((item.get("maxLimitRequestRatio") or {}).items()) if kind != CLAIM else ():
+        fields = {"name": name, "type": kind, "bound": bound}
         request, limit = requests.get(name), limits.get(name)
-        if not request:
-            yield "maxLimitRequestRatio", name, NO_RATIO.format(name=name, type=kind, bound=bound)
-        elif limit is not None and limit / request > parse(bound):
-            yield "maxLimitRequestRatio", name, RATIO.format(name=name, type=kind, bound=bound, given=limit / request)
+        if not request or not limit:
+            side = LIMIT if request else REQUEST
+            yield "maxLimitRequestRatio", name, side, NO_RATIO.format(**fields, side=side)
+        elif limit / request > parse(bound):
+            yield "maxLimitRequestRatio", name, LIMIT, RATIO.format(**fields, given=limit / request)
+
+
+def _quantities(kind: str, spec: Obj) -> dict[str, dict[str, str]]:
+    """Return the requests and the limits in the units that the spec uses. A claim's limits do not count."""
+    if kind == CLAIM:
+        return {REQUEST: (spec.get("resources") or {}).get("requests") or {}, LIMIT: {}}
+    return {side: as_written(resources_of(spec, f"{side}s"), spec, f"{side}s") for side in (REQUEST, LIMIT)}
