@@ -20,6 +20,7 @@ class Socket:
         self.offered = offered
         self._receive, self._send = receive, send
         self._is_receiving = False
+        self._is_closed = False
 
     def choose(self, supported: Sequence[str]) -> str:
         """Return the first offered subprotocol that is supported, or nothing if none is offered. Raises BadRequest."""
@@ -50,11 +51,12 @@ class Socket:
         """Raise OSError if the client leaves while its input is held up. Only a write can notice that."""
         while True:
             await asyncio.sleep(PROBE_EVERY)
-            if not self._is_receiving:
+            if not self._is_receiving and not self._is_closed:
                 await send_nothing()
 
     async def close(self) -> None:
         """End the connection in order."""
+        self._is_closed = True
         await self._send({"type": "websocket.close", "code": 1000})
 
 
