@@ -39,7 +39,8 @@ def _bound(*path: str) -> Column:
     """Return a claim's Capacity or Access Modes column, which is empty until the claim is bound."""
     name = "Capacity" if path[-1] == "storage" else "Access Modes"
     shown = _modes(*path).cell if name == "Access Modes" else field(*path)
-    return Column(name, lambda obj, now: shown(obj, now) if at(obj, "spec", "volumeName") else "")
+    absent = "0" if name == "Capacity" else ""
+    return Column(name, lambda obj, now: (shown(obj, now) or absent) if at(obj, "spec", "volumeName") else "")
 
 
 CLAIMS = (

@@ -278,3 +278,9 @@ def test_metadata_only_of_one_and_of_many(api: Client) -> None:
     many = api.get("/api/v1/namespaces", accept=accept.replace("Metadata;", "MetadataList;")).json
     assert many["kind"] == "PartialObjectMetadataList"
     assert {item["kind"] for item in many["items"]} == {"PartialObjectMetadata"}
+
+
+@pytest.mark.parametrize(("spec", "capacity"), [({"volumeName": "missing"}, "0"), ({}, "")])
+def test_a_pending_claim_that_names_a_volume_has_no_capacity(spec, capacity):
+    (column,) = (each for each in TABLES["persistentvolumeclaims"] if each.name == "Capacity")
+    assert column.cell({"metadata": {"name": "c"}, "spec": spec, "status": {"phase": "Pending"}}, 0) == capacity
