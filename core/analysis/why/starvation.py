@@ -12,12 +12,19 @@ from core.analysis.why.symptoms import NOT_DELETED, NOT_READY, Symptom
 from core.analysis.why.view import View
 from core.journal.events import NodeStarved
 from core.journal.sentences import sentence
+from core.kubernetes.kubelet.starvation import CPU, MEMORY, MEMORY_TO_LEAVE
 from core.lib.kube.objects import is_deleting
 from core.lib.kube.pods import is_finished, is_ready, node_of
+from core.lib.kube.quantities import write_size
 from core.lib.language import marked, tr, trc
 
 STARVED = Symptom(marked("Why is it starved?"), marked("{subject} is starved"))
-ADVICE = marked("Set limits that together fit the node, or reserve 100m of CPU and 1Gi of memory with kubeReserved.")
+ADVICE = {
+    CPU: marked("Set limits that together fit the node, or reserve 100m of CPU and 1Gi of memory with kubeReserved."),
+    MEMORY: marked(
+        "Set memory limits that together leave {room} of the node's memory free, or reserve 1Gi with kubeReserved."
+    ),
+}
 
 
 def why(view: View, subject: Subject) -> Answer | None:
@@ -46,4 +53,5 @@ def _usage(view: View, event: NodeStarved) -> Iterator[Clause]:
         text = tr("{name} uses {percent} % of the node's {resource} (limit: {limit})", **usage, limit=limit)
         clause = fails(text, f"node/{event.node}", fields=[pod.field_at(), pod.field_at(*container.path)])
         field = pod.field_at(*container.path, "resources", "limits", resource)
-        yield with_field(view, clause, field, limit, f"{consumer.percent} %", tr(ADVICE))
+        advice = tr(ADVICE[resource], room=write_size(MEMORY_TO_LEAVE))
+        yield with_field(view, clause, field, limit, f"{consumer.percent} %", advice)

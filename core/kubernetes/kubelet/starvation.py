@@ -30,7 +30,9 @@ class Rule(NamedTuple):
 
 CPU, MEMORY, SLOW, STALLED = "cpu", "memory", "slow", "stalled"
 RULES = {MEMORY: Rule(200 * MIB, SYSTEM_MEMORY, 20, 40), CPU: Rule(10, SYSTEM_MILLIS, 60, 240)}
+MEMORY_TO_LEAVE = SYSTEM_MEMORY + int(RULES[MEMORY].least)  # bytes; limits that leave this much prevent starvation
 PERIOD, WORKING = 30.0, 10.0  # seconds; a starved kubelet works only at the start of each period
+BUSY = 0.05  # the share of its limit, or else of the node, from which CPU use counts
 THRASHING = 600.0  # seconds for which neither eviction nor the OOM killer frees exhausted memory
 
 
@@ -39,10 +41,27 @@ def observe(disk: Disk, stats: NodeStats, now: float) -> Starvation:
     free = {CPU: disk.capacity[CPU] - stats.cpu_millis, MEMORY: stats.memory.available}
     reserved = disk.settings.reserved if disk.settings.limits_pods else {}
     short = [name for name, rule in RULES.items() if free[name] < rule.least and reserved.get(name, 0) < rule.reserve]
+    if CPU in short and _cpu_limits_fit(disk, stats):
+        short.remove(CPU)
     since = {name: disk.starvation.since.get(name, now) for name in short}
     stalled = [Starvation(since, name, STALLED) for name in since if now - since[name] >= RULES[name].stalled_after]
     slow = [Starvation(since, name, SLOW) for name in since if now - since[name] >= RULES[name].slow_after]
     return next(iter(stalled + slow), Starvation(since))
+
+
+def _cpu_limits_fit(disk: Disk, stats: NodeStats) -> bool:
+    """Return whether the busy containers have CPU limits that together fit the node.
+
+    The kubelet then keeps its share of the CPU, even if they use all the rest.
+    """
+    limited = unlimited = 0.0
+    for container in disk.containers:
+        used = stats.containers[container.id].cpu_millis
+        if not container.config.cpu_limit:
+            unlimited += used
+        elif used >= BUSY * container.config.cpu_limit:
+            limited += container.config.cpu_limit
+    return limited <= disk.capacity[CPU] and unlimited < BUSY * disk.capacity[CPU]
 
 
 def delay(state: Starvation, now: float, *, is_stalled: bool) -> float:

@@ -169,3 +169,22 @@ def test_a_kubeadm_worker_starves_and_recovers():
     )
     assert readiness(world) == ["True", "Unknown"]
     assert readiness(play(world, "delete deployment leak", 70)) == ["True", "True"]
+
+
+@pytest.mark.parametrize(("replicas", "starves"), [(1, False), (2, True)])
+def test_cpu_limits_that_just_fit_keep_the_node_ready(replicas, starves):
+    container = (
+        "image: polinux/stress, command: [stress, --cpu, '4'], resources: {requests: {cpu: 1}, limits: {cpu: 4}}"
+    )
+    world = cluster(workload(), workload("busy", container, spec=f"replicas: {replicas}"), 100)
+    assert bool(view_of(world).starved) == starves
+
+
+@pytest.mark.parametrize(("limit", "starves"), [(7650, True), (7572, False)])
+def test_the_advice_names_the_memory_to_leave(limit, starves):
+    command = f"[stress, --vm, '1', --vm-bytes, {limit - 20}M, --vm-hang, '0']"
+    resources = f"{{limits: {{memory: {limit}Mi}}}}"
+    world = cluster(workload("cache", f"image: polinux/stress, command: {command}, resources: {resources}"), 60)
+    assert [is_ready(pod) for pod in world.all("pods", "default")] == [True]
+    assert bool(view_of(world).starved) == starves
+    assert ("together leave 620Mi" in why(world, "node/worker-1")) == starves
