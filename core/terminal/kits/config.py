@@ -14,6 +14,7 @@ from core.kubernetes.runtime.catalog import repository_named
 from core.kubernetes.runtime.descriptions.configmaps import check_description, name_in
 from core.kubernetes.runtime.descriptions.parser import dotted, line_of
 from core.kubernetes.runtime.descriptions.values import InvalidValue
+from core.lib.apimachinery.pasting import toml_message
 from core.lib.kube.aliases import Aliases
 from core.lib.language import marked, retold, tr
 from core.simulator.engine.files import TOO_LARGE, BadText, decode_text
@@ -108,7 +109,7 @@ def _parse(text: str) -> dict[str, Any]:
     try:
         return tomllib.loads(text)
     except (ValueError, RecursionError) as error:
-        raise BadFiles(f"{FILE_NAME}: {error}") from None
+        raise BadFiles(f"{FILE_NAME}: {toml_message(text, error)}") from None
 
 
 def _add_mapping(

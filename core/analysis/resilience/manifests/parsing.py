@@ -10,6 +10,7 @@ from core.analysis.resilience.manifests import aliases
 from core.analysis.resilience.manifests.model import BadInput, Document, bad_input
 from core.analysis.resilience.results import Assumption
 from core.lib.apimachinery.decode import check
+from core.lib.apimachinery.pasting import IN_YAML, NO_BREAK_SPACE
 from core.lib.apimachinery.plainyaml import YamlError
 from core.lib.kube.declarations import NOT_RESOURCES
 from core.lib.kube.resources import find_by_kind
@@ -35,11 +36,10 @@ IS_TEMPLATE = noted("this is a template; render it first, for example with helm 
 NO_NAME = noted("the object needs metadata.name")
 NO_SEPARATOR = noted("a second object begins here; put a line with --- before it")
 DUPLICATE_KEY = noted("This key appears twice. The last value applies.")
-NO_BREAK_SPACE = noted("this line has a no-break space (U+00A0); replace it with a normal space")
 PASTING_ERRORS = {
     re.compile(r"^(?:```|~~~)"): noted("this line is a Markdown code fence; remove it"),
     re.compile(r"^[ -]*+\t"): noted("this line is indented with a tab; use spaces"),
-    re.compile(r"^[ -]*+(?:[\w./-]++:)?\xa0"): NO_BREAK_SPACE,
+    IN_YAML: NO_BREAK_SPACE,
 }
 
 

@@ -8,6 +8,7 @@ from typing import Any
 from core.kubernetes.runtime.descriptions.entries import needs_shell, runs_server, to_entry
 from core.kubernetes.runtime.descriptions.keys import DESCRIPTION, OF_ALIAS, OF_SERVER
 from core.kubernetes.runtime.descriptions.values import QUOTED_MAX, InvalidValue, Path
+from core.lib.apimachinery.pasting import toml_message
 
 PREFIX, KEY, SIZE_MAX = "image.", "image.toml", 64 << 10
 LINE_MARK = "--at-line-"
@@ -27,6 +28,8 @@ def parse(description: str) -> dict[str, Any]:
         given: dict[str, Any] = DESCRIPTION(tomllib.loads(description))
         _check_tags(given)
         _check_server(given)
+    except tomllib.TOMLDecodeError as error:
+        raise ValueError(toml_message(description, error)) from None
     except RecursionError:
         raise ValueError("it is nested too deeply") from None
     except InvalidValue as error:

@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 
 import yaml
 
-from core.lib.apimachinery import plainyaml
+from core.lib.apimachinery import pasting, plainyaml
 from core.lib.kube.nesting import DEPTH_MAX
 from core.simulator.engine.files import BadText, read_text
 from core.teaching.labs.expressions import BadExpression, Expression
@@ -168,6 +168,8 @@ def read_fields(path: Path, text: str, line: int = 1, problems: Problems | None 
         _, doubts = plainyaml.load(text.encode(), DEPTH_MAX)
     except plainyaml.YamlError as error:
         fault = syntax_error(line - 1, text, str(error))
+        if pasted := pasting.yaml_line(text, fault.line - line + 1):
+            raise BadLab(path.name, line - 1 + pasted, pasting.NO_BREAK_SPACE) from None
         raise BadLab(path.name, fault.line, f"invalid or unsupported YAML: {fault.message}") from None
     if doubts:
         raise BadLab(path.name, line, doubts[0].partition(": ")[2])
@@ -177,5 +179,7 @@ def read_fields(path: Path, text: str, line: int = 1, problems: Problems | None 
         why = " ".join(str(error).split())
         raise BadLab(path.name, line, f"invalid or unsupported YAML: {why}") from None
     if not isinstance(node, yaml.MappingNode) or not isinstance(value, dict):
+        if pasted := pasting.yaml_line(text, 1):
+            raise BadLab(path.name, line - 1 + pasted, pasting.NO_BREAK_SPACE)
         raise BadLab(path.name, line, "expected fields in the form `name: value`")
     return _fields_of(path.name, node, value, line, line, problems)
