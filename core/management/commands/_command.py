@@ -1,15 +1,17 @@
 """What the subcommands share: `--data`, looking up a cluster by name, and one-line errors."""
 
-from collections.abc import Iterator
+import sys
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
+from typing import Any, TextIO
 
-from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.management.base import BaseCommand, CommandError, CommandParser, OutputWrapper
 from django.db import DatabaseError, connection
 
 from core.analysis.readmodel.hidden_components import hidden_in
 from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.lib.instance.escaping import escaped_lines
 from core.models import Cluster
 from core.simulator.engine.clock import wall_time
 from core.simulator.engine.files import write_file
@@ -23,11 +25,31 @@ UNUSABLE = (
 )
 
 
+class EscapedOutput(OutputWrapper):
+    """A command's output, with the control characters of each message escaped. A pipe can lead to a terminal too."""
+
+    def write(self, msg: str = "", style_func: Callable[[str], str] | None = None, ending: str | None = None) -> None:
+        super().write(escaped_lines(msg), style_func, ending)
+
+
 class ClusterCommand(BaseCommand):
     """A command about the clusters of one instance. core.lib.instance.instances takes `--data` before settings are read."""
 
     # The checks import every page, which takes longer than most commands; `make lint` runs them.
     requires_system_checks: tuple[str, ...] = ()
+
+    def __init__(
+        self,
+        stdout: TextIO | None = None,
+        stderr: TextIO | None = None,
+        no_color: bool = False,
+        force_color: bool = False,
+    ) -> None:
+        super().__init__(stdout, stderr, no_color, force_color)
+        error_style = self.stderr.style_func
+        self.stdout = EscapedOutput(stdout or sys.stdout)
+        self.stderr = EscapedOutput(stderr or sys.stderr)
+        self.stderr.style_func = error_style
 
     def create_parser(self, prog_name: str, subcommand: str, **kwargs: Any) -> CommandParser:
         parser = super().create_parser(prog_name, subcommand, **kwargs)
@@ -35,6 +57,10 @@ class ClusterCommand(BaseCommand):
         return parser
 
     def execute(self, *args: Any, **options: Any) -> str | None:
+        if stdout := options.pop("stdout", None):
+            self.stdout = EscapedOutput(stdout)
+        if stderr := options.pop("stderr", None):
+            self.stderr = EscapedOutput(stderr)
         try:
             return super().execute(*args, **options)
         except DatabaseError as error:

@@ -17,6 +17,7 @@ from core.analysis.resilience.cli import arguments, files, text
 from core.analysis.resilience.manifests import BadInput, Manifests, read_paths
 from core.analysis.resilience.presentation import patches
 from core.analysis.resilience.results import Options, Progress, Report, Row
+from core.lib.instance.escaping import escaped
 from core.simulator.engine.files import write_file
 from core.simulator.jobs.child import set_up_django
 
@@ -42,13 +43,13 @@ class Command(BaseCommand):
             report = self.run_and_write(given)
         except (BadInput, files.BadPath) as error:
             lines = map(text.located, error.problems) if isinstance(error, BadInput) else [str(error)]
-            self.stderr.write("\n".join(f"error: {text.escaped(line)}" for line in lines))
+            self.stderr.write("\n".join(f"error: {escaped(line)}" for line in lines))
             raise SystemExit(BAD_INPUT) from None
         objective = report.options.objective
         if objective:
             stream = self.stderr if given["json"] else self.stdout
             result = text.objective_result(objective, report, is_piped=not stream.isatty())
-            stream.write("\n".join(map(text.escaped, result)))
+            stream.write("\n".join(map(escaped, result)))
         if report.start_incident or (objective and not objective.is_met(report)):
             raise SystemExit(MISSED)
 
@@ -66,12 +67,12 @@ class Command(BaseCommand):
             self.stdout.write(json.dumps(report.to_json(), indent=2))
             if earlier:
                 lines = text.comparison(earlier, report, is_piped=not self.stderr.isatty())
-                self.stderr.write("\n".join(map(text.escaped, lines)))
+                self.stderr.write("\n".join(map(escaped, lines)))
         else:
             lines = text.report_lines(
                 report, earlier, has_timelines=given["verbosity"] > 1, is_piped=not self.stdout.isatty()
             )
-            self.stdout.write("\n".join(map(text.escaped, lines)))
+            self.stdout.write("\n".join(map(escaped, lines)))
         try:
             self.write_files(report, earlier, given["html"], given["patches"])
         except OSError as error:
@@ -112,13 +113,13 @@ class Command(BaseCommand):
             if not self.is_quiet and line not in self.shown:  # a row comes again with its advice
                 self.shown.add(line)
                 self.erase_progress()
-                self.stderr.write(text.escaped(line))
+                self.stderr.write(escaped(line))
 
     def show_progress(self, progress: Progress) -> None:
         if self.is_quiet or progress == self.last_progress:
             return
         self.last_progress = progress
-        line = text.escaped(f"[{progress.done + 1}/{progress.total}] {progress.text}")
+        line = escaped(f"[{progress.done + 1}/{progress.total}] {progress.text}")
         if self.stderr.isatty():
             self.stderr.write(ERASE_LINE + line[: shutil.get_terminal_size().columns - 1], ending="")
         else:

@@ -4,7 +4,6 @@ With `is_piped`, a function adds the lines that scripts for 0.3.0 read.
 """
 
 import textwrap
-import unicodedata
 from collections.abc import Iterable, Iterator
 
 from core.analysis.resilience import presentation
@@ -14,16 +13,7 @@ from core.analysis.resilience.results import Advice, Assumption, Finding, Incide
 COLUMNS = "{:<15}  {:>7}  {:>6}  {:>8}  {}"
 HEADER = COLUMNS.format("FAULT", "FAILED", "OUTAGE", "RECOVERY", "RESULT")
 WIDTH = 100  # of a finding's lines
-UNPRINTABLE = ("Cc", "Cf", "Cs", "Zl", "Zp")  # Unicode categories that can move the cursor or reorder a line
 IMAGES_HELP = "See docs/reference/images.md, or /manual/reference/images/ on an instance."
-
-
-def escaped(line: str) -> str:
-    """Escape every control character but the tab."""
-    return "".join(
-        ascii(character)[1:-1] if character != "\t" and unicodedata.category(character) in UNPRINTABLE else character
-        for character in line
-    )
 
 
 def table_row(row: Row, *, in_seconds: bool = False) -> str:

@@ -1,0 +1,56 @@
+"""Text from a container or a field reaches the host's terminal with its control characters escaped."""
+
+import io
+import logging
+
+import pytest
+from django.core.management import find_commands, load_command_class
+
+from core.lib.instance.paths import ROOT
+from core.management.commands._command import ClusterCommand
+from tests.support.analysis.incidents.fix_cases import play
+from tests.support.analysis.incidents.manifests import workload
+from tests.support.analysis.incidents.readers import why
+from tests.support.world import World
+
+HOSTILE = "\x1b]0;title\x07\x1b[2J\x9b2J\rboom\u202e"
+ESCAPED = r"\x1b]0;title\x07\x1b[2J\x9b2J\rboom\u202e"
+
+
+@pytest.mark.django_db(transaction=True)
+def test_why_escapes_a_log_line_and_a_changed_field():
+    world = play(World(members=1, workers=1), workload(), 30)
+    command = ["sh", "-c", "printf '\x1b]0;title\x07\x1b[2Jboom\n'; exit 1"]
+    deployment = world.all("deployments.apps", "default")[0]
+    container = deployment["spec"]["template"]["spec"]["containers"][0] | {"command": command}
+    change = {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}}
+    change["spec"]["template"] = {"spec": {"containers": [container]}}
+    world.patch("deployments.apps", "default", deployment["metadata"]["name"], change)
+    world.run(90)
+    for is_piped in (False, True):
+        text = why(world, is_piped=is_piped)
+        assert r"\x1b]0;title\x07\x1b[2Jboom" in text
+        assert text.replace("\n", "").isprintable()
+
+
+def test_every_command_escapes_its_output_and_errors(capsys):
+    commands = {name: load_command_class("core", name) for name in find_commands(str(ROOT / "core/management"))}
+    others = {name for name, command in commands.items() if not isinstance(command, ClusterCommand)}
+    assert others == {"resilience", "up"}  # one escapes each line around its progress display, and one only logs
+    for name in commands.keys() - others:
+        commands[name].stdout.write(HOSTILE)
+        commands[name].stderr.write(HOSTILE)
+        assert capsys.readouterr() == (f"{ESCAPED}\n", f"{ESCAPED}\n"), name
+
+
+def test_a_spreadsheet_and_a_name_stay_as_they_are():
+    output = io.StringIO()
+    text = "\ufeffname,points\r\nGrüße\t\u0645\u06cc\u200c\u0631\u0648\u0645\u00a0,1\r\n"
+    ClusterCommand(stdout=output).stdout.write(text)
+    assert output.getvalue() == text
+
+
+def test_the_log_escapes_a_message():
+    (handler,) = logging.getLogger("django").handlers[:1]
+    record = logging.makeLogRecord({"name": "core", "levelname": "ERROR", "msg": "cannot read %s", "args": (HOSTILE,)})
+    assert handler.format(record) == f"ERROR core: cannot read {ESCAPED}"
