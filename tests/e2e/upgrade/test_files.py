@@ -10,7 +10,9 @@ from django.test import Client
 
 from core.journal.events import Outcome
 from core.journal.traffic import counts_between
-from core.lib.kube.objects import condition
+from core.lib.kube.node_pools import NODE_POOLS
+from core.lib.kube.objects import condition, key_of
+from core.lib.kube.pods import is_ready
 from core.simulator.engine.history import forks
 from core.teaching.labs.demos.script_registry import load_script
 from core.teaching.labs.demos.virtual import VirtualDemo
@@ -19,6 +21,7 @@ from core.teaching.labs.runs.report import overview
 from core.teaching.labs.runs.submissions import Origin
 from tests.support.analysis.incidents.readers import why
 from tests.support.builders import make_pod
+from tests.support.kubernetes.autoscaling import pod_spec
 from tests.support.linux.programs.node.etcd import etcd_world, start_from, succeed
 from tests.support.linux.programs.node.shell import on_node, on_workstation
 from tests.support.upgrade.clusters import FIXTURES, containers, log, names, reimport, resume, run
@@ -283,3 +286,57 @@ def test_a_demo_script_prints_the_same_and_is_exported(tmp_path):
     assert "worker-1=Schwarzer Tee" in scenes[3]
     output_of("demo", "export", str(path), str(tmp_path / "demo.html"))
     assert "Does a mounted ConfigMap change?" in (tmp_path / "demo.html").read_text()
+
+
+def check_three_causes(name):
+    found = json.loads(output_of("why", name, "--json"))
+    assert len(found) == 3
+    for part in ("8080", "10.8.0.16/29", "batch"):
+        assert any(part in json.dumps(each) for each in found), part
+
+
+def test_an_exported_cluster_keeps_its_pools_and_pod_ranges():
+    with (FIXTURES / "209844bf-rich.cvz").open("rb") as file:
+        cluster = forks.unpack(file)
+    assert (cluster.name, cluster.paused, cluster.revision, cluster.members.count()) == ("rich", True, 453, 3)
+    assert cluster.clock_base - cluster.started == pytest.approx(91, abs=1)
+    assert cluster.journal.filter(kind="traffic.typed").exists()
+    forks.unpack(io.BytesIO(forks.pack(cluster)), "again")
+    check_three_causes("rich")
+    check_three_causes("again")
+    world = resume("rich")
+    pods, before = names(world, "pods"), containers(world)
+    assert sum(map(is_ready, world.all("pods"))) == 8
+    assert log(world, "keeper") == [f"tick {number}" for number in range(15)]
+
+    run(world, 90)
+
+    assert names(world, "pods") == pods
+    assert {restarts for _, restarts in containers(world).values()} == {0}
+    running = {key: value for key, value in before.items() if value[0]}
+    assert containers(world).items() >= running.items()
+    assert log(world, "keeper")[:30] == [f"tick {number}" for number in range(30)]
+    assert world.get("nodes", "", "batch-3")["spec"]["podCIDR"] == "10.8.0.24/29"
+    assert [key_of(pod).name.split("-")[0] for pod in world.all("pods") if not is_ready(pod)] == ["crowd"]
+    files = on_workstation(world, "kubectl exec keeper -- cat /data/starts /data/note")
+    assert files.output.split() == ["started", "Grüße"]
+
+    for number in range(3):
+        world.create("pods", {"metadata": {"namespace": "default", "name": f"large-{number}"}, "spec": pod_spec("3")})
+    run(world, 30)
+    assert world.get(NODE_POOLS, "", "worker")["spec"]["replicas"] == 3
+
+
+@pytest.mark.slow
+@pytest.mark.django_db(transaction=True)
+def test_a_demo_script_with_a_shell_and_a_node_pool_prints_the_same_and_is_exported(tmp_path):
+    path = FIXTURES / "209844bf-demo.txt"
+    with VirtualDemo(load_script(path)) as demo:
+        scenes = [[output for _, output in demo.playback.said] for has_ended in demo.steps() if has_ended]
+    assert len(scenes) == 5
+    printed = "\n".join(output for scene in scenes for output in scene)
+    for line in ("tea=Grüner Tee", "range=10.8.0.16/28", "worker-2=cafe", "ready=1"):
+        assert line in printed
+    assert "OK" in output_of("lab", "check", str(path))
+    output_of("demo", "export", str(path), str(tmp_path / "demo.html"))
+    assert "A Pod waits for a node" in (tmp_path / "demo.html").read_text()

@@ -24,14 +24,19 @@ from core.teaching.labs.runs.result import lab_of
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 
-TERM = json.loads((FIXTURES / "4cfee4b9-term.json").read_text())
-pytestmark = [pytest.mark.long, pytest.mark.parametrize("release", ["4cfee4b9"])]
+pytestmark = pytest.mark.long
+each_release = pytest.mark.parametrize("release", ["4cfee4b9", "209844bf"])
+
+
+@pytest.fixture
+def term(release):
+    return json.loads((FIXTURES / f"{release}-term.json").read_text())
 
 
 @pytest.fixture(autouse=True)
-def started(database, settings, tmp_path):
+def started(database, term, settings, tmp_path):
     settings.DATA_DIR = tmp_path / "data"
-    stop_wall_clock().time = TERM["grades"][0]["time"]
+    stop_wall_clock().time = term["grades"][0]["time"]
     select_missing_leniencies()
 
 
@@ -54,9 +59,11 @@ def check_gradebook(released):
         assert [row[: len(expected[0])] for row in exported] == expected, query
 
 
-@pytest.mark.parametrize("released", TERM["grades"], ids=["mid-term", "after-the-term"])
+@each_release
+@pytest.mark.parametrize("period", [0, 1], ids=["mid-term", "after-the-term"])
 @pytest.mark.parametrize("scores_again", [False, True])
-def test_the_totals_and_the_exports_keep_their_figures(released, scores_again):
+def test_the_totals_and_the_exports_keep_their_figures(term, period, scores_again):
+    released = term["grades"][period]
     if scores_again:
         for work in AssignmentWork.objects.all():
             scores.record(work)
@@ -67,26 +74,30 @@ def test_the_totals_and_the_exports_keep_their_figures(released, scores_again):
         assert f"Total: {released['totals'][number - 1]}%" in page
 
 
-def test_a_student_continues_the_exam_with_the_same_tasks():
+@each_release
+def test_a_student_continues_the_exam_with_the_same_tasks(term):
     work = Exam.objects.get(ended=None).student
     url = runs.url_of(runs.open_run(work.classroom, work.enrollment))
     assert browser_of(work.enrollment).get(url).status_code == 200
     draws = [[task.drill for task in exam.tasks.order_by("pk")] for exam in Exam.objects.order_by("pk")]
-    assert draws == TERM["draws"]
+    assert draws == term["draws"]
 
 
+@each_release
 def test_a_drill_that_was_solved_before_the_upgrade_passes_its_check():
     run = LabRun.objects.get(cluster__student__classroom__lab="release-never-arrives")
     with VirtualCluster.restore(state_of(run.cluster)) as copy:
         assert Check(copy, DrillSession(run, lab_of(run)).expectations()).run().problems == ()
 
 
+@pytest.mark.parametrize("release", ["4cfee4b9"])
 def test_the_changed_demo_offers_a_new_start():
     assert "Start the new version" in Client().get("/clusters/rollout/showing/").text
 
 
-def test_with_its_released_script_the_demo_goes_back_and_plays_to_its_end(monkeypatch):
-    released = replace(read_script(FIXTURES / "4cfee4b9-rollout.txt"), name="rollout")
+@each_release
+def test_with_its_released_script_the_demo_goes_back_and_plays_to_its_end(release, monkeypatch):
+    released = replace(read_script(FIXTURES / f"{release}-rollout.txt"), name="rollout")
     monkeypatch.setattr("core.teaching.labs.demos.script_registry.demo_scripts", lambda: (released,))
     monkeypatch.setattr(LivePlayback, "follow", Playback.follow)  # only this thread has the stored database
     assert "second ReplicaSet" in Client().get("/clusters/rollout/showing/").text
