@@ -201,6 +201,15 @@ DATABASE_LOGINS = Leniency(
     release="0.2.0",
     is_inherited=True,
 )
+PROBE_BACKOFF = Leniency(
+    "probe-backoff",
+    noted("a container that a probe kills backs off like one that has crashed"),
+    # A term in backticks or in a glossary link is prose, and not something that the exercise waits for.
+    only_if=r"\A(?=[\s\S]*(?:liveness|startup)Probe)[\s\S]*(?:(?<![`:])CrashLoop|Back-off restarting|['\"=]BackOff\b)",
+    release="0.5.0",
+    is_default=False,
+    is_inherited=True,
+)
 UPLOAD_CHECKS = Leniency(
     "upload-checks", noted("an upload only warns about a misspelled field or an impossible answer")
 )
@@ -261,6 +270,7 @@ LENIENCIES = (
     *(IMAGE_NAMES, IMAGE_CONTENTS, ENDLESS_JOBS, CAPACITY, CLOSED_PROBE_PORTS, GNU_OPTIONS),
     *(EVICTED_STATUS, UNUSED_VOLUMES, HEY_CONNECTIONS),
     *(FIELD_CHECKS, KUBELET_ADMISSION, CONTAINER_SETUP, PROXY_LATENCY, DATABASE_LOGINS),
+    PROBE_BACKOFF,
     *(UPLOAD_CHECKS, SOLUTION_OUTPUT, GAME_DAY_OBJECTIVES, SERVER_KUBECONFIGS),
     *(OWN_PROGRAMS, WORKAROUNDS, ACCESS_RAILS, *GUARD_RAILS.values()),
 )

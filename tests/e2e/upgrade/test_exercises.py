@@ -32,6 +32,7 @@ from tests.support.upgrade.leniencies import CASES, OWN_SELECTOR, manifest
 
 pytestmark = pytest.mark.django_db
 
+PROBE_LOOP = "Add a `livenessProbe`. Wait until `reason == 'CrashLoopBackOff'`."
 WEBHOOK_DRILL = FIXTURES / "aea12f78-webhook-drill"
 CARD = "title: Own\nabout: A lab.\nminutes: 5\nconcepts: []\nmembers: 1\nworkers: 1\n"
 MISSPELLED = """
@@ -158,6 +159,9 @@ def test_an_unknown_release_is_refused(tmp_path, release):
         ("0.2.0", "The Pod shows Evicted.", "evicted-status", True),
         ("0.2.0", "The Pod stays in ContainerCreating.", "unused-volumes", True),
         ("0.2.0", "Mount the volume.", "unused-volumes", False),
+        *((each, PROBE_LOOP, "probe-backoff", each != "0.6.0") for each in ("", "0.2.0", "0.3.0", "0.5.0", "0.6.0")),
+        ("0.5.0", "Add a `livenessProbe`. Only later does the Pod show `CrashLoopBackOff`.", "probe-backoff", False),
+        ("0.5.0", "Wait until `reason == 'CrashLoopBackOff'`.", "probe-backoff", False),
         ("0.2.0", "Add a probe.", "closed-probe-ports", False),
         ("", "Set `readinessProbe.httpGet.port` to 8081.", "closed-probe-ports", False),
         ("", "The probe uses the wrong port.", "closed-probe-ports", True),

@@ -185,6 +185,12 @@ CASES = [
         "0/1",
     ),
     Case(
+        leniencies.PROBE_BACKOFF,
+        [pod(livenessProbe={"tcpSocket": {"port": 81}}), "run 20s"],
+        "Running",
+        "CrashLoopBackOff",
+    ),
+    Case(
         leniencies.DATABASE_LOGINS,
         [
             "kubectl run db --image mysql:8.4 --env MYSQL_ROOT_PASSWORD=secret --port 3306 --expose",

@@ -36,6 +36,7 @@ from core.kubernetes.runtime.images import INVALID_IMAGE_NAME, PullError, find_d
 from core.kubernetes.runtime.records import Container, Pull, Said, Sandbox, State
 from core.kubernetes.runtime.signals import signal_named
 from core.kubernetes.runtime.tasks import START_ERROR
+from core.lib.kube.leniencies import PROBE_BACKOFF
 
 
 class Executor:
@@ -71,9 +72,7 @@ class Executor:
                 container, spec = self._container(sync, action.container), sync.container(action.container).spec
                 prober.start_hook(self.runtime.tasks, container, spec, action.hook, now)
             case StartProbes():
-                container, info = self._container(sync, action.container), sync.container(action.container)
-                for kind in action.kinds:
-                    prober.start_prober(self.runtime.tasks, container, info.spec, kind, now, previous=info.previous)
+                self._start_probes(sync, action)
             case UpdateContainer():
                 self.runtime.update_container(self._container(sync, action.container), action.config, now)
             case StopContainer():
@@ -173,6 +172,12 @@ class Executor:
             self._emit(sync, EmitEvent("Warning", "Failed", f"Error: {started.message}", name))
         else:
             self._emit(sync, EmitEvent("Normal", "Started", "Container started", name))
+
+    def _start_probes(self, sync: SyncContext, action: StartProbes) -> None:
+        container, info = self._container(sync, action.container), sync.container(action.container)
+        previous = info.previous if info.previous is not None and not sync.allows(PROBE_BACKOFF) else None
+        for kind in action.kinds:
+            prober.start_prober(self.runtime.tasks, container, info.spec, kind, sync.now, previous=previous)
 
     def _stop_container(self, sync: SyncContext, action: StopContainer) -> None:
         container, spec = self._container(sync, action.container), sync.container(action.container).spec

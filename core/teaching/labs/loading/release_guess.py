@@ -74,6 +74,11 @@ def default_leniencies(release: str) -> frozenset[str]:
     return _select(release, "")
 
 
+def fitting_leniencies(release: str, folder: Path, card_text: str, lesson: str) -> frozenset[str]:
+    """Return the leniencies of an exercise that names its release: the defaults, and those that its files rely on."""
+    return _select(release, "\n".join([card_text, *scripts_in(folder), lesson]))
+
+
 def scripts_in(folder: Path) -> Iterator[str]:
     """Yield the text of each script that the exercise has."""
     for name in SCRIPT_FILES:

@@ -6,7 +6,13 @@ from pathlib import Path
 
 from core.lib.kube.leniencies import FIRST_RELEASE, LENIENCIES
 from core.lib.releases import CURRENT_RELEASE, is_at_least, is_newer, release_error
-from core.teaching.labs.loading.release_guess import INHERITED, SECOND_RELEASE, default_leniencies, guess_leniencies
+from core.teaching.labs.loading.release_guess import (
+    INHERITED,
+    SECOND_RELEASE,
+    default_leniencies,
+    fitting_leniencies,
+    guess_leniencies,
+)
 from core.teaching.labs.loading.stored_guess import stored_guess
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.parsing.fields import Fields
@@ -35,7 +41,8 @@ def without_release(card_text: str) -> str:
 def with_leniencies(lab: Lab, folder: Path, card_text: str, lesson: str) -> Lab:
     """Return the exercise with the leniencies of its cluster, and the other sets that a drill's symptom may need."""
     if is_at_least(lab.release, FIRST_WITH_FIELD):
-        return replace(lab, beginning=replace(lab.beginning, leniencies=default_leniencies(lab.release)))
+        names = fitting_leniencies(lab.release, folder, card_text, lesson)
+        return replace(lab, beginning=replace(lab.beginning, leniencies=names))
     names, alternatives = stored_guess(folder) or guess_leniencies(lab, folder, card_text, lesson)
     return replace(lab, beginning=replace(lab.beginning, leniencies=names, alternatives=alternatives))
 
