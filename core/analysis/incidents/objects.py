@@ -26,7 +26,7 @@ from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.nodes import pressures, readiness, word_of
 from core.lib.kube.objects import Key, Obj, condition, controller_of, is_deleting, is_true, key_of
-from core.lib.kube.pods import is_ready
+from core.lib.kube.pods import is_ready, lasting_containers
 from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import CHATTER, REGISTRY, WORKLOADS
 from core.lib.kube.services import selects
@@ -69,7 +69,7 @@ def pod_warn_at(pod: Obj, now: float) -> float | None:
     """Return a Pod's deadline. A Pod that keeps restarting also fails while it runs between two exits."""
     if not is_ready(pod):
         return deadlines.pod_deadline(pod, summary(pod))
-    statuses = pod["status"].get("containerStatuses") or ()
+    statuses = (status for _, status in lasting_containers(pod))
     if is_deleting(pod) or all(status.get("restartCount", 0) < RESTARTS_MIN for status in statuses):
         return None
     return (

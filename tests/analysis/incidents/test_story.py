@@ -6,6 +6,7 @@ import re
 import pytest
 from django.test import Client
 
+from core.lib.kube.podsummary import summary
 from core.simulator.faults import act
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.outlook import get, inject, web_cluster
@@ -108,6 +109,21 @@ def test_a_crash_loop_keeps_its_title_and_its_exit_code():
         world.run(5)
         assert why(world).startswith("Incident: Deployment api keeps restarting")
         assert "code 3" in " ".join(steps(world))
+
+
+@pytest.mark.parametrize("place", ["containers", "initContainers"])
+def test_a_running_pod_that_a_probe_keeps_restarting_is_an_incident(place):
+    probed = {"name": "probed", "image": "nginx:1.27", "livenessProbe": {"tcpSocket": {"port": 81}}}
+    spec = {"containers": [{"name": "main", "image": "redis"}], "initContainers": []}
+    spec[place].append(probed | ({"restartPolicy": "Always"} if place == "initContainers" else {}))
+    world = World(workers=1, profile="classroom")
+    world.create("pods", {"metadata": {"name": "live", "namespace": "default"}, "spec": spec})
+    world.run(60)
+    for _ in range(4):
+        assert summary(world.get("pods", "default", "live")).word == "Running"
+        assert (text := why(world)).startswith("Incident: Pod live keeps restarting")
+        assert "liveness probe" in text
+        world.run(21)
 
 
 def test_history_does_not_call_every_change_an_incident():
