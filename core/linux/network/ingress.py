@@ -27,6 +27,7 @@ from core.linux.programs.patterns import PERL, TOO_SLOW, PatternError, compile_b
 DEFAULT_BACKEND = "(default)"  # in the index of hosts
 MATCH_SECONDS, SLOW_PATTERNS_MAX, TARGET_MAX = 0.01, 256, 8192
 CAPTURE = re.compile(r"\$([1-9])")
+NGINX_REASONS = {503: "Service Temporarily Unavailable", 504: "Gateway Time-out"}
 PAGE = (
     "<html>\r\n<head><title>{0}</title></head>\r\n<body>\r\n<center><h1>{0}</h1></center>\r\n"
     "<hr><center>nginx (simulated by cluster-viz)</center>\r\n</body>\r\n</html>\r\n"
@@ -222,7 +223,7 @@ def forwarded(request: Request, target: str, client: str, request_id: str, *, is
 
 def page(status: int, *headers: tuple[str, str]) -> Response:
     """Return one of nginx's own pages."""
-    reason = "Service Temporarily Unavailable" if status == 503 else REASONS[status]
+    reason = NGINX_REASONS.get(status) or REASONS[status]
     return Response(status, (("Content-Type", "text/html"), *headers), PAGE.format(f"{status} {reason}"), reason)
 
 

@@ -2,7 +2,7 @@ import pytest
 
 from core.kubernetes.apiserver.verbs.effectless import said
 from core.lib.kube.ingresses import ANNOTATION_PREFIX, INGRESS_CLASSES, INGRESSES, REWRITE_TARGET
-from core.linux.network.ingress import Backend, Proxy
+from core.linux.network.ingress import Backend, Proxy, page
 from core.linux.network.objects import ListedObjects
 from core.linux.programs.http import Request
 from tests.support.linux.network.ingresses import backend, ingress
@@ -89,3 +89,9 @@ def test_class(name, controller, expected):
 def test_only_an_annotation_without_effect_draws_a_warning():
     (warning,) = said(INGRESSES, ingress(annotations={REWRITE_TARGET: "/", f"{ANNOTATION_PREFIX}limit-rps": "5"}), None)
     assert warning.startswith("metadata.annotations[nginx.ingress.kubernetes.io/limit-rps] is stored but has no effect")
+
+
+def test_a_timeout_is_worded_as_nginx_words_it():
+    response = page(504)
+    assert response.line == "HTTP/1.1 504 Gateway Time-out"
+    assert "<h1>504 Gateway Time-out</h1>" in response.body
