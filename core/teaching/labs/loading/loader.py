@@ -17,7 +17,7 @@ from django.utils.text import slugify
 from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configmaps
 from core.lib.kube.cluster_options import OPTION_FLAGS, ClusterOptions, parse_options
 from core.lib.kube.objects import Obj
-from core.lib.releases import is_newer
+from core.lib.releases import is_at_least, is_newer
 from core.models.limits import GUEST
 from core.simulator.engine.creation.clusters import BadCluster, check_shape
 from core.simulator.engine.lifecycle.shape import check_options
@@ -228,7 +228,7 @@ def _unknown_parts(card: Fields, lab: Lab) -> Iterator[BadLab]:
     """Yield an error for each component in `names` or `targets` that the lab's cluster does not have."""
     start = lab.beginning
     there = hidden_parts.first_parts(start)
-    # Released labs can hide a numbered worker that their node pools do not start with.
+    # Released labs can name a numbered worker that their node pools do not start with.
     hideable = there | hidden_parts.parts_of(start.workers, start.members, start.layout, start.options)
     hidden = [
         (CARD, card.lines.get("fog", 1), lab.fog),
@@ -237,8 +237,9 @@ def _unknown_parts(card: Fields, lab: Lab) -> Iterator[BadLab]:
     for place, line, names in hidden:
         for part in (each for each in names if not hidden_parts.covered([each], hideable)):
             yield BadLab(place, line, f"'fog' names {part!r}, which is not a component of this cluster")
+    targets = there if is_at_least(lab.release, "0.6.0") else hideable
     for step in lab.steps:
-        for target in sorted(set(step.targets) - there) if isinstance(step, Diagnose) else ():
+        for target in sorted(set(step.targets) - targets) if isinstance(step, Diagnose) else ():
             yield BadLab(
                 LESSON, step.line_of("targets"), f"the target {target!r} of “{step.title}” is not in this cluster"
             )
