@@ -27,7 +27,11 @@ from tests.support.ports import free_port
 from tests.support.tools.database import cached_migrations
 from tests.support.wall_clock import ManualWallClock, stop_wall_clock
 
-pytest_plugins = ["tests.support.tools.suites", "tests.support.tools.search_path"]
+pytest_plugins = [
+    "tests.support.tools.suites",
+    "tests.support.tools.search_path",
+    "tests.support.simulator.engine.resync",
+]
 
 # Every run tries the same examples. How long one takes only shows how busy the machine is.
 settings.register_profile("shared", deadline=None, derandomize=True, database=None)

@@ -51,6 +51,10 @@ class ComponentHost(NodeHost):
         found = self.informers.relist() + self.lapses.relist()
         for role in ROLES:
             self.notes.record(Relisted(role, self.informers.revision, found))
+        self.resync()
+
+    def resync(self) -> None:
+        """Send every cached object to the event handlers again. The tests observe this, to find missing wake-ups."""
         self.informers.resync()
 
     def _wake_kubelet(self, node: str, pod: Key) -> None:
