@@ -1,7 +1,9 @@
 """Adds the names of earlier releases to a loaded module."""
 
+import logging
 import sys
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from functools import partial, reduce, wraps
 from importlib import import_module
 from types import ModuleType
@@ -9,6 +11,8 @@ from typing import Any
 
 from core.moved.names import RENAMED
 from core.moved.parameters import RENAMED_PARAMETERS
+
+logger = logging.getLogger(__name__)
 
 MODULES_WITH_ALIASES = frozenset(f"core.{path}" for path in (*RENAMED, *RENAMED_PARAMETERS))
 
@@ -30,13 +34,24 @@ def add_aliases(module: ModuleType) -> None:
     """Make the module's old names, and those of its attributes and parameters, work again."""
     path = module.__name__.removeprefix("core.")
     for function, parameters in RENAMED_PARAMETERS.get(path, {}).items():
-        _accept_old_parameters(module, function, parameters)
+        with _skipping_stale_row(module, function):
+            _accept_old_parameters(module, function, parameters)
     names = RENAMED.get(path, {})
     for old, new in names.items():
         owner, _, attribute = old.rpartition(".")
         if owner:
-            setattr(getattr(module, owner), attribute, AttributeAlias(new))
+            with _skipping_stale_row(module, old):
+                setattr(getattr(module, owner), attribute, AttributeAlias(new))
     vars(module)["__getattr__"] = partial(_resolve, module, names, vars(module).get("__getattr__"))
+
+
+@contextmanager
+def _skipping_stale_row(module: ModuleType, name: str) -> Iterator[None]:
+    """Log a row that names a deleted function or class. An exception would fail the import of any old path."""
+    try:
+        yield
+    except (AttributeError, KeyError):
+        logger.warning("core/moved has a row for %s.%s, which no longer exists", module.__name__, name)
 
 
 def _resolve(module: ModuleType, names: Mapping[str, str], fallback: Callable[[str], Any] | None, old: str) -> Any:

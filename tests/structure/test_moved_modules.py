@@ -68,6 +68,8 @@ for path, names in RENAMED.items():
         if "." not in old:
             home, _, name = new.rpartition(":")
             assert getattr(module, old) == reduce(getattr, name.split("."), import_module(f"core.{home or path}")), old
+        else:
+            assert hasattr(module, old.rpartition(".")[0]), (path, old)
 
 for path, functions in RENAMED_PARAMETERS.items():
     for name, renamed in functions.items():
@@ -89,3 +91,15 @@ def test_an_old_parameter_name_is_passed_on(monkeypatch):
     monkeypatch.setitem(RENAMED_PARAMETERS, "example", {"pair": {"moment": "view"}})
     add_aliases(module)
     assert module.pair(other=2, moment=1) == module.pair(view=1, other=2) == (1, 2)
+
+
+def test_a_stale_row_is_logged_and_the_other_rows_work(monkeypatch, caplog):
+    module = ModuleType("core.example")
+    module.show = lambda view: view
+    module.Panel = type("Panel", (), {"title": "web"})
+    functions = ("deleted", "Deleted.method", "Panel.deleted", "show")
+    monkeypatch.setitem(RENAMED_PARAMETERS, "example", {name: {"moment": "view"} for name in functions})
+    monkeypatch.setitem(RENAMED, "example", {"Deleted.name": "title", "Panel.name": "title", "draw": "show"})
+    add_aliases(module)
+    assert (module.draw(moment=1), module.Panel().name) == (1, "web")
+    assert [record.args[1] for record in caplog.records] == [*functions[:3], "Deleted.name"]
