@@ -26,6 +26,8 @@ class FaultVerb(NamedTuple):
     done     the sentence in the event log; empty if the log shows the fault's own result message
     starts   the kind of `Effect` that it starts, if any
     undo     the verb that ends that effect, and `undo_argument` its argument, in which `{peer}` is the effect's peer
+    menu     what it does, as a panel's *Break* menu describes it; without this text, its button is not in that menu
+    samples  valid arguments, which the tests use; `{peer}` is another target, and the default is no argument
     """
 
     effect: str
@@ -35,6 +37,8 @@ class FaultVerb(NamedTuple):
     starts: str = ""
     undo: str = ""
     undo_argument: str = ""
+    menu: str = ""
+    samples: tuple[str, ...] = ("",)
 
 
 Deed = FaultVerb  # the released name, which rows that an extension has added below can use
@@ -47,6 +51,7 @@ FAULT_VERBS = {
         marked("{target} was killed{by}"),
         starts=STOPPED,
         undo="restart",
+        menu=marked("Stops it at once, as in a crash."),
     ),
     "restart": FaultVerb(
         HEALS, marked("running again"), marked("restart {target}"), marked("{target} was restarted{by}")
@@ -58,6 +63,7 @@ FAULT_VERBS = {
         marked("{target} was paused{by}"),
         starts=PAUSED,
         undo="resume",
+        menu=marked("Freezes it. It keeps its memory and can resume."),
     ),
     "resume": FaultVerb(HEALS, marked("resumed"), marked("resume {target}"), marked("{target} was resumed{by}")),
     "wipe": FaultVerb(
@@ -66,6 +72,7 @@ FAULT_VERBS = {
         marked("wipe the disk of {target}"),
         marked("the disk of {target} was wiped{by}"),
         starts=WIPED,
+        menu=marked("Deletes the member's Raft log and data."),
     ),
     "terminate": FaultVerb(
         BREAKS,
@@ -73,6 +80,7 @@ FAULT_VERBS = {
         marked("terminate {target}"),
         marked("{target} was terminated at the cloud provider{by}"),
         starts=REMOVED,
+        menu=marked("Deletes the machine and its disk for good."),
     ),
     "partition": FaultVerb(
         BREAKS,
@@ -82,6 +90,8 @@ FAULT_VERBS = {
         starts=PARTITION,
         undo="heal",
         undo_argument="{peer}",
+        menu=marked("Cuts the network link. Both sides keep running."),
+        samples=("{peer}",),
     ),
     "heal": FaultVerb(
         HEALS, marked("reconnected"), marked("reconnect {target}"), marked("{target} was reconnected to {peer}{by}")
@@ -94,7 +104,11 @@ FAULT_VERBS = {
         BREAKS, marked("removed"), marked("remove {target}"), marked("{target} was removed{by}"), starts=REMOVED
     ),
     "switch": FaultVerb(
-        CHANGES, marked("switched"), marked("switch {target}"), marked("{target} was switched to {peer}{by}")
+        CHANGES,
+        marked("switched"),
+        marked("switch {target}"),
+        marked("{target} was switched to {peer}{by}"),
+        samples=("userspace", "userspace", "iptables"),
     ),
     "replicate": FaultVerb(
         HEALS,
@@ -109,11 +123,20 @@ FAULT_VERBS = {
         marked("{target} was set to miss its next watch event{by}"),
         starts="drop",
         undo="relist",
+        menu=marked("Leaves its cache stale until it lists all objects again."),
+        samples=("", "pods", "nodes", "endpointslices.discovery.k8s.io"),
     ),
     "relist": FaultVerb(
         HEALS, marked("relisted"), marked("make {target} relist"), marked("{target} was forced to relist{by}")
     ),
-    "load": FaultVerb(BREAKS, marked("under load"), marked("send traffic to {target}"), starts="load", undo="unload"),
+    "load": FaultVerb(
+        BREAKS,
+        marked("under load"),
+        marked("send traffic to {target}"),
+        starts="load",
+        undo="unload",
+        samples=("5", "200", "5000"),
+    ),
     "unload": FaultVerb(HEALS, marked("load stopped"), marked("stop the traffic to {target}")),
     "exhaust": FaultVerb(
         BREAKS,
@@ -122,28 +145,54 @@ FAULT_VERBS = {
         starts="exhaust",
         undo="relieve",
         undo_argument="{peer}",
+        samples=("memory", "disk", "pids"),
     ),
     "relieve": FaultVerb(HEALS, marked("pressure relieved"), marked("relieve the pressure on {target}")),
     **{
         each.verb: FaultVerb(
-            BREAKS, each.state, each.to_do, starts=each.kind, undo="clear", undo_argument=f"{each.kind} {{peer}}"
+            BREAKS,
+            each.state,
+            each.to_do,
+            starts=each.kind,
+            undo="clear",
+            undo_argument=f"{each.kind} {{peer}}",
+            samples=(each.sample,),
         )
         for each in IMPAIRMENTS.values()
     },
     **{
-        verb: FaultVerb(BREAKS, state, to_do, starts=verb, undo="clear", undo_argument=f"{verb} {{peer}}")
-        for verb, state, to_do in (
-            ("fail-create", marked("out of capacity"), marked("make the cloud run out of capacity for {target}")),
-            ("fail-join", marked("new machines cannot join"), marked("keep new machines of {target} from joining")),
+        verb: FaultVerb(BREAKS, state, to_do, starts=verb, undo="clear", undo_argument=f"{verb} {{peer}}", menu=menu)
+        for verb, state, to_do, menu in (
+            (
+                "fail-create",
+                marked("out of capacity"),
+                marked("make the cloud run out of capacity for {target}"),
+                marked("The cloud creates no more machines for this pool."),
+            ),
+            (
+                "fail-join",
+                marked("new machines cannot join"),
+                marked("keep new machines of {target} from joining"),
+                marked("New machines start, but never become nodes."),
+            ),
         )
     },
     "clear": FaultVerb(HEALS, marked("fault cleared"), marked("clear a fault of {target}:")),
     "split": FaultVerb(
-        BREAKS, marked("partitioned into groups"), marked("partition {target} into groups:"), starts=SPLIT, undo="heal"
+        BREAKS,
+        marked("partitioned into groups"),
+        marked("partition {target} into groups:"),
+        starts=SPLIT,
+        undo="heal",
+        samples=("{peer}",),
     ),
     "release": FaultVerb(HEALS, marked("messages released"), marked("release the Raft messages of {target}")),
-    "deliver": FaultVerb(CHANGES, marked("message delivered"), marked("deliver a Raft message of {target}")),
-    "discard": FaultVerb(CHANGES, marked("message dropped"), marked("drop a Raft message of {target}")),
+    "deliver": FaultVerb(
+        CHANGES, marked("message delivered"), marked("deliver a Raft message of {target}"), samples=("", "all")
+    ),
+    "discard": FaultVerb(
+        CHANGES, marked("message dropped"), marked("drop a Raft message of {target}"), samples=("", "all")
+    ),
     "campaign": FaultVerb(CHANGES, marked("timer expired"), marked("force a timeout of {target}")),
     "transfer": FaultVerb(CHANGES, marked("made leader"), marked("transfer leadership to {target}")),
     "propose": FaultVerb(CHANGES, marked("entry proposed"), marked("propose an entry to {target}")),
@@ -154,9 +203,15 @@ FAULT_VERBS = {
         starts="no-prevote",
         undo="prevote",
         undo_argument="on",
+        samples=("off", "off", "on"),
     ),
     "fill": FaultVerb(
-        BREAKS, marked("out of space"), marked("fill the database of {target}"), starts=NOSPACE, undo="reclaim"
+        BREAKS,
+        marked("out of space"),
+        marked("fill the database of {target}"),
+        starts=NOSPACE,
+        undo="reclaim",
+        menu=marked("Raises the NOSPACE alarm, and etcd refuses writes."),
     ),
     "compact": FaultVerb(CHANGES, marked("compacted"), marked("compact {target}")),
     "defrag": FaultVerb(CHANGES, marked("defragmented"), marked("defragment {target}")),

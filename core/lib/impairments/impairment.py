@@ -131,6 +131,13 @@ class Impairment:
         return noted("the link between {target} and {peer}", target=target, peer=peer)
 
     @property
+    def sample(self) -> str:
+        """A valid argument of the verb, in which `{peer}` is another target."""
+        peer = "{peer}" if self.peer is Peer.DESTINATION else ""
+        amount = self.quantity.example if self.quantity else ""
+        return f"{peer} {amount}".strip()
+
+    @property
     def usage(self) -> str:
         """The syntax of the verb, with an example amount."""
         peer = {Peer.NONE: "", Peer.OPTIONAL: "[PEER]", Peer.DESTINATION: "PEER"}[self.peer]

@@ -54,7 +54,7 @@ def test_a_cluster_converges_after_every_operation():
 @pytest.mark.consistency
 def test_histories_draw_every_verb():
     assert {verb for _, verb in faults.FAULTS} == set(VERBS)
-    assert set(faults.ARGUMENTS) == set(VERBS), "give a new verb its arguments in tests/support/histories/faults.py"
+    assert set(faults.ARGUMENTS) == set(VERBS)
     with history_of(0) as history:
         for kind, verb in faults.FAULTS:
             assert faults.draw(history.instance.cluster, history.random, kind, verb), f"no target of the kind {kind}"

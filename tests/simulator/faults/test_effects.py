@@ -36,18 +36,7 @@ TARGETS = {
 ARGUMENTS = {
     **dict.fromkeys(("delay", "jitter", "slow"), "20ms"),
     **dict.fromkeys(("lose", "fail-dns", "fail-http"), "10%"),
-    **dict.fromkeys(("partition", "block", "split"), "{peer}"),
-    "randomize-dns": "50%",
-    "corrupt": "20%",
-    "duplicate": "20%",
-    "limit-bandwidth": "1mbit",
-    "stress-cpu": "500m",
-    "stress-memory": "64Mi",
-    "exhaust": "memory",
     "fail-join": "node-image-2",
-    "load": "5",
-    "switch": "userspace",
-    "prevote": "off",
 }
 FIRST = {
     "restart": "kill",
@@ -93,7 +82,7 @@ def test_effects(kind, verb):
     peer = leader if kind in ("member", "etcd") else "apiserver"
 
     def do(verb, target, argument=None):
-        argument = ARGUMENTS.get(verb, "").format(peer=peer) if argument is None else argument
+        argument = ARGUMENTS.get(verb, FAULT_VERBS[verb].samples[0]).format(peer=peer) if argument is None else argument
         act(world.cluster, verb, target, argument, by=TEACHER, now=lambda _: world.now)
 
     if verb == "promote":

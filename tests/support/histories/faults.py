@@ -2,6 +2,7 @@
 
 from random import Random
 
+from core.journal.fault_verbs import fault_verb
 from core.models import Cluster
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.injection import dispatch
@@ -14,33 +15,17 @@ Command = tuple[str, str, str]
 
 FAULTS = (*((kind, verb) for kind, verbs in TABLE.items() for verb in verbs), ("node", dispatch.DRAIN))
 
-WITHOUT_ARGUMENT = (
-    *("kill", "restart", "pause", "resume", "wipe", "add", "promote", "remove", "terminate", "replicate", "relist"),
-    *("unload", "relieve", "clear", "heal", "hold", "release", "campaign", "transfer", "propose"),
-    *("fill", "compact", "defrag", "disarm", "reclaim", "fail-create", "fail-join"),
-)
 ARGUMENTS: dict[str, tuple[str, ...]] = {
-    **dict.fromkeys(WITHOUT_ARGUMENT, ("",)),
-    **dict.fromkeys(("partition", "block", "split"), ("{peer}",)),
+    **{verb: fault_verb(verb).samples for _, verb in FAULTS},
+    # An impairment has one sample. These get other amounts instead, and some get a peer.
     **dict.fromkeys(("delay", "jitter"), ("50ms", "400ms", "3s", "{peer} 200ms", "{peer} 12s")),
     **dict.fromkeys(("fail-dns", "fail-http"), ("50%", "100%")),
-    **dict.fromkeys(("deliver", "discard"), ("", "all")),
-    "lose": ("20%", "100%", "{peer} 60%"),
+    **dict.fromkeys(("corrupt", "duplicate"), ("20%",)),
     "randomize-dns": ("50%",),
-    "isolate": ("",),
-    "corrupt": ("20%",),
-    "duplicate": ("20%",),
-    "limit-bandwidth": ("1mbit",),
-    "stress-cpu": ("500m",),
     "stress-memory": ("64Mi",),
-    "fail-pod": ("",),
+    "lose": ("20%", "100%", "{peer} 60%"),
     "slow": ("100ms", "600ms", "3s"),
-    "drop": ("", "pods", "nodes", "endpointslices.discovery.k8s.io"),
-    "switch": ("userspace", "userspace", "iptables"),
-    "exhaust": ("memory", "disk", "pids"),
-    "load": ("5", "200", "5000"),
-    "prevote": ("off", "off", "on"),
-    "drain": ("", "", "", "stop"),
+    dispatch.DRAIN: ("", "", "", "stop"),
 }
 PREREQUISITES = {
     "restart": ("kill",),

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from core.journal.fault_verbs import FAULT_VERBS
 from core.lib.language import marked, tr
 from core.simulator.engine.injection.dispatch import STOP
 from core.web.dashboard.inspect.panel import Act, Panel
@@ -11,18 +12,10 @@ MAIN_VERBS = frozenset({"kill", "restart", "resume", "load", "add"})
 """A panel's first action is its main one if it has one of these verbs."""
 
 BREAK = {
-    "kill": marked("Stops it at once, as in a crash."),
-    "pause": marked("Freezes it. It keeps its memory and can resume."),
-    "partition": marked("Cuts the network link. Both sides keep running."),
-    "terminate": marked("Deletes the machine and its disk for good."),
+    **{name: verb.menu for name, verb in FAULT_VERBS.items() if verb.menu},
     "exhaust memory": marked("Causes MemoryPressure, and the kubelet evicts Pods."),
     "exhaust disk": marked("Causes DiskPressure, and the kubelet deletes images and evicts Pods."),
     "exhaust pids": marked("Causes PIDPressure, and the kubelet evicts Pods."),
-    "fail-create": marked("The cloud creates no more machines for this pool."),
-    "fail-join": marked("New machines start, but never become nodes."),
-    "wipe": marked("Deletes the member's Raft log and data."),
-    "drop": marked("Leaves its cache stale until it lists all objects again."),
-    "fill": marked("Raises the NOSPACE alarm, and etcd refuses writes."),
 }
 MANAGE = {
     "drain": marked("Cordons the node and evicts its Pods."),
