@@ -6,7 +6,7 @@ VENV := .venv
 PY := $(VENV)/bin/python
 WITH_LEDGER := $(if $(LEDGER),--ledger="$(LEDGER)")
 RESUMABLE := $(PY) -m tests.support.tools.resume $(if $(RESUME),--resume="$(RESUME)")
-PYTEST := $(PY) -m pytest -q -n 3 --dist loadfile --no-loadscope-reorder $(if $(SHARD),--shard=$(SHARD)) $(WITH_LEDGER)
+PYTEST := $(PY) -m pytest -q -n auto --dist loadfile --no-loadscope-reorder $(if $(SHARD),--shard=$(SHARD)) $(WITH_LEDGER)
 WITH_TOOLS = PATH="$(CURDIR)/$(VENV)/test-tools/bin:$$PATH"
 JS_CHECKS := tests/lint/node_modules/.package-lock.json
 TEMPLATES = $$(find templates -name '*.html')
@@ -98,7 +98,7 @@ wheel: setup ## build the wheel into dist/
 ##@ Test
 
 test: setup ## run the quick tests of every package and a real instance; needs only Python
-	@$(PYTEST) --suite=quick -n logical --maxprocesses 3
+	@$(PYTEST) --suite=quick --maxprocesses 3
 
 check: setup ## run lint and all tests, require complete translations, and record their costs; resumes at the same commit, or after a fix with RESUME=ID
 	@CHECK_TRANSLATIONS=1 $(RESUMABLE) check lint test test-long test-system
@@ -141,7 +141,7 @@ soak: test-tools ## run the histories, run the randomized tests with more seeds 
 	@$(RESUMABLE) soak histories soak-tests
 
 soak-tests: test-tools ## run the soak without the histories
-	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n 2 $(WITH_LEDGER) tests/kubernetes/etcd/test_simulation.py tests/kubernetes/apiserver/test_linearizability.py tests/teaching/labs/drills/test_proofs_*.py \
+	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n auto $(WITH_LEDGER) tests/kubernetes/etcd/test_simulation.py tests/kubernetes/apiserver/test_linearizability.py tests/teaching/labs/drills/test_proofs_*.py \
 	  $$(grep -rl '^from tests.support.soak import' tests --include='test_*.py')
 
 histories: setup ## run seeded histories of whole clusters with random faults: a range (HISTORIES=0-999), or one seed step by step

@@ -1,20 +1,17 @@
 """Runs seeded histories of whole clusters. With a single seed, it prints each step."""
 
-import gc
 import re
-import signal
 import sys
-import time
-import traceback
 from argparse import ArgumentParser, ArgumentTypeError
 from collections import Counter
+from collections.abc import Generator
+from contextlib import closing
 
-from bench.inline import temporary_database
-from core.simulator.engine.memory import GC_THRESHOLDS
+from tests.support.histories.runs import Outcome, prepared_process, run_seed
 from tests.support.tools.ledger import Ledger
+from tests.support.tools.workers import process_pool
 
 PROGRESS_EVERY = 10  # histories
-CPU_MAX = 60  # seconds for one history, after which it counts as an endless loop
 COVERAGE_FROM = 1000  # a run of this many histories fails unless every fault and operation took effect
 
 
@@ -26,23 +23,13 @@ def seed_range(text: str) -> range:
     return seeds
 
 
-def run_seed(seed: int, counts: Counter[str], *, is_verbose: bool) -> bool:
-    """Return whether the history passed, and add its steps to `counts`."""
-    from tests.support.histories.history import Violation, play_seed
-
-    signal.signal(signal.SIGVTALRM, _time_out)
-    signal.setitimer(signal.ITIMER_VIRTUAL, CPU_MAX)
-    try:
-        counts.update(play_seed(seed, print if is_verbose else lambda line: None))
-    except Exception as error:
-        reason = error if isinstance(error, Violation) else traceback.format_exc(limit=-8, chain=False)
-        print(f"seed {seed} FAILED: {reason}\n  replay it with: make histories HISTORIES={seed}", flush=True)
-        return False
-    return True
-
-
-def _time_out(*_: object) -> None:
-    raise TimeoutError(f"the history took more than {CPU_MAX} s of CPU time")
+def outcomes_of(seeds: list[int], *, is_replay: bool) -> Generator[Outcome, None, None]:
+    """Yield the outcome of each seed, in order. A replay runs in this process, and prints each step."""
+    if is_replay:
+        yield from (run_seed(seed, is_verbose=True) for seed in seeds)
+        return
+    with process_pool(prepared_process) as pool:
+        yield from pool.map(run_seed, seeds)
 
 
 def run_seeds(seeds: list[int], failures_max: int, ledger: Ledger | None = None) -> bool:
@@ -50,26 +37,26 @@ def run_seeds(seeds: list[int], failures_max: int, ledger: Ledger | None = None)
     from tests.support.histories.faults import FAULTS
     from tests.support.histories.operations import WEIGHTS
 
-    gc.freeze()
-    gc.set_threshold(*GC_THRESHOLDS)
-    counts, failed = Counter[str](), []
+    counts, failed, cpu_seconds = Counter[str](), [], 0.0
     passed = ledger.passed() if ledger else {}
-    for number, seed in enumerate(seeds, 1):
-        name = f"history {seed}"
-        steps = Counter[str]()
-        if name in passed:
-            steps.update(passed[name]["steps"])
-        elif not run_seed(seed, steps, is_verbose=len(seeds) == 1):
-            failed.append(seed)
-        elif ledger:
-            ledger.add(name, passed=True, steps=steps)
-        counts.update(steps)
-        is_last = number == len(seeds) or len(failed) >= failures_max
-        if is_last or number % PROGRESS_EVERY == 0:
-            progress = f"{number}/{len(seeds)} histories, up to seed {seed}"
-            print(f"{progress}: {len(failed)} failed, {time.process_time():.0f} s of CPU time", flush=True)
-        if is_last:
-            break
+    remaining = [seed for seed in seeds if f"history {seed}" not in passed]
+    with closing(outcomes_of(remaining, is_replay=len(seeds) == 1)) as outcomes:
+        for number, seed in enumerate(seeds, 1):
+            name = f"history {seed}"
+            outcome = Outcome(Counter(passed[name]["steps"]), "", 0) if name in passed else next(outcomes)
+            if outcome.failure:
+                print(outcome.failure, flush=True)
+                failed.append(seed)
+            elif ledger and name not in passed:
+                ledger.add(name, passed=True, steps=outcome.steps)
+            counts.update(outcome.steps)
+            cpu_seconds += outcome.cpu_seconds
+            is_last = number == len(seeds) or len(failed) >= failures_max
+            if is_last or number % PROGRESS_EVERY == 0:
+                progress = f"{number}/{len(seeds)} histories, up to seed {seed}"
+                print(f"{progress}: {len(failed)} failed, {cpu_seconds:.0f} s of CPU time", flush=True)
+            if is_last:
+                break
     faults, operations = [f"{verb} {kind}" for kind, verb in FAULTS], [each.__name__ for each in WEIGHTS]
     totals = (f"{name} {counts[name]}" for name in (*operations, "workers killed"))
     print(f"faults {sum(counts[name] for name in faults)}, {', '.join(totals)}")
@@ -87,7 +74,7 @@ def main() -> None:
     parser.add_argument("--max-failures", type=int, default=5, help="stop after this many failed histories")
     parser.add_argument("--ledger", type=Ledger, help="store results in this file, and omit what has passed")
     options = parser.parse_args()
-    with temporary_database():
+    with prepared_process():
         has_passed = run_seeds(
             [seed for seeds in options.seeds for seed in seeds], options.max_failures, options.ledger
         )

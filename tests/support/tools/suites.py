@@ -11,7 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.tools import costs, durations, ledger, selection
+from tests.support.soak import IS_SOAK
+from tests.support.tools import costs, durations, ledger, selection, workers
 from tests.support.translations import CHECKS_TRANSLATIONS
 
 SYSTEM_FIXTURES = {"browser", "real_kubectl"}
@@ -41,6 +42,13 @@ def parse_shard(text: str) -> tuple[int, int]:
     if not match or not 1 <= int(match[1]) <= int(match[2]):
         raise ArgumentTypeError(f"expected a part and the number of parts, such as 1/3, not {text!r}")
     return int(match[1]), int(match[2])
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
+    """Resolve `-n auto`. The quick tests and the soak rarely wait, so a spare worker would only slow them down."""
+    rarely_waits = config.option.suite == "quick" or IS_SOAK
+    return workers.worker_count(spare=0 if rarely_waits else 1)
 
 
 def pytest_configure(config: pytest.Config) -> None:

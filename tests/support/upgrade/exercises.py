@@ -10,6 +10,7 @@ import sys
 import tempfile
 from argparse import ArgumentParser
 from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import django
@@ -17,6 +18,7 @@ from django.core.management import call_command
 
 from core.lib import releases
 from core.lib.instance.paths import ROOT
+from tests.support.tools.workers import process_pool
 
 COMMITS = tuple(releases.COMMITS.values())[1:]  # the first preview has no exercises
 UPLOAD = "released"
@@ -82,15 +84,22 @@ def problems_of(archive: bytes) -> Iterator[str]:
     yield from (note.text for note in notes if note.is_problem)
 
 
-def check(commit: str, path: Path) -> bool:
-    """Print the result of one exercise or demo, and return whether it works."""
+def check(commit: str, path: Path) -> list[str]:
+    """Return the problems of one exercise or demo."""
     if path.suffix == ".txt":
-        problems = list(demo_problems(path.name, git("show", f"{commit}:{path}")))
-    else:
-        archive = git("archive", "--format=zip", f"--prefix={path.name}{SUFFIX}/", f"{commit}:{path}")
-        problems = list(problems_of(archive))
-    print(f"{commit} {path.name}: {'FAILED' if problems else 'OK'}", *problems, sep="\n  ", flush=True)
-    return not problems
+        return list(demo_problems(path.name, git("show", f"{commit}:{path}")))
+    archive = git("archive", "--format=zip", f"--prefix={path.name}{SUFFIX}/", f"{commit}:{path}")
+    return list(problems_of(archive))
+
+
+@contextmanager
+def temporary_data_folder() -> Iterator[None]:
+    """Set up Django with an empty data folder. Each process needs its own, because an upload replaces the last one."""
+    with tempfile.TemporaryDirectory() as data:
+        os.environ |= {"DJANGO_SETTINGS_MODULE": "cluster_viz.settings", "CLUSTER_VIZ_DATA": data, "DATABASE_URL": ""}
+        django.setup()
+        call_command("migrate", verbosity=0)
+        yield
 
 
 def main() -> int:
@@ -105,11 +114,13 @@ def main() -> int:
     selected = [(commit, folder) for commit, folder in exercises if any(text in str(folder) for text in options.only)]
     if not selected:
         parser.error("no exercise matches")
-    with tempfile.TemporaryDirectory() as data:
-        os.environ |= {"DJANGO_SETTINGS_MODULE": "cluster_viz.settings", "CLUSTER_VIZ_DATA": data, "DATABASE_URL": ""}
-        django.setup()
-        call_command("migrate", verbosity=0)
-        results = [check(commit, folder) for commit, folder in selected]
+    results = []
+    with process_pool(temporary_data_folder) as pool:
+        checks = [pool.submit(check, commit, path) for commit, path in selected]
+        for (commit, path), future in zip(selected, checks, strict=True):
+            problems = future.result()
+            print(f"{commit} {path.name}: {'FAILED' if problems else 'OK'}", *problems, sep="\n  ", flush=True)
+            results.append(not problems)
     print(f"{sum(results)} of {len(results)} exercises work")
     return int(not all(results))
 
