@@ -1,7 +1,8 @@
 """The extension recipes of every released manual work in a copy of this version's source.
 
-`fixtures/recipes/COMMIT.txt` is a copy of a manual's recipes; never edit it. For the recipes that have only prose,
-`COMMIT-examples.txt` has files that follow them, with the paths and names of that release.
+`fixtures/recipes/COMMIT.txt` is a copy of a manual's recipes; never edit it. If one of its hunks no longer applies, add
+a replacement to `tests/support/upgrade/replaced_hunks.py`. For the recipes that have only prose, `COMMIT-examples.txt`
+has files that follow them, with the paths and names of that release.
 """
 
 import pytest
@@ -10,8 +11,7 @@ import requests
 from core.lib.releases import COMMITS
 from tests.support.builders import make_pod
 from tests.support.machine import Machine, eventually
-from tests.support.upgrade.clusters import FIXTURES
-from tests.support.upgrade.recipes import STEP, copy_source, merge_step, run_tests
+from tests.support.upgrade.recipes import copy_source, merge_step, released_steps, run_tests
 
 pytestmark = [pytest.mark.long, pytest.mark.slow, pytest.mark.timeout(600)]
 
@@ -32,9 +32,7 @@ PAGES = {
 
 def apply_recipes(commit, root):
     """Return the names of the files that the recipes create or edit."""
-    text = "".join(path.read_text() for path in sorted(FIXTURES.glob(f"recipes/{commit}*.txt")))
-    steps = STEP.findall(text)
-    assert steps, f"copy the recipes of {commit} to fixtures/recipes"
+    steps = released_steps(commit)
     for step in steps:
         merge_step(root, *step)
     return [name for _, name, _ in steps]

@@ -127,6 +127,15 @@ def test_a_wire_has_two_ends(world: World) -> None:
 
 
 ON_LINKS = {"partition", "delay", "lose", "block", "heal", "clear"}
+ON_NODES = {
+    "kill",
+    "restart",
+    "pause",
+    "resume",
+    "terminate",
+    "exhaust",
+    "relieve",
+}
 ON_PODS = {
     "randomize-dns",
     "isolate",
@@ -149,10 +158,7 @@ ON_OBJECTS = {"delay", "lose", "fail-dns", "fail-http", "heal", "clear"}
             | ON_LINKS
             | {"campaign", "transfer", "propose", "defrag"},
         ),
-        (
-            "node/worker-1",
-            {"kill", "restart", "pause", "resume", "terminate", "exhaust", "relieve"} | ON_LINKS,
-        ),
+        ("node/worker-1", ON_NODES | ON_LINKS),
         ("apiserver", {"kill", "restart", "pause", "resume", "drop", "relist", "block", "clear"}),
         ("kubelet/worker-1", {"kill", "restart", "pause", "resume", "drop", "relist"}),
         *(

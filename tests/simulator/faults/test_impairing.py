@@ -65,6 +65,11 @@ def report(world, verb):
     return report_of(impact_of(world.cluster, fault.seq, world.now))
 
 
+@pytest.mark.consistency
+def test_every_kind_has_an_example():
+    assert EXAMPLES.keys() == IMPAIRMENTS.keys()
+
+
 @pytest.mark.parametrize("kind", IMPAIRMENTS)
 def test_an_experiment_injects_and_clears_each_kind_and_it_has_a_report(world, client, kind):
     verb, target, *argument = EXAMPLES[kind].split()

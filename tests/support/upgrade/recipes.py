@@ -9,9 +9,38 @@ from pathlib import Path
 
 from core.moved import new_path
 from tests.support.machine import ROOT
+from tests.support.upgrade.replaced_hunks import REPLACEMENTS
 
+Step = tuple[str, str, str]
+"""`Create` or `Edit`, a file's path, and its text or a diff."""
+
+RECIPES = ("controller", "scheduler plugin", "fault", "impairment", "panel", "route", "lab")
+RELEASED = ROOT / "tests/e2e/upgrade/fixtures/recipes"
 STEP = re.compile(r"(Create|Edit)\s`([^`]+)`:\n\n```\w+\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 DOTTED_PATH = re.compile(r"\bcore(?:\.\w+)+")
+FORMAT_IN_DIFF = re.compile(r"^-FORMAT = (\d+)$", re.MULTILINE)
+FORMAT_IN_SOURCE = re.compile(r"^FORMAT = (\d+)$", re.MULTILINE)
+FORMAT_NUMBER = re.compile(r"(FORMAT = |format_number < )(\d+)")
+REMEDY = """
+If the recipe is in docs/internals/extending.md, update it there.
+If it belongs to a release, add a hunk that applies to tests/support/upgrade/replaced_hunks.py."""
+
+
+def manual_steps(recipe: str) -> list[Step]:
+    """Return the steps of a recipe in the current manual."""
+    page = (ROOT / "docs/internals/extending.md").read_text()
+    section = re.split(f"\n## Add an? {recipe}\n", page)[1].partition("\n## ")[0]
+    steps = STEP.findall(section)
+    assert 2 * len(steps) == section.count("```"), f"a block of the {recipe} recipe names no file"
+    return steps
+
+
+def released_steps(commit: str) -> list[Step]:
+    """Return the steps of all recipes in a release's manual."""
+    text = "".join(path.read_text() for path in sorted(RELEASED.glob(f"{commit}*.txt")))
+    steps = STEP.findall(text)
+    assert steps, f"copy the recipes of {commit} to {RELEASED.relative_to(ROOT)}"
+    return steps
 
 
 def copy_source(root: Path) -> None:
@@ -23,21 +52,47 @@ def copy_source(root: Path) -> None:
 
 
 def patched(text: str, diff: str) -> str:
-    """Return `text` with each hunk of `diff` applied. The old lines of a hunk must occur exactly once."""
+    """Return `text` with each hunk of `diff` applied, except for those that it already has."""
     for hunk in diff.split("@@\n"):
-        lines = hunk.splitlines(keepends=True)
-        old = "\n" + "".join(line[1:] for line in lines if line[0] != "+")
-        new = "\n" + "".join(line[1:] for line in lines if line[0] != "-")
-        assert text.count(old) == 1, f"these lines must occur once:{old}"
-        text = text.replace(old, new)
+        if has_hunk(text, hunk):
+            continue
+        assert text.count(old_lines(hunk)) == 1, f"these lines must occur once:{old_lines(hunk)}{REMEDY}"
+        text = text.replace(old_lines(hunk), new_lines(hunk))
     return text
 
 
+def old_lines(hunk: str) -> str:
+    return "\n" + "".join(line[1:] for line in hunk.splitlines(keepends=True) if line[0] != "+")
+
+
+def new_lines(hunk: str) -> str:
+    return "\n" + "".join(line[1:] for line in hunk.splitlines(keepends=True) if line[0] != "-")
+
+
+def has_hunk(text: str, hunk: str) -> bool:
+    """Return whether the source already has the hunk's new lines, because a contributor has kept the example."""
+    added = "".join(line[1:] for line in hunk.splitlines(keepends=True) if line[0] == "+")
+    return bool(added) and f"\n{added}" in text
+
+
+def with_next_format(text: str, diff: str) -> str:
+    """Return the diff with the next free snapshot format. Each controller that was added has taken a number."""
+    printed, current = FORMAT_IN_DIFF.search(diff), FORMAT_IN_SOURCE.search(text)
+    if not (printed and current):
+        return diff
+    offset = int(current[1]) - int(printed[1])
+    return FORMAT_NUMBER.sub(lambda found: f"{found[1]}{int(found[2]) + offset}", diff)
+
+
 def apply_step(root: Path, verb: str, name: str, block: str) -> None:
+    """Create or edit a file. It may exist already, because a contributor has followed the recipe."""
     path = root / name
-    assert path.exists() == (verb == "Edit"), name
-    path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(patched(path.read_text(), block) if verb == "Edit" else block)
+    if verb == "Edit":
+        text = path.read_text()
+        path.write_text(patched(text, with_next_format(text, block)))
+    else:
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(block)
 
 
 def merge_step(root: Path, verb: str, name: str, block: str) -> None:
@@ -46,6 +101,7 @@ def merge_step(root: Path, verb: str, name: str, block: str) -> None:
         name = current_file(name)
         text = (root / name).read_text()
         block = "".join(current_line(line, text) for line in block.splitlines(keepends=True))
+        block = "@@\n".join(current_hunk(hunk, text) for hunk in block.split("@@\n"))
     apply_step(root, verb, name, block)
 
 
@@ -53,6 +109,13 @@ def current_file(name: str) -> str:
     module = name.removesuffix(".py").removesuffix("/__init__").replace("/", ".")
     path = (new_path(module) or module).replace(".", "/")
     return f"{path}.py" if (ROOT / f"{path}.py").exists() else f"{path}/__init__.py"
+
+
+def current_hunk(hunk: str, text: str) -> str:
+    """Return a released hunk if it still applies, and otherwise its replacement."""
+    if text.count(old_lines(hunk)) == 1 or has_hunk(text, hunk):
+        return hunk
+    return REPLACEMENTS.get(hunk, hunk)
 
 
 def current_line(line: str, text: str) -> str:

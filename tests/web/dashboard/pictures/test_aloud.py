@@ -177,6 +177,7 @@ def visit(album: str, browser: Browser) -> Iterator[Visit]:
     assert not found, "\n".join(found)
 
 
+@pytest.mark.consistency
 def test_no_panel_and_no_page_is_forgotten() -> None:
     folder, whole = (
         ROOT / "templates",

@@ -73,8 +73,10 @@ def acts(found: facts.Node) -> tuple[Act, ...]:
         Act("relieve", target, name, tr(give)) if name in found.taken else Act("exhaust", target, name, tr(take))
         for name, (take, give) in RESOURCES.items()
     )
-    short = lacks if found.machine.runs else ()
-    return *lifecycle(target, found.machine.state), *joins, *cut, *leave, another(found.newcomer), *short
+    buttons = [*lifecycle(target, found.machine.state), *joins, *cut, *leave, another(found.newcomer)]
+    if found.machine.runs:
+        buttons.extend(lacks)
+    return tuple(buttons)
 
 
 def another(name: str) -> Act:
