@@ -5,24 +5,46 @@ members may take 1.5 times as long as three. A watch event may take a create plu
 plus 3 s. Forty clusters should fit on a laptop beside a browser.
 """
 
+import sys
+from collections.abc import Mapping
 from dataclasses import dataclass
+from pathlib import Path
+
+from core.lib.releases import COMMITS
+
+LAST_RELEASE = list(COMMITS.values())[-1]
+USUAL_CLASS = 40  # students
 
 
 @dataclass(frozen=True, slots=True)
 class Budget:
-    """A bound: at least (`low`) or at most (`high`)."""
+    """A bound: at least (`low`) or at most (`high`). Without either, any value meets it."""
 
     low: float | None = None
     high: float | None = None
 
     @property
     def text(self) -> str:
-        return f">= {self.low:g}" if self.low is not None else f"<= {self.high:g}"
+        if self.low is not None:
+            return f">= {self.low:g}"
+        return "ratio" if self.high is None else f"<= {self.high:g}"
+
+    def is_met(self, value: float) -> bool:
+        is_high_enough = self.low is None or value >= self.low
+        is_low_enough = self.high is None or value <= self.high
+        return is_high_enough and is_low_enough
 
     def verdict(self, value: float) -> str:
-        is_met = value >= self.low if self.low is not None else value <= (self.high or 0)
-        return "reached" if is_met else "not yet reached"
+        if self == RATIO_ONLY:
+            return "see make bench-release"
+        return "reached" if self.is_met(value) else "MISSED"
 
+
+RATIO_ONLY = Budget()
+"""For a figure that has only a bound in `LAST_RELEASE_BUDGETS`."""
+
+SMOOTH_MOTION = Budget(low=30)
+"""Frames a second. Below this rate, a moving Pod visibly stutters."""
 
 BUDGETS = {
     "first_picture_s": Budget(high=5),
@@ -47,7 +69,7 @@ BUDGETS = {
     "shop_cpu_percent": Budget(high=3),
     "shop_60x_cpu_percent": Budget(high=25),
     "shop_200_to_20_ratio": Budget(high=1.5),
-    "shop_2000_to_200_ratio": Budget(high=1.5),
+    "shop_2000_to_200_ratio": RATIO_ONLY,
     "shop_speed_gap_points": Budget(high=5),
     "shop_class_mib_per_student": Budget(high=20),
     "real_throughput_gap_percent": Budget(high=20),
@@ -61,16 +83,16 @@ BUDGETS = {
     "pods_per_second": Budget(low=150),
     "pods_deleted_per_second": Budget(low=250),
     "list_6600_ms": Budget(high=169),
-    "mib_per_node": Budget(high=0.2),
+    "mib_per_node": RATIO_ONLY,
     "restart_ready_s": Budget(high=8),
     "kubeadm_ready_s": Budget(high=2),
     "kubeadm_idle_ratio": Budget(high=1.5),
     "event_to_pixel_p99_ms": Budget(high=100),
-    "fps": Budget(low=30),
+    "fps": SMOOTH_MOTION,
     "cpu_ms_per_frame": Budget(high=33),
-    "fps_20_nodes": Budget(low=58),
+    "fps_20_nodes": SMOOTH_MOTION,
     "cpu_ms_per_frame_20_nodes": Budget(high=16),
-    "fps_20_nodes_overview": Budget(low=58),
+    "fps_20_nodes_overview": SMOOTH_MOTION,
     "cpu_ms_per_frame_20_nodes_overview": Budget(high=16),
     "key_echo_p95_frames": Budget(high=1),
     "first_paint_1000_nodes_s": Budget(high=2),
@@ -110,7 +132,7 @@ BUDGETS = {
     "class_console_s": Budget(high=2),
     "class_rollout_s": Budget(high=30),
     "class_rss_mib": Budget(high=1536),
-    "matrix_open_s": Budget(high=1),
+    "matrix_open_s": RATIO_ONLY,
     "gradebook_s": Budget(high=1),
     "build_ten_steps_s": Budget(high=2),
     "resilience_deployment_s": Budget(high=15),
@@ -150,15 +172,51 @@ OVERLOAD_BUDGETS = {
     "lesson_failed_requests": LESSON_BUDGETS["lesson_failed_requests"],
 }
 
-# Bounds on this tree's figure divided by that of a release, by the release's commit.
-RELEASE_BUDGETS = {
-    "4cfee4b9": {"join_cpu_ms": Budget(high=0.6)},
+# Bounds on this tree's figure divided by that of the last release.
+NO_HIGHER, NO_LOWER = Budget(high=1.1), Budget(low=0.9)
+LAST_RELEASE_BUDGETS = {
+    "first_start_cpu_s": NO_HIGHER,
+    "join_cpu_ms": NO_HIGHER,
+    "resilience_boutique_cpu_s": NO_HIGHER,
+    "matrix_open_s": NO_HIGHER,
+    "mib_per_node": NO_HIGHER,
+    "shop_2000_to_200_ratio": NO_HIGHER,
+    "list_6600_ms": NO_HIGHER,
+    "class_api_p95_ms": NO_HIGHER,
+    "class_rollout_s": NO_HIGHER,
+    "fps_20_nodes": NO_LOWER,
+    "fps_20_nodes_overview": NO_LOWER,
+}
+RELEASE_BUDGETS = {  # the same for any release, by its commit
+    LAST_RELEASE: LAST_RELEASE_BUDGETS,
     "2f1a4656": {
-        "first_start_cpu_s": Budget(high=0.75),
         "help_cpu_s": Budget(high=0.75),
         "lesson_cpu_percent_web": Budget(high=0.75),
         "resilience_node_loss_cpu_s": Budget(high=0.6),
-        "resilience_boutique_cpu_s": Budget(high=1),
         "resilience_advice_cpu_s": Budget(high=1),
     },
 }
+
+
+def budgets_for(students: int) -> Mapping[str, Budget]:
+    """Return the budgets for a class. Whether a larger one than usual keeps up depends on the machine's speed."""
+    if students <= USUAL_CLASS:
+        return BUDGETS
+    return BUDGETS | {"class_api_p95_ms": RATIO_ONLY, "class_rollout_s": RATIO_ONLY}
+
+
+def release_budgets(release: str) -> Mapping[str, Budget]:
+    """Return the bounds on the ratios to `release`, which is a commit or a folder that is named after one."""
+    name = Path(release).name
+    return next((budgets for commit, budgets in RELEASE_BUDGETS.items() if name.startswith(commit[:7])), {})
+
+
+def missed_budgets(values: Mapping[str, float], budgets: Mapping[str, Budget]) -> dict[str, float]:
+    """Return the figures that miss their budgets."""
+    return {name: value for name, value in values.items() if name in budgets and not budgets[name].is_met(value)}
+
+
+def require_budgets(values: Mapping[str, float], budgets: Mapping[str, Budget]) -> None:
+    """Exit with an error that names each figure that misses its budget."""
+    if missed := missed_budgets(values, budgets):
+        sys.exit(f"Missed budgets: {', '.join(missed)}")

@@ -14,12 +14,13 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from functools import partial
 
+from bench.budgets import USUAL_CLASS
 from bench.sockets import Sockets
 from bench.student import Student
 from bench.visitor import Browser, joining_address
 from tests.support.machine import eventually
 
-STUDENTS = int(os.environ.get("STUDENTS") or 40)
+STUDENTS = int(os.environ.get("STUDENTS") or USUAL_CLASS)
 SECONDS = float(os.environ.get("WORK_SECONDS") or 30)
 LAB = "why-three"
 CLASS_SIZE = 200  # the largest class; more students join a second one

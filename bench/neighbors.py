@@ -9,6 +9,7 @@ from dataclasses import replace
 from itertools import count
 from pathlib import Path
 
+from bench.budgets import Budget, require_budgets
 from bench.classroom import SECONDS, lesson
 from bench.connection import Connection, HttpError
 from bench.instance import Instance
@@ -77,12 +78,14 @@ def main() -> None:
         parser.error(f"unknown load {min(unknown)}; choose from {', '.join(LOADS)}")
     sides = {"idle": [], "heavy": loads}
     samples = alternate(sides, figures)
+    slowdowns = ratios(samples, "heavy", "idle")
     verdicts = {
         name: f"{ratio:.2f}{'  over budget' * (ratio > RATIO_MAX)}"
-        for name, ratio in ratios(samples, "heavy", "idle").items()
+        for name, ratio in slowdowns.items()
         if name in COMPARED
     }
     print_table(samples, sides, f"ratio (≤ {RATIO_MAX})", verdicts)
+    require_budgets(slowdowns, dict.fromkeys(COMPARED, Budget(high=RATIO_MAX)))
 
 
 def figures(loads: Sequence[str], folder: Path = ROOT) -> Iterator[tuple[str, float]]:

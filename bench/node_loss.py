@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 from bench import shop
+from bench.budgets import budgets_for
 from bench.classroom import STUDENTS, lesson, p95
 from bench.instance import Instance
 from bench.rounds import alternate, print_with_budgets
@@ -22,7 +23,7 @@ WORKERS, KILLED = 3, "worker-2"
 
 def main() -> None:
     side = f"{STUDENTS} students"
-    print_with_budgets(alternate({side: STUDENTS}, figures), side)
+    print_with_budgets(alternate({side: STUDENTS}, figures), side, budgets_for(STUDENTS))
 
 
 def figures(count: int) -> Iterator[tuple[str, float]]:

@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 
 from bench import api, classroom, figures, job_servers, lesson, neighbors, pods, resilience, shop, sizing, start
-from bench.budgets import RELEASE_BUDGETS
+from bench.budgets import LAST_RELEASE, LAST_RELEASE_BUDGETS, Budget, missed_budgets, release_budgets, require_budgets
 from bench.instance import Instance, SharedInstance, instructor_of
 from bench.rounds import ROUNDS, Figures, Samples, alternate, new_samples, print_table, ratios
 from bench.usage import rss_mib, usage
@@ -31,11 +31,14 @@ ON_REQUEST = (
     "exams",
     "job-servers",
     "resilience",
+    "overview",
+    "matrices",
 )  # they need PostgreSQL, or a release with the features that they measure
+WITH_LAST_RELEASE = ("join", "shop", "resilience", "overview", "matrices")  # these have budgets relative to it
 IDLE_SETTLE, IDLE_WINDOW = classroom.SECONDS / 3, classroom.SECONDS * 2 / 3
 CLIENTS = "/apis/apps/v1/namespaces/clients/deployments/client"  # the demo's traffic
 
-# The figures that Preview 2 has, by the benchmark of `make bench` that measures them.
+# The figures, by the benchmark of `make bench` that measures them.
 BENCHMARKS = {
     "demo": figures.PLAIN - {"exec_round_trip_ms"},
     "restart": figures.RESTART,
@@ -49,6 +52,8 @@ BENCHMARKS = {
     "wake": figures.WAKE,
     "drills": figures.DRILLS,
     "exams": figures.EXAMS,
+    "overview": {"fps_20_nodes_overview", "cpu_ms_per_frame_20_nodes_overview"},
+    "matrices": figures.MATRICES,
 }
 
 
@@ -70,23 +75,28 @@ def main() -> None:
         **{name: partial(alternate, measure=partial(figures.measure, wanted)) for name, wanted in BENCHMARKS.items()},
     }
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("release", help="a commit, or a folder with a source tree")
+    parser.add_argument(
+        "release", nargs="?", default="", help="a commit, or a folder with a source tree (default: the last release)"
+    )
     parser.add_argument("groups", nargs="*", help=f"the groups of figures: {', '.join(groups)} (default: most)")
     options = parser.parse_args()
     if unknown := set(options.groups) - set(groups):
         parser.error(f"unknown group {min(unknown)}; choose from {', '.join(groups)}")
-    with source_tree(options.release) as folder:
+    release = options.release or LAST_RELEASE
+    budgets = release_budgets(release)
+    omitted = set(ON_REQUEST).difference(WITH_LAST_RELEASE if budgets is LAST_RELEASE_BUDGETS else ())
+    missed: dict[str, float] = {}
+    with source_tree(release) as folder:
         sides = {OURS: ROOT, RELEASE: folder}
-        for group in options.groups or [name for name in groups if name not in ON_REQUEST]:
+        for group in options.groups or [name for name in groups if name not in omitted]:
             samples = groups[group](sides)
-            column = _ratio_column(samples, options.release)
-            print_table(samples, sides, f"{OURS} / {RELEASE}", column)
+            print_table(samples, sides, f"{OURS} / {RELEASE}", _ratio_column(samples, budgets))
+            missed |= missed_budgets(ratios(samples, OURS, RELEASE), budgets)
+    require_budgets(missed, budgets)
 
 
-def _ratio_column(samples: Samples, release: str) -> dict[str, str]:
-    """Return each ratio, with its budget if `release` is a commit that has one, or a folder named after that commit."""
-    name = Path(release).name
-    budgets = next((each for commit, each in RELEASE_BUDGETS.items() if name.startswith(commit[:7])), {})
+def _ratio_column(samples: Samples, budgets: Mapping[str, Budget]) -> dict[str, str]:
+    """Return each ratio, with its budget if it has one."""
     column = {}
     for figure, ratio in ratios(samples, OURS, RELEASE).items():
         column[figure] = f"{ratio:.2f}"

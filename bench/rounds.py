@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from typing import TypeVar
 
-from bench.budgets import BUDGETS, Budget
+from bench.budgets import BUDGETS, Budget, require_budgets
 
 Side = TypeVar("Side")
 Figures = Iterable[tuple[str, float]]
@@ -50,13 +50,11 @@ def print_table(samples: Samples, sides: Iterable[str], heading: str, last_colum
 
 
 def print_with_budgets(samples: Samples, side: str, budgets: Mapping[str, Budget] = BUDGETS) -> None:
-    """Print the figures of one side, and whether their medians meet the budgets."""
-    verdicts = {
-        name: f"{budgets[name].text}  {budgets[name].verdict(statistics.median(values[side]))}"
-        for name, values in samples.items()
-        if name in budgets
-    }
+    """Print the figures of one side. Exit with an error if a median misses its budget."""
+    medians = {name: statistics.median(values[side]) for name, values in samples.items() if name in budgets}
+    verdicts = {name: f"{budgets[name].text}  {budgets[name].verdict(median)}" for name, median in medians.items()}
     print_table(samples, [side], "budget", verdicts)
+    require_budgets(medians, budgets)
 
 
 def _summary(values: list[float] | None) -> str:

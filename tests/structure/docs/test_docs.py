@@ -20,7 +20,6 @@ README = (ROOT / "README.md").read_text()
 DOCUMENTS = [*sorted(ROOT.glob("*.md")), ROOT / "static/js/README.md", *sorted((ROOT / "docs").rglob("*.md"))]
 GUIDE = sorted((ROOT / "docs").glob("*.md"))
 VERSION_WORDS = (["--version"], [CURRENT_RELEASE])  # the flag, and its output
-MISSED = " **(missed)**"
 
 
 def test_the_map_has_every_package_once():
@@ -183,13 +182,11 @@ def performance_rows():
     return [line.replace(",", "").strip("| ").split(" | ") for line in page.splitlines() if line.startswith("| ")]
 
 
-def is_marked_correctly(cell, budget):
-    values = cell.removesuffix(MISSED).split("–")
-    is_met = all(budget.verdict(float(value)) == "reached" for value in values)
-    return is_met != cell.endswith(MISSED)
+def meets(cell, budget):
+    return all(budget.is_met(float(value)) for value in cell.split("–"))
 
 
-def test_figures_have_the_benchmarks_budgets_and_a_missed_one_is_marked_in_its_row():
+def test_figures_have_the_benchmarks_budgets_and_meet_them():
     rows = [row for row in performance_rows() if any(cell.startswith(("≤", "≥")) for cell in row)]
     assert rows
     for name, _, value, limit in rows:
@@ -197,10 +194,10 @@ def test_figures_have_the_benchmarks_budgets_and_a_missed_one_is_marked_in_its_r
         budget = Budget(high=float(bound)) if sign == "≤" else Budget(low=float(bound))
         if name.startswith("`"):
             assert budget == BUDGETS[name.strip("`")]
-        assert is_marked_correctly(value, budget), name
+        assert meets(value, budget), name
 
 
-def test_a_class_that_misses_a_budget_is_marked_in_its_row():
+def test_each_class_meets_its_budgets():
     rows = [row for row in performance_rows() if re.match(r"Budget|\d+ (such )?students", row[0])]
     assert any(row[0] != "Budget" for row in rows)
     for row in rows:
@@ -208,4 +205,4 @@ def test_a_class_that_misses_a_budget_is_marked_in_its_row():
             bounds = row
             continue
         for value, bound in zip(row[1:-1], bounds[1:], strict=True):
-            assert is_marked_correctly(value, Budget(high=float(bound))), row
+            assert meets(value, Budget(high=float(bound))), row
