@@ -1,6 +1,7 @@
 """The commands, flags, routes, make targets, examples, exports and modules of every release still exist.
 
 `COMMIT-surface.txt` lists what one release offered, and `modules.txt` has the modules of all releases. Only add to them.
+It omits those below `core.browser`, because importing them reconfigures the process for Pyodide.
 """
 
 import re

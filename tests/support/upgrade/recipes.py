@@ -45,7 +45,7 @@ def released_steps(commit: str) -> list[Step]:
 
 def copy_source(root: Path) -> None:
     for folder in ("cluster_viz", "core", "templates", "tests"):
-        shutil.copytree(ROOT / folder, root / folder, ignore=shutil.ignore_patterns("*.png"))
+        shutil.copytree(ROOT / folder, root / folder, ignore=shutil.ignore_patterns("*.png", "node_modules"))
     shutil.copy(ROOT / "manage.py", root)
     for name in ("static", "docs", "pyproject.toml", "README.md", "CHANGELOG.md", "requirements.txt"):
         (root / name).symlink_to(ROOT / name)
