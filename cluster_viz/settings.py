@@ -76,7 +76,7 @@ MIDDLEWARE = [
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
     "core.web.common.guards.middleware.check_permissions",
-    "core.hosting.bodies.body_refusals",
+    "core.web.common.body_refusals.body_refusals",
     "core.teaching.classroom.student_views.resume_in_turn",
 ]
 MESSAGE_STORAGE = "core.web.common.messages.DistinctStorage"

@@ -2,17 +2,22 @@
 
 import asyncio
 from http.cookies import SimpleCookie
+from io import BytesIO
 from typing import Any
 from urllib.parse import quote, unquote, urljoin
 
 from django.conf import settings
 from django.contrib.staticfiles.storage import StaticFilesStorage
+from django.core.handlers.asgi import ASGIRequest
 from django.middleware.csrf import CSRF_SECRET_LENGTH
 from django.urls import get_script_prefix
 from django.utils.crypto import get_random_string
 
 from core.browser.loop import host
+from core.web.common.body_refusals import REFUSAL, Refusal
 from core.web.common.pages import Pages
+from core.web.common.policies import route_policy
+from core.web.common.routes import route_of
 from core.web.dashboard.routing import websocket_application
 from core.web.dashboard.socket_guard import guarded
 
@@ -33,6 +38,9 @@ class SiteStorage(StaticFilesStorage):
 
 async def respond(head: Head, body: bytes) -> tuple[Head, bytes]:
     """Return the response to an HTTP request."""
+    refusal = _body_refusal(head, head.get("size", len(body)))
+    if refusal:
+        body = b""
     inbox: asyncio.Queue[Head] = asyncio.Queue()
     inbox.put_nowait({"type": "http.request", "body": body})
     events: list[Head] = []
@@ -40,7 +48,7 @@ async def respond(head: Head, body: bytes) -> tuple[Head, bytes]:
     async def send(event: Head) -> None:
         events.append(event)
 
-    await pages(_scope("http", head, body), inbox.get, send)
+    await pages(_scope("http", head, body) | {REFUSAL: refusal}, inbox.get, send)
     start, *chunks = events
     headers = {}
     for name, value in start["headers"]:
@@ -71,6 +79,14 @@ async def run_socket(head: Head) -> None:
         await sockets(_scope("websocket", head), inbox.get, send)
     finally:
         await send({"type": "websocket.close"})
+
+
+def _body_refusal(head: Head, size: int) -> Refusal | None:
+    """The service worker passes on only the `size` of a body that could exhaust the worker's memory."""
+    if not size:
+        return None
+    limit = route_policy(route_of(ASGIRequest(_scope("http", head), BytesIO()))).body_limit
+    return None if limit.allows(size) else Refusal(413, limit.explain)
 
 
 def _scope(kind: str, head: Head, body: bytes = b"") -> Head:

@@ -1,14 +1,12 @@
-"""Reading a request body up to its limit, and refusing it in the route's own format.
+"""Reading a request body up to its limit.
 
 Django stores the whole body before any middleware runs, so the limit applies earlier, in the ASGI handler. The handler
-replaces a refused body by an empty one and leaves a `Refusal` in the scope; the middleware then writes the response.
+replaces a refused body by an empty one and leaves a `Refusal` in the scope; `body_refusals` then writes the response.
 """
 
 import asyncio
-from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
-from dataclasses import dataclass
 from functools import partial
 from importlib import import_module
 from io import BytesIO
@@ -17,43 +15,27 @@ from typing import IO, Any
 
 from django.conf import settings
 from django.contrib.auth import get_user
-from django.core.exceptions import RequestAborted, RequestDataTooBig, TooManyFieldsSent, TooManyFilesSent
+from django.core.exceptions import RequestAborted
 from django.core.handlers.asgi import ASGIRequest
 from django.db import DatabaseError
-from django.http import HttpRequest, HttpResponse, JsonResponse
-from django.shortcuts import render
-from django_htmx.http import reswap
 
 from core.lib.instance.usage import SharedCounts
 from core.lib.language import tr
 from core.web.common import body_limits
 from core.web.common.access.visitor import Visitor
 from core.web.common.body_limits import BodyLimit
+from core.web.common.body_refusals import NO_SPACE, REFUSAL, Refusal
+from core.web.common.body_refusals import body_refusals as body_refusals  # the settings of earlier releases name it
 from core.web.common.guards.middleware import cluster_in, is_allowed, visitor_with
-from core.web.common.notifications import said
 from core.web.common.pages import Pages
 from core.web.common.policies import route_policy
 from core.web.common.routes import route_of
-from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.feed.broadcast import in_thread
 from core.web.dashboard.socket_guard import Message, Receive
 
-REFUSAL = "body_refusal"  # key in the scope
 IN_MEMORY_MAX = 256 * 1024  # bytes; a larger body goes to a temporary file
-JSON_ROUTES = ("/api/", "/editor/")
 
 _threads = ThreadPoolExecutor(2, "body-limit")  # so that a refusal does not wait behind pages and feeds
-
-
-@dataclass(frozen=True, slots=True)
-class Refusal:
-    """`explain` is called later, when the visitor's language is known."""
-
-    status: int
-    explain: Callable[[], str]
-
-
-NO_SPACE = Refusal(507, lambda: tr("the server has no disk space for this upload"))
 BUSY = Refusal(503, lambda: tr("the server is receiving too many large uploads; try again in a minute"))
 
 
@@ -107,7 +89,7 @@ class BodyReader:
         if self.limit is None:
             found: BodyLimit = await in_thread(partial(limit_of, self.scope), _threads)
             self.limit = found
-        if size > self.limit.size + self.limit.overhead:
+        if not self.limit.allows(size):
             return Refusal(413, self.limit.explain)
         if self.pages.reserved.total() + size - self.reserved > body_limits.UPLOADS_MAX:
             return BUSY
@@ -155,39 +137,3 @@ def limit_of(scope: dict[str, Any]) -> BodyLimit:
     except (UnicodeDecodeError, DatabaseError):  # Django runs into the same error next, and responds to it
         return body_limits.ANONYMOUS
     return route_policy(route).body_limit
-
-
-def body_refusals(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HtmxHttpRequest], HttpResponse]:
-    """Middleware. It comes after the permission check, so that a missing login is reported first."""
-
-    def middleware(request: HtmxHttpRequest) -> HttpResponse:
-        refusal = getattr(request, "scope", {}).get(REFUSAL) or _parse_form(request)
-        return _response(request, refusal) if refusal else get_response(request)
-
-    return middleware
-
-
-def _parse_form(request: HttpRequest) -> Refusal | None:
-    """Parse a form now: Django would respond to its own limits with a bare 400 page, and to a full disk with a 500."""
-    if request.method != "POST" or request.path_info.startswith("/api/"):
-        return None
-    try:
-        request.POST  # noqa: B018  parses the body
-    except RequestDataTooBig:
-        return Refusal(413, BodyLimit(settings.DATA_UPLOAD_MAX_MEMORY_SIZE, body_limits.DEFAULT.message).explain)
-    except (TooManyFieldsSent, TooManyFilesSent):
-        most = {"fields": settings.DATA_UPLOAD_MAX_NUMBER_FIELDS, "files": settings.DATA_UPLOAD_MAX_NUMBER_FILES}
-        return Refusal(413, lambda: tr("a form can have at most {fields} fields and {files} files", **most))
-    except OSError:
-        return NO_SPACE
-    return None
-
-
-def _response(request: HtmxHttpRequest, refusal: Refusal) -> HttpResponse:
-    """JSON for the API, a notification for htmx, and a page for a plain form."""
-    message = refusal.explain()
-    if request.path_info.startswith(JSON_ROUTES):
-        return JsonResponse({"error": message}, status=refusal.status)
-    if request.htmx:
-        return said(reswap(HttpResponse(message, "text/plain; charset=utf-8", refusal.status), "none"), message, "bad")
-    return render(request, "hosting/refused.html", {"message": message}, status=refusal.status)

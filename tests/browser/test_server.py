@@ -11,11 +11,14 @@ from zipfile import ZipFile
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
+from django.urls import get_resolver
 
 from core.lib.instance.paths import STATIC
 from core.teaching.labs.exams import plans
 from core.teaching.labs.runs.progress import Progress
+from core.web.common.policies import declared
 from tests.support.play_tab import FORM, ROOT, SITE, offered_without, open_tab, snapshot
+from tools.site.play.node import WEB
 
 __all__ = ["open_tab", "snapshot"]
 pytestmark = pytest.mark.slow
@@ -90,9 +93,26 @@ def test_a_link_resumes_its_exercise_and_a_bad_link_creates_nothing(open_tab):
         assert tab.post("/link/manifests", text=text) == "/"
         assert b"Cannot open the link" in (page := tab.get("/"))
         assert b"<i>tea" not in page
-    assert tab.post("/link/manifests", text="#" * 10_000_000) == 400
+    assert tab.post("/link/manifests", text="#" * 10_000_000) == 413
     assert tab.evaluate("saves.Cluster.objects.count()") == 0
     assert {tab.post("/link/exercise", name="basics-pods") for _ in range(2)} == {"/clusters/basics-pods/lab/"}
+
+
+def test_a_body_above_the_limit_of_its_route_is_refused_with_that_limit(open_tab):
+    tab = open_tab()
+    post = {"method": "POST", "headers": {"content-type": FORM, "x-csrftoken": ""}}
+    head, page = tab.fetch(f"{ROOT}/", b"start=blank&padding=" + b"x" * (1 << 20), **post)
+    assert (head["status"], b"the limit is 1 MiB" in page) == (413, True)
+    assert b'href="/"' not in page
+    head, page = tab.fetch(f"{ROOT}/open", size=1 << 30, **post)
+    assert (head["status"], b"cluster file is too large" in page) == (413, True)
+    assert tab.evaluate("saves.Cluster.objects.count()") == 0
+
+
+def test_the_service_worker_withholds_only_a_body_that_every_route_refuses():
+    mib = re.search(r"BODY_MAX = (\d+) << 20", (WEB / "sw.js").read_text())[1]
+    assert get_resolver().url_patterns  # declares the policies
+    assert not any(policy.body_limit.allows(int(mib) << 20) for policy in declared.values())
 
 
 def test_a_form_needs_the_token_of_its_own_visitor(open_tab):

@@ -4,6 +4,7 @@ const scope = /** @type {any} */ (self); // tsc cannot load the types of a servi
 const SITE = new URL('.', location.href).href;
 const CACHED = /^(static\/|pyodide\/|(worker|runtime|socket)\.js$)/; // download.js clears them for a new build
 const OUTER_SCRIPT = /^\w+\.js$/; // these run before that, so their imports must not come from the cache
+const BODY_MAX = 257 << 20; // bytes; every route refuses more, so the worker gets only the size
 const requests = new BroadcastChannel(SITE);
 
 /** @type {(head: { id: string, [field: string]: unknown }, body?: Uint8Array) => Promise<any>} */
@@ -22,7 +23,9 @@ async function forward(/** @type {Request} */ request) {
   const { pathname, search } = new URL(request.url);
   const headers = Object.fromEntries(request.headers);
   const asked = { kind: 'http', id: crypto.randomUUID(), url: pathname + search, method: request.method, headers };
-  const { head, body } = await ask(asked, new Uint8Array(await request.arrayBuffer()));
+  const content = await request.blob();
+  const bytes = new Uint8Array(content.size > BODY_MAX ? [] : await content.arrayBuffer());
+  const { head, body } = await ask({ ...asked, size: content.size }, bytes);
   if (head.status > 300 && head.headers?.location) {
     if (request.headers.has('x-keep-redirect')) return new Response(null, { headers: head.headers }); // for links.js
     return Response.redirect(new URL(head.headers.location, request.url), head.status);

@@ -20,6 +20,10 @@ class BodyLimit:
     message: str
     overhead: int = 0
 
+    def allows(self, size: int) -> bool:
+        """Whether a body can have this many bytes."""
+        return size <= self.size + self.overhead
+
     def explain(self) -> str:
         """The refusal in the visitor's language."""
         return tr(self.message, limit=f"{self.size // MIB} MiB" if self.size % MIB == 0 else f"{self.size // KIB} KiB")
