@@ -124,7 +124,7 @@ durations: test-tools $(JS_CHECKS) ## run all tests and record each file's cost,
 	@$(PYTEST) --record-durations --suite=system
 
 test-browsers: setup ## run a smoke test of the dashboard and an exported demo in Firefox and WebKit (both, or BROWSERS="…"); not part of CI
-	@$(PY) -m tests.support.tools.install Firefox geckodriver WebKit Xvfb xauth
+	@$(PY) -m tests.support.tools.install Firefox geckodriver WebKit Xvfb xauth nginx
 	@test -d $(BROWSER_TOOLS)/selenium || $(PY) -m pip install --quiet --target $(BROWSER_TOOLS) selenium==4.51.0
 	@$(WITH_TOOLS) PYTHONPATH=$(BROWSER_TOOLS) xvfb-run --auto-servernum --server-args="-screen 0 2000x1300x24" $(PY) -m tests.support.browsers $(BROWSERS)
 

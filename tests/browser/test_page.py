@@ -3,19 +3,33 @@
 import json
 import re
 from base64 import urlsafe_b64encode
+from hashlib import sha256
 
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.browser.tab import LAB, Tab, host, tab
+from tests.support.browser.tab import LAB, START_MS, Tab, host, tab
 from tests.support.site.play import play_folder
 from tests.support.web.dashboard.fixtures import browser
+from tools.site.play.manifest import encode_manifest
 
 __all__ = ["browser", "host", "play_folder", "tab"]
 pytestmark = [pytest.mark.slow, pytest.mark.system]
 
 FIRST_STEP = "From Docker to Kubernetes"
 MANIFEST = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: linked}\ndata: {text: '<img src=x> Grüße'}\n"
+APPLICATION = """
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: "nginx:1.27"}]}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+"""
 MANUAL_WATCHDOG = """if (window === top) {
   const set = setInterval;
   window.setInterval = (run, ms) => {
@@ -67,7 +81,7 @@ def start_with_note(tab: Tab) -> None:
 def test_a_bad_link_is_refused_before_the_download(tab, host, link, message):
     tab.page.goto(link)
     tab.expect_message(message)
-    assert "manifest.json" not in dict(host.sent)
+    assert not [name for name, _ in host.sent if name.startswith("pyodide/") or name.endswith(".bin")]
 
 
 @pytest.mark.parametrize(
@@ -177,8 +191,10 @@ def test_a_new_build_keeps_the_work_even_if_its_download_breaks(tab, host):
     manifest = json.loads((host.folder / "manifest.json").read_bytes())
     part = manifest["files"][0]["name"]
     truncated = (host.folder / part).read_bytes()[:-1000]
-    host.replaced = {"manifest.json": json.dumps(manifest | {"build": "next"}).encode(), part: truncated}
-    host.replaced["socket.js"] = (host.folder / "socket.js").read_bytes() + b"window.isNew = true;"
+    script = (host.folder / "socket.js").read_bytes() + b"window.isNew = true;"
+    next(entry for entry in manifest["assets"] if entry["name"] == "socket.js")["sha256"] = sha256(script).hexdigest()
+    del manifest["build"]
+    host.replaced = {"manifest.json": encode_manifest(manifest), part: truncated, "socket.js": script}
     tab.page.reload()
     tab.expect_message(f"{part}: wrong checksum")
 
@@ -226,6 +242,16 @@ def test_links_open_a_drill_with_its_check_and_a_demo(tab):
     assert len(tab.page.workers) <= 2
     tab.page.goto("#demo=node")
     tab.frame.locator('body.showing[data-link="live"]').wait_for()
+
+
+def test_a_resilience_report_runs_to_its_end(tab):
+    tab.page.goto("#/resilience/")
+    tab.frame.locator('[name="skip-advice"]').evaluate("(box) => { box.checked = true; }")
+    with tab.page.expect_file_chooser() as chooser:
+        tab.frame.locator('button[data-choose="files"]').click()
+    chooser.value.set_files({"name": "app.yaml", "mimeType": "text/yaml", "buffer": APPLICATION.encode()})
+    tab.frame.locator("#report-actions").wait_for(timeout=5 * START_MS)
+    expect(tab.frame.get_by_role("link", name="Save as HTML")).to_be_visible()
 
 
 def test_a_broken_cache_is_replaced_and_a_visitor_can_start_again(tab):

@@ -1,59 +1,70 @@
 // @ts-check
-// Downloads and verifies the program. The cache keeps it inflated, because inflating would take most of each start.
+// Downloads the program into the cache. The cache keeps it inflated, because inflating would take most of each start.
 import { showProgress } from './messages.js';
 import { tr } from './static/js/language.js';
 import { SITE } from './storage.js';
+import { fetchVerified, loadManifest } from './verify.js';
 
-/** @typedef {{ name: string, size: number, sha256: string, url?: string, type?: string }} Part */
+/** @typedef {import('./verify.js').Entry} Entry */
+/** @typedef {import('./verify.js').Part} Part */
 /** @typedef {{ memory: Blob, files: Blob }} Program */
 
-/** @param {string} name */
-async function get(name) {
-  const response = await fetch(name, { cache: 'no-cache' });
-  if (!response.ok) throw new Error(`${name}: HTTP ${response.status}`);
-  return response;
-}
-
-/** @type {(part: Part, onBytes: (count: number) => void) => Promise<Uint8Array<ArrayBuffer>>} */
-async function fetchPart(part, onBytes) {
-  const counter = new TransformStream({
-    transform(chunk, output) {
-      onBytes(chunk.length);
-      output.enqueue(chunk);
-    },
-  });
+/** @type {(part: Part, compressed: Uint8Array) => Promise<Uint8Array<ArrayBuffer>>} */
+async function inflate(part, compressed) {
   const decoder = new (await import(`${SITE}zstddec.js`)).ZSTDDecoder(); // browsers have only gzip in common
   await decoder.init();
-  const compressed = await new Response((await get(part.name)).body?.pipeThrough(counter)).arrayBuffer();
-  const data = decoder.decode(new Uint8Array(compressed), part.size);
-  const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', data));
-  const sha256 = Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('');
-  if (sha256 !== part.sha256) throw new Error(`${part.name}: wrong checksum`);
+  const data = decoder.decode(compressed, part.size);
+  if (data.length !== part.size) throw new Error(`${part.name}: the browser could not inflate it`);
   return data;
 }
 
 /** @returns {Promise<Program>} */
 export async function loadProgram() {
-  /** @type {{ build: string, bytes: number, memory: Part[], files: Part[], runtime: Part[] }} */
-  const { build, bytes, memory, files, runtime = [] } = await (await get('manifest.json')).json();
-  const clear = () => caches.delete(SITE);
-  if (!(await caches.match(`build-${build}`, { cacheName: SITE }))) await clear();
+  const { build, bytes, assets, runtime, memory, files } = await loadManifest();
+  if (!(await caches.match(`build-${build}`, { cacheName: SITE }))) await caches.delete(SITE);
   const cache = await caches.open(SITE);
-  await cache.put(`build-${build}`, new Response()).catch(clear);
+  const cachedUrls = new Set((await cache.keys()).map(({ url }) => url));
+  let isStorageShort = false;
   let /** @type {HTMLProgressElement} */ bar;
 
-  /** @param {Part} part */
-  async function load(part) {
-    const key = part.url ?? part.name; // the service worker answers Pyodide's own requests from this cache
-    const cached = await cache.match(key);
-    if (cached) return cached.blob();
+  /** @type {(key: string, response: Response) => Promise<unknown>} */
+  const store = (key, response) =>
+    cache.put(key, response).catch(() => {
+      isStorageShort = true;
+      return caches.delete(SITE); // the saves need the space more
+    });
+
+  /** @param {Entry} entry */
+  function download(entry) {
     bar ??= showProgress(tr('Downloading the simulator ({size} MB)', { size: Math.round(bytes / 1e6) }));
-    const data = await fetchPart(part, (count) => (bar.value += count / bytes));
-    const response = new Response(data, { headers: { 'content-type': part.type ?? 'application/octet-stream' } });
-    await cache.put(key, response).catch(clear); // if storage is short, the saves need it more
-    return (await cache.match(key))?.blob() ?? new Blob([data]);
+    return fetchVerified(entry, (count) => (bar.value += count / bytes));
   }
 
-  const blobs = await Promise.all([memory, files, runtime].map((parts) => Promise.all(parts.map(load))));
-  return { memory: new Blob(blobs[0]), files: new Blob(blobs[1]) };
+  /** @type {(part: Part) => Promise<Uint8Array<ArrayBuffer>>} */
+  const downloadPart = async (part) => inflate(part, await download(part));
+
+  /** @type {(asset: Entry, getContent: () => Promise<Uint8Array<ArrayBuffer>>) => Promise<void>} For sw.js. */
+  async function cacheAsset({ name, type }, getContent) {
+    if (cachedUrls.has(SITE + name)) return;
+    await store(name, new Response(await getContent(), { headers: { 'content-type': type } }));
+  }
+
+  /** @param {Part} part */
+  async function loadPart(part) {
+    const cached = await cache.match(part.name);
+    if (cached) return cached.blob();
+    const data = await downloadPart(part);
+    await store(part.name, new Response(data));
+    return (await cache.match(part.name))?.blob() ?? new Blob([data]);
+  }
+
+  await store(`build-${build}`, new Response());
+  await Promise.all(assets.map((asset) => cacheAsset(asset, () => download(asset)))); // these are small, and fail early
+  const [memoryBlobs, filesBlobs] = await Promise.all([
+    Promise.all(memory.map(loadPart)),
+    Promise.all(files.map(loadPart)),
+    Promise.all(runtime.map((part) => cacheAsset(part.original, () => downloadPart(part)))),
+  ]);
+  if (isStorageShort) await Promise.all(runtime.map(({ original }) => download(original))); // sw.js now serves these
+  return { memory: new Blob(memoryBlobs), files: new Blob(filesBlobs) };
 }

@@ -40,9 +40,18 @@ async function startServiceWorker() {
   await claimed;
 }
 
-function showBrokenDownload(/** @type {unknown} */ error) {
-  const text = tr('Check your connection, or update your browser. Your saved work is unchanged.');
-  show(tr('The simulator could not be loaded'), text, verbatim(error), retry);
+/** @param {string} errorName */
+function adviceFor(errorName) {
+  if (errorName === 'LostConnection') return tr('Check your connection. Your saved work is unchanged.');
+  if (errorName !== 'DamagedFile') return tr('Try again, or update your browser. Your saved work is unchanged.');
+  return tr(
+    'A file of this site is missing or damaged. If this message returns, send it to the site’s owner. Your saved work is unchanged.',
+  );
+}
+
+/** @param {Error} error */
+function showBrokenDownload({ name, message }) {
+  show(tr('The simulator could not be loaded'), adviceFor(name), verbatim(message), retry);
 }
 
 /** @type {(title: string, detail: string) => Promise<void>} */
@@ -62,7 +71,7 @@ async function offerRecovery(title, detail) {
 /** @type {(type: string, detail: string) => unknown} */
 function recover(type, detail) {
   stop();
-  if (type === 'LoadError') return caches.delete(SITE).then(() => showBrokenDownload(detail));
+  if (type === 'LoadError') return caches.delete(SITE).then(() => showBrokenDownload(new Error(detail)));
   if (type === 'DamagedSave') return offerRecovery(tr('Your saved work cannot be opened'), detail);
   if (type === 'NewerSave') return offerRecovery(tr('Your saved work needs a newer version of this site'), detail);
   const isRepeated = Date.now() - Number(sessionStorage.getItem(RESTARTED_AT)) < RESTART_PAUSE_MS;

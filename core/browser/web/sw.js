@@ -1,8 +1,8 @@
 // @ts-check
-// Passes the requests below app/ to the tab that runs the server, and caches the files of the current build.
+// Passes the requests below app/ to the tab that runs the server, and serves the files that download.js has cached.
 const scope = /** @type {any} */ (self); // tsc cannot load the types of a service worker beside those of a page
 const SITE = new URL('.', location.href).href;
-const CACHED = /^(static\/|pyodide\/|(worker|runtime|socket)\.js$)/; // download.js clears them for a new build
+const CACHED = /^(static\/|pyodide\/|(worker|runtime|socket)\.js$)/; // download.js replaces them for a new build
 const OUTER_SCRIPT = /^\w+\.js$/; // these run before that, so their imports must not come from the cache
 const BODY_MAX = 257 << 20; // bytes; every route refuses more, so the worker gets only the size
 const requests = new BroadcastChannel(SITE);
@@ -42,13 +42,20 @@ async function poll({ seen, ms }) {
   return new Response(JSON.stringify(head.unread, (_, value) => (value instanceof Uint8Array ? [...value] : value)));
 }
 
-async function cachedFile(/** @type {string} */ url) {
-  const cached = await caches.match(url, { cacheName: SITE, ignoreVary: true });
-  if (cached) return cached;
+/** @param {string} url If storage is short, files come from the host, which need not know their types. */
+async function uncachedFile(url) {
   const response = await fetch(url, { cache: 'no-cache' });
-  const store = async () => (await caches.open(SITE)).put(url, response.clone());
-  if (response.ok) await store().catch(console.warn);
-  return response;
+  const [path] = url.split('#');
+  if (!response.ok || /\.(js|css)$/.test(path)) return response;
+  /** @type {import('./verify.js').Manifest} */
+  const { assets, runtime } = await (await fetch('manifest.json', { cache: 'force-cache' })).json();
+  const entry = [...assets, ...runtime.map(({ original }) => original)].find(({ name }) => SITE + name === path);
+  return entry ? new Response(response.body, { headers: { 'content-type': entry.type } }) : response;
+}
+
+/** @param {string} url */
+async function cachedFile(url) {
+  return (await caches.match(url, { cacheName: SITE, ignoreVary: true })) ?? uncachedFile(url);
 }
 
 scope.oninstall = () => scope.skipWaiting();
@@ -59,6 +66,8 @@ scope.onfetch = (/** @type {{ request: Request, respondWith: (response: Promise<
   const isOuterImport = path.startsWith('static/') && OUTER_SCRIPT.test(request.referrer.replace(SITE, ''));
   if (path.startsWith('app/')) event.respondWith(forward(request));
   else if (path === 'poll') event.respondWith(request.json().then(poll));
+  else if (path.includes('?sha256='))
+    return; // verify.js checks the host's own response
   else if (CACHED.test(path) && !isOuterImport && request.method === 'GET') event.respondWith(cachedFile(request.url));
   else if (OUTER_SCRIPT.test(path) || isOuterImport) event.respondWith(fetch(request, { cache: 'no-cache' }));
 };

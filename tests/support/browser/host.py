@@ -1,13 +1,14 @@
-"""A static host on loopback that serves the folder play/ below any prefix."""
+"""A static host on loopback that serves the folder play/ below any prefix. It knows only the types that play/ needs."""
 
 import gzip
-import mimetypes
 import threading
 import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+
+TYPES = {".html": "text/html", ".js": "text/javascript", ".css": "text/css"}
 
 
 class Host(ThreadingHTTPServer):
@@ -18,6 +19,8 @@ class Host(ThreadingHTTPServer):
         self.folder = folder
         self.url = f"http://127.0.0.1:{self.server_port}/my%20course/play/"
         self.replaced: dict[str, bytes] = {}
+        self.types: dict[str, str] = {}  # by the name of a file
+        self.statuses: dict[str, int | None] = {}  # of files that fail; None closes the connection
         self.compresses = False
         self.sent: list[tuple[str, int]] = []  # the name and the size of each body
         self.missing: list[str] = []
@@ -37,10 +40,19 @@ class Handler(BaseHTTPRequestHandler):
             self.send_error(404)
             return
         with suppress(ConnectionError):
-            self.send_file(name, self.server.replaced.get(name) or path.read_bytes())
+            if name in self.server.statuses:
+                self.fail(self.server.statuses[name])
+            else:
+                self.send_file(name, self.server.replaced.get(name, path.read_bytes()))
+
+    def fail(self, status: int | None) -> None:
+        self.close_connection = True
+        if status:
+            self.send_error(status)
 
     def send_file(self, name: str, body: bytes) -> None:
-        tag = f'"{zlib.crc32(body)}"'
+        content_type = self.server.types.get(name) or TYPES.get(Path(name).suffix, "application/octet-stream")
+        tag = f'"{zlib.crc32(content_type.encode() + body)}"'
         if self.headers["If-None-Match"] == tag:
             self.send_response(304)
             self.end_headers()
@@ -48,7 +60,7 @@ class Handler(BaseHTTPRequestHandler):
         self.server.sent.append((name, len(body)))
         self.send_response(200)
         self.send_header("ETag", tag)
-        self.send_header("Content-Type", mimetypes.guess_type(name)[0] or "application/octet-stream")
+        self.send_header("Content-Type", content_type)
         if self.server.compresses:
             body = gzip.compress(body, compresslevel=0)
             self.send_header("Content-Encoding", "gzip")

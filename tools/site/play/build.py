@@ -4,24 +4,17 @@ import fcntl
 import json
 from argparse import Namespace
 from collections.abc import Sequence
-from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any
 
-import zstandard
-
-from core.lib.releases import CURRENT_RELEASE
 from tools.site.play.files import CACHE, Files, digest, read_files, write_files
 from tools.site.play.lessons import lesson_files, select_lessons
+from tools.site.play.manifest import with_manifest
 from tools.site.play.node import INSTALLATION, WEB, runtime_files
 from tools.site.play.program import licenses, program_files
 from tools.site.play.proving import prove_lessons
 from tools.site.play.snapshot import snapshot_files
 
-PART_BYTES = 24 << 20  # before compression; some static hosts refuse a file above 25 MiB
-PRELOADED = {"pyodide/pyodide.asm.wasm": "application/wasm", "pyodide/pyodide.asm.mjs": "text/javascript"}
-"""Not every host compresses, so the page caches these from compressed copies. If it cannot, it loads the originals."""
 NOT_IN_PROOFS = ("docs/", "static/js/", "static/css/", "README.md", "CHANGELOG.md")
 WARNING = (
     "Warning: play/ contains the solutions of its exercises, and graded exams use the same exercises. "
@@ -49,33 +42,13 @@ def play_files(options: Namespace, demos: Sequence[str]) -> Files:
     files |= {"offered.json": json.dumps(offered, indent=2).encode(), "licenses.txt": licenses()}
     files["zstddec.js"] = (INSTALLATION / "node_modules/zstddec/dist/zstddec.mjs").read_bytes()
     snapshot["files"] = _append(snapshot["files"], "offered.json", files["offered.json"])
-    return {f"play/{name}": content for name, content in _with_manifest(files, snapshot).items()}
+    print("Compressing", flush=True)
+    files = with_manifest(files, snapshot)
+    megabytes = json.loads(files["manifest.json"])["bytes"] / 1e6
+    print(f"A visitor downloads {megabytes:.1f} MB.", WARNING, sep="\n", flush=True)
+    return {f"play/{name}": content for name, content in files.items()}
 
 
 def _append(pack: bytes, name: str, content: bytes) -> bytes:
     index, _, contents = pack.partition(b"\n")
     return json.dumps([*json.loads(index), (name, len(content))]).encode() + b"\n" + contents + content
-
-
-def _with_manifest(assets: Files, snapshot: Files) -> Files:
-    """Add the compressed parts, and the manifest that lists them."""
-    print("Compressing", flush=True)
-    files = dict(assets)
-    manifest: dict[str, Any] = {"release": CURRENT_RELEASE}
-    for kind, content in snapshot.items():
-        starts = range(0, len(content), PART_BYTES)
-        manifest[kind] = [_add_part(files, kind, content[start : start + PART_BYTES]) for start in starts]
-    manifest["runtime"] = [
-        _add_part(files, "runtime", files[url]) | {"url": url, "type": kind} for url, kind in PRELOADED.items()
-    ]
-    manifest["build"] = digest(files)
-    manifest["bytes"] = sum(len(content) for name, content in files.items() if name not in PRELOADED)
-    print(f"A visitor downloads up to {manifest['bytes'] / 1e6:.1f} MB.", WARNING, sep="\n", flush=True)
-    return files | {"manifest.json": json.dumps(manifest).encode()}
-
-
-def _add_part(files: Files, kind: str, content: bytes) -> dict[str, object]:
-    checksum = sha256(content).hexdigest()
-    name = f"{kind}-{checksum[:16]}.bin"
-    files[name] = zstandard.compress(content, level=14)  # level 18 saves another 8 %, but takes three times as long
-    return {"name": name, "size": len(content), "sha256": checksum}

@@ -1,0 +1,98 @@
+// @ts-check
+// Fetches files from the host, and compares them with the manifest, which tools/site/play/manifest.py describes.
+// This runs before the page's other files are verified, so it imports none of them.
+
+/** @typedef {{ name: string, sha256: string, type: string }} Entry */
+/** @typedef {Entry & { size: number }} Part */
+/**
+ * @typedef {object} Manifest
+ * @property {string} build
+ * @property {number} bytes
+ * @property {Entry[]} page
+ * @property {Entry[]} assets
+ * @property {(Part & { original: Entry })[]} runtime
+ * @property {Part[]} memory
+ * @property {Part[]} files
+ */
+
+const REQUIRED_TYPES = { '.js': /^(text|application)\/(x-)?(java|ecma)script$/, '.css': /^text\/css$/ };
+let /** @type {Promise<Manifest> | undefined} */ manifest;
+
+/** `name` is DamagedFile if the host's response is wrong, and LostConnection if no whole response arrived. */
+class FileError extends Error {
+  /**
+   * @param {'DamagedFile' | 'LostConnection'} name
+   * @param {string} file
+   * @param {string} reason
+   */
+  constructor(name, file, reason) {
+    super(`${file}: ${reason}`);
+    this.name = name;
+  }
+}
+
+/** @param {Uint8Array<ArrayBuffer>} data */
+async function checksumOf(data) {
+  const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', data));
+  return Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('');
+}
+
+/**
+ * @param {string} name
+ * @param {string} query
+ * @param {(count: number) => void} onBytes
+ */
+async function download(name, query = '', onBytes = () => {}) {
+  /** @type {(error: unknown) => never} */
+  const fail = (error) => {
+    throw new FileError('LostConnection', name, String(error));
+  };
+  const response = await fetch(name + query, { cache: 'no-cache' }).catch(fail);
+  if (!response.ok) throw new FileError('DamagedFile', name, `HTTP ${response.status}`);
+  const counter = new TransformStream({
+    transform(chunk, output) {
+      onBytes(chunk.length);
+      output.enqueue(chunk);
+    },
+  });
+  const body = await new Response(response.body?.pipeThrough(counter)).arrayBuffer().catch(fail);
+  const [type] = (response.headers.get('content-type') ?? '').split(';');
+  return { data: new Uint8Array(body), type: type.trim().toLowerCase() };
+}
+
+/** @type {(name: string, type: string) => FileError} Many hosts return their index page for a missing file. */
+const wrongContent = (name, type) =>
+  new FileError('DamagedFile', name, type === 'text/html' ? 'the host sent a web page instead' : 'wrong checksum');
+
+/**
+ * Returns the content of a file. Throws a FileError.
+ * @param {Entry} entry
+ * @param {(count: number) => void} [onBytes]
+ */
+export async function fetchVerified({ name, sha256, type: expected }, onBytes) {
+  const { data, type } = await download(name, `?sha256=${sha256}`, onBytes); // no cache has another version there
+  if ((await checksumOf(data)) !== sha256) throw wrongContent(name, type);
+  const isWronglyTyped = Object.entries(REQUIRED_TYPES).some(([suffix, is]) => name.endsWith(suffix) && !is.test(type));
+  if (isWronglyTyped)
+    throw new FileError('DamagedFile', name, `the Content-Type is "${type}", but must be ${expected}`);
+  return data;
+}
+
+/** @returns {Promise<Manifest>} */
+async function fetchManifest() {
+  const { data, type } = await download('manifest.json');
+  const parsed = await new Response(data).json().catch(() => null);
+  const { build, ...fields } = parsed ?? {};
+  const checksum = await checksumOf(new TextEncoder().encode(JSON.stringify(fields)));
+  if (build !== checksum) throw wrongContent('manifest.json', type);
+  return parsed;
+}
+
+/** Returns the manifest, which a page fetches once. Throws a FileError. */
+export const loadManifest = () => (manifest ??= fetchManifest());
+
+/** Verifies the outer page's files, because a browser does not report which import has failed. Throws a FileError. */
+export async function verifyPage() {
+  const { page } = await loadManifest();
+  await Promise.all(page.map((entry) => fetchVerified(entry)));
+}
