@@ -91,6 +91,14 @@ def test_a_kubelet_that_loses_its_memory_has_the_same_timeline():
 
 
 @pytest.mark.django_db(transaction=True)
+def test_a_failed_post_start_hook_never_shows_as_completed():
+    world = World(workers=1, profile="classroom")
+    world.create("pods", make_pod(lifecycle={"postStart": {"exec": {"command": ["false"]}}}))
+    expected = [(0, "PostStartHookError"), (1, "PostStartHookError"), (1, "CrashLoopBackOff")]
+    assert watch(world, 12)[-3:] == expected
+
+
+@pytest.mark.django_db(transaction=True)
 def test_a_new_image_shows_as_one_more_restart():
     world = World(workers=1, profile="classroom")
     world.create("pods", make_pod())

@@ -41,8 +41,10 @@ def restart(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
     if is_changed(info):
         yield from create(sync, info, noted("the spec changed"))  # a new definition has no backoff
         return
+    hook_error = hook_result(record, POST_START)
     if not record.reported and not is_killed_for_restart(sync, info):
-        yield Wait(now, noted("the exit of container {container} is reported before the restart", container=info.name))
+        why = noted("the exit of container {container} is reported before the restart", container=info.name)
+        yield Wait(now, why, info.name, HOOK_ERROR, hook_error) if hook_error else Wait(now, why)
         return
     delay = delay_after_exit(sync, info)
     resumes = record.exits_at + delay
@@ -56,7 +58,6 @@ def restart(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
         yield EmitEvent("Warning", "BackOff", BACK_OFF.format(**words), info.name, topic, record.exits_at)
         if has_lenient_backoff(sync, info):
             yield EmitEvent("Warning", "NotSimulated", PROBE_BACKOFF.notice, info.name)
-    hook_error = hook_result(record, POST_START)
     if (hook_error or record.reason == START_ERROR) and now < record.exits_at + SHOW_ERROR_FOR:
         why = noted("container {container} could not be started", container=info.name)
         reason, message = (HOOK_ERROR, hook_error) if hook_error else (RUN_ERROR, record.message)
