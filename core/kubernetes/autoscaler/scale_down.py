@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from core.kubernetes.autoscaler.snapshot import PREFIX, Snapshot, on_node
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Key, Obj, annotations_of, controller_of, key_of, labels_of
 from core.lib.kube.pods import is_awaited
 from core.lib.kube.selectors import matches
@@ -37,9 +38,15 @@ class Plan:
         timers, infos = snapshot.timers, snapshot.cache.nodes
         self.blockers = {name: ("NotStarted", snapshot.nodes[name]) for name in snapshot.pool_of if name not in infos}
         names = [name for name in snapshot.pool_of if name in infos and name not in timers.draining]
+        names = [name for name in names if name not in snapshot.incomplete]  # such a node stays
         self.utilization = {name: utilization(snapshot, infos[name]) for name in names}
         for name in sorted(names, key=lambda each: (each not in timers.unneeded, len(infos[each].pods))):
-            if blocker := next(self._node_blockers(name), None) or self._try_removal(infos[name]):
+            try:
+                blocker = next(self._node_blockers(name), None) or self._try_removal(infos[name])
+            except Exception as error:
+                unreadable.report(error, snapshot.nodes[name])
+                continue
+            if blocker:
                 self.blockers[name] = blocker
             else:
                 self.unneeded.append(name)

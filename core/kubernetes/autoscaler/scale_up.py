@@ -3,8 +3,8 @@
 from contextlib import suppress
 
 from core.kubernetes.autoscaler.snapshot import PREFIX, Pool, Snapshot, on_node
-from core.kubernetes.scheduler.framework import CycleState
 from core.kubernetes.scheduler.podinfo import PodInfo
+from core.lib.kube import unreadable
 from core.lib.kube.go.duration import parse_duration
 from core.lib.kube.objects import Obj, annotations_of, condition, is_deleting
 from core.lib.kube.pods import is_awaited, node_of
@@ -21,8 +21,9 @@ def needs_node(snapshot: Snapshot, pod: Obj) -> bool:
 
 def place_waiting_pods(snapshot: Snapshot) -> tuple[list[PodInfo], dict[str, Pool]]:
     """Put waiting Pods on existing and upcoming nodes. Return the rest, and by Pod the pool of its upcoming node."""
-    waiting = [pod for pod in snapshot.pods if node_of(pod) in snapshot.timers.draining or needs_node(snapshot, pod)]
-    pods = [on_node(pod) for pod in waiting if is_awaited(pod) and not is_deleting(pod)]
+    draining = snapshot.timers.draining
+    waiting = unreadable.select(lambda pod: node_of(pod) in draining or needs_node(snapshot, pod), snapshot.pods)
+    pods = list(unreadable.read_each(on_node, (pod for pod in waiting if is_awaited(pod) and not is_deleting(pod))))
     existing = sorted(snapshot.cache.order, key=lambda node: node.name in snapshot.timers.unneeded)
     upcoming = {snapshot.add_node(pool): pool for pool in snapshot.pools for _ in range(pool.upcoming)}
     left, expected = [], {}
@@ -57,7 +58,7 @@ def rejections(snapshot: Snapshot, pool: Pool, pods: list[PodInfo]) -> dict[PodI
     if reason := skip_reason(snapshot, pool):
         return dict.fromkeys(pods, (reason,))
     node = snapshot.add_node(pool)
-    statuses = {pod: snapshot.profile.refilter(CycleState(), pod, node) for pod in pods}
+    statuses = {pod: snapshot.rejection(pod, node) for pod in pods}
     snapshot.remove_node(node)
     return {pod: status.reasons if status else () for pod, status in statuses.items()}
 

@@ -8,9 +8,10 @@ from core.kubernetes.autoscaler.flags import NAME, NAMESPACE, parse_flags
 from core.kubernetes.autoscaler.timers import STATUS, Timers, stored_timers
 from core.kubernetes.scheduler.diagnosis import Diagnosis
 from core.kubernetes.scheduler.framework import CycleState
+from core.kubernetes.scheduler.isolation import isolated
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo, pod_info
-from core.lib.kube import taints
+from core.lib.kube import taints, unreadable
 from core.lib.kube.node_pools import NODE_POOLS, PENDING, machines_in, template_node
 from core.lib.kube.nodeselectors import is_wanted_node
 from core.lib.kube.objects import Obj, is_deleting, is_true, key_of
@@ -49,15 +50,17 @@ class Snapshot(Diagnosis):
         self.every, self.now, self.wake_at = every, floor(now), inf
         self.timers = timers or stored_timers(get("configmaps", NAMESPACE, STATUS))
         self.flags, self.errors = parse_flags((get("configmaps", NAMESPACE, NAME) or {}).get("data") or {})
-        self.pods = [pod for pod in every("pods") if not self.is_expendable(pod)]
+        self.pods = unreadable.select(lambda pod: not self.is_expendable(pod), every("pods"))
         super().__init__(get, every, self.pods)
         self.nodes = {key_of(node).name: node for node in every("nodes")}
         for name in self.nodes:
             for pod in self.cache.nominated.get(name, {}).values():
                 self.cache.add_pod(pod, name)
         self.daemon_pods = DaemonPods(every("daemonsets.apps"), self.pods, self.timers.daemon_requests)
-        self.readiness = {name: self._readiness(node) for name, node in self.nodes.items()}
-        self.pools = [Pool(self, obj) for obj in sorted(every(NODE_POOLS), key=key_of) if not is_deleting(obj)]
+        states = unreadable.read_each(self._readiness, self.nodes.values(), instead=lambda node: "unknown")
+        self.readiness = dict(zip(self.nodes, states, strict=True))
+        pools = [obj for obj in sorted(every(NODE_POOLS), key=key_of) if not is_deleting(obj)]
+        self.pools = list(unreadable.read_each(lambda obj: Pool(self, obj), pools))
         self.pool_of = {name: pool for pool in self.pools for name in pool.nodes}
         for name in (name for pool in self.pools for name in pool.not_started):
             self.remove_node(self.cache.nodes[name])  # it counts as upcoming instead
@@ -98,10 +101,13 @@ class Snapshot(Diagnosis):
         node = template_node(pool.obj, name)
         info = self.cache.set_node(node)
         for owner in self.every("daemonsets.apps"):
-            spec = owner["spec"]["template"]["spec"]
-            is_tolerated = not taints.first_untolerated(info.hard_taints, spec.get("tolerations", ()))
-            if is_tolerated and is_wanted_node(spec, node):
-                self.cache.add_pod(pod_info(self.daemon_pods.pod_for(owner, name)), name)
+            try:
+                spec = owner["spec"]["template"]["spec"]
+                is_tolerated = not taints.first_untolerated(info.hard_taints, spec.get("tolerations", ()))
+                if is_tolerated and is_wanted_node(spec, node):
+                    self.cache.add_pod(pod_info(self.daemon_pods.pod_for(owner, name)), name)
+            except Exception as error:
+                unreadable.report(error, owner)
         return info
 
     def remove_node(self, node: NodeInfo) -> None:
@@ -112,12 +118,22 @@ class Snapshot(Diagnosis):
 
     def place(self, pod: PodInfo, nodes: Iterable[NodeInfo]) -> NodeInfo | None:
         """Put a Pod on the first node that passes all filters, and return that node."""
+        candidates = list(nodes)
+        try:
+            node = isolated(self.handle, pod, lambda: self._first_fit(pod, candidates))
+        except Exception as error:
+            unreadable.report(error, pod.pod)
+            return None
+        if node is not None:
+            self.cache.add_pod(pod, node.name)
+        return node
+
+    def _first_fit(self, pod: PodInfo, nodes: Iterable[NodeInfo]) -> NodeInfo | None:
         state = CycleState()
         rejection = self.profile.pre_filter(state, pod)
         filters = self.profile.filters_for(state)
         for node in () if rejection else nodes:
-            if not any(each.filter(state, pod, node) for each in filters):
-                self.cache.add_pod(pod, node.name)
+            if node.name not in self.cache.hidden and not any(each.filter(state, pod, node) for each in filters):
                 return node
         return None
 

@@ -10,6 +10,7 @@ from typing import Any, TypeVar
 
 from core.kubernetes.client.delivery import Delivery
 from core.kubernetes.client.transport import Transport, WatchEvent
+from core.lib.kube import unreadable
 from core.lib.kube.errors import Expired
 from core.lib.kube.objects import Key, Obj, key_of, revision_of
 
@@ -69,17 +70,17 @@ class Informer:
         self._index_functions[name] = function
         table: dict[str, dict[Key, Obj]] = {}
         for key, obj in self.objects.items():
-            for value in function(obj):
+            for value in unreadable.index_values(function, obj):
                 table.setdefault(value, {})[key] = obj
         self._indexes[name] = table
 
     def add_event_handler(self, handler: Handler) -> Callable[[], None]:
         """Call `handler` for every cached object now, and for every later change. Return a function that removes it.
 
-        If the handler raises an exception for a cached object, it is not added.
+        If an exception of the handler for a cached object passes through the guard, the handler is not added.
         """
         for key, obj in list(self.objects.items()):
-            handler(SyntheticEvent("ADDED", self.resource, key, obj, None))
+            _call(handler, SyntheticEvent("ADDED", self.resource, key, obj, None))
         self._handlers.append(handler)
         return lambda: self._handlers.remove(handler)
 
@@ -91,7 +92,7 @@ class Informer:
         """
         handlers = self._value_handlers.setdefault(index, {}).setdefault(value, [])
         for obj in self.by_index(index, value):
-            handler(SyntheticEvent("ADDED", self.resource, key_of(obj), obj, None))
+            _call(handler, SyntheticEvent("ADDED", self.resource, key_of(obj), obj, None))
         handlers.append(handler)
         return lambda: handlers.remove(handler)
 
@@ -110,7 +111,7 @@ class Informer:
             by_value.get(value)
             for name, by_value in self._value_handlers.items()
             for state in states
-            for value in self._index_functions[name](state)
+            for value in unreadable.index_values(self._index_functions[name], state)
         )
 
     def deliver(self, event: WatchEvent) -> None:
@@ -129,7 +130,10 @@ class Informer:
             if by_value := self._value_handlers.get(name):
                 concerned += [handler for value in values for handler in by_value.get(value, ())]
         for handler in (*self._handlers, *concerned):
-            handler(event)
+            try:  # not `_call`, which would slow down every event
+                handler(event)
+            except Exception as error:
+                unreadable.report(error, event.object)
 
     def replace(self, objects: Iterable[Obj]) -> int:
         """Replace the cache with a new list, deliver an event for each difference, and return the number of events."""
@@ -152,28 +156,35 @@ class Informer:
         for key, obj in list(self.objects.items()):
             event = SyntheticEvent("MODIFIED", self.resource, key, obj, obj)
             for handler in tuple(self._handlers):
-                handler(event)
+                _call(handler, event)
             for name, by_value in self._value_handlers.items():
-                for value in self._index_functions[name](obj):
+                for value in unreadable.index_values(self._index_functions[name], obj):
                     for handler in tuple(by_value.get(value, ())):
-                        handler(event)
+                        _call(handler, event)
 
     def _reindex(
         self, table: dict[str, dict[Key, Obj]], function: IndexFunction, key: Key, old: Obj | None, new: Obj | None
     ) -> list[str]:
         """Update one index for a changed object. Return its current index values, then those that it has lost."""
-        before = list(function(old)) if old else []
-        after = list(function(new)) if new else []
+        before = unreadable.index_values(function, old) if old else []
+        after = unreadable.index_values(function, new) if new else []
         gone = [] if before == after else [value for value in before if value not in after]
         for value in gone:
-            bucket = table[value]
+            bucket = table.get(value, {})
             bucket.pop(key, None)
             if not bucket:
-                del table[value]
+                table.pop(value, None)
         if new is not None:
             for value in after:
                 table.setdefault(value, {})[key] = new
         return after + gone
+
+
+def _call(handler: Handler, event: WatchEvent) -> None:
+    try:
+        handler(event)
+    except Exception as error:
+        unreadable.report(error, event.object)
 
 
 class Informers:

@@ -6,8 +6,9 @@ it creates 2, whichever event enqueued the key. It returns `DONE` or `again(seco
 key is retried with backoff.
 
 A loop starts in two steps: `start` declares its watches, and `open` begins them, so a handler never runs before all
-informers exist. If a handler or a timer raises an exception, only its own loop fails, and the engine restarts it. A
-loop can be rebuilt at any time, so keep in memory only what you can recompute.
+informers exist. If a handler raises an exception, the guard marks the event's object, and the loop continues. If a timer
+does, only its own loop fails, and the engine restarts it. A loop can be rebuilt at any time, so keep in memory only
+what you can recompute.
 
 Upstream: controller-runtime `pkg/reconcile` and `pkg/controller`. Ours combines both in one class, and runs
 reconciliations as coroutines instead of on worker goroutines.
@@ -29,6 +30,7 @@ from core.kubernetes.client.loopid import LoopId
 from core.kubernetes.client.recorder import Recorder, Send
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.client.workqueue import Queue, WorkQueue
+from core.lib.kube import unreadable
 from core.lib.kube.cluster_options import NO_OPTIONS, ClusterOptions
 from core.lib.kube.objects import Key, Obj, controller_of
 from core.lib.kube.requests import User
@@ -191,7 +193,7 @@ class Reconciler:
         self.enqueue(event.key, event.revision)
 
     def _guarded(self, handler: Handler) -> Handler:
-        """Wrap an event handler so that an exception fails only this loop. During startup, the exception propagates."""
+        """Wrap an event handler so that an exception affects only the event's object."""
 
         def guarded(event: WatchEvent) -> None:
             if self.phase is Phase.STOPPED:
@@ -201,11 +203,18 @@ class Reconciler:
             try:
                 handler(event)
             except Exception as error:
-                if self.phase is Phase.DECLARING:
-                    raise
-                self.agenda.crash(self, error)
+                self._handler_failed(error, event.object)
 
         return guarded
+
+    def _handler_failed(self, error: Exception, obj: Obj) -> None:
+        """An exception that passes through the guard fails only this loop. During startup, it propagates."""
+        try:
+            unreadable.report(error, obj)
+        except Exception:
+            if self.phase is Phase.DECLARING:
+                raise
+            self.agenda.crash(self, error)
 
 
 Subscribe = Callable[[], Callable[[], None]]

@@ -9,7 +9,7 @@ no Pod.
 
 from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.transport import WatchEvent
-from core.lib.kube import aliases
+from core.lib.kube import aliases, unreadable
 from core.lib.kube.ingresses import CONTROLLER_ADDRESS, INGRESS_CLASSES, INGRESSES, class_of, is_served
 from core.lib.kube.objects import key_of
 from core.lib.kube.requests import service_account
@@ -48,9 +48,8 @@ class IngressController(Reconciler):
         return Result(note=noted("assigned the address {address}", address=CONTROLLER_ADDRESS))
 
     def _on_class(self, event: WatchEvent) -> None:
-        for ingress in self.ingresses:
-            if class_of(ingress) == event.key.name:
-                self.enqueue(key_of(ingress), event.revision)
+        for ingress in unreadable.select(lambda each: class_of(each) == event.key.name, self.ingresses):
+            self.enqueue(key_of(ingress), event.revision)
 
     def _on_configmap(self, event: WatchEvent) -> None:
         if event.key == (aliases.NAMESPACE, aliases.CONFIGMAP):

@@ -61,6 +61,7 @@ from core.kubernetes.runtime.node_files import NodeFiles
 from core.kubernetes.runtime.systemd.journal import UnitJournal
 from core.kubernetes.runtime.systemd.records import KUBELET
 from core.kubernetes.runtime.volumes import Content
+from core.lib.kube import unreadable
 from core.lib.kube.errors import ApiError, Conflict, NotFound
 from core.lib.kube.leniencies import SYSCTLS, Leniency
 from core.lib.kube.objects import Obj, is_deleting, key_of
@@ -134,7 +135,10 @@ class PodWorkers(Reconciler):
         self._read_files()
         for pod in self._unfinished_pods():
             if self.disk.sandboxes.of_pod(str(key_of(pod))):
-                self.occupancy.take(pod, pod_requests(pod))
+                try:
+                    self.occupancy.take(pod, pod_requests(pod))
+                except Exception as error:
+                    unreadable.report(error, pod)
         for sandbox in self.disk.sandboxes:
             self.enqueue(sandbox.pod)
 
@@ -373,8 +377,9 @@ class PodWorkers(Reconciler):
         return [pod for pod in self._unfinished_pods() if not is_deleting(pod)]
 
     def _unfinished_pods(self) -> list[Obj]:
-        bound = (as_allocated(pod, self.disk) for pod in self.pods.by_index(BY_NODE, self.node) if not is_mirror(pod))
-        return [pod for pod in (*bound, *self.static.running.values()) if not is_finished(pod)]
+        own = unreadable.select(lambda pod: not is_mirror(pod), self.pods.by_index(BY_NODE, self.node))
+        bound = unreadable.read_each(lambda pod: as_allocated(pod, self.disk), own)
+        return unreadable.select(lambda pod: not is_finished(pod), (*bound, *self.static.running.values()))
 
     def _check_admission(self, pod: Obj, demand: PodRequests) -> Rejection | None:
         forbidden = refuse_sysctls(pod, self.disk.settings.unsafe_sysctls)
@@ -467,15 +472,17 @@ class PodWorkers(Reconciler):
     def _on_source(self, event: WatchEvent) -> None:
         """Enqueue the Pods whose volumes use a ConfigMap or Secret that has changed."""
         source = (event.resource, str(event.key))
-        for pod in self.pods.by_index(BY_NODE, self.node):
-            if source in refers_to(pod):
-                self.enqueue(key_of(pod), event.revision)
+        for pod in unreadable.select(lambda each: source in refers_to(each), self.pods.by_index(BY_NODE, self.node)):
+            self.enqueue(key_of(pod), event.revision)
 
     def _enqueue_claim_users(self, event: WatchEvent, claim: str = "") -> None:
         """Enqueue the node's Pods that use the PersistentVolumeClaim `claim`, or any claim if that is empty."""
-        for pod in self.pods.by_index(BY_NODE, self.node):
-            if claim in claims_of(pod).values() if claim else claims_of(pod):
-                self.enqueue(key_of(pod), event.revision)
+
+        def uses_claim(pod: Obj) -> bool:
+            return claim in claims_of(pod).values() if claim else bool(claims_of(pod))
+
+        for pod in unreadable.select(uses_claim, self.pods.by_index(BY_NODE, self.node)):
+            self.enqueue(key_of(pod), event.revision)
 
     def _record_runtime_call(self, call: str, subject: str, detail: str, took: float) -> None:
         if self.context.is_watched():

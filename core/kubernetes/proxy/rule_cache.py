@@ -13,6 +13,7 @@ from core.kubernetes.client import Informer, Informers
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.proxy.iptables import CLUSTER_CIDR, Rules, count_rules, rules_of, table_text
 from core.kubernetes.proxy.services import ServicePort, service_of_slice, service_ports
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj, key_of
 
 SERVICES, SLICES = "services", "endpointslices.discovery.k8s.io"
@@ -75,23 +76,33 @@ class RuleCache:
     def ports(self, proxy: str) -> Iterator[ServicePort]:
         """Yield all Service ports for the userspace mode, and notify the subscriber `proxy` of the next change."""
         self._mark_synced(proxy)
-        for service in sorted(self._services, key=key_of):
-            yield from service_ports(service, self._slices.by_index(OF_SERVICE, str(key_of(service))))
+        yield from unreadable.chain_each(self._ports_of, sorted(self._services, key=key_of))
+
+    def _ports_of(self, service: Obj) -> Iterator[ServicePort]:
+        return service_ports(service, self._slices.by_index(OF_SERVICE, str(key_of(service))))
+
+    def _render(self, service: Obj) -> ServiceRules:
+        """An unreadable Service has no rules."""
+        rendered = ServiceRules()
+        try:
+            for port in self._ports_of(service):
+                if port.depends_on_node:
+                    rendered.by_node.append(port)
+                else:
+                    rendered.shared.append(rules_of(port, "", self.cluster_cidr))
+        except Exception as error:
+            unreadable.report(error, service)
+            return ServiceRules()
+        return rendered
 
     def _mark_synced(self, proxy: str) -> None:
         if proxy in self._proxies:
             self._current[proxy] = self._proxies[proxy]
 
     def _refresh(self) -> None:
-        for key in self._stale:
+        for key in sorted(self._stale):  # so that Events about unreadable Services have a fixed order
             service = self._services.by_key(key)
-            ports = service_ports(service, self._slices.by_index(OF_SERVICE, key)) if service else ()
-            rendered = ServiceRules()
-            for port in ports:
-                if port.depends_on_node:
-                    rendered.by_node.append(port)
-                else:
-                    rendered.shared.append(rules_of(port, "", self.cluster_cidr))
+            rendered = self._render(service) if service else ServiceRules()
             if rendered.shared or rendered.by_node:
                 self._rendered[key] = rendered
             else:
@@ -109,10 +120,13 @@ class RuleCache:
                     yield (port.name, port.protocol, *local)
 
     def _parts(self, node: str) -> Iterator[Rules]:
-        for _, rendered in sorted(self._rendered.items()):
+        for key, rendered in sorted(self._rendered.items()):
             yield from rendered.shared
             for port in rendered.by_node:
-                yield rules_of(port, node, self.cluster_cidr)
+                try:
+                    yield rules_of(port, node, self.cluster_cidr)
+                except Exception as error:
+                    unreadable.report(error, self._services.by_key(key) or key)
 
     def _on_service(self, event: WatchEvent) -> None:
         self._changed(event, str(event.key))

@@ -7,7 +7,7 @@ Upstream: `pkg/scheduler/backend/cache`. Ours needs no snapshot, because nothing
 the nominated Pods.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import zip_longest
@@ -38,6 +38,7 @@ class Cache:
         self.memo = NodeMemo()
         self.image_nodes: dict[str, int] = {}  # image name → nodes that have it
         self.nominated: dict[str, dict[str, PodInfo]] = {}  # node → its nominated Pods, by key
+        self.hidden: Collection[str] = ()  # the nodes that `order` leaves out
         self._order: list[NodeInfo] | None = None
 
     @property
@@ -46,7 +47,7 @@ class Cache:
         if self._order is None:
             zones: dict[str, list[NodeInfo]] = {}
             for info in self.nodes.values():
-                if info.node is not None:
+                if info.node is not None and info.name not in self.hidden:
                     zones.setdefault(info.zone, []).append(info)
             rounds = zip_longest(*zones.values())
             self._order = [info for one_of_each in rounds for info in one_of_each if info is not None]
@@ -79,6 +80,15 @@ class Cache:
             info.node, info.images = None, {}  # its pods go when they are deleted
         else:
             del self.nodes[name]
+
+    @contextmanager
+    def hiding(self, names: Collection[str]) -> Iterator[None]:
+        """Temporarily leave nodes out of `order`, so that no plugin sees them."""
+        self.hidden, self._order = names, None
+        try:
+            yield
+        finally:
+            self.hidden, self._order = (), None
 
     # Pods.
 

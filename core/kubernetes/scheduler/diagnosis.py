@@ -8,11 +8,13 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from core.kubernetes.scheduler.cache import Cache
-from core.kubernetes.scheduler.framework import CycleState, PreFilter, Rule
+from core.kubernetes.scheduler.framework import Code, CycleState, PreFilter, Rule, Status
 from core.kubernetes.scheduler.handle import Handle
+from core.kubernetes.scheduler.isolation import isolated
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo, pod_info
 from core.kubernetes.scheduler.profile import Profile
+from core.lib.kube import unreadable
 from core.lib.kube.checks import Check, Path
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_finished, node_of
@@ -31,27 +33,56 @@ class Outcome(NamedTuple):
 
 
 class Diagnosis:
-    """A scheduler's cache and plugins, without its queue. It counts only `pods` on their nodes."""
+    """A scheduler's cache and plugins, without its queue. It counts only `pods` on their nodes.
+
+    `incomplete` has the names of the nodes that it cannot read, or that have a Pod that it cannot read.
+    """
 
     def __init__(self, get: Callable[..., Obj | None], every: Callable[[str], list[Obj]], pods: Iterable[Obj]) -> None:
         self.cache = Cache()
+        self.incomplete: set[str] = set()
         for node in every("nodes"):
-            self.cache.set_node(node)
-        for pod in (each for each in pods if not is_finished(each)):
-            if node_of(pod):
-                self.cache.add_pod(pod_info(pod), node_of(pod))
-            elif name := (pod.get("status") or {}).get("nominatedNodeName"):
-                self.cache.nominate(pod_info(pod), name)
+            try:
+                self.cache.set_node(node)
+            except Exception as error:
+                unreadable.report(error, node)
+                self.incomplete.add(key_of(node).name)
+        for pod in pods:
+            try:
+                self._add_pod(pod)
+            except Exception as error:
+                unreadable.report(error, pod)
+                self.incomplete.add(node_of(pod))
         labels = {key_of(each).name: labels_of(each) for each in every("namespaces")}
-        self.profile = Profile(Handle(self.cache, get, every, lambda: labels, lambda pod: None, list, lambda *_: None))
+        self.handle = Handle(self.cache, get, every, lambda: labels, lambda pod: None, list, lambda *_: None)
+        self.profile = Profile(self.handle)
+
+    def _add_pod(self, pod: Obj) -> None:
+        if is_finished(pod):
+            return
+        if node_of(pod):
+            self.cache.add_pod(pod_info(pod), node_of(pod))
+        elif name := (pod.get("status") or {}).get("nominatedNodeName"):
+            self.cache.nominate(pod_info(pod), name)
+
+    def rejection(self, pod: PodInfo, node: NodeInfo) -> Status | None:
+        """Return why the filters keep a Pod off a node, or None if it fits. An unreadable Pod fits nowhere."""
+        try:
+            return isolated(self.handle, pod, lambda: self.profile.refilter(CycleState(), pod, node))
+        except Exception as error:
+            unreadable.report(error, pod.pod)
+            return Status(Code.UNRESOLVABLE, (unreadable.MARK,), "")
 
     def fits(self, pod: PodInfo, node: NodeInfo, *without: PodInfo) -> bool:
         """Return whether a Pod passes all filters on a node, if these Pods leave it."""
         with self.cache.without(without, node.name):
-            return self.profile.refilter(CycleState(), pod, node) is None
+            return self.rejection(pod, node) is None
 
     def outcomes(self, pod: PodInfo) -> Iterator[Outcome]:
         """Yield the outcome of each rule. If no node passes one, the same nodes go on to the next."""
+        yield from isolated(self.handle, pod, lambda: list(self._outcomes(pod)))
+
+    def _outcomes(self, pod: PodInfo) -> Iterator[Outcome]:
         nodes = [node_of(pod.pod)] if node_of(pod.pod) else sorted(each.name for each in self.cache.order)
         rules: dict[tuple[str, Path, str], dict[str, Check]] = {}
         for name, check in self._checks(pod, nodes):

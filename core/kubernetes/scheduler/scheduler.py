@@ -21,11 +21,13 @@ from core.kubernetes.scheduler.eventhandlers import EventHandlers
 from core.kubernetes.scheduler.events import ASSIGNED_POD, Action, ClusterEvent
 from core.kubernetes.scheduler.framework import PostFilterResult, Status
 from core.kubernetes.scheduler.handle import Handle
+from core.kubernetes.scheduler.isolation import isolated
 from core.kubernetes.scheduler.plugins.volumebinding import PROVISIONING_FAILED, selected_nodes
 from core.kubernetes.scheduler.podinfo import PodInfo
 from core.kubernetes.scheduler.profile import Profile
 from core.kubernetes.scheduler.queue import QueuedPod, SchedulingQueue
 from core.kubernetes.scheduler.schedule_one import Cycle, ScheduleResult
+from core.lib.kube import unreadable
 from core.lib.kube.conditions import disruption, new_condition, renewed
 from core.lib.kube.errors import ApiError, NotFound
 from core.lib.kube.holders import HOST
@@ -118,7 +120,12 @@ class Scheduler(Reconciler):
             return DONE
         if assumed and (failed := [claim for claim, node in selected_nodes(self.handle, pod).items() if not node]):
             return await self._release_node(queued, PROVISIONING_FAILED.format(claim=failed[0]))
-        decision = self.cycle.schedule_pod(pod)
+        try:
+            decision = isolated(self.handle, pod, lambda: self.cycle.schedule_pod(pod))
+        except Exception as error:
+            unreadable.report(error, pod.pod)
+            self.queue.add_unschedulable(queued, frozenset())
+            return Result(note=noted(unreadable.MARK))
         if assumed and decision.winner != assumed.node:
             self._requeue_others(pod)
         self.context.record(decision.journal_event(self.informers.revision))

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Mapping
 from decimal import Decimal
 from typing import Final
 
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import BEST_EFFORT, is_extended, is_finished, qos_class, reserved_for
 from core.lib.kube.quantities import Amounts, increase, parse
@@ -32,13 +33,18 @@ def counted_by(hard: Mapping[str, str], registry: Registry = BUILT_IN) -> list[R
     return [row for row in rows if row.namespaced and (row.name in COUNTED or f"count/{row.name}" in hard)]
 
 
-def total(quota: Obj, objects: Mapping[Resource, Iterable[Obj]]) -> Amounts:
+def total(quota: Obj, objects: Mapping[Resource, Iterable[Obj]], *, skips_unreadable: bool = False) -> Amounts:
     """What `objects` take together, by the names that the quota limits."""
     used: Amounts = dict.fromkeys((quota.get("spec") or {}).get("hard") or {}, Decimal(0))
     for row, entries in objects.items():
         for obj in entries:
-            if in_scope(quota, obj):
-                increase(used, {name: value for name, value in usage(row, obj).items() if name in used})
+            try:
+                if in_scope(quota, obj):
+                    increase(used, {name: value for name, value in usage(row, obj).items() if name in used})
+            except Exception as error:
+                if not skips_unreadable:  # admission must not allow a request on a total that is too low
+                    raise
+                unreadable.report(error, obj)
     return used
 
 

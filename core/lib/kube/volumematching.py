@@ -7,6 +7,7 @@ first consumer. Reference: component-helpers `storage/volume/pv_helpers.go` (Fin
 
 from collections.abc import Container, Iterable, Iterator
 
+from core.lib.kube import unreadable
 from core.lib.kube.checks import labels_field
 from core.lib.kube.objects import Obj, is_deleting, labels_of
 from core.lib.kube.quantities import compare, parse
@@ -77,14 +78,20 @@ def best_match(
     """
     free = []
     for volume in volumes:
-        if node is not None and not is_reachable(volume, *node):
-            continue
-        if is_reserved_for(volume, claim):
-            if compare(volume["spec"]["capacity"]["storage"], claim["spec"]["resources"]["requests"]["storage"]) >= 0:
-                return volume
-        elif not reserved_only and _is_free(volume) and volume["metadata"]["name"] not in taken:
-            free.append(volume)
-    fitting = [volume for volume in free if not is_deleting(volume) and not any(obstacles(volume, claim))]
+        try:
+            if node is not None and not is_reachable(volume, *node):
+                continue
+            if is_reserved_for(volume, claim):
+                if (
+                    compare(volume["spec"]["capacity"]["storage"], claim["spec"]["resources"]["requests"]["storage"])
+                    >= 0
+                ):
+                    return volume
+            elif not reserved_only and _is_free(volume) and volume["metadata"]["name"] not in taken:
+                free.append(volume)
+        except Exception as error:
+            unreadable.report(error, volume)
+    fitting = unreadable.select(lambda volume: not is_deleting(volume) and not any(obstacles(volume, claim)), free)
     return min(fitting, key=_extravagance, default=None)
 
 

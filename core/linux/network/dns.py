@@ -11,6 +11,7 @@ Other names go to the name server of the nodes' network, which knows only the no
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
+from core.lib.kube import unreadable
 from core.lib.kube.nodes import address_of
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.services import has_virtual_ip
@@ -147,13 +148,17 @@ def _name_of(service: Obj) -> str:
 
 
 def _endpoints(objects: Objects, service: Obj) -> Iterator[Endpoint]:
+    slices = objects.find(SLICES, slices_by_service, str(key_of(service)))
+    return unreadable.chain_each(lambda piece: _endpoints_in(piece, service), slices)
+
+
+def _endpoints_in(piece: Obj, service: Obj) -> Iterator[Endpoint]:
     suffix, publishes_all = _name_of(service), service["spec"].get("publishNotReadyAddresses")
-    for piece in objects.find(SLICES, slices_by_service, str(key_of(service))):
-        for endpoint in piece.get("endpoints") or ():
-            if publishes_all or (endpoint.get("conditions") or {}).get("ready") is not False:
-                for address in filter(is_address, endpoint["addresses"]):
-                    host = endpoint.get("hostname") or address.replace(".", "-")
-                    yield Endpoint(f"{host}.{suffix}", address, piece.get("ports") or ())
+    for endpoint in piece.get("endpoints") or ():
+        if publishes_all or (endpoint.get("conditions") or {}).get("ready") is not False:
+            for address in filter(is_address, endpoint["addresses"]):
+                host = endpoint.get("hostname") or address.replace(".", "-")
+                yield Endpoint(f"{host}.{suffix}", address, piece.get("ports") or ())
 
 
 def _slices_by_address(piece: Obj) -> Iterable[str]:

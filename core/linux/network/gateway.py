@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from core.lib.kube import gateways
+from core.lib.kube import gateways, unreadable
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES, REFERENCE_GRANTS, specs
 from core.lib.kube.gateways.classes import is_own_gateway
 from core.lib.kube.gateways.listeners import attach, covers, gateway_of, specificity, working_listeners
@@ -174,20 +174,24 @@ class GatewayProxy:
 
     def _candidates(self, gateway: Obj, listener: Obj, host: str) -> Iterator[Candidate]:
         key = str(key_of(gateway))
-        for route in sorted(self.objects.find(HTTP_ROUTES, _by_gateway, key), key=specs.age_order):
-            names = [each for each in spec_field(route, ROUTE, "hostnames") or [""] if covers(each, host)]
-            parents = (each for each in spec_field(route, ROUTE, "parentRefs") if gateway_of(route, each) == key)
-            if not names or all(
-                isinstance(attach(self.lookup, route, each, gateway, [listener]), Problem) for each in parents
-            ):
-                continue
-            hostname = max(map(specificity, (*names, listener["hostname"])))
-            for rule in items_of(raw_field(route, "spec", "rules")):
-                for stored in items_of(read(rule, {}).get("matches")) or [{}]:
-                    match = read(stored, specs.MATCH)
-                    path = PATH_TYPES.get(match["path"]["type"], 0), len(match["path"]["value"])
-                    rank = hostname, path, bool(match["method"]), len(match["headers"]), len(match["queryParams"])
-                    yield Candidate(rank, route, rule, match)
+        routes = sorted(self.objects.find(HTTP_ROUTES, _by_gateway, key), key=specs.age_order)
+        return unreadable.chain_each(lambda route: self._candidates_in(route, gateway, listener, host), routes)
+
+    def _candidates_in(self, route: Obj, gateway: Obj, listener: Obj, host: str) -> Iterator[Candidate]:
+        key = str(key_of(gateway))
+        names = [each for each in spec_field(route, ROUTE, "hostnames") or [""] if covers(each, host)]
+        parents = (each for each in spec_field(route, ROUTE, "parentRefs") if gateway_of(route, each) == key)
+        if not names or all(
+            isinstance(attach(self.lookup, route, each, gateway, [listener]), Problem) for each in parents
+        ):
+            return
+        hostname = max(map(specificity, (*names, listener["hostname"])))
+        for rule in items_of(raw_field(route, "spec", "rules")):
+            for stored in items_of(read(rule, {}).get("matches")) or [{}]:
+                match = read(stored, specs.MATCH)
+                path = PATH_TYPES.get(match["path"]["type"], 0), len(match["path"]["value"])
+                rank = hostname, path, bool(match["method"]), len(match["headers"]), len(match["queryParams"])
+                yield Candidate(rank, route, rule, match)
 
     def _best(self, candidates: Iterable[Candidate], request: Request) -> Candidate | None:
         best, patterns, parameters = None, 0, request.parameters

@@ -12,7 +12,7 @@ from dataclasses import replace
 from typing import NamedTuple
 from urllib.parse import quote
 
-from core.lib.kube import ingress_nginx
+from core.lib.kube import ingress_nginx, unreadable
 from core.lib.kube.aliases import aliases_of
 from core.lib.kube.ingress_annotations import FALSE, TRUE, is_canary
 from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES, REWRITE_TARGET, USE_REGEX, is_backend_port, is_served
@@ -137,7 +137,7 @@ class Proxy:
     def _serving(self, host: str, *, canaries: bool = False) -> list[Obj]:
         """The oldest Ingress wins a conflict."""
         found = self.objects.find(INGRESSES, _by_host, host)
-        served = (each for each in found if is_canary(each) == canaries and self.serves(each))
+        served = unreadable.select(lambda each: is_canary(each) == canaries and self.serves(each), found)
         return sorted(served, key=lambda each: each["metadata"].get("creationTimestamp", ""))
 
     def _match(
@@ -244,10 +244,13 @@ def _by_host(ingress: Obj) -> Iterable[str]:
 
 
 def _paths(host: str, ingresses: Iterable[Obj]) -> Iterator[tuple[str, Obj, Obj]]:
-    for ingress in ingresses:
-        for rule in ingress["spec"].get("rules") or ():
-            for entry in (rule.get("http") or {}).get("paths") or () if rule.get("host", "") == host else ():
-                yield from_text(entry.get("path") or "/"), entry, ingress
+    return unreadable.chain_each(lambda ingress: _paths_in(ingress, host), ingresses)
+
+
+def _paths_in(ingress: Obj, host: str) -> Iterator[tuple[str, Obj, Obj]]:
+    for rule in ingress["spec"].get("rules") or ():
+        for entry in (rule.get("http") or {}).get("paths") or () if rule.get("host", "") == host else ():
+            yield from_text(entry.get("path") or "/"), entry, ingress
 
 
 def compare_path(path: str, entry: Obj, asked: str) -> Sequence[str] | None:

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Sequence
 from typing import Protocol
 
+from core.lib.kube import unreadable
 from core.lib.kube.nodes import address_of
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.services import has_virtual_ip
@@ -38,7 +39,7 @@ class ListedObjects:
         if (table := self._indexes.get((resource, index))) is None:
             table = self._indexes[resource, index] = {}
             for obj in sorted(self.list_all(resource), key=key_of):
-                for each in set(index(obj)):
+                for each in set(unreadable.index_values(index, obj)):
                     table.setdefault(each, []).append(obj)
         return table.get(value, ())
 

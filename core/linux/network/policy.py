@@ -2,11 +2,14 @@
 
 A Pod is isolated in one direction if a policy of that type selects it. An isolated Pod takes part only in connections
 that a rule of one of those policies allows. Policies apply to the first packet, after a Service's address was translated.
+
+An unreadable policy allows nothing. If it is unclear which Pods it selects, it isolates its whole namespace.
 """
 
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import containers_of
 from core.lib.kube.selectors import matches
@@ -39,13 +42,18 @@ def decide(objects: Objects, direction: str, source: Peer, target: Peer, protoco
     if own.pod is None or source.address == target.address:
         return Decision(True)
     namespace = key_of(own.pod).namespace
-    isolating = []
+    unindexed = map(key_of, objects.find(POLICIES, by_namespace, unreadable.UNINDEXED))
+    isolating = [str(key) for key in unindexed if key.namespace == namespace]
     for policy in objects.find(POLICIES, by_namespace, namespace):
-        if isolates(policy, direction, own.pod):
-            isolating.append(str(key_of(policy)))
+        try:
+            if not isolates(policy, direction, own.pod):
+                continue
             for rule, peers in rules_of(policy, direction):
                 if _allows_port(rule, target, protocol, port) and admits(objects, peers, namespace, other):
-                    return Decision(True, (isolating[-1],))
+                    return Decision(True, (str(key_of(policy)),))
+        except Exception as error:
+            unreadable.report(error, policy)
+        isolating.append(str(key_of(policy)))
     return Decision(not isolating, tuple(isolating))
 
 

@@ -56,4 +56,4 @@ def test_each_block_collects_an_object_that_is_already_logged(lenient_guard):
     list(unreadable.read_each(name, PODS))
     with unreadable.collecting() as outer, unreadable.collecting() as inner:
         list(unreadable.read_each(name, PODS))
-    assert outer == inner == ["Pod default/odd"]
+    assert outer == inner == {"Pod default/odd": PODS[1]}

@@ -13,6 +13,7 @@ import orjson
 from core.kubernetes.apiserver.access.attributes import Attributes, Decision, attributes_of
 from core.kubernetes.apiserver.access.nodeauthorizer import ALLOW, authorize_node
 from core.kubernetes.apiserver.store.watchcache import WatchCache
+from core.lib.kube import unreadable
 from core.lib.kube.errors import NotAuthorized
 from core.lib.kube.objects import Obj
 from core.lib.kube.packing import packed
@@ -193,13 +194,23 @@ class Authorizer:
             self._version = version
 
     def _bind(self, binding: Obj, namespace: str, title: str) -> None:
+        """RBAC only allows, so leaving out an unreadable binding or role can never allow a request."""
+        try:
+            grants = list(self._grants_in(binding, namespace, title))
+        except Exception as error:
+            unreadable.report(error, binding)
+            return
+        for subject, grant in grants:
+            self._grants.setdefault(subject, []).append(grant)
+
+    def _grants_in(self, binding: Obj, namespace: str, title: str) -> Iterator[tuple[Subject, Grant]]:
         role = binding.get("roleRef") or {}
         rules, error = self.role_rules(role, namespace), ""
         if self.cache.get(*role_key(role, namespace)) is None:
             error = MISSING_ROLE.format(kind=role.get("kind", "").lower(), name=role.get("name"))
         for subject, shown in subjects_of(binding):
             reason = f'RBAC: allowed by {title} of {role.get("kind")} "{role.get("name")}" to {shown}'
-            self._grants.setdefault(subject, []).append(Grant(namespace, rules, reason, error))
+            yield subject, Grant(namespace, rules, reason, error)
 
 
 def subjects_of(binding: Obj) -> Iterator[tuple[Subject, str]]:

@@ -25,6 +25,7 @@ from core.kubernetes.apiserver.verbs.reviews import REVIEWS
 from core.kubernetes.apiserver.verbs.subresources import SUBRESOURCES, create_binding
 from core.lib.apimachinery.conversion import answered, stored_row
 from core.lib.apimachinery.customversions import converting, uses_webhook
+from core.lib.kube import unreadable
 from core.lib.kube.customresources import CustomResource
 from core.lib.kube.errors import ApiError, BadRequest, MethodNotAllowed, NotFound
 from core.lib.kube.objects import Obj
@@ -71,6 +72,7 @@ def decide(request: Request, view: Batch | ReadSource) -> Obj:
         raise BadRequest(TOO_DEEP) from None
     except Exception as error:  # a bug in a handler fails only this request, not the batch
         store.check()
+        unreadable.note(f"{request.resource} {request.name}")
         logger.exception("%s %s/%s %s failed", request.verb, request.resource, request.subresource, request.name)
         raise ApiError(INTERNAL.format(kind=type(error).__name__)) from error
 

@@ -8,7 +8,7 @@ Reference: `pkg/printers/internalversion/printers.go` in Kubernetes. Start with:
 """
 
 from collections.abc import Iterable
-from typing import Any
+from itertools import chain, repeat
 
 from core.kubernetes.apiserver.tables import cluster, network, storage, workloads
 from core.kubernetes.apiserver.tables.columns import Column
@@ -16,6 +16,7 @@ from core.kubernetes.apiserver.tables.customresources import custom_columns
 from core.kubernetes.apiserver.tables.durations import UNKNOWN
 from core.kubernetes.apiserver.tables.pods import PODS, row_conditions
 from core.lib.apimachinery.conversion import to_stored
+from core.lib.kube import unreadable
 from core.lib.kube.customresources import CustomResource
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import API_SERVICES, COMPONENT_STATUSES, CRDS, REGISTRY, Resource
@@ -107,16 +108,21 @@ def table(
         "apiVersion": api_version,
         "metadata": {name: value for name, value in metadata.items() if (name, value) != ("continue", "")},
         "columnDefinitions": [column.definition for column in columns] if headers else None,
-        "rows": [
-            _row(name, columns, obj, to_stored(row, obj) if row else obj, now, include, api_version) for obj in objects
-        ],
+        "rows": [_row(name, row, columns, obj, now, include, api_version) for obj in objects],
     }
 
 
-def _row(resource: str, columns: Columns, obj: Obj, stored: Obj, now: float, include: str, api_version: str) -> Obj:
-    row: Obj = {"cells": [_cell(column, stored, now) for column in columns]}
-    if resource == "pods" and (conditions := row_conditions(obj)):
-        row["conditions"] = conditions
+def _row(
+    name: str, resource: Resource | None, columns: Columns, obj: Obj, now: float, include: str, api_version: str
+) -> Obj:
+    try:
+        stored = to_stored(resource, obj) if resource else obj
+        row: Obj = {"cells": [column.cell(stored, now) for column in columns]}
+        if name == "pods" and (conditions := row_conditions(obj)):
+            row["conditions"] = conditions
+    except Exception as error:
+        unreadable.report(error, obj)
+        row = {"cells": _unreadable_cells(columns, obj)}
     if include == "Object":
         row["object"] = obj
     elif include != "None":
@@ -126,12 +132,10 @@ def _row(resource: str, columns: Columns, obj: Obj, stored: Obj, now: float, inc
     return row
 
 
-def _cell(column: Column, obj: Obj, now: float) -> Any:
-    """Return an object's value for a column, or `<unknown>` if it is malformed, so that the other rows still print."""
-    try:
-        return column.cell(obj, now)
-    except (AttributeError, KeyError, IndexError, TypeError, ValueError):
-        return UNKNOWN
+def _unreadable_cells(columns: Columns, obj: Obj) -> list[str]:
+    """Return the object's name in the column of names, and the mark in the first other column."""
+    texts = chain([f"<{unreadable.MARK}>"], repeat(UNKNOWN))
+    return [obj["metadata"]["name"] if each.definition["format"] == "name" else next(texts) for each in columns]
 
 
 def partial(obj: Obj, api_version: str = META_VERSION) -> Obj:

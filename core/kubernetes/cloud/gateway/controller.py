@@ -17,7 +17,7 @@ from core.kubernetes.client.reconciler import by_namespace
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.cloud.gateway import status
 from core.kubernetes.cloud.ingress import IngressController
-from core.lib.kube import aliases, gateways
+from core.lib.kube import aliases, gateways, unreadable
 from core.lib.kube.customresources import has_condition
 from core.lib.kube.errors import ApiError
 from core.lib.kube.gateways import CONTROLLER, GATEWAY_CLASSES, GATEWAYS, HTTP_ROUTES, REFERENCE_GRANTS, specs
@@ -91,17 +91,21 @@ class GatewayController(Reconciler):
         yield from self._route_statuses(lookup, own, attached, now)
         holders = {address: key for key in reversed(own) for address in specs.addresses_of(own[key])}
         for key, gateway in own.items():
-            address = status.choose_address(gateway, {each for each, holder in holders.items() if holder != key})
-            if isinstance(address, str):
-                holders[address] = key
-            yield GATEWAYS, gateway, status.gateway_status(lookup, gateway, address, attached[key], now)
+            try:
+                address = status.choose_address(gateway, {each for each, holder in holders.items() if holder != key})
+                if isinstance(address, str):
+                    holders[address] = key
+                yield GATEWAYS, gateway, status.gateway_status(lookup, gateway, address, attached[key], now)
+            except Exception as error:
+                unreadable.report(error, gateway)
 
     def _route_statuses(
         self, lookup: Lookup, own: dict[str, Obj], attached: dict[str, Counter[str]], now: str
     ) -> Iterator[Change]:
         """Yield the status of each HTTPRoute, and count the accepted routes in `attached` by Gateway and listener."""
         listeners = {key: listeners_of(gateway) for key, gateway in own.items()}
-        for route in sorted(self.watched[HTTP_ROUTES], key=key_of):
+
+        def statuses(route: Obj) -> Iterator[Change]:
             parents: list[tuple[Obj, Problem | None]] = []
             attachments: set[tuple[str, str]] = set()
             for stored in specs.items_of(raw_field(route, "spec", "parentRefs")):
@@ -114,6 +118,8 @@ class GatewayController(Reconciler):
                 attached[key][name] += 1
             if parents or raw_field(route, "status", "parents"):
                 yield HTTP_ROUTES, route, status.route_status(lookup, route, parents, now)
+
+        return unreadable.chain_each(statuses, sorted(self.watched[HTTP_ROUTES], key=key_of))
 
     def _get(self, resource: str, namespace: str, name: str) -> Obj | None:
         found: Obj | None = self.watched[resource].get(namespace, name)

@@ -17,6 +17,7 @@ from core.kubernetes.client import Reconciler, Result, again
 from core.kubernetes.client.reconciler import by_namespace
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.workloads.replicas import replicas_of, scaled
+from core.lib.kube import unreadable
 from core.lib.kube.conditions import new_condition, with_condition
 from core.lib.kube.go.selectors import format_selector
 from core.lib.kube.objects import Obj, controller_of, is_deleting, labels_of
@@ -75,14 +76,17 @@ class DisruptionController(Reconciler):
     def on_pod(self, event: WatchEvent) -> None:
         """Enqueue the PodDisruptionBudgets that select the Pod now, or that selected it before the change."""
         self._warn_of_multiple_budgets(event.object)
-        for budget in self.budgets.by_index("namespace", event.key.namespace):
-            if any(pod is not None and selects(budget, pod) for pod in (event.object, event.old)):
-                self.enqueue(f"{event.key.namespace}/{budget['metadata']['name']}", event.revision)
+        pods = [pod for pod in (event.object, event.old) if pod is not None]
+        budgets = self.budgets.by_index("namespace", event.key.namespace)
+        for budget in unreadable.select(lambda each: any(selects(each, pod) for pod in pods), budgets):
+            self.enqueue(f"{event.key.namespace}/{budget['metadata']['name']}", event.revision)
 
     def _warn_of_multiple_budgets(self, pod: Obj) -> None:
         namespace, name = pod["metadata"]["namespace"], pod["metadata"]["name"]
         budgets = self.budgets.by_index("namespace", namespace)
-        matching = [budget["metadata"]["name"] for budget in budgets if selects(budget, pod)]
+        matching = [
+            budget["metadata"]["name"] for budget in unreadable.select(lambda each: selects(each, pod), budgets)
+        ]
         if len(matching) > 1:
             message = MULTIPLE.format(namespace=namespace, name=name, budget=min(matching))
             self.events.warning(pod, "MultiplePodDisruptionBudgets", message)

@@ -12,9 +12,10 @@ from core.kubernetes.client import Informer, Reconciler, Result
 from core.kubernetes.client.discovery import discover
 from core.kubernetes.client.reconciler import by_namespace
 from core.kubernetes.client.transport import WatchEvent
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Key, Obj, is_deleting
 from core.lib.kube.pods import is_finished, is_updated
-from core.lib.kube.quantities import write_like
+from core.lib.kube.quantities import parse, write_like
 from core.lib.kube.quota import COUNTED, PARTS, counted_by, total
 from core.lib.kube.requests import service_account
 
@@ -59,7 +60,12 @@ class ResourceQuotaController(Reconciler):
         namespace = quota["metadata"]["namespace"]
         rows = counted_by(hard, discover(self.informers))
         objects = {row: self._informer_for(row.name).by_index("namespace", namespace) for row in rows}
-        used = {name: write_like(value, hard[name]) for name, value in sorted(total(quota, objects).items())}
+        with unreadable.collecting() as skipped:
+            amounts = total(quota, objects, skips_unreadable=True)
+        if skipped:  # admission trusts the status, so it must not fall on an incomplete count
+            before = (quota.get("status") or {}).get("used") or {}
+            amounts = {name: max(value, parse(before.get(name, hard[name]))) for name, value in amounts.items()}
+        used = {name: write_like(value, hard[name]) for name, value in sorted(amounts.items())}
         status = {"hard": dict(hard), "used": used}
         if status != quota.get("status"):
             await self.client.update_status(QUOTAS, {**quota, "status": status})

@@ -27,6 +27,7 @@ from core.kubernetes.controllers.network.endpointutil import (
     services_to_update,
     target_reference,
 )
+from core.lib.kube import unreadable
 from core.lib.kube.errors import NotFound
 from core.lib.kube.objects import Obj, annotations_of, is_deleting, labels_of
 from core.lib.kube.pods import is_ready, node_of
@@ -104,8 +105,13 @@ def subsets(service: Obj, pods: list[Obj]) -> tuple[list[dict[str, Any]], bool]:
     groups: dict[tuple[EndpointPort, ...], tuple[list[Obj], list[Obj]]] = {}
     behind = [pod for pod in pods_behind(service, pods) if publishes_unready(service) or not is_deleting(pod)]
     for pod in behind[:ADDRESSES_MAX]:
-        ready, unready = groups.setdefault(ports_of(service, pod), ([], []))
-        (ready if is_ready(pod) or publishes_unready(service) else unready).append(_address(service, pod))
+        try:
+            address, is_served = _address(service, pod), is_ready(pod) or publishes_unready(service)
+            ready, unready = groups.setdefault(ports_of(service, pod), ([], []))
+        except Exception as error:
+            unreadable.report(error, pod)
+        else:
+            (ready if is_served else unready).append(address)
     found = []
     for ports in sorted(groups):
         if not ports and (service["spec"].get("ports") or not is_headless(service)):

@@ -26,6 +26,7 @@ from core.kubernetes.controllers.network.endpointutil import (
     services_to_update,
     target_reference,
 )
+from core.lib.kube import unreadable
 from core.lib.kube.errors import ApiError, NotFound
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj, annotations_of, is_deleting, key_of, labels_of, owner_reference
@@ -112,7 +113,11 @@ class EndpointSliceController(Reconciler):
         labels = slice_labels(service)
         by_ports: dict[tuple[EndpointPort, ...], list[Endpoint]] = {}
         for pod in pods_behind(service, self.pods.by_index("namespace", service["metadata"]["namespace"])):
-            by_ports.setdefault(ports_of(service, pod), []).append(self._endpoint(service, pod))
+            try:
+                endpoint = self._endpoint(service, pod)
+                by_ports.setdefault(ports_of(service, pod), []).append(endpoint)
+            except Exception as error:
+                unreadable.report(error, pod)
         current = [endpoint for entry in existing for endpoint in entry["endpoints"] or ()]
         desired = [endpoint for endpoints in by_ports.values() for endpoint in endpoints]
         ready, desired_ready = (sum(each["conditions"].get("ready", True) for each in of) for of in (current, desired))

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 from core.kubernetes.client import Informer
 from core.kubernetes.client.transport import WatchEvent
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Key, Obj, is_deleting, labels_of
 from core.lib.kube.pods import is_finished, is_ready, node_of, serving_containers
 from core.lib.kube.services import selector_of, selects_labels
@@ -47,11 +48,8 @@ def publishes_unready(service: Obj) -> bool:
 def pods_behind(service: Obj, pods: Iterable[Obj]) -> list[Obj]:
     """Return the Pods that match the Service's selector, have an IP address and have not finished."""
     selector = selector_of(service).items()
-    return [
-        pod
-        for pod in pods
-        if selector <= labels_of(pod).items() and (pod.get("status") or {}).get("podIP") and not is_finished(pod)
-    ]
+    matching = [pod for pod in pods if selector <= labels_of(pod).items()]
+    return unreadable.select(lambda pod: (pod.get("status") or {}).get("podIP") and not is_finished(pod), matching)
 
 
 def ports_of(service: Obj, pod: Obj) -> tuple[EndpointPort, ...]:
@@ -114,6 +112,9 @@ def services_of(services: Informer, pods: Iterable[Obj | None]) -> list[Key]:
             continue
         labels = labels_of(pod)
         for service in services.by_index("namespace", pod["metadata"]["namespace"]):
-            if selects_labels(service, labels):
-                found[Key(service["metadata"]["namespace"], service["metadata"]["name"])] = None
+            try:
+                if selects_labels(service, labels):
+                    found[Key(service["metadata"]["namespace"], service["metadata"]["name"])] = None
+            except Exception as error:
+                unreadable.report(error, service)
     return list(found)

@@ -24,6 +24,7 @@ from core.kubernetes.client.leaderelection import NAMESPACE as LEADER_NAMESPACE
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.cluster.leaderelection import ControllerManagerLease
 from core.kubernetes.controllers.pods.podstate import by_node
+from core.lib.kube import unreadable
 from core.lib.kube.conditions import new_condition, with_condition
 from core.lib.kube.errors import ApiError, Conflict, NotFound
 from core.lib.kube.nodes import readiness
@@ -241,19 +242,26 @@ class NodeLifecycleController(Reconciler):
         requests: list[Request] = []
         marked: list[Obj] = []
         for pod in self.pods.by_index("assigned_node", node["metadata"]["name"]):
-            ready = condition(pod, "Ready")
-            if is_finished(pod) or ready is None or ready["status"] != "True":
-                continue
-            if found.get("lastTransitionTime") and time_of(ready) > time_of(found):
-                continue  # the kubelet has reported the Pod as ready since then
-            marked.append(pod)
-            requests.append(update_request("pods", _unready(pod, self.now), "status"))
+            try:
+                if _was_ready_before(pod, found):
+                    requests.append(update_request("pods", _unready(pod, self.now), "status"))
+                    marked.append(pod)
+            except Exception as error:
+                unreadable.report(error, pod)
         for pod, response in zip(marked, await self.client.batch(requests) if requests else (), strict=True):
             if isinstance(response, NotFound | Conflict):
                 continue
             if isinstance(response, ApiError):
                 raise response
             self.events.warning(pod, "NodeNotReady", POD_NOT_READY)
+
+
+def _was_ready_before(pod: Obj, node_condition: Obj) -> bool:
+    """Return whether a Pod is ready, and its kubelet has not reported that after the node's condition changed."""
+    ready = condition(pod, "Ready")
+    if is_finished(pod) or ready is None or ready["status"] != "True":
+        return False
+    return not (node_condition.get("lastTransitionTime") and time_of(ready) > time_of(node_condition))
 
 
 def zone_of(node: Obj) -> str:

@@ -14,6 +14,7 @@ from core.kubernetes.client import Reconciler, Result, again
 from core.kubernetes.client.calls import update_request
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.pods.poddeletion import pod_deletion
+from core.lib.kube import unreadable
 from core.lib.kube.conditions import disruption, with_condition
 from core.lib.kube.errors import ApiError, NotFound
 from core.lib.kube.objects import Obj, is_deleting, is_true
@@ -55,13 +56,16 @@ class PodGCController(Reconciler):
         pods: list[Obj] = list(self.pods)
         garbage = {id(pod): pod for pod in [*self._excess(pods), *self._orphaned(pods), *self._stuck(pods)]}
         for pod in garbage.values():
-            await self._mark_failed_and_delete(pod)
+            try:
+                await self._mark_failed_and_delete(pod)
+            except Exception as error:
+                unreadable.report(error, pod)
         self.runs = bool(pods)
         note = noted_n("removed one Pod", "removed {count} Pods", len(garbage)) if garbage else ""
         return again(PERIOD, note) if pods else None
 
     def _excess(self, pods: list[Obj]) -> list[Obj]:
-        terminated = [pod for pod in pods if is_finished(pod)]
+        terminated = unreadable.select(is_finished, pods)
         if len(terminated) <= ENDED_MAX:
             return []
         terminated.sort(key=lambda pod: (pod["metadata"]["creationTimestamp"], pod["metadata"]["name"]))
@@ -76,14 +80,11 @@ class PodGCController(Reconciler):
 
     def _stuck(self, pods: list[Obj]) -> list[Obj]:
         """Return the terminating Pods that are unscheduled or on an out-of-service node."""
-        found = []
-        for pod in pods:
-            if not is_deleting(pod):
-                continue
-            node = self.nodes.get("", node_of(pod)) if node_of(pod) else None
-            if not node_of(pod) or (node is not None and is_out_of_service(node)):
-                found.append(pod)
-        return found
+        return unreadable.select(self._has_no_kubelet, filter(is_deleting, pods))
+
+    def _has_no_kubelet(self, pod: Obj) -> bool:
+        node = self.nodes.get("", node_of(pod)) if node_of(pod) else None
+        return not node_of(pod) or (node is not None and is_out_of_service(node))
 
     async def _mark_failed_and_delete(self, pod: Obj) -> None:
         """Force delete a Pod. If it has not finished, first set its phase to Failed so that its Job counts it."""

@@ -5,7 +5,7 @@ from itertools import islice
 
 import orjson
 
-from core.lib.kube import ingress_nginx
+from core.lib.kube import ingress_nginx, unreadable
 from core.lib.kube.addons import INGRESS
 from core.lib.kube.ingress_annotations import GLOBAL
 from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES, INSTALLED, is_served
@@ -83,7 +83,12 @@ def _messages(call: Call, proxy: Proxy) -> Iterator[str]:
         yield f"cluster-viz: these keys of the ConfigMap have no effect in the simulator: {', '.join(unused)}"
     for ingress in _ingresses(call):
         key = key_of(ingress)
-        if not (why := ingress_nginx.why_ignored(proxy.flags, ingress, proxy.find_class)):
+        try:
+            why = ingress_nginx.why_ignored(proxy.flags, ingress, proxy.find_class)
+        except Exception as error:
+            unreadable.report(error, ingress)
+            why = unreadable.MARK
+        if not why:
             yield structured("Found valid IngressClass", ingress=str(key))
         elif proxy.flags["watch-namespace"] in ("", key.namespace):
             message = "Ignoring ingress because of error while validating ingress class"
@@ -104,7 +109,7 @@ def _take_over_classes(call: Call, proxy: Proxy) -> None:
 def _publish(call: Call, proxy: Proxy, addresses: list[str]) -> None:
     entries = [{"ip" if is_address(each) else "hostname": each} for each in sorted(set(addresses))]
     status = {"loadBalancer": {"ingress": entries} if entries else {}}
-    outdated = [each for each in _ingresses(call) if each.get("status") != status and proxy.serves(each)]
+    outdated = unreadable.select(lambda each: each.get("status") != status and proxy.serves(each), _ingresses(call))
     if INGRESS not in call.engine.cluster.missing_addons:
         outdated = [each for each in outdated if not is_served(each, proxy.find_class)]
     for each in outdated[:WRITES_MAX] if proxy.flags["update-status"] else ():

@@ -14,6 +14,7 @@ from core.simulator.engine.clock import Clock, ManualClock, WallClock
 from core.simulator.engine.loop.fence import Fence
 from core.simulator.engine.loop.outbox import Outbox
 from core.simulator.engine.loop.transport import InProcess
+from core.simulator.engine.loop.unreadable_events import UnreadableEvents
 from core.simulator.engine.nodes.kubelets import Kubelets
 from core.simulator.engine.notes import Notes
 
@@ -38,6 +39,7 @@ class ApiHost(ABC):
         self.informers = Informers(self.transport)
         self.agenda: Agenda[Reconciler] = Agenda(clock.now(self.cluster))
         self.outbox = Outbox(lambda wait: self.server.detach(wait))
+        self.unreadable_events = UnreadableEvents(self.agenda, self.outbox.send)
         self.notes = Notes(lambda: self._wants_detail(self.cluster))
 
     @abstractmethod

@@ -18,6 +18,7 @@ from typing import NamedTuple
 
 from core.kubernetes.apiserver.processing.in_flight import is_awaited
 from core.kubernetes.client import LoopId, Reconciler
+from core.lib.kube import unreadable
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request
@@ -102,6 +103,10 @@ class Driver:
             raise
 
     def _drive(self, until: float | None, budget: float | None, steps: int | None) -> Driven:
+        with unreadable.marking(self.host.unreadable_events.record):
+            return self._run_rounds(until, budget, steps)
+
+    def _run_rounds(self, until: float | None, budget: float | None, steps: int | None) -> Driven:
         host, done = self.host, Driven()
         deadline = None if budget is None else self._timer() + budget
         host.tasks.kernel.load.count_at = int(until * SECOND) if until is not None and until < inf else 0

@@ -1,6 +1,6 @@
 """Tracks the failing control loops of one host, and their backoff.
 
-A loop fails as a whole if it cannot start, or if a handler or timer raises. It fails for one object if `reconcile`
+A loop fails as a whole if it cannot start, or if a timer raises. It fails for one object if `reconcile`
 raises. Either failure is logged once, retried after each backoff, and stored as a `core.models.Failure` while it lasts.
 The other loops keep running. The rows are written in the host's next fenced transaction.
 """
@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from core.journal.events import Before, LoopChanged
 from core.kubernetes.client import LoopId
 from core.kubernetes.etcd import Transaction
+from core.lib.kube import unreadable
 from core.lib.kube.backoff import backoff
 from core.lib.kube.unreadable import format_error
 from core.models import Failure
@@ -91,6 +92,7 @@ class Failures:
     def key_failed(self, loop_id: LoopId, key: str, error: Exception, now: float, delay: float) -> None:
         """Record that `reconcile(key)` raised an unexpected error, and is retried after `delay` seconds."""
         store.check()
+        unreadable.note(key)
         failing = self._keys.setdefault(loop_id, {})
         before = failing.get(key)
         if not failing:

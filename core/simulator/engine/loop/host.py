@@ -14,6 +14,7 @@ from functools import partial
 from core.kubernetes.client import Delivery
 from core.kubernetes.etcd import Transaction
 from core.kubernetes.runtime.latencies import PROFILES
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Key
 from core.lib.kube.storage import VOLUMES
 from core.models import Component, Fault, State, api_state, wire_of
@@ -54,9 +55,10 @@ class Host(ComponentHost):
         )
         self.experiments = ExperimentRunner(self.server, self.agenda, clock.now)
         self.store_time = RaftTicker(self.agenda, lambda: self.server.catch_up_store(self.save))
-        self.refresh()
-        maintenance.schedule_resync(self)
-        self._start_watches()
+        with unreadable.marking(self.unreadable_events.record):
+            self.refresh()
+            maintenance.schedule_resync(self)
+            self._start_watches()
         maintenance.schedule_history(self)
 
     @property
