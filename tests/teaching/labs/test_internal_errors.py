@@ -4,15 +4,22 @@ from dataclasses import replace
 
 import pytest
 
+from core.lib.kube import unreadable
+from core.lib.kube.podsummary import summary
 from core.linux.kernel.calls import System
+from core.models import LabRun
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.drills import warm_up
 from core.teaching.labs.drills.verdict import judge
 from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import lab_named
 from core.teaching.labs.runs.goal_checks import command_goals, evaluate
+from core.teaching.labs.runs.lab_run import NO_VERDICT, LabSession
+from core.teaching.labs.steps import Predict
+from tests.support.planted_faults import plant
 from tests.support.teaching.labs.custom_lab import home, write_lab
 
-__all__ = ["home"]
+__all__ = ["home", "plant"]
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
@@ -54,3 +61,28 @@ def test_a_pipeline_does_not_hide_the_error_and_a_pass_stands(home, state, monke
     with pytest.raises(JobFailed, match="seq"):
         evaluate(state, goals, {}, {"passed": 1})
     assert evaluate(state, [replace(goals[0], shows="a")], {}, {"passed": 1})["passed"] == 1
+
+
+def test_not_even_a_pass_stands_if_the_guard_leaves_out_an_object(home, state, plant):
+    goal = "{run: 'kubectl get pods -A; echo done', shows: done, say: It lists.}"
+    goals = command_goals(read_lab(write_lab(home, f"---\nkind: act\ntitle: Do\nwants: [{goal}]\n---\n")).steps[0])
+    plant(summary, prefix="")
+    for _ in range(2):  # the second time, the guard logs nothing
+        with pytest.raises(JobFailed, match=unreadable.MARK):
+            evaluate(state, goals, {}, {"passed": 1})
+
+
+def test_a_step_that_meets_an_unreadable_object_has_no_verdict_and_uses_no_attempt(client, lenient_guard, monkeypatch):
+    client.post("/labs/why-three/")
+    session = LabSession(LabRun.objects.get(), lab_named("why-three"))
+    session.go_on()
+    judge_step = Predict.judge
+
+    def skip_an_object(step, context, given):
+        unreadable.report(RuntimeError("planted"), "Pod default/odd")
+        return judge_step(step, context, given)
+
+    monkeypatch.setattr(Predict, "judge", skip_an_object)
+    assert session.answer("lost") is NO_VERDICT
+    record = session.record(session.step)
+    assert (record.passed, record.tries, record.given) == (None, 0, None)

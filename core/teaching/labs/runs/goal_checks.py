@@ -13,7 +13,7 @@ from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, take
-from core.simulator.jobs.protocol import JobCanceled, JobStalled
+from core.simulator.jobs.protocol import JobCanceled, JobFailed, JobStalled
 from core.simulator.jobs.requesters import requester_of
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.clauses import CheckedGoal
@@ -24,7 +24,7 @@ from core.teaching.labs.mismatch import excerpt
 from core.teaching.labs.model.step import StepStatus
 from core.teaching.labs.records import gains_of, record_of
 from core.teaching.labs.runner import checks, jobs
-from core.teaching.labs.runner.internal_errors import fails_on_internal_error
+from core.teaching.labs.runner.internal_errors import fails_on_internal_error, needing_every_object
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runner.script import Script
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
@@ -55,7 +55,7 @@ def request_check(session: LabSession) -> None:
     if session.policy.is_closed(WallClock().wall()):
         raise BadAnswer(CLOSED)
     if session.can_check and not run.steps[step.id].get("check"):
-        with suppress(BadExpression):  # the page reports it
+        with suppress(BadExpression, JobFailed):  # the page reports it
             earned, files = _pass_fields(session), checked_files(learner_files(run), command_goals(step))
             saved = checkpoints.keep(run.cluster, SavedCheckpoint.Why.ASKED, ABOUT, found=take(run.cluster, past=0))
             check = {"checkpoint": saved.pk, "files": encode_files(files), "earned": earned}
@@ -86,9 +86,11 @@ def check_now(session: LabSession, state: Checkpoint, home: Tree) -> None:
 
 
 def _pass_fields(session: LabSession) -> RecordFields:
-    """Return what a pass at this moment stores, or nothing if a CEL goal is not met. Raises BadExpression."""
+    """Return what a pass at this moment stores, or nothing if a CEL goal is not met. Raises BadExpression or JobFailed."""
     context = replace(session.cel_context(session.run.step, session.cluster_view), checked=None)
-    if session.step.judge(context, None).standing != StepStatus.PASSED:
+    with needing_every_object():
+        result = session.step.judge(context, None)
+    if result.standing != StepStatus.PASSED:
         return {}
     here, gains = session.here(), gains_of(session.run.steps[session.step.id]) or [[WallClock().wall(), 1.0]]
     work = session.with_work(record_of(session.run.steps[session.step.id])).work_changes

@@ -16,10 +16,12 @@ from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.engine.history.forks import CONTRADICTS
 from core.simulator.engine.history.past import Then, earliest
 from core.simulator.engine.history.temporary_clusters import temporary_cluster
+from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.cel_context import CelContext, Mark
 from core.teaching.labs.expressions import BadExpression
 from core.teaching.labs.model.step import StepStatus
 from core.teaching.labs.records import Record
+from core.teaching.labs.runner.internal_errors import needing_every_object
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.points import awaits_grading, step_points
 from core.teaching.labs.runs.result import result_rules
@@ -129,7 +131,10 @@ def _row(session: LabSession, place: int, step: Step, submission: Submission) ->
     if is_confirmed:
         return row
     context = _view(session, place, record, submission.checkpoint.time)
-    is_shown = context is not None and _is_passed(step, record, context)
+    try:
+        is_shown = context is not None and _is_passed(step, record, context)
+    except JobFailed:  # an unreadable past says as little as one that is not kept
+        context, is_shown = None, False
     right = _is_right(step, record, context) if is_shown else None
     differs = not is_shown or right != _is_right(step, record, None)
     is_ambiguous = differs and _has_simultaneous_fault(session.run.cluster, record.judged)
@@ -175,7 +180,8 @@ def _has_simultaneous_fault(cluster: Cluster, judged: Mark | None) -> bool:
 def _is_passed(step: Step, record: Record, context: CelContext) -> bool:
     given = record.given if record.passing_answer is None else record.passing_answer
     try:
-        return step.judge(context, given).standing == StepStatus.PASSED
+        with needing_every_object():
+            return step.judge(context, given).standing == StepStatus.PASSED
     except BadExpression:
         return False
 

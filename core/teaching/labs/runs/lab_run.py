@@ -14,6 +14,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube import unreadable
 from core.lib.language import marked, phrase, tr
 from core.lib.releases import is_at_least
 from core.linux.kernel.encoding import from_text
@@ -23,6 +24,7 @@ from core.models.prepared import prepared
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.faults import NothingToDo, act
+from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs import attribution
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.cel_context import CelContext, Mark, mark
@@ -32,6 +34,7 @@ from core.teaching.labs.inputs import Inputs
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Finding, StepResult, StepStatus
 from core.teaching.labs.records import Fact, Record, has_passed, record_of
+from core.teaching.labs.runner.internal_errors import needing_every_object
 from core.teaching.labs.runs import setup_runner
 from core.teaching.labs.runs.policy import CLOSED, Policy, policy_of_cluster
 from core.teaching.labs.runs.record_store import is_blocked, store_changes, store_restore, with_work
@@ -63,6 +66,11 @@ CHANGED_LATER = phrase("A later step has changed your cluster. Select Start over
 WENT_BACK = phrase("Your cluster has returned to an earlier step. Select Start over to work on this step.")
 SUPPLIED = phrase("The lab did this step for you, so it takes no answer.")
 NO_PART = phrase("choose a component from the list")
+NOT_CHECKED = phrase(
+    "This step could not be checked, because cluster-viz cannot read an object. "
+    "This is a gap in the simulator, not your mistake."
+)
+NO_VERDICT = StepResult(StepStatus.OPEN, (Finding(NOT_CHECKED, StepStatus.OPEN),))
 
 
 class CheckpointGone(LookupError):
@@ -144,9 +152,15 @@ class LabSession:
             return result
         context = self.cel_context(self.run.step, self.cluster_view)
         try:
-            verdict = self.step.judge(context, record.given)
+            with needing_every_object():
+                verdict = self.step.judge(context, record.given)
         except BadExpression as error:
             return broken_result(str(error))
+        except Exception as error:
+            if not isinstance(error, JobFailed):
+                unreadable.report(error, f"an object in step {self.step.id}")
+            self.inputs.is_volatile = True
+            return NO_VERDICT
         if verdict.standing == StepStatus.PASSED and record.passed is None:
             is_measured = self.step is self.lab.experiment and record.answered > 0
             earned = record.answered if is_measured else WallClock().wall()
@@ -217,7 +231,10 @@ class LabSession:
         if record.passed is not None and record.passing_answer is None and not isinstance(self.step, Predict):
             record = replace(record, passing_answer=record.given)
         self._keep(self.step, replace(record, given=given, first=first, tries=record.tries + 1, draft=None))
-        return self.judge()
+        result = self.judge()
+        if result is NO_VERDICT:  # the answer uses no attempt
+            self._keep(self.step, replace(self._own(), given=record.given, first=record.first, tries=record.tries))
+        return result
 
     def store_result(self, given: Any, *, tries: int, requested: float = 0.0) -> None:
         """Store what the server has measured for a step that takes no answer from the student."""
@@ -333,15 +350,15 @@ class LabSession:
         record = self.record(step)
         if record is None or record.truth or (record.given is None and not self._has_gone_on(place, record)):
             return
-        with suppress(BadExpression):  # nobody will ever know then: the guess has taught what it could
+        with suppress(BadExpression, JobFailed):  # nobody will ever know then: the guess has taught what it could
             if step.question.known(self.cel_context(place, self.cluster_view)):
                 # Objects and journal are read one after the other while the cluster goes on, so one of them may
                 # have been from before it happened. What is kept for good is read once more: all of it afterwards.
                 self.refresh()
                 context = self.cel_context(place, self.cluster_view)
-                self._keep(
-                    step, replace(record, truth=step.question.known(context), judged=self.here(), sent=context.sent)
-                )
+                with needing_every_object():
+                    truth = step.question.known(context)
+                self._keep(step, replace(record, truth=truth, judged=self.here(), sent=context.sent))
 
     def _has_gone_on(self, place: int, record: Record) -> bool:
         """Whether the student left a prediction or changed the cluster. Until then, it does not lock unanswered."""
