@@ -21,6 +21,7 @@ import { veil } from './fog.js';
 import { follow } from './spotlight.js';
 import { Story } from './story.js';
 import { TopBar } from './topbar.js';
+import { drawUnreadable } from './unreadable.js';
 
 const PRINT = matchMedia('print');
 
@@ -78,6 +79,7 @@ export class Picture {
     this.drawn = state;
     this.stale.clear();
     if (regions?.size === 0) return false;
+    drawUnreadable(state);
     this.stage.svg.classList.toggle('crowded', isCrowd(state)); // nothing fades: each frame of a fade paints everything
     this.postponed = ['health', 'top', 'story'].filter((name) => !regions || regions.has(name));
     if (!regions || !isCrowd(state)) this.drawSurroundings(); // first: it measures, and would wait for all that was changed before

@@ -10,9 +10,11 @@ from core.analysis.incidents.objects import object_problems, stuck_objects
 from core.analysis.incidents.problem import Problem
 from core.analysis.incidents.requests import closed_ports, request_problems
 from core.analysis.readmodel.cluster_view import ClusterView, Journal
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 
 
+@isolating
 def detect(view: ClusterView) -> list[Problem]:
     """Return one problem for each subject that fails or is progressing, most urgent first. A drill has none."""
     if EXPLANATIONS in view.hidden:

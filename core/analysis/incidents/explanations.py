@@ -7,6 +7,7 @@ from core.analysis.incidents.detection import detect
 from core.analysis.incidents.problem import Problem
 from core.analysis.readmodel import packets
 from core.analysis.readmodel.cluster_view import NO_PAST_PACKETS, ClusterView, NothingThere, NotKept
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import CLOSED, EXPLANATIONS
 from core.analysis.why.answer import Answer, Chain, Verdict, fails, waits, worst
 from core.analysis.why.availability import outage
@@ -23,6 +24,7 @@ OBJECTS_MAX = 200  # of each resource
 Step = tuple[Subject, Answer]
 
 
+@isolating
 def explain(view: ClusterView, address: str) -> Chain | None:
     """Explain why a subject waits or fails, or return None if it does neither. `address` is that of its panel.
 
@@ -77,6 +79,7 @@ def steps_of(view: ClusterView, subject: str, *, is_named: bool = False) -> list
         return []
 
 
+@isolating
 def explanation_of(view: ClusterView, problem: Problem) -> Chain:
     """Explain a problem. If no question covers it, the explanation repeats the symptom."""
     symptom = (fails if problem.warn_at <= view.now else waits)(problem.text, problem.subject)

@@ -16,8 +16,10 @@ from core.analysis.incidents.failures import Failures, failures_of
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.journal.events import Continued
 from core.kubernetes.runtime.node_edits import ROOT
+from core.lib.kube import unreadable
 from core.lib.kube.objects import controller_of
 from core.models import JournalEntry
 from core.models.prepared import prepared
@@ -75,6 +77,7 @@ class Incident:
         return self.failures.requests if self.failures else 0
 
 
+@isolating
 def incidents(view: ClusterView, problems: Sequence[Problem] | None = None) -> list[Incident]:
     """Return the incidents of a cluster, most urgent first. Pass its failing `problems` if you have them already."""
     problems = failing(view) if problems is None else problems
@@ -84,9 +87,18 @@ def incidents(view: ClusterView, problems: Sequence[Problem] | None = None) -> l
             for problem in problems
         ]
     finder = CauseFinder(view)
-    findings = [(problem, finder.find(problem)) for problem in problems]
+    findings = [(problem, _finding(finder, problem)) for problem in problems]
     found = (_incident(finder, group) for group in _groups(findings))
     return sorted(found, key=lambda incident: not is_noticed_first(view, incident.problems[0]))
+
+
+def _finding(finder: CauseFinder, problem: Problem) -> Finding:
+    """The search also reads earlier versions of objects, which `isolating` cannot leave out."""
+    try:
+        return finder.find(problem)
+    except Exception as error:
+        unreadable.report(error, problem.name)
+        return Finding(problem.subject, is_examined=False)
 
 
 def _groups(findings: Group) -> Iterable[Group]:

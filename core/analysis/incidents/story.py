@@ -13,6 +13,7 @@ from core.analysis.incidents.step_times import step_times
 from core.analysis.incidents.still_working import still_working
 from core.analysis.incidents.story_steps import Section, about_workloads, explanations_of, sections_of, select_steps
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.why.answer import Chain, Clause, Evidence, Mismatch, Next, Verdict
 from core.analysis.why.containers import reported
@@ -90,6 +91,7 @@ class Story:
         return Chain(self.title, clauses, tuple(each.seen_from(now) for each in self.next))
 
 
+@isolating
 def story_of(view: ClusterView, incident: Incident) -> Story:
     """Describe an incident. While an exercise hides components, return only the symptom."""
     first = incident.problems[0]

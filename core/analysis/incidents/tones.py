@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.pod_states import tone_of
 from core.journal.events import EdgeCount
 from core.journal.traffic import is_failing, is_troubled
@@ -19,6 +20,7 @@ def edge_tone(edge: EdgeCount) -> str:
     return BAD if is_failing(edge) else WAIT if is_troubled(edge) else ""
 
 
+@isolating
 def tones_of(view: ClusterView, failing: Sequence[Problem]) -> dict[str, str]:
     """Return the tone of each subject that has one of these problems, or is affected by one."""
     found = [pair for problem in failing for pair in _tones(view, problem)]

@@ -34,6 +34,8 @@ from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.machine import counts_of
 from core.kubernetes.runtime.volumes import Volumes, volumes_of
 from core.lib.apimachinery.clienttime import to_client_time
+from core.lib.kube import unreadable
+from core.lib.kube.events import about, happened_at
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Key, Obj, controller_of
 from core.lib.kube.quantities import counts
@@ -91,6 +93,7 @@ class Journal(Protocol):
 
 
 VERSIONS_MAX = 60
+GAP_SECONDS = 660  # for which an Event marks an unreadable object; a retry and the spam filter each take 5 minutes
 HIDDEN = marked("hidden")
 
 
@@ -300,6 +303,18 @@ class ClusterView:
         """The Events that report a failed probe, by the UID of their Pod."""
         events = (each for each in self.objects.all("events") if each.get("reason") == "Unhealthy")
         return group_by(events, lambda each: each.get("involvedObject", {}).get("uid", ""))
+
+    @cached_property
+    def simulator_gaps(self) -> Mapping[str, str]:
+        """The names of the objects that a component has recently failed to read, by UID. Their Events report that."""
+        objects, gaps = (self.unfiltered or self).objects, {}
+        for event in [each for each in objects.all("events") if each.get("reason") == unreadable.REASON]:
+            subject = about(event)
+            row = self.registry.find_by_kind(subject.get("apiVersion", ""), subject.get("kind", ""))
+            obj = row and objects.get(row.name, subject.get("namespace", ""), subject.get("name", ""))
+            if obj and obj["metadata"]["uid"] == subject.get("uid") and self.now - happened_at(event) < GAP_SECONDS:
+                gaps[subject["uid"]] = unreadable.name_of(obj)
+        return gaps
 
     @cached_property
     def newest_usage(self) -> Callable[[str], UsageSampled | None]:

@@ -23,6 +23,7 @@ from core.kubernetes.kubelet.pod.rules.restart import HOOK_ERROR, RUN_ERROR
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Container
 from core.kubernetes.runtime.volume_mounts import PROJECTIONS, SERVICE_ACCOUNT
+from core.lib.kube import unreadable
 from core.lib.kube.events import about, happened_at
 from core.lib.kube.failed_calls import CONNECTIONS, Cause, FailedCall
 from core.lib.kube.masking import ENCODED_CREDENTIAL, MASK, masked, values_of
@@ -75,7 +76,7 @@ class SecretFilter:
 
     def output(self, pod: Obj, text: str) -> str:
         """Filter text that a container of the Pod wrote."""
-        return self._output(bool(secret_names(pod)), text)
+        return self._output(_may_use_secret(pod), text)
 
     def text(self, text: str) -> str:
         """Mask text that no container wrote."""
@@ -94,7 +95,7 @@ class SecretFilter:
         kind = obj.get("kind") if "/" not in obj.get("apiVersion", "") else None
         if kind == "Secret":
             return obj | {"metadata": self.masked(obj.get("metadata", {}))}
-        if kind == "Pod" and "status" in obj and secret_names(obj):
+        if kind == "Pod" and "status" in obj and _may_use_secret(obj):
             obj = obj | {"status": _without_output(obj["status"])}
         elif kind == "Event" and about(obj).get("kind") == "Pod" and obj.get("message"):
             message = self._event_message(about(obj), happened_at(obj), obj.get("reason", ""), obj["message"])
@@ -155,14 +156,25 @@ class SecretFilter:
     @cached_property
     def _any_pod_uses_secret(self) -> bool:
         rows = Revision.objects.filter(cluster_id=self._cluster_id, resource="pods", value__contains='"secret')
-        return any(secret_names(orjson.loads(value)) for (value,) in paged(rows, "pk", ["value"]))
+        return any(_may_use_secret(orjson.loads(value)) for (value,) in paged(rows, "pk", ["value"]))
 
     @cached_property
     def _values(self) -> Values:
         return known_values(self._cluster_id, self._cache)
 
+    @cached_property
+    def _knows_values(self) -> bool:
+        """Whether every Secret, and every Pod that uses one, is readable. If not, any text could be a Secret's value."""
+        try:
+            return self._values is not None
+        except Exception as error:
+            unreadable.report(error, "Secrets")
+            return False
+
     def _text(self, text: str, is_manifest: bool = False) -> str:
         if (text, is_manifest) not in self._masked:
+            if not self._knows_values:
+                return text and MASK
             values = self._values.candidates(text, is_manifest)
             if len(values) * len(text) > SEARCH_MAX:
                 return MASK
@@ -246,7 +258,7 @@ class SecretFilter:
         namespace, _, name = record.pod.partition("/")
         pod = self._cache.get("pods", namespace, name)
         if pod and runtime_uid(pod) == record.pod_uid:
-            return bool(secret_names(pod))
+            return _may_use_secret(pod)
         return self._uses_secret(record.pod, record.created_at)
 
     def _uses_secret(self, key: str, time: float = inf) -> bool:
@@ -255,7 +267,7 @@ class SecretFilter:
             namespace, _, name = key.partition("/")
             self._pods[key] = self._stored_pods(ROOT + path_of("pods", namespace, name))
         pods = [pod for pod in self._pods[key] if parse_timestamp(pod["metadata"]["creationTimestamp"]) <= time]
-        return not pods or any(map(secret_names, pods))
+        return not pods or any(map(_may_use_secret, pods))
 
     def _stored_pods(self, path: str) -> list[Obj]:
         rows = Revision.objects.filter(cluster_id=self._cluster_id, key=path, value__isnull=False)
@@ -274,7 +286,7 @@ class CheckpointFilter(SecretFilter):
 
     @cached_property
     def _any_pod_uses_secret(self) -> bool:
-        return not self._rows or any(map(secret_names, self._objects("resource", "pods")))
+        return not self._rows or any(map(_may_use_secret, self._objects("resource", "pods")))
 
     @cached_property
     def _values(self) -> Values:
@@ -287,6 +299,15 @@ class CheckpointFilter(SecretFilter):
 
     def _objects(self, column: str, value: str) -> list[Obj]:
         return [orjson.loads(row["value"]) for row in self._rows if row[column] == value]
+
+
+def _may_use_secret(pod: Obj) -> bool:
+    """An unreadable Pod counts as one that does."""
+    try:
+        return bool(secret_names(pod))
+    except Exception as error:
+        unreadable.report(error, pod)
+        return True
 
 
 def _pods_on_path(request: RequestSampled) -> set[str]:

@@ -1,6 +1,6 @@
 """The table that lists the kinds of reference, and the cache of its results."""
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from math import inf
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
@@ -22,7 +22,8 @@ from core.analysis.references.calls import call_references
 from core.analysis.references.inputs import PODS, UNTRACKED, Inputs
 from core.analysis.references.model import Address, Kind, Reference, State
 from core.kubernetes.apiserver.store.watchcache import WatchCache
-from core.lib.kube.objects import is_deleting
+from core.lib.kube import unreadable
+from core.lib.kube.objects import Obj, is_deleting
 from core.lib.kube.pods import is_finished
 
 
@@ -73,11 +74,15 @@ TABLE = {
 
 
 class Result(NamedTuple):
-    """A row's references, the version of its inputs, and the cluster time at which it must read the nodes again."""
+    """A row's references, the version of its inputs, and the cluster time at which it must read the nodes again.
+
+    `skipped` has the unreadable objects that the references lack.
+    """
 
     references: tuple[Reference, ...]
     version: object
     expires: float
+    skipped: Mapping[str, Obj]
 
 
 MET_SECONDS, UNMET_SECONDS = 30, 0.5
@@ -105,8 +110,11 @@ def references_of(
     for row in rows:
         version, result = volatile if row.is_volatile else stored, results.get(row)
         if result is None or result.version != version or view.now >= result.expires:
-            references = tuple(_optional_if_ended(inputs, each) for each in row.find(inputs))
-            result = results[row] = Result(references, version, view.now + _lifetime(row, references))
+            with unreadable.collecting() as skipped:
+                references = tuple(_optional_if_ended(inputs, each) for each in row.find(inputs))
+            result = results[row] = Result(references, version, view.now + _lifetime(row, references), skipped)
+        for name, obj in result.skipped.items():
+            unreadable.note(name, obj)
         found += result.references
     if view.secret_filter:
         found = view.secret_filter.masked(found)

@@ -7,13 +7,16 @@ cause, it continues there. It omits repeated clauses.
 from collections.abc import Iterator
 from dataclasses import replace
 
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.why.answer import Answer, Chain, Clause, Next, clause, waits, worst
 from core.analysis.why.containers import without_commands
 from core.analysis.why.questions import about
 from core.analysis.why.subjects import Subject, UnknownSubject, subject_at
-from core.analysis.why.symptoms import NOT_READY
+from core.analysis.why.symptoms import NOT_READY, UNREADABLE
 from core.analysis.why.view import View
+from core.lib.kube import unreadable
 from core.lib.kube.pods import template_of
+from core.lib.language import tr
 from core.linux.network.topology import Walk
 
 DEPTH_MAX = 8  # things that one chain leads through
@@ -64,7 +67,27 @@ def answers(view: View, subject: Subject) -> Iterator[tuple[Subject, Answer]]:
 
 
 def answer_of(view: View, subject: Subject) -> Answer | None:
-    """Of the first question about it that has one."""
+    """Return the answer to the first question about it that has one. It starts with any gap in the simulator."""
+    with unreadable.collecting() as met:
+        try:
+            found = _first_answer(view, subject)
+        except Exception as error:
+            unreadable.report(error, subject.obj or subject.address)
+            return Answer(UNREADABLE, (_gap(subject, tr(unreadable.EXPLANATION)),))
+    if found is None:
+        return None
+    notices = unreadable.notices(met)
+    if subject.obj and subject.obj["metadata"].get("uid") in view.simulator_gaps:
+        notices.insert(0, tr(unreadable.EXPLANATION))
+    return replace(found, clauses=(*(_gap(subject, text) for text in notices), *found.clauses)) if notices else found
+
+
+def _gap(subject: Subject, text: str) -> Clause:
+    return waits(text.removesuffix("."), subject.address)
+
+
+@isolating
+def _first_answer(view: View, subject: Subject) -> Answer | None:
     found = next(filter(None, (question.why(view, subject) for question in about(subject))), None)
     if found is None or view.shows_commands or subject.kind not in ("pods", "jobs.batch"):
         return found

@@ -31,6 +31,7 @@ NOT_READY = Symptom(marked("Why is it not ready?"), marked("{subject} is not rea
 NOT_WORKING = Symptom(marked("Why is it not working?"), marked("{subject} is not working"))
 NOT_RESPONDING = Symptom(marked("Why is it not responding?"), marked("{subject} is not responding"))
 NOT_DELETED = Symptom(marked("Why has it not been deleted yet?"), marked("{subject} has not been deleted yet"))
+UNREADABLE = Symptom(marked("Why is there no explanation?"), marked("{subject} cannot be read"))
 STALE_STATUS = Symptom(marked("Why is its status stale?"), marked("{subject} has a stale status"))
 
 

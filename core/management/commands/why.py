@@ -17,6 +17,7 @@ from core.analysis.why import subjects
 from core.analysis.why.formatting import ago
 from core.analysis.why.mismatches import field_text
 from core.analysis.why.text_output import as_text
+from core.lib.kube import unreadable
 from core.lib.kube.objects import key_of
 from core.management.commands._command import NAME_HELP, ClusterCommand, command_errors, outside_drill
 from core.management.commands._fixes import fix_fields, fix_lines, search_with_progress
@@ -49,6 +50,12 @@ class Command(ClusterCommand):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
+        with unreadable.collecting() as met:
+            self._explain(options)
+        for notice in unreadable.notices(met):
+            (self.stderr if options["json"] else self.stdout).write(notice)
+
+    def _explain(self, options: dict[str, Any]) -> None:
         view, subject = with_cached_reads(ClusterView.of(outside_drill(options["name"]))), options["subject"]
         with command_errors(subjects.UnknownSubject, NothingThere):
             address = subjects.named(subject) if subject not in (None, CALL) else ""

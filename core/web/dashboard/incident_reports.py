@@ -24,6 +24,7 @@ from core.analysis.incidents.story import Story, cause_text, change_text, story_
 from core.analysis.incidents.tones import pods_with_failures, tones_of
 from core.analysis.incidents.undo import can_undo, undo_actions
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.references.model import Kind
 from core.analysis.why.answer import Mismatch
@@ -80,6 +81,7 @@ NO_REPAIR = {
 }
 
 
+@isolating
 def health_fields(view: ClusterView, problems: list[Problem], found: list[Incident]) -> dict[str, Any]:
     """Return what the top bar and the diagram show. Empty for a healthy cluster."""
     listed = problems[:PROBLEMS_MAX]
@@ -134,6 +136,7 @@ def _failures(view: ClusterView, found: list[Incident]) -> dict[str, dict[str, f
     return figures
 
 
+@isolating
 def incident_fields(view: ClusterView, incident: Incident, *, may_read_values: bool) -> dict[str, Any]:
     """Return an incident as `why --json` prints it. A diff never has the values of a Secret."""
     first, cause = incident.problems[0], incident.cause
@@ -155,6 +158,7 @@ def explained_incidents(view: ClusterView, found: Sequence[Incident]) -> list[In
     return [each for each in found if each not in withheld]
 
 
+@isolating
 def pane_context(
     view: ClusterView, found: list[Incident], *, may_work: bool, seen: Iterable[float] = ()
 ) -> dict[str, Any]:

@@ -11,10 +11,12 @@ from core.analysis.incidents.story import story_of
 from core.analysis.incidents.tones import tones_of
 from core.analysis.incidents.typed_call import last_failure
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.why.answer import Verdict
 from core.analysis.why.formatting import capitalized
 from core.analysis.why.outlook import Outlook, of_component, of_members, of_nodes, of_subject
 from core.lib.impairments import IMPAIRMENTS, PARTITION
+from core.lib.kube import unreadable
 from core.lib.language import tr
 from core.linux.network.objects import POLICIES
 from core.simulator.engine.history.skips import active_skip
@@ -36,6 +38,7 @@ Tracker = Callable[[ClusterView, list[Incident]], Sequence[float]]
 """Notes the current incidents, and returns the times at which to look for those that have ended."""
 
 
+@isolating
 def outlook_of(view: ClusterView, found: Sequence[Incident] | None = None) -> Outlook | None:
     """Describe the first incident. None if there is none, or if an exercise hides a part of the cluster."""
     found = explained_incidents(view, incidents(view) if found is None else found)
@@ -88,6 +91,14 @@ def report_of(
     view: ClusterView, *, may_work: bool, seen: Sequence[float] = (), track: Tracker | None = None
 ) -> dict[str, Any]:
     """Return all that the dashboard shows of a cluster's problems: the line, the top bar's list and the pane."""
+    with unreadable.collecting() as met:
+        fields = _report(view, may_work=may_work, seen=seen, track=track)
+    names = list(dict.fromkeys([*met, *view.simulator_gaps.values()]))
+    return fields | {"unreadable": names} if names else fields
+
+
+@isolating
+def _report(view: ClusterView, *, may_work: bool, seen: Sequence[float], track: Tracker | None) -> dict[str, Any]:
     view = with_cached_reads(replace(view, is_shared=not may_work))
     problems = detect(view)
     overdue = [problem for problem in problems if problem.warn_at <= view.now]

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from core.analysis.incidents import detection
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.why.availability import panel_of
 from core.analysis.why.subjects import address_of
@@ -54,6 +55,7 @@ class Results:
         return [entry.subject for entry in self.matches]
 
 
+@isolating
 def search(view: ClusterView, query: str) -> Results | None:
     """Return what matches every word of `query`, or None if it has no words."""
     words = query.split()

@@ -7,6 +7,7 @@ from weakref import WeakKeyDictionary
 import orjson
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.references.calls import recent_failures
 from core.analysis.references.table import TABLE, object_versions
 from core.journal.events import UsageSampled
@@ -38,8 +39,7 @@ def document_json(view: ClusterView, query: Query, *, is_traffic_map: bool = Fal
     lock, documents = _clusters.setdefault(objects, (Lock(), {}))
     with lock:  # all viewers ask after the same feed message
         rates = view.recent_traffic.edges and (view.recent_traffic, int(view.now))
-        failures = {call._replace(calls=0) for call in recent_failures(view)}
-        references = () if is_traffic_map else disclosed_references(view, *TABLE)
+        failures, references = _findings(view, is_traffic_map=is_traffic_map)
         version = object_versions(objects), view.cluster.topology, view.cluster.paused, rates, failures, references
         cached = documents.pop(key, None)
         has_marks = not (is_traffic_map or view.hidden)
@@ -50,3 +50,10 @@ def document_json(view: ClusterView, query: Query, *, is_traffic_map: bool = Fal
         if len(documents) > DOCUMENTS_MAX:
             del documents[next(iter(documents))]
         return cached[1]
+
+
+@isolating
+def _findings(view: ClusterView, *, is_traffic_map: bool) -> tuple[object, object]:
+    """Return the failed calls and the references, which can change a document without a change of an object."""
+    failures = {call._replace(calls=0) for call in recent_failures(view)}
+    return failures, () if is_traffic_map else disclosed_references(view, *TABLE)

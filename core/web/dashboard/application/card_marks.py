@@ -6,6 +6,7 @@ from functools import cache
 from itertools import islice
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube import unreadable
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import container_statuses
@@ -29,6 +30,13 @@ class Marks:
         """Add a card's marks, and return whether the page should ask for them again."""
         if not card.object:
             return False
+        try:
+            return self._add(card)
+        except Exception as error:
+            unreadable.report(error, self.cards.objects[self.cards.addresses[card.id]])
+            return False
+
+    def _add(self, card: Card) -> bool:
         address, key = self.cards.addresses[card.id], (card.id, card.is_open)
         stack = list(self.cards.pods_of(card.id).values()) or [self.cards.objects[address]]
         if key not in self._read:

@@ -4,10 +4,12 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.references.model import Address, Kind, Reference
 from core.analysis.references.ports import STARTING
 from core.analysis.references.table import TABLE
+from core.lib.kube import unreadable
 from core.lib.kube.grouping import group_by
 from core.lib.kube.pods import workload_of
 from core.lib.language import tr, trn
@@ -18,11 +20,12 @@ from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.drawing import Graph
 from core.web.dashboard.application.focus import focused
 from core.web.dashboard.application.links import Link, links_of
-from core.web.dashboard.application.model import Document
+from core.web.dashboard.application.model import Card, Document
 from core.web.dashboard.application.objects import is_in_feed, is_system, matching, objects_of, path_patterns
 from core.web.dashboard.application.registry import REGISTRY, add_registry
 from core.web.dashboard.application.request_path import request_document
 from core.web.dashboard.application.traffic import add_traffic, flows_of
+from core.web.dashboard.application.unreadable_cards import mark_unreadable
 from core.web.dashboard.application.workloads import RUNNING, Workloads
 from core.web.dashboard.inspect.disclosure import disclosed_references
 
@@ -45,6 +48,12 @@ class Query:
 
 def document_of(view: ClusterView, query: Query) -> Document:
     """Return what the view draws. If the focus names no object, that is the whole application."""
+    with unreadable.collecting() as met:
+        return mark_unreadable(_document(view, query), view, met, Card)
+
+
+@isolating
+def _document(view: ClusterView, query: Query) -> Document:
     if packet := next((each for each in query.focus if each.startswith("packet/")), ""):
         return request_document(view, packet.removeprefix("packet/"))
     if any(each.startswith("call/") for each in query.focus) and (path := call_document(view)):

@@ -6,6 +6,7 @@ from functools import cached_property
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.pod_states import tone_of
 from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.lib.kube import unreadable
 from core.lib.kube.nodes import word_of
 from core.lib.kube.objects import Key, Obj, is_deleting, key_of, labels_of
 from core.lib.kube.pods import TEMPLATE_HASH, is_ready, node_of
@@ -46,6 +47,13 @@ class Statuses:
 
     def of(self, resource: str, obj: Obj) -> tuple[str, Tone]:
         """Return a few words about an object's state, and their tone."""
+        try:
+            return self._read(resource, obj)
+        except Exception as error:
+            unreadable.report(error, obj)
+            return tr(unreadable.STATUS), "wait"
+
+    def _read(self, resource: str, obj: Obj) -> tuple[str, Tone]:
         if resource == "pods":
             return self._pod(obj)
         if resource == CLAIMS and (status := self._unsettled_attachment(obj)):

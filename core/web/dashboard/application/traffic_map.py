@@ -9,11 +9,13 @@ from itertools import pairwise
 from core.analysis.incidents.detection import failing
 from core.analysis.incidents.tones import tones_of
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.references.model import Address, Kind, State
 from core.journal.events import EdgeCount
 from core.journal.traffic import LATE_MAX, is_failing, is_troubled
 from core.journal.traffic_text import latency_text
+from core.lib.kube import unreadable
 from core.lib.language import tr, trn
 from core.linux.network.objects import POLICIES
 from core.web.dashboard.application.backends import flows_to_pods
@@ -31,6 +33,7 @@ from core.web.dashboard.application.traffic import (
     set_flow,
     total_of,
 )
+from core.web.dashboard.application.unreadable_cards import mark_unreadable
 from core.web.dashboard.application.workloads import SEVERITY, Workloads, address_of_group
 
 CARDS_MAX, EDGES_MAX = 60, 100
@@ -45,6 +48,12 @@ def traffic_map(
     view: ClusterView, focus: Sequence[str] = (), namespace: str = "", *, is_recording: bool = False
 ) -> Document:
     """Return the workloads and their calls. If `focus` names some, only what leads to those, and what they call."""
+    with unreadable.collecting() as met:
+        return mark_unreadable(_map(view, focus, namespace, is_recording=is_recording), view, met, WorkloadCard)
+
+
+@isolating
+def _map(view: ClusterView, focus: Sequence[str], namespace: str, *, is_recording: bool) -> Document:
     workloads = Workloads(view, is_recording=is_recording)
     flows = _calls(view)
     homes = {group: workloads.home(address_of_group(group)) for call in flows for group in call if group != USERS}

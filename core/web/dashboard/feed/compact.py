@@ -25,6 +25,7 @@ from core.kubernetes.client.leaderelection import NAMESPACE
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.kubernetes.controllers.workloads.history import HASH_LABEL, revision_data
+from core.lib.kube import unreadable
 from core.lib.kube.definitions import VERSION
 from core.lib.kube.go.duration import parse_duration
 from core.lib.kube.holders import leader_of
@@ -43,6 +44,7 @@ from core.lib.kube.unknown_images import UNKNOWN_IMAGE
 from core.lib.kube.wellknown import NODE_LEASES, SERVICE_NAME, ZONE
 from core.simulator.faults import ELECTING
 from core.web.dashboard.feed.custom import custom_object, custom_owner, is_custom, is_custom_kind, node_pool
+from core.web.dashboard.feed.placeholders import placeholder
 
 Compact = dict[str, Any]
 BACK_OFF = re.compile(r"back-off ((?:\d{1,2}m)?\d{1,2}s) ", re.ASCII)
@@ -283,7 +285,15 @@ COMPACT: dict[str, Callable[[Obj], Compact | None]] = {
 
 
 def compact(resource: str, obj: Obj) -> Compact | None:
-    """The compact form; None for what the picture does not show."""
+    """The compact form; None for what the picture does not show. An unreadable object gets a marked placeholder."""
+    try:
+        return _compact(resource, obj)
+    except Exception as error:
+        unreadable.report(error, obj)
+        return placeholder(resource, obj)
+
+
+def _compact(resource: str, obj: Obj) -> Compact | None:
     if resource == NODE_POOLS:
         with suppress(KeyError, TypeError, AttributeError, ValueError):  # without the add-on, it can have any schema
             return node_pool(obj)

@@ -27,6 +27,7 @@ from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.apiserver.store.retained import RetainedObjects
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.kubernetes.controllers import families
+from core.lib.kube import unreadable
 from core.lib.kube.events import happened_at
 from core.lib.kube.objects import Obj, condition, key_of, revision_of
 from core.lib.kube.pods import node_of
@@ -169,26 +170,31 @@ def floor(cluster: Cluster, revision: int) -> int:
 
 def bindings(pods: list[Obj]) -> list[Entry[Bound]]:
     """Which pods were bound last: each says itself when that was."""
-    found = [
-        (said["lastTransitionTime"], revision_of(pod), pod)
-        for pod in pods
-        if node_of(pod) and (said := condition(pod, "PodScheduled")) and said.get("lastTransitionTime")
-    ]
-    newest = nlargest(BINDINGS, found, key=itemgetter(0, 1))
-    return [
-        Entry(revision, parse_timestamp(stamp), Bound(str(key_of(pod)), node_of(pod)))
-        for stamp, revision, pod in newest
-    ]
+    found = filter(None, unreadable.read_each(_binding_order, pods))
+    return list(unreadable.read_each(_binding, (pod for _, _, pod in nlargest(BINDINGS, found, key=itemgetter(0, 1)))))
+
+
+def _binding_order(pod: Obj) -> tuple[str, int, Obj] | None:
+    return (stamp, revision_of(pod), pod) if node_of(pod) and (stamp := _bound_at(pod)) else None
+
+
+def _binding(pod: Obj) -> Entry[Bound]:
+    return Entry(revision_of(pod), parse_timestamp(_bound_at(pod)), Bound(str(key_of(pod)), node_of(pod)))
+
+
+def _bound_at(pod: Obj) -> str:
+    return (condition(pod, "PodScheduled") or {}).get("lastTransitionTime") or ""
 
 
 def events(cache: WatchCache, revision: int) -> list[Entry[JournalEvent]]:
     """The newest Events of the cluster, told with their own time; and how many older ones are not told, for what is counted
     of them is then not all that happened."""
     newest = cache.newest("events", EVENTS)
-    entries: list[Entry[JournalEvent]] = [
-        Entry(min(revision, revision_of(obj)), happened_at(obj), reported(obj, registry=cache.registry))
-        for obj in newest
-    ]
-    if left := cache.count("events") - len(newest):
+
+    def entry(obj: Obj) -> Entry[JournalEvent]:
+        return Entry(min(revision, revision_of(obj)), happened_at(obj), reported(obj, registry=cache.registry))
+
+    entries = list(unreadable.read_each(entry, newest))
+    if entries and (left := cache.count("events") - len(entries)):
         entries.insert(0, Entry(0, entries[0].time, Dropped(Reported.kind, left)))
     return entries

@@ -9,6 +9,7 @@ from core.journal.events import Bound, Dropped, Reported, Written
 from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry
 from core.kubernetes.apiserver.store.watchcache import Event
+from core.lib.kube import unreadable
 from core.lib.kube.events import COMBINED, about
 from core.lib.kube.objects import Obj, is_deleting
 from core.lib.kube.pods import node_of
@@ -28,14 +29,17 @@ def story_of(
     """Yield the events that changes imply. Kubernetes Events beyond `events_max` are only counted, and not parsed."""
     events: list[Event] = []
     for change in changes:
-        if change.resource == "events" and change.type != "DELETED":
-            events.append(change)
-            if len(events) <= events_max:
-                yield Entry(change.revision, change.time, reported(versions[change.now], change.actor, registry))
-        if change.resource not in CHATTER and is_person(change.actor):
-            yield Entry(change.revision, change.time, written(change, versions[change.now]))
-        if change.resource == "pods" and (node := bound_to(change, versions)):
-            yield Entry(change.revision, change.time, Bound(str(change.key), node))
+        try:
+            if change.resource == "events" and change.type != "DELETED":
+                events.append(change)
+                if len(events) <= events_max:
+                    yield Entry(change.revision, change.time, reported(versions[change.now], change.actor, registry))
+            if change.resource not in CHATTER and is_person(change.actor):
+                yield Entry(change.revision, change.time, written(change, versions[change.now]))
+            if change.resource == "pods" and (node := bound_to(change, versions)):
+                yield Entry(change.revision, change.time, Bound(str(change.key), node))
+        except Exception as error:
+            unreadable.report(error, versions[change.now])
     if len(events) > events_max:
         yield Entry(events[-1].revision, events[-1].time, Dropped(Reported.kind, len(events) - events_max))
 

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 
 from core.analysis.readmodel.pod_states import tone_of
+from core.lib.kube import unreadable
 from core.lib.kube.nodes import pressures, word_of
 from core.lib.kube.objects import Obj, is_deleting
 from core.lib.kube.pods import is_ready
@@ -68,5 +69,9 @@ STATES: dict[str, Callable[[Obj], State]] = {
 def state_of(resource: str, obj: Obj, version: int) -> State:
     """Return an object's state. One without a known status shows its `version`, which counts its writes."""
     if resource in STATES:
-        return STATES[resource](obj)
+        try:
+            return STATES[resource](obj)
+        except Exception as error:
+            unreadable.report(error, obj)
+            return (unreadable.MARK, {}), "wait"
     return (TERMINATING, "gone") if is_deleting(obj) else ((VERSION, {"number": version}), "done")

@@ -8,6 +8,7 @@ import orjson
 from core.analysis.readmodel.cluster_view import ClusterView, Objects, Past, WatchState, Written
 from core.analysis.readmodel.history import History, Version
 from core.analysis.readmodel.secret_filter import SecretFilter
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj
 from core.web.dashboard.inspect.veil import is_secret, starred
 
@@ -60,7 +61,7 @@ class _FilteredObjects:
         return obj and self._shown(obj)
 
     def all(self, resource: str, namespace: str = "") -> list[Obj]:
-        return list(map(self._shown, self._objects.all(resource, namespace)))
+        return list(unreadable.read_each(self._shown, self._objects.all(resource, namespace)))
 
     def _shown(self, obj: Obj) -> Obj:
         if id(obj) not in self._results:

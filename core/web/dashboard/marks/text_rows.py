@@ -7,6 +7,7 @@ from typing import Any
 
 from core.analysis.incidents.problem import Problem
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.why.subjects import address_of
 from core.lib.kube.objects import controller_of, key_of
 from core.web.dashboard.marks.table import TABLE, marks_of, uses_of
@@ -15,6 +16,7 @@ from core.web.dashboard.marks.words import caption_of, details_of
 OBJECTS_MAX = 20  # of each kind
 
 
+@isolating
 def mark_rows(view: ClusterView, problems: Sequence[Problem], only: frozenset[str] | None) -> dict[str, Any]:
     """Return the rows, and the number of objects that are left out. Of each kind, failing objects come first."""
     view = replace(view, disk=cache(view.disk))

@@ -7,6 +7,7 @@ from django.template.loader import render_to_string
 from core.analysis.incidents.detection import failing
 from core.analysis.incidents.tones import BAD, pods_with_failures, tones_of
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.analysis.readmodel.isolation import isolating
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import node_of
 from core.lib.language import retold, tr
@@ -21,6 +22,7 @@ from core.web.dashboard.parts.workload import workload
 READERS = {"workload": workload, "node": node, "scheduler": scheduler}
 
 
+@isolating
 def detail_of(view: ClusterView, name: str) -> Detail:
     """Return a part, or only a note that says why it cannot open."""
     if are_parts_hidden(view):
@@ -52,6 +54,7 @@ def html_of(detail: Detail) -> str:
     return render_to_string("dashboard/parts/detail.html", {"detail": detail})
 
 
+@isolating
 def part_names(view: ClusterView, most: int) -> list[str]:
     """Return the names of up to `most` parts of each kind. The cluster's own workloads come last."""
     if are_parts_hidden(view):

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import CAUSES
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.saturation import busiest
@@ -34,6 +35,7 @@ def overloaded_part(view: ClusterView, subjects: Iterable[str]) -> str:
     return part_about(view, "pod", server.usage.pod) if server else ""
 
 
+@isolating
 def part_about(view: ClusterView, kind: str, subject: str) -> str:
     """Return the name of the part for a panel, or an empty string if there is none."""
     first, _, rest = subject.partition("/")

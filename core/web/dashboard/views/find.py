@@ -5,6 +5,7 @@ from django.shortcuts import render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET
 
+from core.lib.kube import unreadable
 from core.lib.language import retold
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.found import cluster_named
@@ -18,7 +19,8 @@ def find(request: HttpRequest, name: str) -> HttpResponse:
     from core.web.dashboard.search import Results, search  # on first use, like the panels
 
     try:
-        results = search(requested_view(request, cluster_named(name)), request.GET.get("q", ""))
+        with unreadable.collecting() as met:
+            results = search(requested_view(request, cluster_named(name)), request.GET.get("q", ""))
     except Forgotten as error:
         results = Results(error=retold(str(error)))
-    return render(request, "dashboard/find_results.html", {"results": results})
+    return render(request, "dashboard/find_results.html", {"results": results, "unreadable": unreadable.notices(met)})

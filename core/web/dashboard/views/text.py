@@ -8,6 +8,7 @@ from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube import unreadable
 from core.models import Cluster
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.access.rights import Permission
@@ -55,6 +56,13 @@ def text_tables(request: HttpRequest, cluster: Cluster) -> HttpResponse:
 
 def told(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[str, Any]:
     """What the tables show. Whose processes drive the cluster is for those who may change it."""
+    with unreadable.collecting() as met:
+        context = _context(request, cluster, view)
+    names = dict.fromkeys([*met, *view.simulator_gaps.values()])
+    return context | {"notes": (*unreadable.notices(names), *context["notes"])}
+
+
+def _context(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[str, Any]:
     from core.analysis.incidents.detection import failing
     from core.analysis.incidents.ended import likely_times
     from core.analysis.incidents.grouping import incidents

@@ -4,6 +4,7 @@ from collections import Counter
 from typing import Any, NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.why.node import heartbeat
 from core.journal.terms import term
@@ -44,6 +45,7 @@ IN_DRILL = marked(
 )
 
 
+@isolating
 def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, Any]:
     """Every table by the name its template knows it by. With `only`, the tables of objects have just these subjects."""
 
