@@ -3,7 +3,7 @@
 // diagram. Its detail is {subjects}, which is null without a filter. The filter follows the cluster until you clear it.
 import { asked, keepAsked } from './address.js';
 import { listenEverywhere } from './keys.js';
-import { tr } from './language.js';
+import { failureText, statusError } from './server-error.js';
 
 const [TYPING_PAUSE, REFRESH] = [150, 3000]; // milliseconds
 
@@ -14,16 +14,17 @@ const button = /** @type {HTMLElement} */ (document.getElementById('find-button'
 const help = results.innerHTML;
 let [timer, newestRequest, shown] = [0, 0, help];
 
-/** Returns the results as HTML, or null if the server gave none. */
+/** Returns the results as HTML, or why the server gave none. */
 async function request() {
   const query = new URLSearchParams({ q: input.value.slice(0, 1000) });
   const at = asked('at');
   if (at !== null) query.set('at', at);
   try {
     const response = await fetch(`${form.action}?${query}`, { redirect: 'error' });
-    return response.ok ? await response.text() : null;
-  } catch {
-    return null;
+    if (!response.ok) throw statusError(response);
+    return await response.text();
+  } catch (error) {
+    return `<p class="find-status">${failureText(error)}</p>`;
   }
 }
 
@@ -34,7 +35,7 @@ async function update() {
   const html = !hasQuery ? help : document.hidden ? shown : await request();
   if (number !== newestRequest) return;
   keepAsked('q', hasQuery ? input.value.slice(0, 1000) : null);
-  show(html ?? `<p class="find-status">${tr('The server is not responding. Retrying…')}</p>`);
+  show(html);
   if (hasQuery) timer = setTimeout(update, REFRESH);
 }
 

@@ -5,6 +5,7 @@
 import { isManifest, ManifestEditor } from './editor/pane.js';
 import { tr } from './language.js';
 import { reveal } from './proof.js';
+import { showFailuresIn } from './server-error.js';
 
 const EVERY = 1000;
 const RARELY = 4000;
@@ -19,6 +20,7 @@ export class Inspector {
   constructor(side, base) {
     this.side = side;
     this.panel = side.querySelector('#inspector');
+    showFailuresIn(this.panel, tr('The server is not responding. Retrying…'));
     this.base = base;
     this.subject = '';
     this.opener = null;
@@ -138,12 +140,8 @@ export class Inspector {
     const subject = this.subject;
     this.panel.setAttribute('hx-sync', sync);
     const began = performance.now();
-    try {
-      await window.htmx.ajax('GET', this.addressOf(subject), { source: this.panel, target: this.panel, swap });
-      if (swap === RENEWAL) this.pause = Math.min(RARELY, Math.max(EVERY, BACKOFF * (performance.now() - began)));
-    } catch {
-      if (subject === this.subject && !this.panel.children.length) this.panel.textContent = tr('The server is not responding. Retrying…');
-    }
+    await window.htmx.ajax('GET', this.addressOf(subject), { source: this.panel, target: this.panel, swap });
+    if (swap === RENEWAL) this.pause = Math.min(RARELY, Math.max(EVERY, BACKOFF * (performance.now() - began)));
   }
 
   /** Something changed: ask again soon; at once (0) for the answer to one's own command. */

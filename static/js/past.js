@@ -1,6 +1,7 @@
 // Looking back: which moment the picture shows, how it gets there, and how the address says so. A moment is named in seconds on the
 // page's clock, as in every link to one (core/web/dashboard/time_links.py).
 import { Replay } from './replay.js';
+import { SERVER_ERROR } from './server-error.js';
 
 const NOISE = 1e-3; // hundredths
 
@@ -113,6 +114,7 @@ export class Past {
   async ask(url) {
     try {
       const answer = await fetch(url, { headers: { Accept: 'application/json' } });
+      if (answer.status === SERVER_ERROR) this.on.fail?.();
       return answer.ok || answer.status === 410 ? await answer.json() : null;
     } catch {
       return null;

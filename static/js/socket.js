@@ -1,5 +1,6 @@
 // The wire: first a snapshot by HTTP, then numbered batches over the socket; after a break it resumes where it was.
 import { HANG_UP_AFTER, Pulse } from './pulse.js';
+import { SERVER_ERROR } from './server-error.js';
 
 const RETRY = [400, 800, 1600, 3000, 5000];
 const RETRY_IN_EXAM = 10_000; // a whole class may have a tab of its homework open
@@ -22,6 +23,7 @@ export class Feed {
     const answer = await this.ask();
     if (answer === 404) return this.end();
     if (answer === 403) return this.again(() => (this.at ? this.connect() : this.start())); // the socket names an exam
+    if (answer === SERVER_ERROR) return this.again(() => this.start(), 'failed');
     if (!answer) return this.again(() => this.start());
     this.at = answer.at;
     this.pulse.hear(performance.now());
@@ -29,12 +31,12 @@ export class Feed {
     return this.connect();
   }
 
-  /** A snapshot; 404 when the cluster is gone, 403 when it is closed, null when there is no answer. */
+  /** A snapshot; 404 when the cluster is gone, 403 when it is closed, 500 after an error of the server, null when there is no answer. */
   async ask() {
     try {
       const answer = await fetch(this.snapshotUrl);
       if (answer.ok) return await answer.json();
-      return [403, 404].includes(answer.status) ? answer.status : null;
+      return [403, 404, SERVER_ERROR].includes(answer.status) ? answer.status : null;
     } catch {
       return null;
     }
@@ -111,9 +113,9 @@ export class Feed {
     this.socket = null;
   }
 
-  again(what) {
+  again(what, link = 'lost') {
     if (this.closed) return;
-    if (!this.examUrl) this.on.link('lost');
+    if (!this.examUrl) this.on.link(link);
     const wait = this.examUrl ? RETRY_IN_EXAM : RETRY[Math.min(this.failures, RETRY.length - 1)];
     this.failures += 1;
     setTimeout(what, wait);

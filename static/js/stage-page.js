@@ -1,5 +1,6 @@
 // The stage: joins the feed, the play, the picture, the time bar and the inspector. Here is wiring only.
 import { say } from './commands.js';
+import { serverErrorText } from './server-error.js';
 import { bind } from './controls.js';
 import { isDeed } from './director.js';
 import { Guide } from './guide.js';
@@ -54,6 +55,7 @@ export const past = new Past({ snapshot, replay }, {
   },
   hear: (batch) => play.hear(withoutClock(batch)),
   moved: () => room.moved(),
+  fail: () => say(serverErrorText(), 'bad'),
   async live() {
     missed = [];
     const json = await feed.ask();

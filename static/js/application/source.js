@@ -1,5 +1,6 @@
 // @ts-check
 // Loads the document of the Application view from the server. A recording replaces this module.
+import { statusError } from '../server-error.js';
 
 const TIMEOUT = 20_000; // milliseconds
 
@@ -14,7 +15,7 @@ export async function loadDocument(address, query) {
   const headers = new Headers(url === last.url && last.etag ? { 'If-None-Match': last.etag } : {});
   const response = await fetch(url, { headers, redirect: 'error', signal: AbortSignal.timeout(TIMEOUT) });
   if (response.status === 304 && last.content) return last.content;
-  if (!response.ok) throw new Error(`status ${response.status}`);
+  if (!response.ok) throw statusError(response);
   const content = await response.json();
   last = { url, etag: response.headers.get('ETag') ?? '', content };
   return content;

@@ -24,6 +24,7 @@ import { firstProblem, layOut } from './layout.js';
 import { PanZoom } from './pan-zoom.js';
 import { Schedule } from './schedule.js';
 import { loadDocument } from './source.js';
+import { failureText } from '../server-error.js';
 
 const ALL_NAMESPACES = '*';
 const OBJECT_SUBJECT = /^(object|pod|service|claim|volume)\//;
@@ -168,13 +169,14 @@ export class ApplicationView {
     this.call = call;
     const began = performance.now();
     if (!this.isShown || !this.schedule.begin(String(this.query), began)) return;
-    const content = await loadDocument(this.root.dataset.url ?? '', this.query).catch(() => null);
+    let failure;
+    const content = await loadDocument(this.root.dataset.url ?? '', this.query).catch((error) => void (failure = error));
     document.getElementById('application-loading')?.remove();
     this.schedule.end(began, performance.now());
     if (content?.is_changing) this.schedule.repeat();
     if (!content) {
       this.schedule.invalidate('failure');
-      this.bar.setNotes(tr('The server is not responding. Retrying…'));
+      this.bar.setNotes(failureText(failure));
     } else if (content === this.content && !presented.hidesFields) this.drawBar();
     else {
       this.content = presented.hidesFields ? withoutFields(content) : content;

@@ -1,5 +1,6 @@
 // The editor pane. It shows a file of the terminal, a manifest or a lab's program: the first of these that it has (editor.css).
 import { tr } from '../language.js';
+import { showFailuresIn } from '../server-error.js';
 
 const pane = document.getElementById('editor'); // absent for a read-only visitor
 const send = (type) => document.dispatchEvent(new CustomEvent(type, { detail: { name: 'editor' } }));
@@ -15,6 +16,7 @@ export class ManifestEditor {
   /** `addressOf(subject)` is the URL of its form. `onClose` is called when the manifest or the whole pane closes. */
   constructor(addressOf, onClose) {
     this.panel = document.getElementById('manifest-editor');
+    showFailuresIn(this.panel, tr('The server is not responding.'));
     this.addressOf = addressOf;
     this.onClose = onClose;
     this.subject = '';
@@ -71,11 +73,7 @@ export class ManifestEditor {
     this.panel.replaceChildren();
     this.panel.dataset.here = subject;
     this.isPassive = isPassive;
-    try {
-      await window.htmx.ajax('GET', this.addressOf(subject), { source: this.panel, target: this.panel, swap: 'innerHTML' });
-    } catch {
-      if (subject === this.subject) this.panel.textContent = tr('The server is not responding.');
-    }
+    await window.htmx.ajax('GET', this.addressOf(subject), { source: this.panel, target: this.panel, swap: 'innerHTML' });
   }
 
   close() {

@@ -2,6 +2,7 @@
 // Loads the histories of a <cluster-history> element: from its URLs, from its attribute, or from both.
 /** @import {Diff, History, Range, Selection} from './types.js' */
 import { tr } from '../language.js';
+import { SERVER_ERROR, serverErrorText } from '../server-error.js';
 
 const IN_DRILL = 409;
 
@@ -14,6 +15,7 @@ async function get(address, parameters) {
   }
   const response = await fetch(url).catch(() => null);
   if (response?.status === 200) return response.json();
+  if (response?.status === SERVER_ERROR) throw new Error(serverErrorText());
   throw new Error(
     response?.status === IN_DRILL
       ? tr('The history is hidden until the debrief of this drill.')

@@ -2,11 +2,12 @@
 // Chooses the report that the page shows. The feed delivers that of the present (core/web/dashboard/incident_feed).
 // The page requests one only for a time in the past, and once after a snapshot if the feed has not been quicker.
 import { report, setReport } from './report.js';
+import { SERVER_ERROR } from '../server-error.js';
 
 const [PAUSE, RETRY, TIMEOUT] = [500, 3000, 20_000]; // milliseconds
 const BACKOFF = 8; // a busy server gets a pause this many times as long as its last response took
 
-const unknown = () => ({ isUnknown: true, faults: report()?.faults }); // their buttons stay
+const unknown = (hasFailed = false) => ({ isUnknown: true, hasFailed, faults: report()?.faults }); // their buttons stay
 
 export class ReportSource {
   /** @type {import('./report.js').Report | null} */
@@ -27,7 +28,7 @@ export class ReportSource {
 
   /** @param {import('./report.js').Report | null} next Null if the server has failed to compute it. */
   receive(next) {
-    this.present = next ?? unknown();
+    this.present = next ?? unknown(true);
   }
 
   /** @param {string | null} at the past time that the page shows */
@@ -50,13 +51,12 @@ export class ReportSource {
     const began = performance.now();
     this.root.toggleAttribute('data-loading', true);
     const url = this.root.dataset.url + (at === null ? '' : `?at=${at}`);
-    const next = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT) })
-      .then((response) => (response.status === 200 ? response.json() : null))
-      .catch(() => null);
+    const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT) }).catch(() => null);
+    const next = response?.status === 200 ? await response.json().catch(() => null) : null;
     const pause = Math.max(PAUSE, Math.min(2 * PAUSE, BACKOFF * (performance.now() - began)));
     this.nextRequest = began + (next ? pause : RETRY);
     this.root.toggleAttribute('data-loading', false);
     if (at === null) this.present ??= next;
-    this.show((at === null ? this.present : next) ?? unknown(), next && at);
+    this.show((at === null ? this.present : next) ?? unknown(response?.status === SERVER_ERROR), next && at);
   }
 }

@@ -1,12 +1,12 @@
 // @ts-check
 // Shows an access matrix, keeps it current, and moves the selection with the keys of an ARIA grid.
-import { tr } from '../language.js';
 import { chooseLevel } from '../top-bar/view-switch.js';
 import { isMatrix, level } from '../level.js';
 import { pauseAfter } from '../parts/detail.js';
 import { updateHtml } from '../update-dom.js';
 import { clamp } from '../words.js';
 import { detailsOf, legendOf, tableOf, titleOf } from './table.js';
+import { failureText, statusError } from '../server-error.js';
 
 const TYPING_PAUSE = 200; // milliseconds
 /** @type {Record<string, [number, number]>} */
@@ -73,9 +73,10 @@ export class MatrixView {
     const request = this.requests;
     const began = performance.now();
     const isNeeded = !this.shown || (!document.hidden && this.root.checkVisibility());
-    const text = isNeeded ? await this.load().catch(() => '') : this.shown;
+    const result = isNeeded ? await this.load().catch((error) => error) : this.shown;
+    const text = typeof result === 'string' ? result : '';
     if (request !== this.requests) return;
-    if (!text) byId('matrix-note').textContent = tr('The server is not responding. Retrying…');
+    if (!text) byId('matrix-note').textContent = failureText(result);
     else if (text !== this.shown) this.draw(JSON.parse(text));
     this.shown = text;
     this.schedule(pauseAfter(performance.now() - began));
@@ -87,7 +88,8 @@ export class MatrixView {
     const at = this.time();
     if (at !== null) query.set('at', at);
     const response = await fetch(`${this.root.dataset.address}?${query}`);
-    return response.ok && !response.redirected ? response.text() : '';
+    if (!response.ok || response.redirected) throw statusError(response);
+    return response.text();
   }
 
   /** @param {import('./table.js').Matrix} matrix */

@@ -1,10 +1,10 @@
 // @ts-check
 // Shows the part that the server renders: a workload, a node, or the scheduling of a Pod.
 import { drawFigures } from '../incidents/figures.js';
-import { tr } from '../language.js';
 import { follow } from '../spotlight.js';
 import { showPart } from './marks.js';
 import { loadPart } from './source.js';
+import { failureText } from '../server-error.js';
 
 // The milliseconds between two requests are `backoff` times the duration of the last one, within these bounds.
 const PAUSE = { least: 700, most: 4000, backoff: 6 };
@@ -44,10 +44,11 @@ export class Detail {
     const began = performance.now();
     const at = this.time();
     const isNeeded = !this.shown || (!document.hidden && (at === null || at !== shownAt));
-    const text = isNeeded ? await loadPart(this.part, at).catch(() => null) : null;
+    const result = isNeeded ? await loadPart(this.part, at).catch((error) => error) : null;
+    const text = typeof result === 'string' ? result : null;
     if (request !== this.requests) return;
     if (text !== null) this.replace(text);
-    else if (!this.shown) this.content.textContent = tr('The server is not responding. Retrying…');
+    else if (!this.shown) this.content.textContent = failureText(result);
     const pause = pauseAfter(performance.now() - began);
     this.timer = setTimeout(() => this.refresh(text === null ? shownAt : at), pause);
   }
