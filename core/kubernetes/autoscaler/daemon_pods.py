@@ -8,6 +8,7 @@ Upstream: `simulator/node_info_utils.go` copies the Pods of one of the pool's no
 
 from collections.abc import Iterable
 
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.kube.pods import as_written, resources_of
 
@@ -23,7 +24,11 @@ class DaemonPods:
         for owner in daemon_sets:
             version = _version_of(owner)
             pod = self._newest.get(owner["metadata"]["uid"])
-            requests = remembered.get(version) if pod is None else _changed_requests(owner, pod)
+            try:
+                requests = remembered.get(version) if pod is None else _changed_requests(owner, pod)
+            except Exception as error:
+                unreadable.report(error, owner)
+                continue
             if requests:
                 self.requests[version] = requests
 

@@ -170,7 +170,9 @@ export class ApplicationView {
     const began = performance.now();
     if (!this.isShown || !this.schedule.begin(String(this.query), began)) return;
     let failure;
-    const content = await loadDocument(this.root.dataset.url ?? '', this.query).catch((error) => void (failure = error));
+    const content = await loadDocument(this.root.dataset.url ?? '', this.query).catch(
+      (error) => void (failure = error),
+    );
     document.getElementById('application-loading')?.remove();
     this.schedule.end(began, performance.now());
     if (content?.is_changing) this.schedule.repeat();

@@ -52,7 +52,11 @@ export function statusOf(belief, stopped) {
   const readyTone = truth.length ? 'mute' : 'ok';
   const tone = belief.tone === 'bad' ? 'bad' : readyTone;
   return [
-    { key: 'status', texts: truth.length && node && !node.unreadable ? [`API: ${word}`, word] : [word], tone: node ? tone : 'wait' },
+    {
+      key: 'status',
+      texts: truth.length && node && !node.unreadable ? [`API: ${word}`, word] : [word],
+      tone: node ? tone : 'wait',
+    },
     { key: 'truth', texts: truth, tone: belief.isBroken || !problem.length ? 'bad' : 'wait' },
     { key: 'cordon', texts: node?.cordoned ? [tr('cordoned')] : [], tone: 'wait', icon: 'cordoned' },
     { key: 'pressure', texts: node?.pressed.slice(0, 1) ?? [], tone: 'wait', icon: 'incident' },

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from core.analysis.readmodel.pod_states import SubQueue
+from core.kubernetes.scheduler.queue import SubQueue
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.node_pools import NODE_POOLS
 from core.lib.kube.objects import Obj

@@ -238,7 +238,7 @@ def test_tables_are_of_resources_there_are() -> None:
 
 @pytest.mark.parametrize("resource", sorted(TABLES))
 @pytest.mark.parametrize("junk", [None, 1, "x", [], [1], {"a": 1}], ids=repr)
-def test_no_object_is_too_odd_to_be_listed(resource: str, junk: Any) -> None:
+def test_no_object_is_too_odd_to_be_listed(lenient_guard, resource: str, junk: Any) -> None:
     odd = {
         "metadata": {"name": "x", "creationTimestamp": junk},
         "spec": junk,
