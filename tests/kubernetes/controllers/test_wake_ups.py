@@ -291,3 +291,10 @@ def test_all_nodes_get_the_cache_ttl_of_a_larger_cluster(monkeypatch):
         stage.create("nodes", node(f"node-{number}"))
     stage.run(1)
     assert stage.get("nodes", "", "first")["metadata"]["annotations"][ANNOTATION] == "15"
+
+
+def test_a_readiness_gate_sees_the_current_conditions_of_the_kubelet():
+    world = World(workers=1)
+    world.create("pods", pod(readinessGates=[{"conditionType": "Initialized"}]))
+    world.run(1)
+    assert is_true(world.get("pods", "default", "lone"), "Ready")

@@ -4,7 +4,7 @@ Upstream: `pkg/kubelet/status/generate.go`.
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from core.kubernetes.kubelet.pod.container_facts import ContainerFacts, inits_of, mains_of
 from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind
@@ -78,9 +78,9 @@ def conditions_of(
 ) -> list[Obj]:
     """Return a Pod's conditions, with those of other components first. `stamp` is the time of new transitions."""
     known = {condition["type"]: condition for condition in (pod.get("status") or {}).get("conditions") or ()}
-    wanted = [gate["conditionType"] for gate in pod["spec"].get("readinessGates") or ()]
-    gates = [_gate_message(gate, known.get(gate)) for gate in wanted if known.get(gate, {}).get("status") != "True"]
-    facts = ConditionInputs(phase, containers, has_sandbox, gates)
+    facts = ConditionInputs(phase, containers, has_sandbox, ())
+    if gates := pod["spec"].get("readinessGates"):
+        facts = replace(facts, gates=_unsatisfied_gates(gates, known, facts))
     result = [condition for kind, condition in known.items() if kind not in CONDITIONS and kind != UNKNOWN_IMAGE]
     written = {"observedGeneration": pod["metadata"].get("generation", 1), "lastProbeTime": None}
     for kind, generate in CONDITIONS.items():
@@ -91,6 +91,14 @@ def conditions_of(
         entry = new_condition(UNKNOWN_IMAGE, "True", stamp, STAND_IN, message_for(unknown), **written)
         result.append(renewed(entry, known.get(UNKNOWN_IMAGE)))
     return result
+
+
+def _unsatisfied_gates(gates: list[Obj], known: dict[str, Obj], facts: ConditionInputs) -> list[str]:
+    """Return a message for each readiness gate that is not True. One of the kubelet's own conditions has its new value."""
+    own = {kind: {"status": str(generate(facts)[0])} for kind, generate in CONDITIONS.items() if kind != "Ready"}
+    current = known | own
+    names = [gate["conditionType"] for gate in gates]
+    return [_gate_message(name, current.get(name)) for name in names if current.get(name, {}).get("status") != "True"]
 
 
 def _gate_message(gate: str, condition: Obj | None) -> str:

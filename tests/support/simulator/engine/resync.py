@@ -26,7 +26,7 @@ from core.simulator.engine.loop.drive import describe
 LONGEST_PERIOD = 90.0
 """A timer that is due within these seconds owns its key's work, and a resync only does that work early.
 
-This exempts the loops that poll by design. The slowest is the kubelet, which syncs each Pod every 60 to 90 seconds. A
+This exempts the loops that poll by design. The slowest is the kubelet, whose sync period is 60 to 90 seconds. A
 later timer, such as a Job's deadline, is no substitute for a wake-up.
 """
 
