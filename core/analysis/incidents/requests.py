@@ -19,7 +19,7 @@ from core.journal.events import EdgeCount, Outcome
 from core.journal.traffic import LATE_MAX, SLOW_MILLIS, WINDOW, is_failing, is_troubled, sum_of_edges
 from core.journal.traffic_text import latency_text
 from core.lib.kube.failed_calls import Cause
-from core.lib.kube.objects import Obj, condition, key_of
+from core.lib.kube.objects import Key, Obj, condition, key_of
 from core.lib.kube.pods import is_ready
 from core.lib.language import tr
 
@@ -69,7 +69,7 @@ def _is_callers_problem(view: ClusterView, service: str) -> bool:
 
 def _is_starting(view: ClusterView, key: str) -> bool:
     """Return whether a new Service has only refused the clients that started before its Pods."""
-    service = view.objects.get("services", *key.split("/"))
+    service = view.objects.get("services", *Key.parse(key))
     if service is None or view.now - created(service) > START_SECONDS or view.status["faults"]:
         return False
     failed = [path for path in view.recent_traffic.paths if path.service == key and path.outcome != Outcome.SUCCESS]

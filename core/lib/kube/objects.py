@@ -20,6 +20,12 @@ class Key(NamedTuple):
     def __str__(self) -> str:
         return f"{self.namespace}/{self.name}" if self.namespace else self.name
 
+    @classmethod
+    def parse(cls, text: str) -> "Key":
+        """Read `namespace/name`. A name that comes from a reference may contain slashes, but then names no object."""
+        namespace, _, name = text.partition("/")
+        return cls(namespace, name)
+
 
 def key_of(obj: Obj) -> Key:
     """Namespace ('' for what belongs to the cluster) and name."""

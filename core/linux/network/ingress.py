@@ -16,7 +16,7 @@ from core.lib.kube import ingress_nginx, unreadable
 from core.lib.kube.aliases import aliases_of
 from core.lib.kube.ingress_annotations import FALSE, TRUE, is_canary
 from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES, REWRITE_TARGET, USE_REGEX, is_backend_port, is_served
-from core.lib.kube.objects import Obj, annotations_of, key_of
+from core.lib.kube.objects import Key, Obj, annotations_of, key_of
 from core.linux.kernel.encoding import from_text
 from core.linux.network import ingress_rules
 from core.linux.network.objects import SLICES, Objects, slices_by_service
@@ -115,7 +115,7 @@ class Proxy:
 
     def endpoints(self, backend: Backend) -> list[tuple[str, int]]:
         """Return the addresses and ports of a backend's ready endpoints. The proxy does not use the cluster IP."""
-        service = self.objects.get("services", *backend.service.split("/"))
+        service = self.objects.get("services", *Key.parse(backend.service))
         ports = (service["spec"].get("ports") or ()) if service is not None else ()
         names = [each.get("name", "") for each in ports if is_backend_port(each, backend.port)][:1]
         return sorted(

@@ -12,7 +12,7 @@ from core.kubernetes.scheduler.framework import SKIP, Code, CycleState, Filter, 
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Key, Obj
 from core.lib.kube.storage import ATTACHMENTS, CLAIMS, CLASSES, CSI_NODES, VOLUMES, class_of, driver_of
 
 TOO_MANY = "node(s) exceed max volume count"
@@ -64,7 +64,7 @@ class NodeVolumeLimits(PreFilter, Filter):
         """Return the CSI driver of each claim's volume, by volume name, or by `namespace/name` for an unbound claim."""
         disks: Disks = {}
         for key in claims:
-            claim = self.handle.lookup(CLAIMS, *key.split("/"))
+            claim = self.handle.lookup(CLAIMS, *Key.parse(key))
             if claim is None:
                 continue
             name = claim["spec"].get("volumeName")

@@ -10,7 +10,7 @@ from core.kubernetes.scheduler.framework import SKIP, Code, CycleState, Filter, 
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo
-from core.lib.kube.objects import labels_of
+from core.lib.kube.objects import Key, labels_of
 from core.lib.kube.storage import CLAIMS, VOLUMES
 from core.lib.kube.wellknown import REGIONS, ZONES
 
@@ -32,7 +32,7 @@ class VolumeZone(PreFilter, Filter):
         """Collect the zone and region labels of the Pod's volumes, and skip the filter if there are none."""
         wanted = []
         for key in pod.claims:
-            claim = self.handle.lookup(CLAIMS, *key.split("/"))
+            claim = self.handle.lookup(CLAIMS, *Key.parse(key))
             volume = self.handle.lookup(VOLUMES, "", claim["spec"].get("volumeName", "")) if claim is not None else None
             labels = labels_of(volume) if volume is not None else {}
             wanted += [(name, labels[name].split("__")) for name in TOPOLOGY_LABELS if name in labels]
