@@ -16,7 +16,7 @@ from core.lib.kube.node_pools import NODE_POOLS, PENDING, machines_in, template_
 from core.lib.kube.nodeselectors import is_wanted_node
 from core.lib.kube.objects import Obj, is_deleting, is_true, key_of
 from core.lib.kube.pods import grace_period, is_awaited, node_of
-from core.lib.kube.times import parse_timestamp
+from core.lib.kube.times import parse_date_time, parse_timestamp
 
 PREFIX = "cluster-autoscaler.kubernetes.io/"
 UNREADY_TAINTS = (taints.NOT_READY, taints.DISK_PRESSURE, taints.NETWORK_UNAVAILABLE, taints.UNINITIALIZED)
@@ -35,7 +35,7 @@ class Pool:
         self.unregistered = [each for each in machines if each["name"] not in snapshot.nodes]
         self.refused = [each for each in self.unregistered if each["phase"] == PENDING and each.get("reason")]
         created = [each for each in self.unregistered if each not in self.refused]
-        since = {each["name"]: parse_timestamp(each.get("nodeDeletedAt") or each["createdAt"]) for each in created}
+        since = {each["name"]: parse_date_time(each.get("nodeDeletedAt") or each["createdAt"]) for each in created}
         self.overdue = [each for each in created if snapshot.has_passed(since[each["name"]] + timeout)]
         self.failed = self.refused + self.overdue
         self.upcoming = max(0, self.spec["replicas"] - len(self.nodes) + len(self.not_started) - len(self.failed))

@@ -63,7 +63,8 @@ class _ShiftedTimes(dict[str, str]):
         self.offset = offset
 
     def __missing__(self, text: str) -> str:
-        shifted = self[text] = shift_timestamp(text, self.offset)
+        # A NodePool's schema also accepts times that are not RFC 3339. Like `timestamps_in`, leave those as they are.
+        shifted = self[text] = shift_timestamp(text, self.offset) if is_timestamp(text) else text
         return shifted
 
 

@@ -22,6 +22,7 @@ _SHAPE: Final = re.compile(
     r"([0-9]{4})-([0-9]{2})-([0-9]{2})T([0-9]{2}):([0-9]{2}):([0-9]{2})(?:[.,]([0-9]+))?(?:Z|([+-])([0-9]{2}):([0-9]{2}))",
     re.ASCII,
 )
+_DATE_TIME: Final = re.compile(r"(.{10})[Tt](.{8})(?:.([0-9]+))?(?:[Zz]|([+-])([0-9]{2}):([0-9]{2}))")
 _FRACTION: Final = re.compile(r"[.,][0-9]+", re.ASCII)
 
 
@@ -52,6 +53,19 @@ def parse_timestamp(text: str) -> float:
             raise ValueError(f"{text[:40]!r} has no time zone")
         seconds -= (int(hours) * 3600 + int(minutes) * 60) * (1 if sign == "+" else -1)
     return seconds + (float(f"0.{fraction}") if fraction else 0.0)
+
+
+def parse_date_time(text: str) -> float:
+    """Read a time of a custom resource. It accepts every value of `format: date-time`.
+
+    That format allows more than RFC 3339 does: lowercase letters, any character before the fraction, and any offset.
+    """
+    found = _DATE_TIME.fullmatch(text)
+    if found is None:
+        raise ValueError(f"{text[:40]!r} is not a date-time")
+    day, time, fraction, sign, hours, minutes = found.groups("0")
+    offset = int(hours) * 3600 + int(minutes) * 60
+    return parse_timestamp(f"{day}T{time}.{fraction}Z") - (-offset if sign == "-" else offset)
 
 
 def time_of(condition: dict[str, Any], field: str = "lastTransitionTime") -> float:

@@ -6,8 +6,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from core.lib.apimachinery.structural.stringformats import CHECKS
 from core.lib.kube.go.duration import parse_duration
-from core.lib.kube.times import FIRST, LAST, is_timestamp, micro_timestamp, parse_timestamp, timestamp
+from core.lib.kube.times import FIRST, LAST, is_timestamp, micro_timestamp, parse_date_time, parse_timestamp, timestamp
 
 EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 BEYOND = [
@@ -95,3 +96,19 @@ def test_durations_are_those_of_go(text, seconds):
 def test_what_go_does_not_read_is_no_duration(text):
     with pytest.raises(ValueError, match=r"^time: .*duration"):
         parse_duration(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "seconds"),
+    [
+        ("1970-01-01T00:00:01Z", 1),
+        ("1970-01-01t00:00:01.5z", 1.5),
+        ("1970-01-01T00:00:01x5Z", 1.5),
+        ("1970-01-01T00:00:0105Z", 1.5),
+        ("1970-01-01T01:00:00+01:00", 0),
+        ("1970-01-01T00:00:00-99:99", 99 * 3600 + 99 * 60),
+    ],
+)
+def test_every_time_that_a_custom_schema_accepts_can_be_read(text, seconds):
+    assert CHECKS["datetime"](text)
+    assert parse_date_time(text) == seconds

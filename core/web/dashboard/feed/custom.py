@@ -5,7 +5,7 @@ from typing import Any
 from core.lib.kube.node_pools import RUNNING, STARTING, machines_in
 from core.lib.kube.objects import Obj, controller_of, is_deleting
 from core.lib.kube.resources import REGISTRY, find_by_kind
-from core.lib.kube.times import parse_timestamp
+from core.lib.kube.times import parse_date_time
 
 STATUS_MAX = 40  # characters
 CONDITIONS = ("Ready", "Available", "Programmed", "Accepted")
@@ -34,7 +34,7 @@ def node_pool(pool: Obj) -> dict[str, Any]:
     spec, machines = pool["spec"], machines_in(pool)
     states = {each["name"]: each.get("reason") or each["phase"] for each in machines}
     start = min(
-        (parse_timestamp(each["createdAt"]) for each in machines if states[each["name"]] == STARTING), default=0
+        (parse_date_time(each["createdAt"]) for each in machines if states[each["name"]] == STARTING), default=0
     )
     return {
         "want": spec["replicas"],
