@@ -194,7 +194,8 @@ class PodWorkers(Reconciler):
             if is_new and (rejection := self._check_admission(pod, demand)) is not None:
                 return await self._reject(pod, rejection)
             self.occupancy.take(pod, demand)
-        if claims_of(pod):
+        is_torn_down = is_deleting(pod) and not self._has_sandbox(pod)  # a finalizer can keep such a Pod
+        if claims_of(pod) and not is_torn_down:
             await self._sync_claims(pod)
         self._watch_sources(pod)
         tokens = await self.volumes.tokens(pod, self._content, self.now)
