@@ -111,6 +111,8 @@ def _endpoints(slices: Iterable[Obj], port_name: str, protocol: str) -> Iterator
         for port in each.get("ports") or ():
             if (port.get("name") or "") != port_name or port.get("protocol", "TCP") != protocol:
                 continue
+            if not port.get("port"):  # the API allows a port without a number, and kube-proxy ignores it
+                continue
             for endpoint in each.get("endpoints") or ():
                 conditions = endpoint.get("conditions") or {}
                 address = f"{endpoint['addresses'][0]}:{port['port']}"

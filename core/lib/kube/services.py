@@ -1,6 +1,6 @@
 """Facts about a Service that several packages need."""
 
-from core.lib.kube.objects import Obj, labels_of
+from core.lib.kube.objects import Key, Obj, labels_of
 from core.lib.kube.pods import template_of
 from core.lib.kube.selectors import Labels
 
@@ -28,3 +28,11 @@ def selects_labels(service: Obj, labels: Labels) -> bool:
     """Return whether a Service selects the Pods with these labels in its namespace."""
     selector = selector_of(service)
     return bool(selector) and selector.items() <= labels.items()
+
+
+def target_pod(endpoint: Obj, namespace: str) -> Key | None:
+    """Return the Pod that an endpoint of a slice in `namespace` names, if any. Each field of `targetRef` is optional."""
+    reference = endpoint.get("targetRef") or {}
+    if reference.get("kind") != "Pod" or not reference.get("name"):
+        return None
+    return Key(reference.get("namespace") or namespace, reference["name"])

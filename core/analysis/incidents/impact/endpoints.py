@@ -6,6 +6,7 @@ from core.analysis.incidents.impact.cluster_state import ClusterState
 from core.analysis.incidents.impact.records import SLICES, Records, Write
 from core.lib.impairments.impairment import either
 from core.lib.kube.objects import Key, Obj, labels_of
+from core.lib.kube.services import target_pod
 from core.lib.kube.wellknown import SERVICE_NAME
 
 
@@ -42,16 +43,18 @@ class EndpointTracker:
         found: dict[Key, EndpointCount] = {}
         for endpoint_slice in self._slices.values():
             name, endpoints = labels_of(endpoint_slice).get(SERVICE_NAME), endpoint_slice.get("endpoints") or ()
-            if name and all(map(_is_pod, endpoints)):
-                service = Key(endpoint_slice["metadata"]["namespace"], name)
+            namespace = endpoint_slice["metadata"]["namespace"]
+            if name and all(target_pod(endpoint, namespace) for endpoint in endpoints):
+                service = Key(namespace, name)
                 ready = list(filter(_is_ready, endpoints))
                 answering, listed = found.get(service, (0, 0))
-                responding = sum(map(self._answers, ready)) * self._succeeding(f"service/{service}")
+                shares = (self._answers(endpoint, namespace) for endpoint in ready)
+                responding = sum(shares) * self._succeeding(f"service/{service}")
                 found[service] = EndpointCount(answering + responding, listed + len(ready))
         return found
 
-    def _answers(self, endpoint: Obj) -> float:
-        pod = "pod/{namespace}/{name}".format_map(endpoint["targetRef"])
+    def _answers(self, endpoint: Obj, namespace: str) -> float:
+        pod = f"pod/{target_pod(endpoint, namespace)}"
         is_up = pod not in self._state.killed and self._state.has_node(endpoint.get("nodeName", ""))
         return is_up * self._succeeding(pod)
 
@@ -60,10 +63,6 @@ class EndpointTracker:
         link = self._state.links.at(target)
         errors = either(link.http_errors, link.dns_errors if target.startswith("service/") else 0.0)
         return 0 if link.loss >= 1 else 1 - errors if errors else 1
-
-
-def _is_pod(endpoint: Obj) -> bool:
-    return (endpoint.get("targetRef") or {}).get("kind") == "Pod"
 
 
 def _is_ready(endpoint: Obj) -> bool:

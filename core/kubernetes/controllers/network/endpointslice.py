@@ -230,9 +230,11 @@ def slice_labels(service: Obj) -> dict[str, str]:
 
 
 def ports_in(entry: Obj) -> tuple[EndpointPort, ...]:
-    """Return the ports of an EndpointSlice."""
+    """Return the ports of an EndpointSlice. One without a number gets 0, which no Service uses."""
     return tuple(
-        EndpointPort(port.get("name") or "", port["port"], port.get("protocol") or "TCP", port.get("appProtocol") or "")
+        EndpointPort(
+            port.get("name") or "", port.get("port", 0), port.get("protocol") or "TCP", port.get("appProtocol") or ""
+        )
         for port in entry.get("ports") or ()
     )
 

@@ -71,5 +71,5 @@ def describe_cron_job(context: Context, obj: Obj) -> Lines:
     yield from active_deadline(job)
     yield from describe_template(job["template"])
     yield f"Last Schedule Time:\t{time_text(last) if last else UNSET}"
-    yield f"Active Jobs:\t{', '.join(each['name'] for each in status.get('active') or ()) or NONE}"
+    yield f"Active Jobs:\t{', '.join(each.get('name', '') for each in status.get('active') or ()) or NONE}"
     yield from context.events(obj)

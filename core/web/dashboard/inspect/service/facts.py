@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.objects import Key, Obj, key_of, labels_of
-from core.lib.kube.services import HEADLESS
+from core.lib.kube.services import HEADLESS, target_pod
 from core.lib.kube.wellknown import SERVICE_NAME
 from core.linux.network.dump import parse
 from core.models import ProxyMode
@@ -79,26 +79,25 @@ def every(view: ClusterView) -> list[Service]:
 
 def service(obj: Obj, slices: Iterable[Obj], deaf: tuple[str, ...] = ()) -> Service:
     """Of the object and its EndpointSlices."""
-    spec = obj.get("spec") or {}
+    spec, key = obj.get("spec") or {}, key_of(obj)
     return Service(
-        key=key_of(obj),
+        key=key,
         type=spec.get("type", "ClusterIP"),
         address=spec.get("clusterIP", ""),
         ports=tuple(f"{port['port']} → {port.get('targetPort', port['port'])}" for port in spec.get("ports") or ()),
-        selector=",".join(f"{key}={value}" for key, value in (spec.get("selector") or {}).items()),
+        selector=",".join(f"{label}={value}" for label, value in (spec.get("selector") or {}).items()),
         alias=spec.get("externalName", ""),
-        endpoints=tuple(endpoint(entry) for piece in slices for entry in piece.get("endpoints") or ()),
+        endpoints=tuple(endpoint(entry, key.namespace) for piece in slices for entry in piece.get("endpoints") or ()),
         deaf=deaf,
     )
 
 
-def endpoint(entry: Obj) -> Endpoint:
+def endpoint(entry: Obj, namespace: str) -> Endpoint:
     """Of one entry of a slice. Readiness that is not told counts as ready, as the API has it."""
-    pod = entry.get("targetRef") or {}
     return Endpoint(
         address=", ".join(entry.get("addresses") or ()),
         is_ready=(entry.get("conditions") or {}).get("ready") is not False,
-        pod=f"{pod['namespace']}/{pod['name']}" if pod.get("kind") == "Pod" else "",
+        pod=str(target_pod(entry, namespace) or ""),
         node=entry.get("nodeName", ""),
     )
 
