@@ -6,11 +6,10 @@ from core.analysis.why.symptoms import NOT_READY
 from core.analysis.why.view import View
 from core.kubernetes.controllers.nodes.nodeipam import NONE_LEFT
 from core.kubernetes.kubelet.ipam import NO_ADDRESS
-from core.kubernetes.kubelet.node import pod_cidr
 from core.lib.kube.checks import Field
 from core.lib.kube.events import newest_about
 from core.lib.kube.node_pools import NODE_POOLS
-from core.lib.kube.pods import address_count, address_holders, node_of
+from core.lib.kube.pods import address_count, address_holders, node_of, pod_cidr
 from core.lib.language import marked, tr
 
 NO_RANGE = marked("{node} has no Pod CIDR: other nodes use all {total} ranges of size /{size} in {cidr}")

@@ -23,7 +23,6 @@ from core.kubernetes.kubelet.node import (
     node_info,
     node_reference,
     node_status,
-    pod_cidr,
     pod_cidr_changed,
     without_cloud,
 )
@@ -34,6 +33,7 @@ from core.kubernetes.runtime.records import KubeletStart
 from core.lib.kube.backoff import backoff
 from core.lib.kube.errors import AlreadyExists, ApiError, Conflict, NotFound
 from core.lib.kube.objects import Obj, condition, is_true
+from core.lib.kube.pods import pod_cidr
 from core.lib.kube.requests import node_user
 from core.lib.kube.resources import LEASES
 from core.lib.kube.storage import CSI_NODES, DISK_DRIVER

@@ -2,10 +2,11 @@
 
 from collections.abc import Callable
 
-from core.kubernetes.kubelet.node import internal_ip, pod_cidr
+from core.kubernetes.kubelet.node import internal_ip
 from core.kubernetes.runtime.disk import Disk
 from core.kubernetes.runtime.records import LastAddress
 from core.lib.kube.objects import Obj
+from core.lib.kube.pods import pod_cidr
 from core.linux.network.addresses import Exhausted, allocate
 
 NO_ADDRESS = 'plugin type="bridge" failed (add): failed to allocate for range 0'

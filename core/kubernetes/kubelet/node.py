@@ -17,6 +17,7 @@ from core.lib.kube.definitions import VERSION
 from core.lib.kube.node_addresses import internal_ip as internal_ip
 from core.lib.kube.node_addresses import ordinal as ordinal
 from core.lib.kube.objects import Obj
+from core.lib.kube.pods import pod_cidr
 from core.lib.kube.storage import DISK_DRIVER
 from core.lib.kube.taints import NO_SCHEDULE, UNINITIALIZED
 from core.lib.kube.times import timestamp
@@ -62,11 +63,6 @@ NETWORK_DOWN = (
 )
 NOT_READY = ("KubeletNotReady", NETWORK_DOWN)
 RUNTIME_DOWN = ("KubeletNotReady", "container runtime is down")
-
-
-def pod_cidr(node: Obj | None) -> str:
-    """Return a Node's Pod CIDR, or an empty string until the node IPAM controller assigns one."""
-    return str(((node or {}).get("spec") or {}).get("podCIDR") or "")
 
 
 def pod_cidr_changed(event: WatchEvent) -> bool:

@@ -4,10 +4,12 @@ Reference: kubernetes `pkg/api/v1/pod`, component-helpers `resource/helpers.go`,
 """
 
 from collections.abc import Iterable, Iterator
+from ipaddress import IPv4Network
 
 from core.lib.kube.checks import Path
 from core.lib.kube.objects import Obj, annotations_of, condition, controller_of, is_true, key_of, labels_of
 from core.lib.kube.quantities import Amounts, amounts, compare, counts, increase, write_like
+from core.lib.kube.remembering import remembered
 from core.lib.kube.wellknown import CONFIG_HASH, MIRROR
 
 GUARANTEED, BURSTABLE, BEST_EFFORT = "Guaranteed", "Burstable", "BestEffort"
@@ -266,6 +268,19 @@ def with_current_account(template: Obj) -> Obj:
     if "serviceAccountName" not in spec or "serviceAccount" not in spec:
         return template
     return template | {"spec": spec | {"serviceAccount": spec["serviceAccountName"]}}
+
+
+def pod_cidr(node: Obj | None) -> str:
+    """Return a Node's Pod CIDR. It is empty until one is assigned, and for IPv6, which the simulated network lacks."""
+    cidr: str = ((node or {}).get("spec") or {}).get("podCIDR") or ""
+    if not cidr or ":" in cidr:
+        return ""
+    return _network(cidr)
+
+
+@remembered(8192)
+def _network(cidr: str) -> str:
+    return str(IPv4Network(cidr, strict=False))  # a client may write an address in the range, as in 10.9.0.5/24
 
 
 def address_count(cidr: str) -> int:

@@ -6,6 +6,7 @@ from typing import Protocol
 from core.lib.kube import unreadable
 from core.lib.kube.nodes import address_of
 from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.pods import pod_cidr
 from core.lib.kube.services import has_virtual_ip
 from core.lib.kube.wellknown import SERVICE_NAME
 
@@ -57,7 +58,7 @@ def slices_by_service(piece: Obj) -> Iterable[str]:
 
 def nodes_by_address(node: Obj) -> Iterable[str]:
     """Index Nodes by their address and their Pod CIDR."""
-    return filter(None, (address_of(node), (node.get("spec") or {}).get("podCIDR")))
+    return filter(None, (address_of(node), pod_cidr(node)))
 
 
 def services_by_address(service: Obj) -> Iterable[str]:

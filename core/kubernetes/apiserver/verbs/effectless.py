@@ -13,7 +13,7 @@ from core.lib.kube.apiservices import METRICS_SERVICE, NOT_PROXIED
 from core.lib.kube.ingress_annotations import invalid_names
 from core.lib.kube.ingresses import ANNOTATION_PREFIX, ANNOTATIONS, INGRESS_CLASSES, INGRESSES
 from core.lib.kube.objects import Obj, annotations_of
-from core.lib.kube.pods import TEMPLATES
+from core.lib.kube.pods import TEMPLATES, pod_cidr
 from core.lib.kube.resources import API_SERVICES
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
 from core.lib.language import noted
@@ -152,6 +152,8 @@ OTHERS = (
     Silent("nodes", ("spec", "podPreemptionPolicy"), NO_CONTROLLER),
 )
 
+IPV6_POD_CIDR = Silent("nodes", ("spec", "podCIDR"), noted("the simulated network is IPv4 only"), unless=("",))
+
 CLAIM_TEMPLATES = {
     "pods": ("spec", "volumes", "*", "ephemeral", "volumeClaimTemplate"),
     "statefulsets.apps": ("spec", "volumeClaimTemplates", "*"),
@@ -217,7 +219,11 @@ def said(resource: str, new: Obj, old: Obj | None) -> list[str]:
     sentences = []
     present = set(_present(new, _tree_of(resource))) if resource in BY_RESOURCE else ()
     rows = [rows_of(resource)[index] for index in sorted(present)]
-    for row in (*rows, *_ingress_annotations(new)) if resource == INGRESSES else rows:
+    if resource == INGRESSES:
+        rows += _ingress_annotations(new)
+    if resource == "nodes" and not pod_cidr(new):
+        rows.append(IPV6_POD_CIDR)  # a Node without the field gets no warning
+    for row in rows:
         if not row.path:
             if old is None or {**old, "metadata": None, "status": None} != {**new, "metadata": None, "status": None}:
                 sentences.append(WHOLE.format(kind=new.get("kind", resource), why=row.why))

@@ -9,14 +9,14 @@ from dataclasses import dataclass, field
 from functools import partial
 
 from core.kubernetes.kubelet import serving
-from core.kubernetes.kubelet.node import internal_ip, pod_cidr
+from core.kubernetes.kubelet.node import internal_ip
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Balancing, Portals, Rules, Sandbox
 from core.lib.impairments import Links
 from core.lib.kube.addons import INGRESS
 from core.lib.kube.nodes import address_of
 from core.lib.kube.objects import Obj
-from core.lib.kube.pods import host_ports, serving_containers
+from core.lib.kube.pods import host_ports, pod_cidr, serving_containers
 from core.linux.kernel.interfaces import ICMP, TCP
 from core.linux.kernel.state import Listener
 from core.linux.kernel.task import ANY_ADDRESS

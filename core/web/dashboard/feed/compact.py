@@ -34,9 +34,10 @@ from core.lib.kube.names import template_hash
 from core.lib.kube.node_pools import NODE_POOLS, POOL_LABEL
 from core.lib.kube.nodes import pressures, word_of
 from core.lib.kube.objects import Obj, annotations_of, condition, controller_of, is_deleting, is_true, labels_of
-from core.lib.kube.pods import address_count, held_by, is_finished
+from core.lib.kube.pods import address_count, held_by, is_finished, pod_cidr
 from core.lib.kube.podsummary import summary
 from core.lib.kube.quantities import milli, whole
+from core.lib.kube.services import target_pod
 from core.lib.kube.storage import phase_of as volume_phase
 from core.lib.kube.taints import taints_of
 from core.lib.kube.times import parse_timestamp
@@ -113,7 +114,7 @@ def node(obj: Obj) -> Compact:
         **({"taints": taints} if (taints := taints_of(obj)) else {}),
         **({"zone": zone} if zone else {}),
         **({"pool": pool} if (pool := labels_of(obj).get(POOL_LABEL)) else {}),
-        **({"addresses": address_count(ranges[0])} if (ranges := obj.get("spec", {}).get("podCIDRs")) else {}),
+        **({"addresses": address_count(cidr)} if (cidr := pod_cidr(obj)) else {}),
         **({"version": version} if version != VERSION else {}),
     }
 
@@ -209,8 +210,7 @@ def endpointslice(obj: Obj) -> Compact:
 
 def pod_names(endpoints: Iterable[Obj]) -> list[str]:
     """Return the names of the Pods behind these endpoints. An endpoint that a user wrote may have none."""
-    targets = (entry.get("targetRef") or {} for entry in endpoints)
-    return [target["name"] for target in targets if target.get("kind") == "Pod"]
+    return [pod.name for entry in endpoints if (pod := target_pod(entry, ""))]
 
 
 def ingress(obj: Obj) -> Compact:

@@ -11,7 +11,7 @@ from core.journal.traffic_text import latency_text
 from core.kubernetes.kubelet.stats import MIB, node_stats
 from core.kubernetes.runtime import Disk
 from core.lib.kube.objects import Obj, key_of
-from core.lib.kube.pods import address_count, address_holders, held_by, node_of
+from core.lib.kube.pods import address_count, address_holders, held_by, node_of, pod_cidr
 from core.lib.kube.quantities import counts, milli, whole, write_size
 from core.lib.kube.storage import DISK_DRIVER, VOLUMES, driver_of
 from core.lib.kube.unknown_images import unknown_containers
@@ -105,7 +105,7 @@ def addresses(view: ClusterView, node: Obj) -> Iterator[Gauge]:
     """Yield the used part of a node's Pod range, if the cluster limits addresses."""
     if view.cluster.options.limits_addresses:
         used = len(address_holders(pod for pod in view.objects.all("pods") if node_of(pod) == key_of(node).name))
-        limit = address_count(ranges[0]) if (ranges := node.get("spec", {}).get("podCIDRs")) else 0
+        limit = address_count(pod_cidr(node))
         text = tr("{count} of {total}", count=used, total=limit) if limit else tr("no Pod range")
         yield Gauge([Segment(used)], limit, label="IPs", text=text, tone=_tone(used, limit) if limit else "bad")
 
