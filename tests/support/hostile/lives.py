@@ -4,12 +4,14 @@ Nothing that a client may store makes the API answer a 5xx or a loop fail on an 
 """
 
 import logging
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any
+from unittest.mock import patch
 
 from core.lib.kube.errors import ApiError, ServerTimeout
 from core.lib.kube.objects import Obj
+from core.lib.kube.requests import Request
 from core.lib.kube.resources import Resource
 from tests.support.hostile.samples import NAMES, NAMESPACE, STORED
 from tests.support.world import World, played_once
@@ -53,6 +55,22 @@ def listening() -> Iterator[list[str]]:
         yield handler.found
     finally:
         logging.getLogger().removeHandler(handler)
+
+
+@contextmanager
+def limiting_requests(world: World, most: int) -> Iterator[None]:
+    """Fail once the block has sent more than `most` requests. A loop that keeps waking itself would never end."""
+    execute, sent = world.host.transport.execute, 0
+
+    def counting(requests: Sequence[Request], *more: Any, **options: Any) -> Any:
+        nonlocal sent
+        sent += len(requests)
+        if sent > most:
+            raise Failed(f"more than {most} requests; the last is {requests[-1]}")
+        return execute(requests, *more, **options)
+
+    with patch.object(world.host.transport, "execute", counting):
+        yield
 
 
 def ask(world: World, *told: Any, **more: Any) -> Obj | ApiError:

@@ -40,12 +40,12 @@ FAILING = {
 def new_cluster(start: str, layout: str) -> Iterator[Cluster]:
     """A starting point of the gallery, before anything has run, and after the loss of a node."""
     world = World(layout=layout, members=1, workers=2, profile="classroom", newborn=True)
-    yield _paused(world.cluster, world.now)
+    yield paused(world.cluster, world.now)
     world.host.transport.execute(requests_for(gallery.start_named(start).objects))
     world.run(25)
     act(world.cluster, "kill", "node/worker-1", now=world.clock.now)
     world.run(10)
-    yield _paused(world.cluster, world.now)
+    yield paused(world.cluster, world.now)
 
 
 def drill(folder: Path) -> Iterator[Cluster]:
@@ -54,12 +54,12 @@ def drill(folder: Path) -> Iterator[Cluster]:
     for index, seed in enumerate(seeds_to_prove(folder, [int(number)])):
         run, lab = start_drill(name, seed), drill_named(name, seed)
         with VirtualCluster(run.cluster, run.steps["ticket"]["passed"]) as virtual:
-            _paused(run.cluster, virtual.now())
+            paused(run.cluster, virtual.now())
             virtual.run(10)
             if index == 0:
-                yield _paused(run.cluster, virtual.now())
+                yield paused(run.cluster, virtual.now())
             DrillSession(run, lab).open_debrief()
-            yield _paused(run.cluster, virtual.now())
+            yield paused(run.cluster, virtual.now())
 
 
 def history(seed: int) -> Iterator[Cluster]:
@@ -78,13 +78,13 @@ def released_file(path: Path) -> Iterator[Cluster]:
     yield cluster
     world = resume(cluster.name)
     world.run(15)
-    yield _paused(cluster, world.now)
+    yield paused(cluster, world.now)
 
 
 def odd_objects(seed: int) -> Iterator[Cluster]:
     """Objects of every resource with unusual values that the API accepts, and then their deletion."""
     world = lives.start("odd")
-    _paused(world.cluster, world.now)
+    paused(world.cluster, world.now)
     places = []
     for number, (resource, content, status) in enumerate(ODD.values() if seed == 0 else ()):
         places += lives.create_all(world, resource, [(sample(resource, f"odd{number}") | content, status)])
@@ -92,17 +92,17 @@ def odd_objects(seed: int) -> Iterator[Cluster]:
         objects = list(stored_objects(resource, 2 * seed + 2, ("", "status")))
         places += lives.create_all(world, resource, objects[-2:])
     world.clock.time += 1  # the controllers have not corrected any status yet
-    yield _paused(world.cluster, world.now)
+    yield paused(world.cluster, world.now)
     world.run(5)
     for place in Random(seed).sample(places, len(places) // 3):
         lives.ask(world, "delete", *place)
     world.run(1)
-    yield _paused(world.cluster, world.now)
+    yield paused(world.cluster, world.now)
 
 
 def sparse_statuses(seed: int) -> Iterator[Cluster]:
     world = with_sparse_statuses(seed)
-    yield _paused(world.cluster, world.now + 1)
+    yield paused(world.cluster, world.now + 1)
 
 
 def with_sparse_statuses(seed: int) -> World:
@@ -140,7 +140,7 @@ def _thinned(value: Any, random: Random) -> Any:
     return [_thinned(item, random) for item in value] if isinstance(value, list) else value
 
 
-def _paused(cluster: Cluster, now: float) -> Cluster:
+def paused(cluster: Cluster, now: float) -> Cluster:
     """Make `now` the readers' present, and record the journal's detailed events from here on."""
     Cluster.objects.filter(pk=cluster.pk).update(clock_base=now, paused=True, watched_until=2.0**40)
     return cluster

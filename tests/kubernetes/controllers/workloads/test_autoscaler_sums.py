@@ -130,3 +130,9 @@ def test_up_it_goes_when_that_was_wanted_for_the_whole_window():
     held = normalize_replicas({"maxReplicas": 20, "behavior": rules}, past, 3, 6, NOW)
     assert (held.replicas, held.stabilized[0]) == (3, "ScaleUpStabilized")
     assert normalize_replicas({"maxReplicas": 20, "behavior": rules}, past, 3, 6, NOW + 31).replicas == 6
+
+
+def test_a_pod_whose_ready_condition_has_no_time_counts_as_ready():
+    busy = pod("p0", READY)
+    del busy["status"]["conditions"][0]["lastTransitionTime"]
+    assert calculate_replicas(HALF, 1, [busy], {"p0": PodMetric(100, NOW, 15)}, NOW)[0] == 2
