@@ -6,10 +6,11 @@ import logging
 import re
 import traceback
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from itertools import product
 from random import Random
+from unittest.mock import patch
 from urllib.parse import quote, unquote
 
 import orjson
@@ -24,7 +25,7 @@ from core.analysis.why.availability import panel_of
 from core.analysis.why.subjects import UnknownSubject, address_of
 from core.journal.events import ComponentChanged, Intervened, QuorumChanged
 from core.journal.reading import newest
-from core.lib.kube.objects import key_of
+from core.lib.kube.objects import Key, key_of
 from core.lib.kube.resources import CHATTER
 from core.lib.language import LANGUAGES
 from core.models import Cluster
@@ -36,6 +37,7 @@ from core.web.dashboard.history.states import STATES
 from core.web.dashboard.inspect.registry import PANELS
 from core.web.dashboard.parts.rendering import part_names
 from core.web.dashboard.recording.period import stored_period
+from core.web.dashboard.views import inspector
 from tests.support.teaching.classroom.routes import ROUTES
 
 CLUSTER_ROUTES = [route for route in ROUTES if set(CLUSTERS) & set(route.pattern.converters)]
@@ -63,8 +65,19 @@ class Readers(logging.Handler):
         self._read_time(Cluster.read(cluster.pk), None)
         self._get("home", "/", {})
         for command in ("status", "why"):
-            with self._running(command), suppress(CommandError):
+            with self.running(command), suppress(CommandError):
                 call_command(command, cluster.name, stdout=io.StringIO())
+
+    def read_objects(self, cluster: Cluster, places: Iterable[tuple[str, str, str]]) -> None:
+        """Open the panel of each object, which is given by its resource, namespace and name.
+
+        The panels share one view, because most of their time goes into what it computes for the whole cluster.
+        """
+        with patch.object(inspector, "requested_view", return_value=ClusterView.of(Cluster.read(cluster.pk))):
+            for resource, *key in places:
+                address = address_of(resource, Key(*key))
+                kind = address.partition("/")[0]
+                self._get(f"panel {kind}", f"/clusters/{cluster.name}/inspect/{quote(address)}", {})
 
     def read_past(self, cluster: Cluster) -> None:
         """Ask for all explanations at many times, and run the other readers at one of them."""
@@ -77,10 +90,10 @@ class Readers(logging.Handler):
             stored = sorted(time for time in candidates if period.start < time <= period.end)
             times += self.random.sample(stored, min(len(stored), EXPLAINED_TIMES // 2))
         for time in times:
-            with self._running(f"the view at {time - cluster.started}"):
+            with self.running(f"the view at {time - cluster.started}"):
                 self._explain(ClusterView.at(cluster, time))
         self._read_time(cluster, self.random.choice(times))
-        with self._running("the feed"):
+        with self.running("the feed"):
             server = server_of(cluster.pk)
             revision = max(server.cache.window_start, cluster.revision - 200)
             orjson.dumps(read_batch(server, Position(revision, max(0, cluster.journal_seq - 500))))
@@ -119,7 +132,7 @@ class Readers(logging.Handler):
         for subject, state in subjects:
             chain = None
             if EXPLANATIONS not in view.hidden:
-                with self._running(f"why {subject} at {view.now - view.cluster.started}"), suppress(UnknownSubject):
+                with self.running(f"why {subject} at {view.now - view.cluster.started}"), suppress(UnknownSubject):
                     chain = explain(view, subject)
                     assert chain is None or chain.clauses, "an explanation needs a reason"
             reasons = chain and (chain.question, len(chain.clauses))
@@ -157,7 +170,7 @@ class Readers(logging.Handler):
                     waiting.append((kind, subject))
 
     def _get(self, name: str, path: str, query: dict[str, str]) -> None:
-        with self._running(f"{path} {query}"):
+        with self.running(f"{path} {query}"):
             response = self._client.get(path, query)
             assert response.status_code < 500, response.status_code
             is_missing = any(str(template.name).endswith("/gone.html") for template in response.templates)
@@ -167,7 +180,7 @@ class Readers(logging.Handler):
                 self._links.update((kind, unquote(html.unescape(rest))) for kind, rest in links if kind in PANELS)
 
     @contextmanager
-    def _running(self, reader: str) -> Iterator[None]:
+    def running(self, reader: str) -> Iterator[None]:
         self._reader = reader
         logging.getLogger().addHandler(self)
         try:
