@@ -35,6 +35,7 @@ CPU_MAX = 10.0  # seconds that its processes on the workstation may compute
 OUTPUT_MAX = 1 << 20  # characters
 CLIENTS = ("kubectl", "k", "ssh", "scp", "docker", "podman")
 END = "end of the command, status "
+OWN_OUTPUT = "2>&1 >&2"  # bash restores both descriptors afterward, so `exec >FILE` ends with its line
 ENDED = re.compile(rf"{END}(\d+)\n")
 LINE_NUMBER = re.compile(r"^bash: (?:eval: )?line \d+: ", re.MULTILINE)
 
@@ -84,7 +85,7 @@ class ScriptShell(ABC):
         if self._bash is None or self._bash.status is not None or self.limit:
             self._bash = self._start_bash()
         source = "<<<" + _quoted(stdin.removesuffix("\n")) if stdin else "</dev/null"
-        self._bash.stdin.write(from_text(f'eval {_quoted(line)} {source} 2>&1; echo "{END}$?"\n'))
+        self._bash.stdin.write(from_text(f'eval {_quoted(line)} {source} {OWN_OUTPUT}; echo "{END}$?"\n'))
         return self._wait(self._bash)
 
     def interact(self, line: str, stdin: str = "", previous_status: int = 0) -> ShellResult:

@@ -10,6 +10,7 @@ PASSING = {
     "the previous directory": "> cd /etc; cd /tmp\n> cd -; cd\n/etc",
     "a redefined command": "> cd() { N=called; }; jobs() { cd; }\n> echo is ${N:-unset}; unset -f cd jobs\nis unset",
     "an exit status": "> sh -c 'exit 3'\nexit status 3\n> echo was $?\nwas 3",
+    "a lasting redirection": "> exec >/dev/null 2>&1; A=kept\n> echo $A\nkept",
     "temporary files": "> echo kept > /tmp/a\n> cat /tmp/a; ls /tmp\nkept",
     "a name in input": """> let color = 'red'
 > kubectl apply -f -
