@@ -1,6 +1,7 @@
 """The page on which an instructor uploads, downloads and removes custom labs and demos, and sees their errors."""
 
 import io
+import shutil
 from functools import partial
 from http import HTTPStatus
 from itertools import islice
@@ -29,6 +30,7 @@ from core.teaching.labs.loading.loader import lab_name
 from core.teaching.labs.loading.private_uploads import visible
 from core.teaching.labs.loading.registry import added_labs, drill_catalog, lab_catalog, uploads_folder
 from core.teaching.labs.pages.forms import UploadForm
+from core.teaching.labs.parsing.translations import FILES
 from core.web.common.access import staff
 from core.web.common.access.visitor import visitor_of
 from core.web.common.pages import waits_for_job
@@ -103,8 +105,20 @@ def _add_demos(request: HttpRequest, file: IO[bytes], folder: Path) -> None:
             path.unlink()
     if problems and not has_labs:
         raise BadPack(*problems)
+    if problems:
+        _keep_earlier_demos(folder)
     for problem in problems[:WARNINGS_MAX]:
         messages.warning(request, tr("A demo was not uploaded: {problem}", problem=retold(problem)))
+
+
+def _keep_earlier_demos(folder: Path) -> None:
+    """Add the installed demos that a new version of their upload lacks, so that a mistake does not delete them."""
+    installed = uploads_folder() / folder.name
+    missing = [path for path in scripts_in(installed) if not scripts_in(folder, script_name(path))]
+    translations = [installed / name for name in FILES.values()] if missing else []
+    for path in (*missing, *translations):
+        if path.exists() and not (folder / path.name).exists():
+            shutil.copy(path, folder)
 
 
 def _check_demo(request: HttpRequest, path: Path) -> str:

@@ -6,6 +6,7 @@ from dataclasses import replace
 from functools import cache, lru_cache
 from pathlib import Path
 
+from django.conf import settings
 from django.http import Http404, HttpRequest
 
 from core.lib.language import phrase, tr
@@ -23,6 +24,7 @@ SHIPPED = CATALOG / "demos"
 ORDER = ("election", "quorum", "rollout", "node", "packet")
 """The order on the home page. Other scripts follow alphabetically."""
 NAME_TAKEN = phrase("{file}: a demo named {name!r} already exists; rename the file")
+IN_SUBFOLDER = phrase("{file}: demos in subfolders are not read; move the file up, beside the lab folders")
 
 
 class UnknownScript(Http404):
@@ -100,6 +102,16 @@ def captions_of(scripts: Iterable[Script]) -> list[Text]:
 def added_files(name: str | None = None) -> list[Path]:
     """Return the scripts that are not built in, or only those with this name."""
     return [path for home in added_homes() for path in scripts_in(home, name)]
+
+
+def misplaced_scripts() -> list[str]:
+    """Return a message for each script in a subfolder of an instructor's folder, where it is not read."""
+    homes, messages = [Path(folder) for folder in settings.LABS], []
+    for home in homes:
+        for folder in sorted([*home.glob("[!.]*/"), *home.glob("[!.]*/[!.]*/")]):
+            if folder not in homes:
+                messages += (IN_SUBFOLDER.format(file=path.relative_to(home)) for path in scripts_in(folder))
+    return messages
 
 
 def script_file(name: str) -> Path:

@@ -20,7 +20,14 @@ from core.teaching.labs.course.topics import DEMO
 from core.teaching.labs.demos.live import LiveDriver, LivePlayback
 from core.teaching.labs.demos.playback import Playback
 from core.teaching.labs.demos.script import SEED, Script
-from core.teaching.labs.demos.script_registry import UnknownScript, added_files, by_topic, read_added, script_named
+from core.teaching.labs.demos.script_registry import (
+    UnknownScript,
+    added_files,
+    by_topic,
+    misplaced_scripts,
+    read_added,
+    script_named,
+)
 from core.teaching.labs.loading.private_uploads import visible
 from core.teaching.labs.pages.forms import SceneActionForm
 from core.teaching.labs.pages.next_item import NextItem
@@ -49,9 +56,11 @@ def list_page(request: HttpRequest, status: int = HTTPStatus.OK, **context: obje
     """Render the Demos page. The added demos that the visitor may see come first."""
     files = added_files()
     shown = visible(request, {path.name: path for path in files})
-    added, context["broken"] = read_added(path for path in files if path.name in shown)
+    can_teach = Permission.TEACH in visitor_of(request).rights()
+    added, broken = read_added(path for path in files if path.name in shown)
+    context["broken"] = [*broken, *misplaced_scripts()] if can_teach else broken
     own = [(tr("Custom demos"), added)] if added else []
-    context |= {"groups": own + by_topic(), "can_teach": Permission.TEACH in visitor_of(request).rights()}
+    context |= {"groups": own + by_topic(), "can_teach": can_teach}
     return render(request, "labs/demos.html", context, status=status)
 
 

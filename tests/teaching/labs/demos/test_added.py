@@ -178,3 +178,17 @@ def test_markup_stays_text(client, folder):
         client.post("/demos/export", {"script": "img-srcx"}),
     ]
     assert [("&lt;img src" in page.text, markup in page.text) for page in pages] == [(True, False)] * len(pages)
+
+
+def test_broken_demo_does_not_remove_its_earlier_version(client):
+    upload(client, SOUND | {"a.txt": SCRIPT, "de.po": GERMAN})
+    upload(client, SOUND | {"a.txt": FAILING})
+    assert "a.txt:8: scene 2" in client.get("/own-labs/").text
+    assert [path.read_text() for path in added_files()] == [SCRIPT]
+    assert "Mein Titel" in client.get("/demos/", headers={"Accept-Language": "de"}).text
+
+
+def test_demo_in_a_subfolder_is_reported(client, folder):
+    (folder / "talks").mkdir()
+    (folder / "talks" / "first.txt").write_text(SCRIPT)
+    assert "talks/first.txt: demos in subfolders are not read" in client.get("/demos/").text
