@@ -9,6 +9,7 @@ from core.journal.events import Continued, ExperimentChanged, Intervened
 from core.models import KILL_POD, Cluster, Fault, Revision
 
 KINDS = (Intervened.kind, ExperimentChanged.kind, Continued.kind)
+WRITTEN_BY_DRAIN = ("nodes", "pods", "poddisruptionbudgets.policy")
 
 
 def position(cluster: Cluster) -> list[int]:
@@ -17,9 +18,10 @@ def position(cluster: Cluster) -> list[int]:
     return [write, Cluster.read(cluster.pk).journal_seq, fault]
 
 
-def has_write(cluster: Cluster, since: list[int]) -> bool:
-    """Return whether a person has written an object."""
-    return cluster.revisions.filter(SENT_FROM_OUTSIDE, pk__gt=since[0]).exclude(actor=ETCD_RESTORE).exists()
+def has_write(cluster: Cluster, since: list[int], *, is_draining: bool = False) -> bool:
+    """Return whether a person has written an object. While a drain can run, its kinds of writes do not count."""
+    writes = cluster.revisions.filter(SENT_FROM_OUTSIDE, pk__gt=since[0]).exclude(actor=ETCD_RESTORE)
+    return writes.exclude(resource__in=WRITTEN_BY_DRAIN if is_draining else ()).exists()
 
 
 def has_fault(cluster: Cluster, since: list[int], login: str) -> bool:

@@ -157,8 +157,8 @@ class Playback(ScenePlayer):
         seen, held, cluster = self.record().get("seen"), self.record().get("held"), self.driver.cluster
         if not seen or not self.can_go_back or self.is_off_script:
             return
-        has_write = not self._may_still_write() and detours.has_write(cluster, writes_since or seen)
-        if has_write or detours.has_fault(cluster, seen, self.driver.login):
+        has_write = detours.has_write(cluster, writes_since or seen, is_draining=self._may_drain())
+        if (has_write and not self._may_write_from_node()) or detours.has_fault(cluster, seen, self.driver.login):
             self.leave()
             if not self.is_off_script:
                 self._note(seen=self._seen())

@@ -96,8 +96,13 @@ class ScenePlayer(RunState):
 
     def _may_still_write(self) -> bool:
         """A drain and the programs of a node write as the administrator, whenever the clock runs."""
-        has_drain = any(scene.arguments("drain") for scene in self.script.acts[: self.row.act + 1])
-        return not self.is_held and (has_drain or any("ssh " in line for line, _, _ in self.commands))
+        return self._may_drain() or self._may_write_from_node()
+
+    def _may_drain(self) -> bool:
+        return not self.is_held and any(scene.arguments("drain") for scene in self.script.acts[: self.row.act + 1])
+
+    def _may_write_from_node(self) -> bool:
+        return not self.is_held and any("ssh " in line for line, _, _ in self.commands)
 
     def _resume(self, scene: int) -> None:
         """Give the clock the speed that it has at the start of `scene`."""

@@ -10,7 +10,9 @@ from unittest.mock import patch
 import pytest
 
 from core.models import Cluster, DemoRun, SavedCheckpoint
+from core.simulator.engine.creation import clusters
 from core.simulator.engine.history import checkpoints
+from core.simulator.engine.lifecycle import suspension
 from core.simulator.jobs.runner import Runner
 from core.teaching.labs.demos.live import LiveDriver, LivePlayback
 from core.teaching.labs.demos.playback import Playback
@@ -165,6 +167,26 @@ def test_skip_interrupts_a_live_line():
     assert finished(play).commands[0][1] == "configmap/a created\ndone"
 
 
+def test_line_ends_when_its_cluster_is_deleted(caplog):
+    play = live("> echo started; sleep 300")
+    play.go_on(0)
+    eventually(lambda: play.follow() or "started" in play.commands[0][1])
+    clusters.delete(Cluster.objects.get())
+    eventually(lambda: all(thread.name != "demo" for thread in threading.enumerate()))
+    assert not [record for record in caplog.records if record.levelname == "ERROR"]
+
+
+def test_line_continues_after_its_cluster_was_suspended():
+    play = live("> echo started; sleep 3; echo done")
+    play.go_on(0)
+    eventually(lambda: play.follow() or "started" in play.commands[0][1])
+    suspension.suspend(Cluster.objects.get())
+    play.follow()
+    assert play.is_playing
+    suspension.touch(Cluster.objects.get())
+    assert (finished(play).commands[0][1], play.is_off_script) == ("started\ndone", False)
+
+
 def before(owner, method, event, call=1):
     """Let an event precede one call of a method."""
     original, calls = getattr(owner, method), iter(range(1, 10_000))
@@ -186,6 +208,13 @@ def test_drain_of_the_script_is_no_detour():
     go_on(play)
     play.follow()
     assert play.is_held
+
+
+def test_write_during_a_drain_is_a_detour():
+    play, _ = begin(["", "> drain node/worker-1\n> run 10s"])
+    play.go_on(0)
+    change(play)
+    assert play.is_off_script
 
 
 def test_released_scene_holds_after_the_change_that_it_waits_for():
