@@ -24,6 +24,7 @@ CONTEXTS = (
     rf"\b(?:(?:mysql|mariadb)[^;|&\n]*? -p|redis-cli[^;|&\n]*? -a |pass:){VALUE}",
 )
 SECRET_SOURCES = re.compile(rf"{SECRET_COMMAND.pattern}((?:\\\n|[^;|&\n])*)|secretGenerator:(.*(?:\n[ -].*)*)")
+DOCUMENT_START = re.compile(r"^(?=--- *$)", re.MULTILINE)
 QUOTED_FOR_SSH = re.compile(r"""ssh [\w.-]+ '[^']*(?:'"'"'[^']*)+'""")
 
 
@@ -31,7 +32,7 @@ class Placeholders:
     """Equal values get the same placeholder, so a login still works and a rotation still shows."""
 
     def __init__(self, cluster: Cluster, script: Script, commands: list[UserCommand]) -> None:
-        lines = [line for row in commands for line in (row.text, _secret_files(row))]
+        lines = [line for row in commands for line in (row.text, *row.container_lines, _secret_files(row))]
         self.masker = masker = Masker(cluster, script, [[line, ""] for line in lines])
         self.numbers: dict[str, int] = {}
         self.encoded = {_base64(value + end): value for value in masker.values for end in ("", "\n")}
@@ -39,7 +40,7 @@ class Placeholders:
         variables = set(re.findall(r"\$\{?(\w+)", " ".join(masker.values))).intersection(assigned)
         self.references = {form for name in variables for form in (f"${name}", f"${{{name}}}")}
         assignments = [rf"(?<![\w=-]){name}={VALUE}" for name in sorted(variables)]
-        self.patterns = [*masker.in_text, *(re.compile(each) for each in (*CONTEXTS, *assignments))]
+        self.patterns = [re.compile(each) for each in (*CONTEXTS, *assignments)]
 
     def apply(self, value: Any, key: str = "") -> Any:
         """Return a text or a manifest without its confidential values."""
@@ -69,7 +70,13 @@ class Placeholders:
             parts = [text] if word in self.masker.distinctive else SYNTAX.split(text)
             parts[::2] = [masked(part, [word], self._placeholder(word)) for part in parts[::2]]
             text = "".join(parts)
-        for pattern in [*self.patterns, *[self.masker.in_output] * ("\n" in text)]:
+        patterns = [*self.patterns, self.masker.in_output] if "\n" in text else self.patterns
+        documents = DOCUMENT_START.split(text)
+        text = "".join(self._replace_all(self.masker.patterns_for(document), document) for document in documents)
+        return self._replace_all(patterns, text)
+
+    def _replace_all(self, patterns: list[re.Pattern[str]], text: str) -> str:
+        for pattern in patterns:
             text = pattern.sub(self._replace_group, text)
         return text
 

@@ -137,3 +137,14 @@ def test_values_in_variables_and_here_documents_are_masked(tmp_path):
     content = json.dumps(exported_scenes(tmp_path, demo_text(lines)))
     assert re.findall(r"QZ ?\w+", content) == []
     assert "COLOR=teal" in content
+
+
+def test_setting_in_a_secret_stays_visible_in_other_objects(tmp_path):
+    lines = """> kubectl create secret generic db --from-literal=port=5432 --from-literal=type=NodePort
+> kubectl create service nodeport db --tcp=5432
+> kubectl get service db -o yaml; kubectl get services
+> kubectl get secret db -o jsonpath={.data.port} | base64 -d"""
+    [scene] = exported_scenes(tmp_path, demo_text(lines))
+    caption = unescape(strip_tags(scene["caption"]))
+    expected = (" port: 5432", "type: NodePort", " 5432:3", "literal=port=•••", "literal=type=•••", "base64 -d •••")
+    assert [text for text in expected if text not in caption] == []

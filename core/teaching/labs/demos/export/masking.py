@@ -6,6 +6,8 @@ widely a value is masked depends on its form:
     distinctive        in every string
     a word             in text, but not in the names and keywords that the player reads
     short, or a name   after its key, as a command's input or output, and in captions if `let` has stored it
+
+A public field's value (`public_fields.py`) counts as a name. After that field's name, it is masked only in a Secret.
 """
 
 import re
@@ -20,7 +22,8 @@ from django.conf import settings
 from core.lib.kube import masking
 from core.lib.kube.masking import LENGTH_MIN, LONG_MIN, forms_of, is_distinctive
 from core.models import Cluster, DemoRun, Revision
-from core.teaching.labs.demos.export.secret_values import CREDENTIALS, entries_of
+from core.teaching.labs.demos.export.public_fields import public_fields
+from core.teaching.labs.demos.export.secret_values import CREDENTIALS, entries_of, is_about_secret
 from core.teaching.labs.demos.script import Script
 from core.teaching.labs.parsing.text import html
 from core.web.dashboard.history.diffs import HIDDEN
@@ -31,6 +34,8 @@ TAG_AND_TEXT = re.compile(r"(<nav.*?</nav>|<[^>]*>)([^<]*)", re.DOTALL)
 ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
 LINE_BREAKING = re.compile(r'<span class="name">([^<]*)</span>|<wbr>')
 START = r"(?:(?<![\w-])|(?<= -\w)|(?<=\\n))"  # also after a short flag, as in `mysql -pVALUE`, or after `\n`
+SEPARATOR = r"""[\\"']*[=:] *[\\"']*"""  # between a key and its value
+CREDENTIAL_KEY = re.compile(r"(?i)pass|pwd|pin|token|key|secret")
 END = r"(?![\w-]|\.\w)"
 
 
@@ -49,6 +54,10 @@ class Masker:
         values = {form for _, value in entries for form in forms_of(value) if form.strip("|>-")}
         object_keys = Revision.objects.filter(cluster=cluster).values_list("key", flat=True)
         names = {name for key in object_keys for name in key.split("/")}
+        settings_in_secrets = values - {value for key, value in entries if CREDENTIAL_KEY.search(key)}
+        fields = public_fields(cluster, names) if settings_in_secrets else set()
+        public = sorted((name, value) for name, value in fields if value in settings_in_secrets)
+        names |= {value for _, value in public}
         self.words = {value for value in values - names if len(value) >= LENGTH_MIN}
         distinctive = {word for word in self.words if len(word) >= LONG_MIN and is_distinctive(word)}
         paths = [settings.DATA_DIR, settings.BASE_DIR, Path.home()]
@@ -57,9 +66,12 @@ class Masker:
         self.words |= distinctive
         stored = values & {output.strip() for line, output in commands if line.startswith("let ")}
         keys = _any_of(key for key, _ in entries)
-        self.in_text = [
+        after_key = f"(?:{keys}){SEPARATOR}({_any_of(values)}){END}"
+        public_field = "|".join(f"{re.escape(name)}{SEPARATOR}{re.escape(value)}{END}" for name, value in public)
+        self._in_secret = re.compile(START + after_key)
+        self._in_text = [
             *CREDENTIALS,
-            re.compile(rf"""{START}(?:{keys})[\\"']*[=:] *[\\"']*({_any_of(values)}){END}"""),
+            re.compile(f"{START}(?!{public_field or '(?!)'}){after_key}"),
             re.compile(rf"""\b(?:echo|printf) (?:-n |["']?%s["']? )?["']?({_any_of(values)})["']? *[|>]"""),
         ]
         self.in_captions = re.compile(f"{START}({_any_of(stored)}){END}")
@@ -67,6 +79,10 @@ class Masker:
         rendered = (html(value).strip().removeprefix("<p>").removesuffix("</p>") for value in self.words)
         self.as_markdown = re.compile(_any_of(form for form in rendered if "<" in form))
         self._string = cache(self._mask_string)
+
+    def patterns_for(self, text: str) -> list[re.Pattern[str]]:
+        """Return the patterns whose first group is confidential in a text."""
+        return [*self._in_text, self._in_secret] if is_about_secret(text) else [*self._in_text]
 
     def walk(self, value: Any, field: str = "") -> Any:
         """Mask all strings of a JSON value."""
@@ -82,14 +98,18 @@ class Masker:
             result = TAG_AND_TEXT.sub(lambda found: self._element(found, field), self.as_markdown.sub(HIDDEN, plain))
             return text if result == plain else result
         is_text = field in (*TEXT_FIELDS, "value", "title") or (field != "class" and (" " in text or "=" in text))
-        return _mask(text, self.words, self.in_text) if is_text else _mask(text, self.distinctive, CREDENTIALS)
+        if is_text:
+            return _mask(text, self.words, self.patterns_for(text))
+        return _mask(text, self.distinctive, CREDENTIALS)
 
     def _element(self, found: re.Match[str], field: str) -> str:
         def attribute(pair: re.Match[str]) -> str:
             return f'{pair[1]}="{_escaped(self._string(unescape(pair[2]), pair[1]), pair[2])}"'
 
         tag, text = found.groups()
-        patterns = [*self.in_text, self.in_captions] if field == "caption" else [*self.in_text]
+        patterns = self.patterns_for(unescape(text))
+        if field == "caption":
+            patterns.append(self.in_captions)
         if tag.startswith(("<samp", "<pre")):
             patterns.append(self.in_output)
         return ATTRIBUTE.sub(attribute, tag) + _escaped(_mask(unescape(text), self.words, patterns), text)

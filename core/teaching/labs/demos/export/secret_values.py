@@ -63,7 +63,7 @@ def entries_of(cluster: Cluster, script: Script, commands: list[list[str]]) -> I
         lines = (action.typed for action in actions if f"${name}" in action.typed.replace("${", "$"))
         texts += [Template(line).safe_substitute({name: _unquoted(value)}) for line in lines]
     for document in (part for text in texts for part in text.split("\n---")):
-        if SECRET_COMMAND.search(document) or SECRET_MANIFEST.search(document):
+        if is_about_secret(document):
             yield from _in_document(document)
     arguments = " ".join(part for line, _ in commands for part in SECRET_COMMAND.split(line)[1:])
     used = re.findall(r"\.?\w[\w./-]*", arguments)
@@ -74,6 +74,11 @@ def entries_of(cluster: Cluster, script: Script, commands: list[list[str]]) -> I
             yield from list(_in_document(content)) or map(_entry, content.splitlines())
     for text in (*texts, orjson.dumps(script.beginning.objects).decode().replace('"', " ")):
         yield from (("", _unquoted(value)) for pattern in CREDENTIALS for value in pattern.findall(text))
+
+
+def is_about_secret(text: str) -> bool:
+    """Return whether a text has the manifest of a Secret, or a command that writes one."""
+    return bool(SECRET_COMMAND.search(text) or SECRET_MANIFEST.search(text))
 
 
 def _in_document(text: str) -> Iterator[Entry]:
