@@ -6,13 +6,14 @@ What counts as the instructor's work is the difference from a new cluster of the
 import json
 import re
 import shlex
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
 from core.journal.fault_verbs import FAULT_VERBS, UNDO
 from core.lib.impairments import IMPAIRMENTS
 from core.lib.kube.aliases import aliases_of
+from core.lib.kube.bootstraptokens import SIGNATURE
 from core.lib.kube.controlplane import KUBE_PROXY, with_static_pods
 from core.lib.kube.manifests import manifest_of, merge_patch, template_of
 from core.lib.kube.node_pools import FIRST_MACHINES, NODE_POOLS, POOL_FAULTS, machines_in
@@ -20,7 +21,7 @@ from core.lib.kube.objects import Obj, controller_of, is_deleting
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.storage import PROVISIONED_BY
 from core.linux.network.objects import ListedObjects
-from core.models import LOAD, PARTITION, SHORTAGE, Fault, State
+from core.models import LOAD, PARTITION, SHORTAGE, Fault, ProxyMode, State
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.lifecycle.shape import workers_with_range
 from core.simulator.faults.stacked_etcd import implied
@@ -39,6 +40,11 @@ FAULTS = {kind: UNDO[kind].undo for kind in (PARTITION, SHORTAGE, LOAD)}
 STOPS_API = re.compile(r"\w+ (etcd|apiserver|node/control-plane)\b")
 LAST_KINDS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Pod")
 CLUSTER_INFO = "configmap/cluster-info -n kube-public"  # has the CA, which differs between clusters
+AUTHORITY = "AUTHORITY_OF_THE_CLUSTER"  # stands for that CA, in Base64
+AUTHORITY_DATA = re.compile(r"certificate-authority-data: ([A-Za-z0-9+/=]+)")
+READ_AUTHORITY = (
+    f"kubectl get {CLUSTER_INFO} -o jsonpath={{.data.kubeconfig}} | sed -n 's/.*certificate-authority-data: //p'"
+)
 NOTICED = "run 60s"  # until the cluster has noticed a silent node
 
 
@@ -57,6 +63,7 @@ class Capture:
     has_leniencies: bool = False
     has_node_aliases: bool = False
     options: dict[str, Any] = field(default_factory=dict)
+    added_machines: list[str] = field(default_factory=list)
 
 
 def capture(state: Checkpoint) -> Capture:
@@ -87,6 +94,10 @@ def capture(state: Checkpoint) -> Capture:
             built_in = {name: obj for name, obj in built_in.items() if name in current or obj["kind"] != "Node"}
             new_parts = {name: part for name, part in new_parts.items() if name in parts}
         own = {name: obj for name, obj in current.items() if name not in built_in and obj["kind"] != "Node"}
+        found.added_machines = _added_machines(cluster, new_parts)
+        found.setup += (f"add node/{name}" for name in found.added_machines)
+        proxies = row.components.filter(kind="kube-proxy").exclude(mode=ProxyMode.IPTABLES).order_by("target")
+        found.setup += (f"switch {proxy.target} {proxy.mode}" for proxy in proxies)
         found.setup += _changes(built_in, current)
         for obj in sorted(own.values(), key=lambda obj: obj["kind"] in LAST_KINDS):
             _add_object(found, cluster, obj)
@@ -97,9 +108,17 @@ def capture(state: Checkpoint) -> Capture:
     return found
 
 
+def _added_machines(cluster: VirtualCluster, new_parts: Collection[str]) -> list[str]:
+    """Return the machines that neither a new cluster nor a node pool has."""
+    pools = cluster.all(NODE_POOLS) if cluster.cluster.options.autoscale else ()
+    in_pools = {machine["name"] for pool in pools for machine in machines_in(pool)}
+    machines = cluster.cluster.components.filter(kind="node").exclude(target__in=list(new_parts))
+    return sorted({machine.node for machine in machines} - in_pools)
+
+
 def _objects(cluster: VirtualCluster) -> dict[str, Obj]:
     """Return the objects that no controller has created, by their name in a kubectl command."""
-    return {
+    objects = {
         _name(obj): _without_controller_fields(obj) if row.kind == "Node" else obj
         for resource, row in REGISTRY.items()
         if not row.stored_as and (row.kind not in DERIVED or row.kind == "Namespace")
@@ -107,8 +126,23 @@ def _objects(cluster: VirtualCluster) -> dict[str, Obj]:
         if not obj["metadata"].get("ownerReferences")
         and PROVISIONED_BY not in obj["metadata"].get("annotations", ())
         and reference(obj) not in IN_EVERY_NAMESPACE
-        and _name(obj) not in (CLUSTER_INFO, "configmap/cluster-autoscaler-status -n kube-system")
+        and _name(obj) != "configmap/cluster-autoscaler-status -n kube-system"
     }
+    if CLUSTER_INFO in objects:
+        objects[CLUSTER_INFO] = _without_own_keys(objects[CLUSTER_INFO], cluster)
+    return objects
+
+
+def _without_own_keys(cluster_info: Obj, cluster: VirtualCluster) -> Obj:
+    """Remove the signatures from `cluster-info`, and replace the CA of its oldest version with AUTHORITY."""
+    data = {key: text for key, text in cluster_info.get("data", {}).items() if not key.startswith(SIGNATURE)}
+    versions = cluster.cluster.revisions.filter(
+        key__endswith="/configmaps/kube-public/cluster-info", value__isnull=False
+    )
+    oldest = versions.order_by("pk").values_list("value", flat=True).first()
+    if authority := AUTHORITY_DATA.search(oldest or ""):
+        data = {key: text.replace(authority[1], AUTHORITY) for key, text in data.items()}
+    return cluster_info | {"data": data}
 
 
 def _without_controller_fields(node: Obj) -> Obj:
@@ -137,7 +171,8 @@ def _changes(built_in: dict[str, Obj], current: dict[str, Obj]) -> Iterator[str]
         if name not in current:
             yield f"kubectl delete {_argument(obj)} --wait=false"
         elif patch := merge_patch(manifest_of(obj), manifest_of(current[name])):
-            yield f"kubectl patch {_argument(obj)} --type=merge -p {_json(patch)}"
+            quoted = _json(patch).replace(AUTHORITY, f"""'"$({READ_AUTHORITY})"'""")
+            yield f"kubectl patch {_argument(obj)} --type=merge -p {quoted}"
 
 
 def _add_object(found: Capture, cluster: VirtualCluster, obj: Obj) -> None:
