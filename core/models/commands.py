@@ -30,6 +30,11 @@ class UserCommand(models.Model):
     text = models.TextField()
     directory = models.TextField(help_text="the working directory")
     files = JSONField(default=dict, help_text="the home files that it names: path → text, or null if it is not stored")
+    terminal = models.CharField(max_length=32, blank=True, default="", help_text="identifies the shell that read it")
+    status = models.SmallIntegerField(null=True, blank=True, help_text="the exit status; null if it is unknown")
+    has_error = models.BooleanField(default=False, help_text="whether it printed an error of kubectl")
+    has_input = models.BooleanField(default=False, help_text="whether it read from the keyboard")
+    container_lines = JSONField(default=list, blank=True, help_text="the commands typed in a container that it opened")
 
     class Meta:
         ordering = ["pk"]

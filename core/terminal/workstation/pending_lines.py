@@ -39,7 +39,7 @@ class Line:
     revision: int = 0
     process: str = ""
     number: int = 0  # wall-clock microseconds, which strictly increase within a process
-    user_entry: str = ""  # the fields of a `UserCommand`, as JSON
+    user_entry: str = ""  # the fields of a `UserCommand`, or its `result`, as JSON
 
     @property
     def keys(self) -> tuple[str, str]:

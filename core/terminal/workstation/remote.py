@@ -16,7 +16,13 @@ class Remote:
 
     def __init__(self) -> None:
         self.place, self.mode, self.expands = "", Mode.BUSY, False
+        self.status = 0  # of the last command, while its shell waits for the next one
         self._histories: dict[str, list[str]] = {}
+
+    @property
+    def is_container(self) -> bool:
+        """Whether the place is a Pod, which is named with its namespace."""
+        return "/" in self.place
 
     def history_of(self, place: str) -> list[str]:
         """Return the commands that were entered in a place, oldest first."""

@@ -13,6 +13,7 @@ from core.linux.kernel.filesystem import FileSystem
 from core.linux.kernel.state import Process
 from core.linux.kernel.terminal import END_OF_FILE
 from core.terminal.workstation import history
+from core.terminal.workstation.command_results import CommandResults
 from core.terminal.workstation.events import Event, Exited, HistoryChanged, Mode, ModeChanged, Output, RemoteModeChanged
 from core.terminal.workstation.history_expansion import ExpansionError, expand
 from core.terminal.workstation.kernel import Prompt, WorkstationKernel
@@ -41,7 +42,9 @@ class Tty:
         on_line: Callable[[str, bool], None],
         is_held: Callable[[], bool] = lambda: False,
         on_local_line: Callable[[str, bool, FileSystem], None] | None = None,
+        results: CommandResults | None = None,
     ) -> None:
+        self._results = results or CommandResults()
         self.on_line, self._is_held, self._on_local_line = on_line, is_held, on_local_line
         self.kernel, self.task = kernel, kernel.task
         self.events: list[Event] = []
@@ -80,6 +83,7 @@ class Tty:
     def enter(self, text: str) -> None:
         """Pass lines to the program that waits for input, or else to the shell."""
         if self._reported.mode == Mode.INPUT and self._prompt() is None:
+            self._results.see_input()
             self._send(clean(text).removesuffix("\n") + "\n")
         else:
             if not self._typeahead.add(text):
@@ -104,10 +108,11 @@ class Tty:
             self._command.stdin.write(requests(line, COMPLETE))
         return self._is_raw()
 
-    def set_remote(self, place: str, mode: Mode, shell: str) -> None:
+    def set_remote(self, place: str, mode: Mode, shell: str, status: int = 0) -> None:
         """Record what the remote terminal waits for."""
         if self._is_raw():
             self.remote.place, self.remote.mode, self.remote.expands = place, mode, shell == "bash"
+            self.remote.status = status
 
     def history_of(self, place: str) -> list[str]:
         """Return the commands of a node or a Pod, or without a place those of the workstation."""
@@ -146,6 +151,7 @@ class Tty:
     def poll(self) -> list[Event]:
         """Return what has happened since the last call. Raises Blocked if that is nothing."""
         text = self._screen.show(self._command.stdout.read(OUTPUT_BYTES), is_raw=self._has_raw_output)
+        self._results.see_output(text)
         if self._command.stdout.file.buffer:
             return [Output(text)]
         self._has_raw_output = self._is_raw()
@@ -188,6 +194,8 @@ class Tty:
         if not self._waits_for_input(self.task.processes[prompt.pid]):
             return BUSY
         self._bashrc_notice = ""
+        if not prompt.is_continuation:
+            self._results.end(self.task.processes[prompt.pid].state.get("status", 0), is_on_node=False)
         if self._is_held():
             return BUSY
         if not self._typeahead:
@@ -206,12 +214,16 @@ class Tty:
         remote = self.remote
         if self._reported != RAW and not isinstance(self._reported, RemoteModeChanged):
             return RAW
+        if remote.mode == Mode.COMMAND and not remote.is_container:
+            self._results.end(remote.status, is_on_node=True)
         if remote.mode == Mode.COMMAND and self._is_held():
             return RAW
         if self._typeahead and remote.mode in (Mode.COMMAND, Mode.CONTINUATION):
             is_continuation = remote.mode == Mode.CONTINUATION
             text = self._take_line(remote.place, is_continuation=is_continuation, expands=remote.expands)
             remote.remember(text, is_continuation=is_continuation)
+            if remote.is_container and not is_continuation:
+                self._results.see_container_line(text)
             self._send(f"{text}\n")
         return RAW if remote.mode == Mode.BUSY else RemoteModeChanged(remote.mode)
 
@@ -266,6 +278,7 @@ class Tty:
 
     def _send_remote(self, data: str) -> None:
         if data:
+            self._results.see_input()
             self._expect_mode()
             self.remote.mode = Mode.BUSY
             self._command.stdin.write(data)

@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 from fnmatch import fnmatchcase
+from typing import Any
 
 import orjson
 
@@ -18,48 +19,78 @@ from core.terminal.workstation.pending_lines import Line
 COMMANDS_MAX = 500  # of one user in one cluster; older ones are deleted
 SIZE_MAX = 64 << 10  # characters of a command, and of its files
 FILES_MAX = 50  # of a command
+NAMES_MAX = 100  # files of a command, including those without their text, and its lines in a container
+MORE = "…"  # the name that stands for the files or lines beyond NAMES_MAX
 WORD = re.compile(r"[\w.*~/-]+")
 READS_DIRECTORY = re.compile(r" (?:-R?[fkr]|--filename|--from-file|kustomize|build)\b")
 KUSTOMIZATIONS = ("/kustomization.yaml", "/kustomization.yml", "/Kustomization")
 NOT_STORED = re.compile("[\0\ufffd]|PRIVATE KEY-----")
 
 
-def with_user_entry(line: Line, text: str, directory: str, home: Tree) -> Line:
+def with_user_entry(line: Line, text: str, directory: str, home: Tree, terminal: str = "") -> Line:
     """Add the fields of a `UserCommand` to a line. Raises DatabaseError or Cluster.DoesNotExist."""
-    cluster, text = Cluster.read(line.cluster), text[:SIZE_MAX].encode(errors="replace").decode()
+    cluster, text = Cluster.read(line.cluster), _storable(text)
     entry = {
         "time": WallClock().now(cluster),
         "seq": cluster.journal_seq,
-        "text": text.replace("\0", ""),
+        "text": text,
+        "terminal": terminal,
         "directory": directory,
         "files": _named_files(text, directory, home),
     }
     return replace(line, user_entry=orjson.dumps(entry).decode())
 
 
+def with_result(line: Line, terminal: str, values: dict[str, Any]) -> Line:
+    """Make a line update the command that a terminal is running (`CommandResults`)."""
+    values = {name: _storable(value) if isinstance(value, str) else value for name, value in values.items()}
+    return replace(line, user_entry=orjson.dumps({"terminal": terminal, "result": values}).decode())
+
+
+def is_cut(command: UserCommand) -> bool:
+    """Return whether the log may have only the start of a command."""
+    return len(command.text) >= SIZE_MAX
+
+
+def _storable(text: str) -> str:
+    return text.replace("\0", "")[:SIZE_MAX].encode(errors="replace").decode()
+
+
 def store(lines: list[Line]) -> None:
     """Add lines that have a user entry to the log."""
     for line in lines:
-        row = UserCommand(cluster_id=line.cluster, home_id=line.home, **orjson.loads(line.user_entry))
+        entry = orjson.loads(line.user_entry)
         log = UserCommand.objects.filter(cluster=line.cluster, home=line.home)
-        if not line.is_continuation:
-            row.save()
+        if not (line.is_continuation or "result" in entry):
+            UserCommand.objects.create(cluster_id=line.cluster, home_id=line.home, **entry)
             log.filter(pk__in=log.reverse().values("pk")[COMMANDS_MAX:]).delete()
-        elif last := log.last():
-            last.text = f"{last.text}\n{row.text}"[:SIZE_MAX]
-            last.files = _within_limits(last.files | row.files)
+        elif last := log.filter(terminal=entry.get("terminal", "")).last():
+            _update(last, entry)
             last.save()
+
+
+def _update(row: UserCommand, entry: dict[str, Any]) -> None:
+    if "result" not in entry:
+        row.text = f"{row.text}\n{entry['text']}"[:SIZE_MAX]
+        row.files = _within_limits(row.files | entry["files"])
+    elif (text := entry["result"].get("container_line")) is None:
+        for name, value in entry["result"].items():
+            setattr(row, name, value)
+    elif len(row.container_lines) < NAMES_MAX and sum(map(len, row.container_lines)) + len(text) < SIZE_MAX:
+        row.container_lines.append(text)
+    elif MORE not in row.container_lines:
+        row.container_lines.append(MORE)
 
 
 def _named_files(text: str, directory: str, home: Tree) -> dict[str, str | None]:
     """Hidden files are never stored, because `~/.kube` and `~/.docker` hold credentials."""
     files: dict[str, str | None] = {}
     paths = list(_named_paths(text, directory, home))
-    while paths and len(files) < FILES_MAX:
+    while paths and len(files) <= NAMES_MAX:
         if (path := paths.pop(0))[1:] in files:
             continue
         inode = home[path]
-        is_omitted = "/." in path or inode.zeros or len(inode.data) > SIZE_MAX
+        is_omitted = "/." in path or inode.zeros or len(inode.data) > SIZE_MAX or len(files) >= FILES_MAX
         if is_omitted or NOT_STORED.search(content := to_text(inode.data)):
             files[path[1:]] = None
             continue
@@ -88,8 +119,9 @@ def _named_paths(text: str, directory: str, home: Tree) -> Iterator[str]:
 
 
 def _within_limits(files: dict[str, str | None]) -> dict[str, str | None]:
-    kept, space = {}, SIZE_MAX
-    for path, text in list(files.items())[:FILES_MAX]:
-        kept[path] = text if len(text or "") <= space else None
+    kept: dict[str, str | None] = {}
+    space = SIZE_MAX
+    for path, text in list(files.items())[:NAMES_MAX]:
+        kept[path] = text if len(text or "") <= space and len(kept) < FILES_MAX else None
         space -= len(kept[path] or "")
-    return kept
+    return kept | {MORE: None} if len(files) > NAMES_MAX else kept

@@ -27,6 +27,7 @@ from core.terminal.kubectl.threads import in_thread
 from core.terminal.workstation import line_batches, network, pending_lines, web_hosts
 from core.terminal.workstation.buckets import TokenBucket
 from core.terminal.workstation.command_log import with_log_entry
+from core.terminal.workstation.command_results import CommandResults
 from core.terminal.workstation.home import HomeDirectory, kubeconfig_files
 from core.terminal.workstation.hosts_file import HostsFile
 from core.terminal.workstation.image import spec_of
@@ -39,7 +40,7 @@ from core.terminal.workstation.runner import Runner, Stopped
 from core.terminal.workstation.ssh.session import open_session
 from core.terminal.workstation.task_files import decode_files
 from core.terminal.workstation.tty import Tty
-from core.terminal.workstation.user_log import with_user_entry
+from core.terminal.workstation.user_log import with_result, with_user_entry
 
 logger = logging.getLogger(__name__)
 
@@ -166,8 +167,10 @@ class Workstation:
             if self._terminals > TERMINALS_MAX:
                 raise TooManyTerminals
             self.reload_home()
+            results = CommandResults(self._record_result)
+            record_line = partial(self._record_line, results)
             with speaking(code):
-                tty = Tty(self._kernel, self._record_line, self._is_prompt_held, self._record_line)
+                tty = Tty(self._kernel, record_line, self._is_prompt_held, record_line, results)
             if notice:
                 tty.notify(notice)
             return tty
@@ -197,7 +200,9 @@ class Workstation:
             self._batches.cancel()
         await self._store_batch(pending_lines.own(self.home_id))
 
-    def _record_line(self, text: str, is_continuation: bool, files: FileSystem | None = None) -> None:
+    def _record_line(
+        self, results: CommandResults, text: str, is_continuation: bool, files: FileSystem | None = None
+    ) -> None:
         close_old_connections()
         line = pending_lines.Line(self.home_id, self.cluster.pk, is_continuation, WallClock().wall())
         line, is_writable = with_log_entry(line, text), not self._is_exam
@@ -208,10 +213,18 @@ class Workstation:
             line = replace(line, history_text=from_text(text))
         with suppress(DatabaseError, Cluster.DoesNotExist):
             if line.log_text is None and (is_continuation or text.strip()) and self._is_of_user:
-                line = with_user_entry(line, text, files.cwd if files else "/", self._home.files())
+                shell = results.start(is_on_node=files is None)
+                line = with_user_entry(line, text, files.cwd if files else "/", self._home.files(), shell)
         if line.history_text is not None or line.log_text is not None or line.user_entry:
-            pending_lines.add(line)
-            self._has_new_lines = self._needs_batch = True
+            self._add_line(line)
+
+    def _record_result(self, shell: str, values: dict[str, Any]) -> None:
+        line = pending_lines.Line(self.home_id, self.cluster.pk, False, WallClock().wall())
+        self._add_line(with_result(line, shell, values))
+
+    def _add_line(self, line: pending_lines.Line) -> None:
+        pending_lines.add(line)
+        self._has_new_lines = self._needs_batch = True
 
     @cached_property
     def _is_of_user(self) -> bool:

@@ -39,7 +39,8 @@ class PageSession(ProcessStream):
         is_settled = not (has_moved or self.is_full or self.end)
         if self.terminal is not None and is_settled and (mode := self._mode()) != self._reported:
             self._reported = mode
-            self._report(WAITING, [mode, shell.program if (shell := self._shell()) else ""])
+            shell = self._shell()
+            self._report(WAITING, [mode, shell.program, shell.state.get("status", 0)] if shell else [mode, "", 0])
         return has_moved
 
     def open_channel(self, process: Process, fd: int) -> None:

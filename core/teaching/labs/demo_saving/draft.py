@@ -14,6 +14,8 @@ from core.teaching.labs.drills.saving.capture import Capture
 ASSIGNMENTS = re.compile(
     r"""(?:(?:export |alias )?\w+=(?:\$\((?:[^()]|\([^()]*\))*\)|"[^"]*"|'[^']*'|[^\s;&|]|(?!))*+[; ]*|(?!))*+"""
 )
+QUOTED = re.compile(r""""[^"]*"|'[^']*'|\$\(.*\)""", re.DOTALL)
+ASSIGNED_NAME = re.compile(r"(?:^|[; ])(\w+)=")
 FIRST_WORDS = re.compile(r"(?:[\w./,:|;'~$%& -]|(?<!\$)\{my(?:member|pod|node|ip|port)[a-j]*\}){1,70}(?!\S)")
 
 
@@ -26,6 +28,8 @@ class Scene:
     after: list[str] = field(default_factory=list)
     fallbacks: dict[str, list[str]] = field(default_factory=dict)  # what replaces a command of `before` if it fails
     placeholders: dict[str, str] = field(default_factory=dict)  # such as LEADER, by the `let` that it can replace
+    status: int | None = 0  # with which the command ended for the user, or None if that is unknown
+    has_error: bool = False  # whether it printed an error of kubectl for the user
     was_retried: bool = False
     error: str = ""  # the expected output, if the command fails
     omission: str = ""  # why the script does not include the command
@@ -33,23 +37,27 @@ class Scene:
     @property
     def summary(self) -> str:
         """The start of the command, without anything that a caption would interpret."""
+        if ASSIGNMENTS.fullmatch(self.command):
+            return " ".join(f"{name}=…" for name in ASSIGNED_NAME.findall(QUOTED.sub("", self.command)))
         start = found[0] if (found := FIRST_WORDS.match(ASSIGNMENTS.sub("", self.command, count=1))) else ""
         return start if start == self.command else f"{start} …".lstrip()
 
 
 def join_assignments(scenes: list[Scene]) -> Iterator[Scene]:
-    """Move each line that only sets variables or aliases to the next scene."""
+    """Move each line that only sets variables or aliases to the next scene, if there is one."""
     before: list[str] = []
     fallbacks: dict[str, list[str]] = {}
+    last = next((scene for scene in reversed(scenes) if not scene.omission), None)
     for scene in scenes:
         before += scene.before
         fallbacks |= scene.fallbacks
-        if scene.omission or not ASSIGNMENTS.fullmatch(scene.command):
+        if scene.omission or scene is last or not ASSIGNMENTS.fullmatch(scene.command):
             yield replace(scene, before=before, fallbacks=fallbacks)
             before, fallbacks = [], {}
         else:
             before += [scene.command, *scene.after]
-            fallbacks[scene.command] = [f"{scene.command.rstrip('; ')} || true"]
+            if scene.status != 0:
+                fallbacks[scene.command] = [f"{scene.command.rstrip('; ')} || true"]
 
 
 def script_text(start: Capture, scenes: list[Scene], notes: list[str]) -> str:

@@ -1,46 +1,42 @@
 """Writes a demo script in a job, and plays and corrects it until no scene fails."""
 
-import re
-from collections import Counter
 from collections.abc import Iterator
+from contextlib import suppress
+from copy import deepcopy
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Any, NamedTuple
 
-from core.journal.events import AdmissionSwitched
-from core.kubernetes.runtime.volume_mounts import NODE
-from core.kubernetes.runtime.volumes import Content
-from core.lib.kube.names import ALPHABET
-from core.lib.kube.resources import CHATTER, REGISTRY
+from core.journal.actors import SENT_FROM_OUTSIDE
+from core.lib.kube.resources import REGISTRY
 from core.lib.language import speaking, tr
-from core.linux.kernel.encoding import to_text
-from core.linux.kernel.inodes import FILE
-from core.models import Cluster, SavedCheckpoint, UserCommand, VolumeContent
+from core.models import Cluster, SavedCheckpoint, UserCommand
 from core.simulator.engine.history.rewind import rewound
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put, take
 from core.simulator.jobs.protocol import JobFailed, send_result
 from core.simulator.jobs.runner import copy_name
-from core.teaching.labs.attribution import OF_CLIENTS
+from core.teaching.labs.demo_saving.corrections import correct, has_failed
+from core.teaching.labs.demo_saving.differences import Changes, changes_of, unrepeated
 from core.teaching.labs.demo_saving.draft import Scene, join_assignments, script_text
 from core.teaching.labs.demo_saving.names import inline_variables
 from core.teaching.labs.demo_saving.placeholders import Placeholders
 from core.teaching.labs.demo_saving.scenes import add_names_and_waits, steps_of
-from core.teaching.labs.demos.playback import Playback
 from core.teaching.labs.demos.script import Script, read_script
 from core.teaching.labs.demos.virtual import SCENES_MAX, DemoFailed, VirtualDemo
 from core.teaching.labs.drills.saving.capture import Capture, capture
 from core.teaching.labs.parsing.fields import BYTES_MAX, BadLab
-from core.teaching.labs.runner.comparison import STATUS
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.terminal.workstation import user_log
 
 START_SECONDS = 60  # in which the nodes of a cluster without disks start their containers
 SIZE_MAX = BYTES_MAX * 3 // 4  # leaves room for names, waits and comments
-AUTOMATIC_FILES = re.compile(r"^/(run|var/log|var/lib/(etcd|kubelet/pki))/|/\.\.|_history$")
-TYPO = re.compile(
-    r"command not found|unknown (command|(shorthand )?flag)|doesn't have a resource type|syntax error"
-    r"|unexpected EOF|the path .* does not exist"
-)
-EXITED = re.compile(r"` exited with status (\d+):")
-GENERATED = re.compile(rf"(-[{ALPHABET}]{{5,10}})+$")
+
+
+class Replay(NamedTuple):
+    """The values of `let` and the changes, after a script has played without a correction."""
+
+    known: dict[str, Any]
+    changes: Changes
 
 
 def run_job(
@@ -66,8 +62,8 @@ def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
     with VirtualCluster.restore(past.checkpoint) as then:
         then.run(START_SECONDS if past.disks is None else 0)
         start = capture(take(then.cluster, now=then.now()))
-        custom = list(then.cluster.objects_now.exclude(resource__in=REGISTRY).values_list("key", flat=True))
-    scenes[0].before[:0] = start.setup
+        uncaptured = _uncaptured(then.cluster, start)
+    scenes[0].before[:0] = [*start.setup, "settle"] if start.setup else []
     while len(script_text(start, scenes, []).encode()) > SIZE_MAX and len(_included(scenes)) > 1:
         _shorten(scenes, -1)
     hide = Placeholders(cluster, _parsed(start, scenes), commands).apply
@@ -76,11 +72,14 @@ def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
         scene.command, *scene.before = hide([scene.command, *scene.before])
     variables = add_names_and_waits(cluster, steps)  # only now, because a name can be part of a Secret value
     scenes = list(join_assignments(scenes))
-    repeated = None
-    while repeated is None:
-        repeated = _play(start, scenes, variables)
-    missing = hide([key.removeprefix("/registry/") for key in (*custom, *_changes(cluster, steps[0].time) - repeated)])
-    return script_text(start, scenes, [tr("a change to {object} that no scene repeats", object=key) for key in missing])
+    replay = None
+    while replay is None:
+        replay = _play(start, scenes)
+    scenes = _simplified(start, scenes, variables, replay)
+    missing = (*uncaptured, *unrepeated(changes_of(cluster, steps[0].time), replay.changes, hide))
+    keys = hide([key.removeprefix("/registry/") for key in missing])
+    notes = [tr("a change to {object} that no scene repeats", object=key) for key in keys]
+    return script_text(start, scenes, [*_notes_on_commands(scenes, commands), *notes])
 
 
 def _shorten(scenes: list[Scene], end: int) -> None:
@@ -101,57 +100,51 @@ def _parsed(start: Capture, scenes: list[Scene]) -> Script:
         return read_script(path, is_strict=True)
 
 
-def _play(start: Capture, scenes: list[Scene], variables: dict[str, str]) -> Counter[str] | None:
-    """Return the script's changes, or None if a scene had to be corrected."""
-    included, has_failed = _included(scenes), False
+def _play(start: Capture, scenes: list[Scene]) -> Replay | None:
+    """Play the script, and return the result. If a scene has to be corrected, do that and return None."""
+    included = _included(scenes)
+    corrected: list[Scene] = []
     with VirtualDemo(_parsed(start, scenes)) as demo:
         began = demo.driver.now()
         try:
             for number, _ in enumerate(filter(None, demo.steps(ignores_errors=True))):
                 send_result.get()(number + 1)
-                if demo.playback.row.problem:
-                    has_failed = True
-                    _correct(included[number], scenes, demo.playback)
+                if has_failed(scene := included[number], demo.playback):
+                    correct(scene, scenes, demo.playback, may_omit=all(each.omission for each in corrected))
+                    corrected.append(scene)
         except DemoFailed:  # it has reached a limit on waiting
-            if not has_failed:  # otherwise, the corrected script may fit
+            if not corrected:  # otherwise, the corrected script may fit
                 _shorten(scenes, demo.playback.row.act)
             return None
-        if has_failed:
+        if corrected:
             return None
-        inline_variables(scenes, variables, demo.playback.row.known)
         demo.driver.save()
-        return _changes(demo.driver.cluster, began)
+        return Replay(demo.playback.row.known, changes_of(demo.driver.cluster, began))
 
 
-def _correct(scene: Scene, scenes: list[Scene], play: Playback) -> None:
-    """Make the script expect the error, or remove the command that has failed."""
-    failed = play.action.typed if play.action else ""
-    if owner := next((each for each in scenes if failed in each.before), None):
-        index = owner.before.index(failed)
-        owner.before[index : index + 1] = owner.fallbacks.get(failed, ())
-    elif TYPO.search(play.row.problem):
-        scene.omission = tr("it has a typo, or needs a program or file that the script lacks")
-    elif not scene.error and (status := EXITED.search(play.row.problem)):
-        scene.error = STATUS.format(status[1]) + "\n"
-    elif scene.error and not scene.was_retried:  # it may have failed only because an earlier scene did
-        scene.error, scene.was_retried = "", True
-    else:
-        scene.omission = tr("it does not end, or its result varies")
+def _simplified(start: Capture, scenes: list[Scene], variables: dict[str, str], replay: Replay) -> list[Scene]:
+    """Return the scenes without needless variables, unless they then play differently."""
+    simpler = deepcopy(scenes)
+    inline_variables(simpler, variables, replay.known)
+    if simpler == scenes:
+        return scenes
+    with suppress(BadLab, DemoFailed):
+        if (result := _play(start, simpler)) and result.changes.counts == replay.changes.counts:
+            return simpler
+    return scenes
 
 
-def _changes(cluster: Cluster, since: float) -> Counter[str]:
-    """Count the writes of clients by object, and each changed setting or file once."""
-    rows = cluster.revisions.filter(OF_CLIENTS, time__gt=since, revision__isnull=False).exclude(actor="")
-    keys = rows.exclude(resource__in=CHATTER).values_list("key", flat=True)
-    return Counter(GENERATED.sub("-*", key) for key in keys) + Counter(sorted(set(_outside_api(cluster, since))))
+def _notes_on_commands(scenes: list[Scene], commands: list[UserCommand]) -> Iterator[str]:
+    for scene in _included(scenes):
+        if scene.status and not scene.error:
+            yield tr("the failure of `{command}`, which succeeds in the script", command=scene.summary)
+    if len(commands) >= user_log.COMMANDS_MAX:
+        yield tr("any commands before your last {count}", count=len(commands))
 
 
-def _outside_api(cluster: Cluster, since: float) -> Iterator[str]:
-    """A file is known only by its path, because a Pod can get another node or disk in each run."""
-    yield from (f"add-on/{name}" for name in cluster.without.split(",") if name)
-    switches = cluster.journal.filter(kind=AdmissionSwitched.kind, time__gt=since)
-    yield from (f"admission/{name}" for name in (*cluster.admission, *(each.data["plugin"] for each in switches)))
-    for row in VolumeContent.objects.filter(cluster=cluster):
-        for path, inode in Content.from_row(row.data).files.items():
-            if inode.kind == FILE and inode.mtime > cluster.started and not AUTOMATIC_FILES.search(path):
-                yield ("node:" if row.key.startswith(NODE) else "volume:") + to_text(path)
+def _uncaptured(cluster: Cluster, start: Capture) -> list[str]:
+    """Return the keys of what the script does not start with: custom objects, and the edits of added Nodes."""
+    custom = cluster.objects_now.exclude(resource__in=REGISTRY)
+    added = cluster.objects_now.filter(resource="nodes", name__in=start.added_machines)
+    edits = cluster.revisions.filter(SENT_FROM_OUTSIDE, key__in=added.values("key"))
+    return [*custom.values_list("key", flat=True), *edits.values_list("key", flat=True)]

@@ -12,16 +12,20 @@ from core.lib.language import tr
 from core.models import Cluster, JournalEntry, UserCommand
 from core.simulator.engine.history.past import earliest
 from core.teaching.labs.attribution import INSTANT
-from core.teaching.labs.demo_saving.draft import Scene
+from core.teaching.labs.demo_saving.draft import ASSIGNMENTS, Scene
 from core.teaching.labs.demo_saving.names import replace_names
 from core.teaching.labs.demos.commands import DEMO_WORDS
 from core.teaching.labs.parsing.here_documents import HERE_DOCUMENT
 from core.teaching.labs.runner.actions import PATH, PATH_MAX
+from core.terminal.workstation import user_log
 from core.terminal.workstation.image import HOME
 
 WAIT_MIN, WAIT_MAX = 30, 600  # cluster seconds; a scene waits for less by itself
 ON_NODE = re.compile(r"([\w.-]+)# (.*)", re.DOTALL)
 NAVIGATION = re.compile(r"|#.*|clear|exit|logout|history|PS1=.*|ssh \S+|sudo (-i|su( -)?)|cd( [^;&|]*)?")
+CHANGES_SHELL = re.compile(
+    r"(^|[;&] *)((export|alias|declare|source|kubens|function|\.) |\w+ *\(\)|\w+=\S* *(;|$))| config (set|use)"
+)
 INTERACTIVE = re.compile(
     r"(^|[;&|] *)(sudo )?(vim?|nano|less|more|watch|top|fg|(ba)?sh$|while (true|:)|ping (?!.*-c))\b"
     r"|\b(kubectl|k) (.* )?(edit |attach |get .* (-w|--watch)\b|(port-forward|proxy)[^&]*$)"
@@ -45,7 +49,18 @@ def steps_of(cluster: Cluster, commands: list[UserCommand]) -> list[Step]:
     for entry in cluster.journal.filter(kind__in=(Intervened.kind, DrainChanged.kind), seq__gt=reset, time__gte=since):
         if entry.data.get("by") != Intervened.BY_POOL and (command := _fault(cluster, entry)):
             steps.append(Step(entry.seq - 0.5, entry.time, Scene(command)))
-    return [step._replace(time=max(since, step.time - INSTANT)) for step in sorted(steps, key=lambda step: step.seq)]
+    steps.sort(key=lambda step: step.seq)
+    earlier = [row for row in commands if row.seq < reset or row.time < since]
+    steps[:0] = [steps[0]._replace(scene=scene) for scene in _shell_changes(earlier)] if steps else []
+    return [step._replace(time=max(since, step.time - INSTANT)) for step in steps]
+
+
+def _shell_changes(earlier: list[UserCommand]) -> Iterator[Scene]:
+    """The script starts with the objects that earlier commands have left, but with a new shell and kubeconfig."""
+    for row in earlier:
+        changes_shell = ASSIGNMENTS.fullmatch(row.text) or CHANGES_SHELL.search(row.text.partition("\n")[0])
+        if changes_shell and not (NAVIGATION.fullmatch(row.text) or ON_NODE.fullmatch(row.text)):
+            yield Scene(row.text, omission=tr("it changed your shell before the time that the script covers"))
 
 
 def add_names_and_waits(cluster: Cluster, steps: list[Step]) -> dict[str, str]:
@@ -80,15 +95,21 @@ def _commands(commands: list[UserCommand]) -> Iterator[Step]:
             continue
         line = re.sub(r"^kubens (?=\w)", "kubectl config set-context --current --namespace ", line)
         end = HERE_DOCUMENT.search(line)
+        last = row
         while remote and end and not line.endswith(f"\n{end[1]}") and (more := next(rows, None)):
             line += "\n" + more.text.partition("# ")[2]  # a node reports each line by itself
+            last = more
         command = f"ssh {remote[1]} {shlex.quote(on_node + line)}" if remote else line
-        if INTERACTIVE.search(line.partition("\n")[0]):
-            yield Step(row.seq, row.time, Scene(command, omission=tr("it is interactive or does not end")))
+        if omitted := _unrepeatable(row, line, command):
+            yield from (Step(row.seq, row.time, scene) for scene in omitted)
             continue
         scene = Scene(f"$ {command}" if command.split()[0] in DEMO_WORDS else command)
+        scene.status, scene.has_error = last.status, last.has_error
         for path, text in sorted(row.files.items() - written.items()):
-            if text is None or len(path) > PATH_MAX or not PATH.fullmatch(path):
+            if path == user_log.MORE:
+                too_many = tr("it names more than {count} files, and the others are missing", count=user_log.NAMES_MAX)
+                yield Step(row.seq, row.time, Scene(command, omission=too_many))
+            elif text is None or len(path) > PATH_MAX or not PATH.fullmatch(path):
                 yield Step(row.seq, row.time, Scene(path, omission=tr("a script cannot contain this file")))
             else:
                 path = f"{HOME}/{path}"
@@ -98,11 +119,25 @@ def _commands(commands: list[UserCommand]) -> Iterator[Step]:
                 path = path.removeprefix(f"{directory}/")
                 scene.before += [f"file {path}\n{text}", *[f"chmod +x {path}"] * text.startswith("#!")]
         written |= row.files
+        written.pop(user_log.MORE, None)
         if not remote:
             directory = _change_directory(scene, directory, row.directory)
         if re.search(r"\b(cd|pushd|popd)\b", line) and not remote:
             directory = ""  # unknown
         yield Step(row.seq, row.time, scene)
+
+
+def _unrepeatable(row: UserCommand, line: str, command: str) -> list[Scene]:
+    """Return the omitted scenes for a command that no script can repeat, or else nothing."""
+    if user_log.is_cut(row):
+        return [Scene(command, omission=tr("the command is too long"))]
+    if not (row.has_input or INTERACTIVE.search(line.partition("\n")[0])):
+        return []
+    inner = [text for text in row.container_lines if text.strip() not in ("", "exit", "clear")]
+    return [
+        Scene(command, omission=tr("it is interactive or does not end")),
+        *(Scene(text, omission=tr("you typed it in a container; use `kubectl exec` instead")) for text in inner),
+    ]
 
 
 def _change_directory(scene: Scene, old: str, new: str) -> str:

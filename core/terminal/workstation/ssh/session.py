@@ -88,8 +88,9 @@ class RemoteSession:
         if kind == FORWARDED:
             self._start(self._run_forwarded(value))
         elif kind == WAITING and attachment is not None:
-            mode, shell = value
-            await self.process.host.runner.call(partial(attachment.tty.set_remote, self.place, Mode(mode), shell))
+            mode, shell, status = value
+            update = partial(attachment.tty.set_remote, self.place, Mode(mode), shell, status)
+            await self.process.host.runner.call(update)
         elif kind == COMPLETED:
             line, words = value
             if (waiter := attachment.completions.get(line)) is not None and not waiter.done():

@@ -2,10 +2,8 @@
 
 import re
 from base64 import b64encode
-from contextvars import copy_context
 
 import pytest
-from django.core.management import call_command
 
 from core.models import Cluster, LabRun, StudentCommand, UserCommand
 from core.simulator.engine.history import checkpoints, forks
@@ -14,15 +12,13 @@ from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.engine.lifecycle.status import etcd_status
 from core.simulator.engine.nodes.volume_contents import seed_node_files
 from core.simulator.faults import act
-from core.simulator.jobs.protocol import send_result
 from core.teaching.labs.demo_saving import jobs
 from core.teaching.labs.demo_saving.scenes import INTERACTIVE
 from core.teaching.labs.demos import virtual
-from core.teaching.labs.demos.script import read_script
-from core.teaching.labs.demos.virtual import VirtualDemo
 from core.teaching.labs.drills.saving.capture import capture
 from core.terminal.workstation import user_log
 from core.terminal.workstation.home import home_of_user
+from tests.support.teaching.labs.saving_demos import enter, omissions, played, save, saved_in_this_process, wait
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.web.dashboard.hand import kubectl
 from tests.support.world import World
@@ -30,35 +26,6 @@ from tests.support.world import World
 pytestmark = pytest.mark.django_db(transaction=True)
 
 SETTINGS = "apiVersion: v1\nkind: ConfigMap\n\n# a comment\nmetadata: {name: settings}\ndata: {color: %s}\n"
-
-
-def enter(world, shell, *lines):
-    for line in lines:
-        wait(world, 5)
-        shell.run(line)
-
-
-def wait(world, seconds):
-    world.run(seconds)
-    Cluster.objects.filter(pk=world.cluster.pk).update(paused=True, clock_base=world.now)
-
-
-def save(client, world):
-    wait(world, 5)
-    return client.post(f"/clusters/{world.cluster.name}/save-as-demo/")
-
-
-def played(response, tmp_path):
-    """Return the commands of the saved script with their output."""
-    assert response.status_code == 200, response.text
-    (path := tmp_path / "saved.txt").write_text(response.text)
-    call_command("lab", "check", str(path))
-    with VirtualDemo(read_script(path)) as demo:
-        return [each[:2] for _ in filter(None, demo.steps()) for each in demo.playback.commands]
-
-
-def omissions(response):
-    return [line.partition("Not included: ")[2] for line in response.text.splitlines() if "Not included" in line]
 
 
 @pytest.mark.long
@@ -254,9 +221,7 @@ def test_script_is_shortened_to_the_limits(monkeypatch, module, limit, value):
     monkeypatch.setattr(module, limit, value)
     world = World(members=1, workers=0)
     logged(world, "echo first", f"sleep 50 #{'-' * 600}", "kubectl run last --image=nginx")
-    wait(world, 5)
-    (context := copy_context()).run(send_result.set, lambda scene: None)
-    script = context.run(jobs.run_job, take(world.cluster), [], list(UserCommand.objects.all()), "en")
+    script = saved_in_this_process(world).content
     assert b"> echo first" in script
     assert "kubectl run last …: the demo would be too long" in script.decode()
 
