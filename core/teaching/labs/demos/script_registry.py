@@ -106,7 +106,8 @@ def added_files(name: str | None = None) -> list[Path]:
 
 def misplaced_scripts() -> list[str]:
     """Return a message for each script in a subfolder of an instructor's folder, where it is not read."""
-    homes, messages = [Path(folder) for folder in settings.LABS], []
+    homes = [Path(folder) for folder in settings.LABS]
+    messages: list[str] = []
     for home in homes:
         for folder in sorted([*home.glob("[!.]*/"), *home.glob("[!.]*/[!.]*/")]):
             if folder not in homes:

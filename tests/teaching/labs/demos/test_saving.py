@@ -5,6 +5,7 @@ from base64 import b64encode
 
 import pytest
 
+from core.lib.releases import CURRENT_RELEASE
 from core.models import Cluster, LabRun, StudentCommand, UserCommand
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.injection.node_drain import drain, stop_drain
@@ -134,7 +135,7 @@ def test_healthy_kubeadm_cluster_needs_no_set_up(client, has_checkpoint):
         checkpoints.keep(world.cluster, checkpoints.Why.BEGUN)
     with learner_at(world) as shell:
         enter(world, shell, "kubectl get nodes")
-    assert save(client, world).text.endswith("0.5.0\n\n> kubectl get nodes\n# Run `kubectl get nodes`.\n")
+    assert save(client, world).text.endswith(f"{CURRENT_RELEASE}\n\n> kubectl get nodes\n# Run `kubectl get nodes`.\n")
 
 
 def logged(world, *lines, files=None):
