@@ -28,7 +28,9 @@ UNUSABLE = (
 class EscapedOutput(OutputWrapper):
     """A command's output, with the control characters of each message escaped. A pipe can lead to a terminal too."""
 
-    def write(self, msg: str = "", style_func: Callable[[str], str] | None = None, ending: str | None = None) -> None:
+    def write(  # type: ignore[override]  # as in the base class
+        self, msg: str = "", style_func: Callable[[str], str] | None = None, ending: str | None = None
+    ) -> None:
         super().write(escaped_lines(msg), style_func, ending)
 
 
