@@ -17,6 +17,7 @@ from core.lib.instance.paths import STATIC
 from core.teaching.labs.exams import plans
 from core.teaching.labs.runs.progress import Progress
 from core.web.common.policies import declared
+from tests.support.machine import eventually
 from tests.support.play_tab import FORM, ROOT, SITE, offered_without, open_tab, snapshot
 from tools.site.play.node import WEB
 
@@ -209,6 +210,16 @@ def test_the_polling_of_a_demo_is_no_action(open_tab):
     assert tab.expect(1, kind="action") is None
     tab.post(f"{page}do/on", act=0)
     assert tab.expect(kind="action")
+
+
+def test_the_clock_pauses_at_a_scenes_end_without_a_poll(open_tab):
+    tab = open_tab()
+    tab.post("/link/exercise", kind="demo", name="election")
+    cluster, end = "saves.Cluster.objects.get()", tab.evaluate(NOW) + 3
+    stop_at = "__import__('core.simulator.engine.loop.clock_changes', fromlist=['']).stop_at"
+    tab.evaluate(f"{stop_at}({cluster}, {end}, pauses=True)")
+    eventually(lambda: tab.evaluate(f"{cluster}.paused"))
+    assert tab.evaluate(NOW) == end
 
 
 def test_a_save_waits_for_the_end_of_a_transaction_and_has_a_limit(open_tab):
