@@ -10,6 +10,7 @@ from tests.support.compare.nodes.clusters import SimulatedCluster
 from tests.support.compare.nodes.outcomes import compare, known
 from tests.support.compare.nodes.report import simulate
 from tests.support.compare.nodes.runner import observe
+from tests.support.compare.nodes.timelines import TOLERANCE
 from tests.support.machine import ROOT
 
 AREAS = {path.stem: case_files.load(path) for path in case_files.FILES}
@@ -44,6 +45,25 @@ def test_a_disruption_lasts_as_long_as_on_a_real_cluster(name):
 def test_a_changed_outcome_is_unexplained(old, new):
     real = recordings.read("commands")["init-containers-in-order"]
     assert compare(real, real.replace(old, new)).lines
+
+
+@pytest.mark.django_db
+def test_a_timeline_shows_the_restarts_and_notices_other_times_and_states():
+    cases = case_files.load(ROOT / "tests/support/compare/nodes/restarts.yaml")
+    (timeline,) = simulate({"case": cases["liveness-tcp"]}).values()
+    *_, fourth, back_off, fifth = timeline.splitlines(keepends=True)
+    assert fourth.endswith("restarts=4 1/1 Running phase=Running\n")
+    assert back_off.endswith("restarts=4 0/1 CrashLoopBackOff phase=Running back-off=40s\n")
+    seconds = int(fifth.split()[1])
+    assert not compare(timeline, timeline.replace(f"at {seconds} s", f"at {seconds + TOLERANCE} s")).lines
+    for old, new in [
+        (f"at {seconds} s", f"at {seconds + TOLERANCE + 1} s"),
+        ("back-off=40s", "back-off=20s"),
+        (back_off, ""),
+        (fifth, ""),
+        (fourth, fourth.replace("1/1 Running", "0/1 ContainerCreating") + fourth),
+    ]:
+        assert compare(timeline, timeline.replace(old, new)).lines, new
 
 
 @pytest.mark.parametrize("prefix", ["log main: ", "event main: Normal "])

@@ -13,12 +13,15 @@ from tests.support.data_files import data_files
 FILES = data_files(Path(__file__).with_name("cases"), "*.yaml")
 IMAGE, POD = "busybox:1.36", "case"
 CONDITIONS = ("finished", "ready", "running", "waiting", "restarts", "event", "log")
-ACTIONS = ("sleep", "create", "patch", "debug", "delete", "evict")
+ACTIONS = ("sleep", "create", "patch", "resize", "debug", "delete", "evict")
 
 
 @dataclass(frozen=True)
 class Case:
-    """A Pod, the objects that it needs, and the steps after which it is observed."""
+    """A Pod, the objects that it needs, and the steps after which it is observed.
+
+    With `timeline`, the outcome is what a watch shows during the steps, instead of the state after them.
+    """
 
     script: str = ""
     container: Obj = field(default_factory=dict)
@@ -27,6 +30,7 @@ class Case:
     files: dict[str, str] = field(default_factory=dict)
     objects: list[Obj] = field(default_factory=list)
     steps: list[Obj] = field(default_factory=lambda: [{"finished": True}])
+    timeline: bool = False
 
     @property
     def manifests(self) -> list[Obj]:

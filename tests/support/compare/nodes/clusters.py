@@ -1,10 +1,11 @@
 """The two clusters of a comparison: a real one in wall time, and a simulated one in virtual time."""
 
+import json
 import shlex
 import subprocess
 import time
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager, suppress
 from threading import Thread
 from typing import Any, Protocol
 
@@ -13,7 +14,7 @@ import requests
 from core.kubernetes.apiserver.http.podlogs import Log
 from core.lib.kube import resources
 from core.lib.kube.errors import ApiError
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Key, Obj
 from core.lib.kube.podlogs import LogOptions, LogPiece
 from core.lib.kube.requests import PatchType
 from core.simulator import faults
@@ -22,6 +23,10 @@ from tests.support.compare.servers import Call, Peer
 from tests.support.world import World
 
 METHODS = {"get": "GET", "list": "GET", "create": "POST", "patch": "PATCH", "delete": "DELETE"}
+WATCH_SECONDS = 3600
+
+History = list[tuple[float, Obj]]
+"""Each version of a Pod, with the time at which a watch received it."""
 
 
 class Cluster(Protocol):
@@ -33,6 +38,9 @@ class Cluster(Protocol):
 
     def follow(self, pod: Obj, container: str) -> Callable[[], str]:
         """Follow a log, and return a function that returns what has arrived."""
+
+    def watch(self, namespace: str, name: str) -> AbstractContextManager[History]:
+        """Watch a Pod, which may not exist yet. The history grows while the context is open."""
 
     def now(self) -> float: ...
 
@@ -63,6 +71,22 @@ class RealCluster:
 
         Thread(target=receive, daemon=True).start()
         return lambda: received.decode(errors="replace")
+
+    @contextmanager
+    def watch(self, namespace: str, name: str) -> Iterator[History]:
+        query = f"watch=true&resourceVersion=0&fieldSelector=metadata.name={name}&timeoutSeconds={WATCH_SECONDS}"
+        response = self.peer.session.get(f"{self.peer.url}{_path('pods', namespace, '')}?{query}", stream=True)
+        history: History = []
+
+        def receive() -> None:
+            with response, suppress(requests.RequestException):
+                for event in map(json.loads, response.iter_lines(chunk_size=None)):
+                    if event["type"] not in ("ADDED", "MODIFIED"):
+                        return
+                    history.append((self.now(), event["object"]))
+
+        Thread(target=receive, daemon=True).start()
+        yield history
 
     def now(self) -> float:
         return time.time()
@@ -98,6 +122,7 @@ class SimulatedCluster:
     def __init__(self) -> None:
         self.world = World(members=1, workers=2, profile="realistic")
         self.followed: list[tuple[Log, list[LogPiece]]] = []
+        self.watched: dict[Key, History] = {}
         containers = [
             {"name": image.partition(":")[0], "image": image, "script": "true"} for image in (IMAGE, "nginx:1.27")
         ]
@@ -105,6 +130,7 @@ class SimulatedCluster:
             pod = {"kind": "Pod", "metadata": {"name": node}, "spec": {"nodeName": node, "containers": containers}}
             self.api("create", "pods", "default", body=expand(pod))
         self.world.run(15)
+        self.revision = self.world.host.server.revision  # up to which the watches have been served
 
     def api(self, verb: str, resource: str, namespace: str = "", name: str = "", body: Any = None) -> Obj:
         resource, _, subresource = resource.partition("/")
@@ -124,11 +150,23 @@ class SimulatedCluster:
         self.followed.append((log, pieces))
         return lambda: "".join(piece.text for piece in pieces)
 
+    @contextmanager
+    def watch(self, namespace: str, name: str) -> Iterator[History]:
+        history = self.watched[Key(namespace, name)] = []
+        try:
+            yield history
+        finally:
+            del self.watched[Key(namespace, name)]
+
     def now(self) -> float:
         return self.world.now
 
     def sleep(self, seconds: float) -> None:
         self.world.run(seconds)
+        for event in self.world.host.transport.events_since(self.revision):
+            self.revision = event.revision
+            if event.resource == "pods" and event.key in self.watched:
+                self.watched[event.key].append((event.time, event.object))
         for log, pieces in self.followed:
             if not pieces[-1].ended:
                 pieces.append(log.read(pieces[-1].cursor))

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 import yaml
 
 from core.lib.kube.objects import Obj
+from tests.support.compare.nodes import timelines
 from tests.support.compare.nodes.runner import STATUSES, statuses
 
 MASKS = {
@@ -44,7 +45,10 @@ class Comparison(NamedTuple):
 
 def outcome_of(observation: Obj) -> str:
     lines = [f"error: {error}" for error in observation["errors"]]
-    if pod := observation.get("pod"):
+    pod = observation.get("pod")
+    if "history" in observation:
+        lines += timelines.lines_of(observation["history"])
+    elif pod:
         lines += [*_status(pod), *_events(observation["events"]), *sorted(_endpoints(observation["slices"]))]
         for container, log in sorted(observation["logs"].items()):
             lines += [f"log {container}: {_escape(line)}" for line in re.findall(r".*\n|.+", log)]
@@ -110,6 +114,9 @@ def known() -> dict[str, list[list[str]]]:
 
 
 def compare(real: str, simulated: str) -> Comparison:
+    if timelines.is_timeline(real):
+        return Comparison([], timelines.differences(real, simulated))
+
     def differences(without: str = "") -> list[str]:
         lines = unified_diff(_comparable(real, without), _comparable(simulated, without), n=0)
         sides = {"-": "real     ", "+": "simulated"}

@@ -3,6 +3,7 @@
 import json
 from collections.abc import Callable, Generator, Iterator, Mapping
 from contextlib import contextmanager, suppress
+from math import inf
 
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
@@ -12,6 +13,7 @@ from tests.support.compare.nodes.clusters import Cluster
 
 TIMEOUT = 300  # seconds for one step
 SETTLE = 4  # seconds for Events and EndpointSlices to follow a status
+WATCH_DELAY = 0.5  # seconds for a watch to deliver what a step has already seen
 FINALIZER = "cluster-viz.dev/compare"  # keeps the last status of a deleted Pod
 STATUSES = ("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")
 
@@ -74,7 +76,14 @@ def evict(cluster: Cluster, namespace: str, name: str) -> None:
 
 def _run(cluster: Cluster, case: Case, node: str) -> Generator[None, None, Obj]:
     with new_namespace(cluster) as namespace:
-        return (yield from Run(cluster, namespace, node).play(case))
+        run = Run(cluster, namespace, node)
+        if not case.timeline:
+            return (yield from run.play(case))
+        with cluster.watch(namespace, POD) as history:
+            observation = yield from run.play(case)
+            if "pod" in observation and not history:
+                observation["errors"].append("the watch received nothing")
+            return observation | {"history": [(at, pod) for at, pod in history if at <= run.ended_at]}
 
 
 class Run:
@@ -83,6 +92,7 @@ class Run:
     def __init__(self, cluster: Cluster, namespace: str, node: str) -> None:
         self.cluster, self.namespace, self.node = cluster, namespace, node
         self.pod: Obj = {}
+        self.ended_at = inf  # when the last step ended
         self.errors: list[str] = []
         self.followed: dict[str, Callable[[], str]] = {}
 
@@ -99,6 +109,7 @@ class Run:
             return {"namespace": self.namespace, "errors": [f"create: {error.code} {error.message}"]}
         for step in case.steps:
             yield from self._step(step)
+        self.ended_at = self.cluster.now() + WATCH_DELAY
         pod, logs = self.pod, self._logs()
         yield from self._sleep(SETTLE)
         if self._holds(case.steps[-1]):
@@ -115,6 +126,9 @@ class Run:
                     self._create(manifest)
                 case {"patch": patch}:
                     self.cluster.api("patch", resource_of(patch), self.namespace, patch["metadata"]["name"], patch)
+                case {"resize": resources}:
+                    patch = {"spec": {"containers": [{"name": "main", "resources": resources}]}}
+                    self.cluster.api("patch", "pods/resize", self.namespace, POD, patch)
                 case {"debug": container}:
                     patch = {"spec": {"ephemeralContainers": [expand_container(container)]}}
                     self.cluster.api("patch", "pods/ephemeralcontainers", self.namespace, POD, patch)
