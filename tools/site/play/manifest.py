@@ -24,8 +24,8 @@ Entry = dict[str, Any]
 
 PART_BYTES = 24 << 20  # before compression; some static hosts refuse a file above 25 MiB
 LARGE_BYTES = 100_000  # not every host compresses, so a larger asset gets a compressed copy
-COMPRESSION = ZstdCompressionParameters.from_level(14, window_log=25, enable_ldm=True)
-"""Level 18 saves another 8 %, but takes three times as long."""
+COMPRESSION = ZstdCompressionParameters.from_level(16, window_log=25, enable_ldm=True)
+"""Level 14 takes half the time, but adds 4 % to the download."""
 
 TYPES = {
     ".bin": "application/octet-stream",
