@@ -14,6 +14,7 @@ from core.analysis.why.availability import outage
 from core.analysis.why.chains import answers, ask, chain_of
 from core.analysis.why.slow_service import AUTOSCALERS, time_spent
 from core.analysis.why.subjects import PACKET, Subject, UnknownSubject, address_of, subject_at
+from core.lib.kube import unreadable
 from core.lib.kube.objects import controller_of, key_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.storage import CLAIMS
@@ -66,9 +67,9 @@ def problems(view: ClusterView) -> Iterator[tuple[str, Chain]]:
 def subjects(view: ClusterView) -> Iterator[str]:
     """Yield the objects that can wait without having a problem, such as a running Job or an unused claim."""
     for resource in (*WORKLOADS, "pods", CLAIMS, "services", AUTOSCALERS):
-        for obj in view.objects.all(resource)[:OBJECTS_MAX]:
-            if controller_of(obj) is None:
-                yield address_of(resource, key_of(obj))
+        objects = view.objects.all(resource)[:OBJECTS_MAX]
+        for obj in unreadable.select(lambda each: controller_of(each) is None, objects):
+            yield address_of(resource, key_of(obj))
 
 
 def steps_of(view: ClusterView, subject: str, *, is_named: bool = False) -> list[Step]:

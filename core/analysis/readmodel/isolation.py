@@ -14,15 +14,16 @@ from typing import Concatenate, NamedTuple, ParamSpec, TypeVar
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.history import Objects
 from core.lib.kube import unreadable
-from core.lib.kube.objects import Obj, controller_of, key_of
+from core.lib.kube.objects import Obj, key_of
 
 P = ParamSpec("P")
 T = TypeVar("T")
 
 ATTEMPTS_MAX = 40
 VERIFIED_MAX = 8  # suspects; with more, each counts as unreadable without a test of its own
-SIBLINGS_MAX = 3  # unreadable objects of one controller, from which its template counts as the cause
-GAVE_UP = "cluster-viz found no object whose absence avoids this error"
+SIBLINGS_MAX = 3  # unreadable objects of one owner, from which its template counts as the cause
+TUPLE_MAX = 4  # items; a longer one is a list of objects, which singles out none
+GAVE_UP = "cluster-viz has left out too many objects without avoiding this error"
 
 Address = tuple[str, str, str]  # resource, namespace and name
 
@@ -78,17 +79,17 @@ def isolating(reader: Callable[Concatenate[ClusterView, P], T]) -> Callable[Conc
 def _read_again(view: ClusterView, read: Callable[[ClusterView], T], first: Exception) -> T:
     """Raises `first` if no set of objects explains it."""
     unreadable.raise_unless_guarded(first)
-    if GAVE_UP in getattr(first, "__notes__", ()):  # a reader that this one calls has already tried
+    if GAVE_UP in getattr(first, "__notes__", ()):  # a reader that this one calls has used up the attempts
         raise first
     suspects: Suspects = {}
     error = first
     for _ in range(ATTEMPTS_MAX):
         if not _add_suspect(view, suspects, error):
-            break
+            raise first
         try:
             result = read(_without(view, suspects))
         except unreadable.ControlFlow:  # such as "not found", about an object that exists
-            break
+            raise first from None
         except Exception as later:
             unreadable.raise_unless_guarded(later)
             error = later
@@ -131,13 +132,18 @@ def _add_suspect(view: ClusterView, suspects: Suspects, error: Exception) -> boo
 def _add_siblings(view: ClusterView, suspects: Suspects, address: Address) -> None:
     """Otherwise, each replica of a workload would take an attempt."""
     suspect = suspects[address]
-    owner = controller_of(suspect.obj)
-    if owner is None or sum(controller_of(each.obj) == owner for each in suspects.values()) < SIBLINGS_MAX:
+    owners = _owners(suspect.obj)
+    if not owners or sum(_owners(each.obj) == owners for each in suspects.values()) < SIBLINGS_MAX:
         return
     resource, namespace, _ = address
     for obj in (view.unfiltered or view).objects.all(resource, namespace):
-        if controller_of(obj) == owner:
+        if _owners(obj) == owners:
             suspects.setdefault((resource, *key_of(obj)), suspect._replace(obj=obj))
+
+
+def _owners(obj: Obj) -> object:
+    """Use no helper of the readers, because it could be the one that fails."""
+    return obj["metadata"].get("ownerReferences")
 
 
 def _objects_in(view: ClusterView, error: Exception) -> Iterator[tuple[Address, Obj]]:
@@ -146,10 +152,18 @@ def _objects_in(view: ClusterView, error: Exception) -> Iterator[tuple[Address, 
     for frame, _ in reversed(list(traceback.walk_tb(error.__traceback__))):
         if frame.f_globals is globals():
             continue
-        for value in list(frame.f_locals.values()):
+        for value in _unpacked(list(frame.f_locals.values())):
             obj = value if isinstance(value, dict) else getattr(value, "obj", None) or getattr(value, "pod", None)
             if (address := address_in(view, obj)) and original.objects.get(*address):
                 yield address, obj  # type: ignore[misc]  # it has an address
+
+
+def _unpacked(values: list[object]) -> Iterator[object]:
+    """Yield the values, and then the items of each short tuple, such as `*args`."""
+    yield from values
+    for value in values:
+        if isinstance(value, tuple) and len(value) <= TUPLE_MAX:
+            yield from value
 
 
 def address_in(view: ClusterView, value: object) -> Address | None:

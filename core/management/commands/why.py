@@ -12,6 +12,7 @@ from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.incidents.story import Story, story_fields, story_of
 from core.analysis.incidents.typed_call import CALL, Failure, explain_failure, last_failure
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.references.calls import pods_in
 from core.analysis.why import subjects
 from core.analysis.why.formatting import ago
@@ -96,8 +97,10 @@ def _as_json(view: ClusterView, incident: Incident) -> dict[str, Any]:
     return incident_fields(view, incident, may_read_values=True) | explanation | {"story": story}
 
 
-def _other_subjects(view: ClusterView, found: list[Incident], failure: Failure | None) -> Iterator[str]:
+@isolating
+def _other_subjects(view: ClusterView, found: list[Incident], failure: Failure | None) -> list[str]:
     """Explain what waits or fails outside the incidents and the typed call, without repeating a step."""
+    texts = []
     explained = [] if view.hidden else [explanation_of(view, incident.problems[0]) for incident in found]
     printed = {(each.text, each.evidence.subject) for chain in explained for each in chain.clauses}
     for subject, chain in problems(view):
@@ -108,7 +111,8 @@ def _other_subjects(view: ClusterView, found: list[Incident], failure: Failure |
             upcoming = tuple(each for each in chain.next if not any(each in other.next for other in explained))
             printed.update((each.text, each.evidence.subject) for each in clauses)
             text = as_text(subject.rstrip("/"), replace(chain, clauses=clauses, next=upcoming if clauses else ()))
-            yield text if clauses else f"{text} See above."
+            texts.append(text if clauses else f"{text} See above.")
+    return texts
 
 
 def _story_lines(view: ClusterView, incident: Incident) -> Iterator[str]:

@@ -93,7 +93,8 @@ def report_of(
     """Return all that the dashboard shows of a cluster's problems: the line, the top bar's list and the pane."""
     with unreadable.collecting() as met:
         fields = _report(view, may_work=may_work, seen=seen, track=track)
-    names = list(dict.fromkeys([*met, *view.simulator_gaps.values()]))
+    gaps = {} if view.is_past else view.simulator_gaps  # past Events would cost a query
+    names = list(dict.fromkeys([*met, *gaps.values()]))
     return fields | {"unreadable": names} if names else fields
 
 

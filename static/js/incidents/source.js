@@ -52,7 +52,7 @@ export class ReportSource {
     this.root.toggleAttribute('data-loading', true);
     const url = this.root.dataset.url + (at === null ? '' : `?at=${at}`);
     const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT) }).catch(() => null);
-    const next = response?.status === 200 ? await response.json().catch(() => null) : null;
+    const next = response?.status === 200 ? await Promise.resolve(response.json()).catch(() => null) : null;
     const pause = Math.max(PAUSE, Math.min(2 * PAUSE, BACKOFF * (performance.now() - began)));
     this.nextRequest = began + (next ? pause : RETRY);
     this.root.toggleAttribute('data-loading', false);

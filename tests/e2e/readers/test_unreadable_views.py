@@ -15,7 +15,8 @@ from core.kubernetes.apiserver.tables import table
 from core.kubernetes.scheduler.plugins.noderesources import NodeResourcesFit
 from core.lib.kube import unreadable
 from core.lib.kube.masking import MASK, values_of
-from core.lib.kube.pods import held_by
+from core.lib.kube.objects import controller_of, is_deleting
+from core.lib.kube.pods import held_by, node_of, workload_of
 from core.lib.kube.podsummary import summary
 from core.lib.kube.secret_values import secret_names
 from core.simulator.engine.creation import demo
@@ -103,6 +104,17 @@ def test_every_view_works_without_a_helper_that_all_of_them_call(plant, caplog):
     assert NOTICE_OF_POD in output.getvalue()
     assert "nginx:nope" in output.getvalue()
     assert len(errors(caplog)) == 1
+
+
+@pytest.mark.parametrize("helper", [controller_of, is_deleting, node_of, workload_of], ids=lambda each: each.__name__)
+def test_no_view_fails_with_a_basic_helper(plant, helper):
+    world = cluster()
+    plant(helper)
+    for path in ("outlook.json", "application.json?level=traffic", "text/", "history.json"):
+        assert "typo" in page(world, path).text
+    with in_virtual_time(world):
+        call_command("why", world.cluster.name, stdout=(output := StringIO()))
+    assert "typo" in output.getvalue()
 
 
 def test_the_panel_of_an_unreadable_object_offers_its_yaml_and_deletion(plant, caplog):

@@ -7,6 +7,7 @@ import orjson
 from django.db.models import Count, Max, Min, QuerySet
 
 from core.analysis.why.subjects import address_of
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Key, controller_of, key_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.resources import CHATTER
@@ -14,7 +15,7 @@ from core.models import Revision
 from core.models.paging import paged
 from core.simulator.engine.history.past import revision_at
 from core.web.dashboard.feed.timeline import is_heartbeat
-from core.web.dashboard.history.states import DELETED, STATES, state_of
+from core.web.dashboard.history.states import DELETED, STATES, UNREADABLE, state_of
 from core.web.dashboard.lanes import Change, Lane, Period
 
 OBJECTS_MAX = 1000
@@ -91,10 +92,14 @@ class _LaneBuilder:
             self.existing[path] = Lane(uid, obj.get("kind", resource), key.name, address_of(resource, key), owner)
             self.lanes.append(self.existing[path])
         lane = self.existing[path]
-        lane.node = key.name if resource == "nodes" else node_of(obj) if resource == "pods" else ""
-        if controller := controller_of(obj):
-            self.owners[lane.id] = controller["uid"], str(Key(key.namespace, controller["name"]))
-        state, tone = state_of(resource, obj, version)
+        try:
+            lane.node = key.name if resource == "nodes" else node_of(obj) if resource == "pods" else ""
+            if controller := controller_of(obj):
+                self.owners[lane.id] = controller["uid"], str(Key(key.namespace, controller["name"]))
+            state, tone = state_of(resource, obj, version)
+        except Exception as error:
+            unreadable.report(error, obj)
+            state, tone = UNREADABLE
         if is_initial:
             lane.changes.append(Change(at, state, tone, is_initial=True))
         elif not (is_heartbeat(resource, actor) and lane.changes and lane.changes[-1].state == state):

@@ -19,6 +19,7 @@ State = tuple[Label, str]
 READY = marked("{ready} of {total} ready")
 UNREADY: Label = marked("Running, not ready"), {}
 DELETED: State = (marked("deleted"), {}), ""
+UNREADABLE: State = (unreadable.MARK, {}), "wait"
 VERSION = marked("version {number}")
 PHASE_TONES = {"Pending": "wait", "Suspended": "wait", "Failed": "bad", "Lost": "bad", "Complete": "done"}
 
@@ -69,9 +70,5 @@ STATES: dict[str, Callable[[Obj], State]] = {
 def state_of(resource: str, obj: Obj, version: int) -> State:
     """Return an object's state. One without a known status shows its `version`, which counts its writes."""
     if resource in STATES:
-        try:
-            return STATES[resource](obj)
-        except Exception as error:
-            unreadable.report(error, obj)
-            return (unreadable.MARK, {}), "wait"
+        return STATES[resource](obj)
     return (TERMINATING, "gone") if is_deleting(obj) else ((VERSION, {"number": version}), "done")
