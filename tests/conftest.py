@@ -30,7 +30,7 @@ from tests.support.wall_clock import ManualWallClock, stop_wall_clock
 pytest_plugins = [
     "tests.support.tools.suites",
     "tests.support.tools.search_path",
-    "tests.support.simulator.engine.resync",
+    "tests.support.simulator.engine.resync_plugin",
 ]
 
 # Every run tries the same examples. How long one takes only shows how busy the machine is.

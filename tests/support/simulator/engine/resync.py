@@ -1,17 +1,16 @@
-"""A pytest plugin that fails a test if a periodic resync makes a control loop change an object.
+"""Finds the writes that only a periodic resync has caused. `resync_plugin.py` fails a test that has one.
 
 On a cluster without faults, a watch event or a timer must start all work. Work that waits for the resync reveals a
-missing wake-up. The plugin only observes, so a cluster behaves as it does in production. It covers every `Host` in the
-test's process, and does nothing until that host's first resync.
+missing wake-up. The detector only observes, so a cluster behaves as it does in production. It does nothing until a
+host's first resync.
 """
 
 from collections.abc import Coroutine, Generator, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from types import coroutine
 from typing import Any
 from unittest.mock import patch
-
-import pytest
 
 from core.journal.events import Intervened
 from core.journal.reading import newest
@@ -173,8 +172,9 @@ def has_had_fault(cluster_id: int) -> bool:
     return bool(newest(cluster_id, [Intervened], 1)) or faults.exists() or broken.exists()
 
 
-@pytest.fixture(scope="session", autouse=True)
-def observed_resyncs() -> Iterator[None]:
+@contextmanager
+def observing_resyncs() -> Iterator[None]:
+    """Collect the missing wake-ups of every `Host` in this process."""
     resync = ComponentHost.resync
 
     def observed_resync(host: ComponentHost) -> None:
@@ -187,14 +187,3 @@ def observed_resyncs() -> Iterator[None]:
 
     with patch.object(ComponentHost, "resync", observed_resync):
         yield
-
-
-@pytest.hookimpl(wrapper=True)
-def pytest_runtest_call() -> Generator[None, None, None]:
-    """Fail after the test, because the engine and the proofs of exercises catch the exceptions of control loops."""
-    try:
-        yield
-    finally:
-        if found := take_missing_wake_ups():
-            advice = "A watch or a timer is missing. See 'Missing wake-ups' in docs/internals/testing.md."
-            pytest.fail("\n".join([*map(str, found), advice]), pytrace=False)

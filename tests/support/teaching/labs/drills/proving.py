@@ -7,6 +7,7 @@ from core.teaching.labs.drills.proofs import seeds_to_prove
 from core.teaching.labs.loading.loader import lab_name
 from core.teaching.labs.loading.registry import DRILLS, outage_names
 from tests.support.soak import cases
+from tests.support.teaching.labs.drills import observed_proofs
 
 FOLDERS = sorted(path for path in DRILLS.iterdir() if path.is_dir())
 OUTAGES = [folder for folder in FOLDERS if lab_name(folder) in outage_names()]
@@ -26,7 +27,8 @@ def proofs(part):
             for more in cases(3 if folder in OUTAGES else 1, 5)
         ],
     )
-    def test_drill_is_proven(folder, seed):
+    def test_drill_is_proven(folder, seed, monkeypatch):
+        monkeypatch.setattr(jobs, "proofs", observed_proofs)
         for each in seeds_to_prove(folder, [seed]):
             problems = [note.text for note in jobs.prove(folder, each) if note.is_problem]
             assert not problems, "\n".join(
