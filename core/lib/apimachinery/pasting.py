@@ -7,7 +7,7 @@ from core.lib.language import noted
 NO_BREAK_SPACE = noted("this line has a no-break space (U+00A0); replace it with a normal space")
 IN_YAML = re.compile(r"^[ -]*+(?:[\w./-]++ *+:)?\xa0")
 """Matches a line with one in its indentation, or after its dash or key. In a value, it is text."""
-IN_TOML = re.compile(r"""^(?:[^"'#\xa0]++|"[^"]*+"|'[^']*+')*+\xa0""")
+IN_TOML = re.compile(r"""^(?:[^"'#\xa0]++|"[^"]*+"|'[^']*+'|(?!))*+\xa0""")
 TOML_LINE = re.compile(r"\(at line (\d+),")
 
 
