@@ -256,6 +256,8 @@ def workload_of(pod: Obj) -> str:
     key, owner = key_of(pod), controller_of(pod)
     if owner is None or owner["kind"] == "Node":
         return f"Pod/{key}"
+    if "/" in owner["kind"] or "/" in owner["name"]:  # the API accepts such a reference, but it names no object
+        return f"Pod/{key}"
     deployment, _, suffix = owner["name"].rpartition("-")
     if owner["kind"] == "ReplicaSet" and suffix == labels_of(pod).get(TEMPLATE_HASH):
         return f"Deployment/{key.namespace}/{deployment}"
@@ -273,14 +275,15 @@ def with_current_account(template: Obj) -> Obj:
 def pod_cidr(node: Obj | None) -> str:
     """Return a Node's Pod CIDR. It is empty until one is assigned, and for IPv6, which the simulated network lacks."""
     cidr: str = ((node or {}).get("spec") or {}).get("podCIDR") or ""
-    if not cidr or ":" in cidr:
-        return ""
-    return _network(cidr)
+    return _ipv4_range(cidr)
 
 
 @remembered(8192)
-def _network(cidr: str) -> str:
-    return str(IPv4Network(cidr, strict=False))  # a client may write an address in the range, as in 10.9.0.5/24
+def _ipv4_range(cidr: str) -> str:
+    try:
+        return str(IPv4Network(cidr, strict=False))  # a client may write an address in the range, as in 10.9.0.5/24
+    except ValueError:
+        return ""
 
 
 def address_count(cidr: str) -> int:

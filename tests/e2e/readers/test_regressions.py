@@ -10,6 +10,7 @@ from core.kubernetes.proxy.services import service_ports
 from core.lib.apimachinery.clienttime import to_client_time
 from core.lib.kube.node_pools import NODE_POOLS
 from core.lib.kube.objects import condition, key_of
+from core.lib.kube.pods import pod_cidr, workload_of
 from core.lib.kube.requests import PatchType
 from core.lib.kube.storage import mounted_on
 from core.simulator.faults import act
@@ -165,3 +166,15 @@ def test_the_kubelet_releases_the_disk_of_a_pod_that_a_finalizer_keeps():
         world.api("delete", "pods", "default", "kept")
         world.run(40)
     assert mounted_on(world.get("nodes", "", "worker-1")) == []
+
+
+@pytest.mark.parametrize(("kind", "name"), [("StatefulSet", "a/b"), ("apps/StatefulSet", "a")])
+def test_a_pod_whose_owner_has_a_slash_is_its_own_workload(kind, name):
+    owner = {"apiVersion": "apps/v1", "kind": kind, "name": name, "uid": "1", "controller": True}
+    assert (
+        workload_of({"metadata": {"namespace": "default", "name": "a", "ownerReferences": [owner]}}) == "Pod/default/a"
+    )
+
+
+def test_a_stored_node_whose_range_is_malformed_has_none():
+    assert pod_cidr({"spec": {"podCIDR": "a/b", "podCIDRs": ["10.9.0.0/24"]}}) == ""
