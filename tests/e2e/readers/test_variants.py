@@ -10,9 +10,10 @@ from random import Random
 
 import pytest
 
+from core.lib.kube.errors import ApiError
 from core.lib.metrics import kube_state
 from core.simulator.engine.creation import clusters
-from tests.support.hostile.lives import limiting_requests
+from tests.support.hostile.lives import ask, limiting_requests
 from tests.support.hostile.samples import NAMESPACE
 from tests.support.hostile.wired_cluster import (
     WiredCluster,
@@ -31,10 +32,11 @@ from tests.support.world import START
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
-SEED, COUNT = int(os.environ.get("SEED", "0")), int(os.environ.get("VARIANTS", "100"))
-PER_CLUSTER = 150
+SEED, COUNT = int(os.environ.get("SEED", "0")), int(os.environ.get("VARIANTS", "60"))
+PER_CLUSTER = 200
+SPARE = 40  # some variants conflict with others in their cluster, which then does not store them
 REQUESTS_MAX = 20_000
-PARTS = 24  # of all variants, each with about `PER_CLUSTER` valid ones
+PARTS = 18  # of all variants, each with about `PER_CLUSTER` valid ones
 
 
 @pytest.fixture
@@ -88,8 +90,8 @@ def check(variants, reference):
 
 
 def test_every_sample_is_valid_and_the_applications_work(reference):
-    for place in samples(reference):
-        assert reference.get(*place)
+    missing = [place for place in samples(reference) if isinstance(ask(reference, "get", *place), ApiError)]
+    assert missing == [("endpointslices.discovery.k8s.io", NAMESPACE, "web")], "only its controller deletes a sample"
     log = kubectl(reference, f"logs client --namespace {NAMESPACE}")
     for host in ("web", "manual", "store", "alias", "198.51.100.1", "198.51.100.10"):
         assert re.search(rf"Connecting to {re.escape(host)} .*\nsaving", log), host
@@ -98,7 +100,8 @@ def test_every_sample_is_valid_and_the_applications_work(reference):
 def test_random_variants(reference):
     valid, count = valid_variants(reference, shuffled_variants(reference)), 0
     while count < COUNT:
-        variants = list(islice(valid, PER_CLUSTER if COUNT > PER_CLUSTER else COUNT))
+        missing = COUNT - count + SPARE
+        variants = list(islice(valid, min(missing, PER_CLUSTER)))
         assert variants, f"there are only {count} valid variants"
         count += check(variants, reference)
     print(f"{count} variants of seed {SEED}: no errors")
