@@ -50,18 +50,18 @@ def observe(disk: Disk, stats: NodeStats, now: float) -> Starvation:
 
 
 def _cpu_limits_fit(disk: Disk, stats: NodeStats) -> bool:
-    """Return whether the busy containers have CPU limits that together fit the node.
+    """Return whether the busy containers have CPU limits that together fit the node, and the others use little.
 
     The kubelet then keeps its share of the CPU, even if they use all the rest.
     """
-    limited = unlimited = 0.0
+    busy_limits = other_use = 0.0
     for container in disk.containers:
-        used = stats.containers[container.id].cpu_millis
-        if not container.config.cpu_limit:
-            unlimited += used
-        elif used >= BUSY * container.config.cpu_limit:
-            limited += container.config.cpu_limit
-    return limited <= disk.capacity[CPU] and unlimited < BUSY * disk.capacity[CPU]
+        used, limit = stats.containers[container.id].cpu_millis, container.config.cpu_limit
+        if limit and used >= BUSY * limit:
+            busy_limits += limit
+        else:
+            other_use += used
+    return busy_limits <= disk.capacity[CPU] and other_use < BUSY * disk.capacity[CPU]
 
 
 def delay(state: Starvation, now: float, *, is_stalled: bool) -> float:

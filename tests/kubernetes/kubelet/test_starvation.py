@@ -171,11 +171,10 @@ def test_a_kubeadm_worker_starves_and_recovers():
     assert readiness(play(world, "delete deployment leak", 70)) == ["True", "True"]
 
 
-@pytest.mark.parametrize(("replicas", "starves"), [(1, False), (2, True)])
-def test_cpu_limits_that_just_fit_keep_the_node_ready(replicas, starves):
-    container = (
-        "image: polinux/stress, command: [stress, --cpu, '4'], resources: {requests: {cpu: 1}, limits: {cpu: 4}}"
-    )
+@pytest.mark.parametrize(("replicas", "limit", "starves"), [(1, 4, False), (2, 4, True), (1, 500, True), (25, 4, True)])
+def test_only_cpu_limits_that_fit_keep_the_node_ready(replicas, limit, starves):
+    resources = f"{{requests: {{cpu: 100m}}, limits: {{cpu: {limit}}}}}"
+    container = f"image: polinux/stress, command: [stress, --cpu, '4'], resources: {resources}"
     world = cluster(workload(), workload("busy", container, spec=f"replicas: {replicas}"), 100)
     assert bool(view_of(world).starved) == starves
 
