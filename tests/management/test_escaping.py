@@ -1,13 +1,17 @@
 """Text from a container or a field reaches the host's terminal with its control characters escaped."""
 
 import io
+import json
 import logging
+from types import SimpleNamespace
 
 import pytest
-from django.core.management import find_commands, load_command_class
+from django.core.management import call_command, find_commands, load_command_class
 
 from core.lib.instance.paths import ROOT
 from core.management.commands._command import ClusterCommand
+from core.models import Failure
+from core.simulator.processes import supervisor
 from tests.support.analysis.incidents.fix_cases import play
 from tests.support.analysis.incidents.manifests import workload
 from tests.support.analysis.incidents.readers import why
@@ -36,7 +40,7 @@ def test_why_escapes_a_log_line_and_a_changed_field():
 def test_every_command_escapes_its_output_and_errors(capsys):
     commands = {name: load_command_class("core", name) for name in find_commands(str(ROOT / "core/management"))}
     others = {name for name, command in commands.items() if not isinstance(command, ClusterCommand)}
-    assert others == {"resilience", "up"}  # one escapes each line around its progress display, and one only logs
+    assert others == {"resilience", "up"}  # one escapes each line itself, and one becomes the supervisor
     for name in commands.keys() - others:
         commands[name].stdout.write(HOSTILE)
         commands[name].stderr.write(HOSTILE)
@@ -54,3 +58,18 @@ def test_the_log_escapes_a_message():
     (handler,) = logging.getLogger("django").handlers[:1]
     record = logging.makeLogRecord({"name": "core", "levelname": "ERROR", "msg": "cannot read %s", "args": (HOSTILE,)})
     assert handler.format(record) == f"ERROR core: cannot read {ESCAPED}"
+
+
+def test_the_supervisor_escapes_what_a_process_prints(capsys):
+    supervisor.forward("worker", SimpleNamespace(stdout=[f"ValueError: {HOSTILE}\n"]))
+    assert capsys.readouterr().out.strip() == f"worker | ValueError: {ESCAPED}"
+
+
+@pytest.mark.django_db(transaction=True)
+def test_the_json_of_a_status_stays_valid(capsys):
+    cluster, error = World(members=1, workers=1).cluster, f"{HOSTILE}\x7f soft\xadhyphen"
+    Failure.objects.create(cluster=cluster, component="scheduler", error=error, since=0, tries=1, next_try=0)
+    call_command("status", cluster.name, "--json")
+    output = capsys.readouterr().out
+    assert output.strip().isprintable()
+    assert [failure["error"] for failure in json.loads(output)["failures"]] == [error]

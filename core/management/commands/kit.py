@@ -18,7 +18,6 @@ from core.terminal.kits.entries import BadFiles
 from core.terminal.kits.kit import Kit, read_kit
 from core.terminal.kits.notices import notices_of
 from core.terminal.kits.storage import store
-from core.terminal.workstation.screen import printable
 
 
 class Command(ClusterCommand):
@@ -54,7 +53,7 @@ class Command(ClusterCommand):
             else:
                 self.attach(kit, options["code"], options["cluster"])
         except (BadFiles, ApiError) as error:
-            raise CommandError(printable(str(error))) from None
+            raise CommandError(str(error)) from None
 
     def report(self, kit: Kit, draft: Path | None, *, details: bool = False) -> None:
         report = check_kit(kit)
@@ -62,11 +61,11 @@ class Command(ClusterCommand):
         verdicts = [] if details else list(summary_lines(report))
         separator = [""] if findings and verdicts else []
         for message in (*report.notices, *findings, *separator, *verdicts):
-            self.stdout.write(printable(str(message)))
+            self.stdout.write(str(message))
         if draft:
             save(draft, report.draft.encode())
         elif any(finding.problem.entry for finding in report.findings):
-            self.stdout.write("\n".join(["", "# Draft of kit.toml", *map(printable, report.draft.split("\n"))]))
+            self.stdout.write(f"\n# Draft of kit.toml\n{report.draft}")
         summary = f"{kit.name}: files checked: {report.checked}, findings: {len(report.findings)}"
         if report.findings and not findings:
             summary += " (list them with --details)"

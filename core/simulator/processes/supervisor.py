@@ -17,6 +17,7 @@ import time
 from dataclasses import dataclass, field
 
 from core.lib.instance import restarts
+from core.lib.instance.escaping import escaped_lines
 from core.lib.instance.paths import PYTHON_ARGUMENTS
 from core.simulator.processes.lifetime import HAS_DEATH_SIGNAL, die_with_parent, watched
 from core.simulator.processes.sizing import WEB_VARIABLE, WORKER_VARIABLE
@@ -200,8 +201,8 @@ def forward(name: str, process: Process) -> None:
 
 
 def say(name: str, text: str) -> None:
-    """As `web | text`, so that all children share one terminal."""
-    print(f"{name:>13} | {text}", flush=True)
+    """As `web | text`, so that all children share one terminal. A child's traceback can quote an object."""
+    print(f"{name:>13} | {escaped_lines(text)}", flush=True)
 
 
 def children_of(role: str) -> list[Child]:
