@@ -7,6 +7,8 @@ import pytest
 from core.teaching.catalog import CATALOG
 from core.web.dashboard.manual.files import attachment_names, page_names, path_of
 
+pytestmark = pytest.mark.consistency
+
 REPAIR = r"^== repair.*((?:\n(?!==).*)*)"
 NAMED_DRILLS = {
     # Before you add a drill, check that the page does not give its cause away.

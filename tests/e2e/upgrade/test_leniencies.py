@@ -40,6 +40,7 @@ def test_a_leniency_changes_the_result_and_says_so(case):
     assert case.leniency.notice not in everything
 
 
+@pytest.mark.consistency
 def test_every_leniency_of_the_simulator_has_a_case():
     of_checks = {leniencies.UPLOAD_CHECKS, leniencies.SOLUTION_OUTPUT, leniencies.OWN_PROGRAMS}
     expected = {each for each in leniencies.LENIENCIES if not each.is_grading} - of_checks

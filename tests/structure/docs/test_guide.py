@@ -37,6 +37,7 @@ def test_a_procedure_prints_what_the_guide_says(page, heading, node, expected):
     assert expected in run(world, node, commands)
 
 
+@pytest.mark.consistency
 def test_each_suggested_fault_can_be_injected_and_ended():
     rows = re.findall(r"^\| `(.+?)` \| .+ \| `(.+?)` \|$", section("faults.md", "Choose a fault"), re.MULTILINE)
     assert rows

@@ -37,6 +37,7 @@ class Document(HTMLParser):
             self.links.add(target)
 
 
+@pytest.mark.consistency
 def test_every_page_is_reachable_and_every_link_and_help_topic_exists(client: Client) -> None:
     documents: dict[str, Document] = {}
     waiting = ["/manual/"]
@@ -76,6 +77,7 @@ def test_a_redirect_keeps_the_query(client: Client) -> None:
     assert client.get("/manual/labs?lang=de").headers["Location"] == "/manual/reference/labs/?lang=de"
 
 
+@pytest.mark.consistency
 def test_every_released_page_and_heading_leads_somewhere(client: Client) -> None:
     for line in Path(__file__).with_name("released.txt").read_text().splitlines():
         address, *anchors = line.split()
