@@ -93,7 +93,7 @@ class Journal(Protocol):
 
 
 VERSIONS_MAX = 60
-GAP_SECONDS = 660  # for which an Event marks an unreadable object; a retry and the spam filter each take 5 minutes
+GAP_SECONDS = 660  # for which an Event marks an unreadable object; a relist renews it every 10 minutes
 HIDDEN = marked("hidden")
 
 
@@ -306,13 +306,15 @@ class ClusterView:
 
     @cached_property
     def simulator_gaps(self) -> Mapping[str, str]:
-        """The names of the objects that a component has recently failed to read, by UID. Their Events report that."""
+        """The names of the objects whose current version a component has recently failed to read, by UID."""
         objects, gaps = (self.unfiltered or self).objects, {}
         for event in [each for each in objects.all("events") if each.get("reason") == unreadable.REASON]:
             subject = about(event)
             row = self.registry.find_by_kind(subject.get("apiVersion", ""), subject.get("kind", ""))
             obj = row and objects.get(row.name, subject.get("namespace", ""), subject.get("name", ""))
-            if obj and obj["metadata"]["uid"] == subject.get("uid") and self.now - happened_at(event) < GAP_SECONDS:
+            if not obj or self.now - happened_at(event) >= GAP_SECONDS:
+                continue
+            if all(obj["metadata"][name] == subject.get(name) for name in ("uid", "resourceVersion")):
                 gaps[subject["uid"]] = unreadable.name_of(obj)
         return gaps
 

@@ -62,7 +62,7 @@ class Recorder:
         name, count, last = self._seen.get(same, ("", 0, 0.0))
         if count and now - last < SAME_FOR:
             self._seen[same] = (name, count + 1, now)
-            patch = {"count": count + 1, "lastTimestamp": timestamp(now), "message": message[:1024]}
+            patch = self.repetition(obj, count + 1, message)
             self.send(
                 Request("patch", "events", namespace, name, body=patch, patch_type=PatchType.MERGE, user=self.user),
                 lambda: self._seen.pop(same, None),  # it was never stored: the next time it is created
@@ -93,6 +93,10 @@ class Recorder:
         }
         create = Request("create", "events", namespace, body=event, user=self.user)
         self.send(create, lambda: self._seen.pop(same, None))
+
+    def repetition(self, obj: Obj, count: int, message: str) -> Obj:
+        """Return the patch for an Event about `obj` that has occurred again."""
+        return {"count": count, "lastTimestamp": timestamp(self.agenda.now), "message": message[:1024]}
 
     def name_of(self, about: str, same: object) -> str:
         """Generate a unique name for a new Event about the object named `about`. `same` is its deduplication key.
