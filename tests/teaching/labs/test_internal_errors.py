@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from core.kubernetes.scheduler.podinfo import pod_info
 from core.lib.kube import unreadable
 from core.lib.kube.podsummary import summary
 from core.linux.kernel.calls import System
@@ -13,11 +14,15 @@ from core.teaching.labs.drills import warm_up
 from core.teaching.labs.drills.verdict import judge
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.model.step import StepStatus
 from core.teaching.labs.runs.goal_checks import command_goals, evaluate
 from core.teaching.labs.runs.lab_run import NO_VERDICT, LabSession
-from core.teaching.labs.steps import Predict
+from core.teaching.labs.steps import Predict, Write
+from tests.support.builders import make_pod
 from tests.support.planted_faults import plant
 from tests.support.teaching.labs.custom_lab import home, write_lab
+from tests.support.traffic.clusters import view_of
+from tests.support.world import World
 
 __all__ = ["home", "plant"]
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -86,3 +91,29 @@ def test_a_step_that_meets_an_unreadable_object_has_no_verdict_and_uses_no_attem
     assert session.answer("lost") is NO_VERDICT
     record = session.record(session.step)
     assert (record.passed, record.tries, record.given) == (None, 0, None)
+
+
+def test_an_answer_without_a_verdict_is_not_kept_for_a_regrade(client, home, lenient_guard, monkeypatch):
+    write_lab(home, "---\nkind: write\ntitle: Name it\nask: Which?\naccept: [etcd]\n---\n")
+    client.post("/labs/mine/")
+    session = LabSession(LabRun.objects.get(), lab_named("mine"))
+    before = session.record(session.step)
+    monkeypatch.setattr(Write, "judge", lambda step, context, given: 1 / 0)
+    assert session.answer("etcd") is NO_VERDICT
+    assert session.record(session.step) == before
+
+
+def test_a_task_has_no_verdict_while_a_component_skips_an_object(home, plant):
+    goal = "{that: \"objects.pods.exists(p, p.metadata.name == 'web')\", say: It exists.}"
+    lab = read_lab(write_lab(home, f"---\nkind: act\ntitle: Do\nwants: [{goal}]\n---\n"))
+    world = World(workers=1)
+    run = LabRun.objects.create(cluster=world.cluster, lab="mine")
+    LabSession(run, lab, lambda cluster: view_of(world))
+    plant(pod_info)
+    for name in ("odd", "web"):
+        world.create("pods", make_pod(name).obj())
+    world.run(1)
+    assert LabSession(run, lab, lambda cluster: view_of(world)).judge() is NO_VERDICT
+    world.api("delete", "pods", "default", "odd")
+    world.run(1)
+    assert LabSession(run, lab, lambda cluster: view_of(world)).judge().standing == StepStatus.PASSED

@@ -8,7 +8,7 @@ If the guard has left out an unreadable object, even a pass is in doubt. The gua
 
 import logging
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from functools import wraps
 from logging.handlers import BufferingHandler
@@ -50,9 +50,14 @@ def fails_on_internal_error(is_pass: Callable[[Any], bool]) -> Callable[[Callabl
 
 
 @contextmanager
-def needing_every_object() -> Iterator[None]:
-    """Raise JobFailed if the block meets an unreadable object. Use it to judge a step outside a job of its own."""
+def needing_every_object(skipped: Iterable[str] = ()) -> Iterator[None]:
+    """Raise JobFailed if the block meets an unreadable object. Use it to judge a step outside a job of its own.
+
+    `skipped` has the names of the objects that the cluster's components cannot read. Each counts as met.
+    """
     with unreadable.collecting() as met:
+        for name in skipped:
+            unreadable.note(name)
         yield
     if met:
         raise JobFailed(f"internal error of the simulator: {unreadable.MARK}: {next(iter(met))}")

@@ -88,7 +88,7 @@ def check_now(session: LabSession, state: Checkpoint, home: Tree) -> None:
 def _pass_fields(session: LabSession) -> RecordFields:
     """Return what a pass at this moment stores, or nothing if a CEL goal is not met. Raises BadExpression or JobFailed."""
     context = replace(session.cel_context(session.run.step, session.cluster_view), checked=None)
-    with needing_every_object():
+    with needing_every_object(session.skipped_objects()):
         result = session.step.judge(context, None)
     if result.standing != StepStatus.PASSED:
         return {}

@@ -5,7 +5,7 @@ is judged on request, from everything that happened since it started.
 Judging sees the whole cluster, including the components that the dashboard hides.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import asdict, replace
 from functools import cache, cached_property
@@ -39,7 +39,7 @@ from core.teaching.labs.runs import setup_runner
 from core.teaching.labs.runs.policy import CLOSED, Policy, policy_of_cluster
 from core.teaching.labs.runs.record_store import is_blocked, store_changes, store_restore, with_work
 from core.teaching.labs.runs.result import hidden_parts
-from core.teaching.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Predict, Step, Write
+from core.teaching.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Observe, Predict, Step, Write
 from core.teaching.labs.steps.act import command_goals
 from core.teaching.labs.steps.broken import broken_result
 from core.teaching.labs.steps.order import Arrange
@@ -152,7 +152,7 @@ class LabSession:
             return result
         context = self.cel_context(self.run.step, self.cluster_view)
         try:
-            with needing_every_object():
+            with needing_every_object(self.skipped_objects()):
                 verdict = self.step.judge(context, record.given)
         except BadExpression as error:
             return broken_result(str(error))
@@ -176,6 +176,11 @@ class LabSession:
             self._keep(self.step, self.with_work(record))
         self._veil()
         return verdict
+
+    def skipped_objects(self) -> Iterable[str]:
+        """Return the names of the objects that a component skips, if the cluster has yet to decide the step."""
+        awaits_cluster = isinstance(self.step, ActStep | Observe) and self._own().passed is None
+        return self.cluster_view.simulator_gaps.values() if awaits_cluster else ()
 
     def _without_judging(self, record: Record) -> StepResult | None:
         """Return the result of a step that a preparation, a set-up or an earlier step decides."""
@@ -221,6 +226,7 @@ class LabSession:
         if why := self._step_refusal() or self._policy_refusal():
             raise BadAnswer(why)
         record, given = self._own(), self._taken(text)
+        unanswered = record
         if isinstance(self.step, Diagnose) and given not in self.cluster_view.parts and given not in self.step.targets:
             raise BadAnswer(NO_PART)
         first = record.first if record.tries else given
@@ -233,7 +239,7 @@ class LabSession:
         self._keep(self.step, replace(record, given=given, first=first, tries=record.tries + 1, draft=None))
         result = self.judge()
         if result is NO_VERDICT:  # the answer uses no attempt
-            self._keep(self.step, replace(self._own(), given=record.given, first=record.first, tries=record.tries))
+            self._keep(self.step, unanswered)
         return result
 
     def store_result(self, given: Any, *, tries: int, requested: float = 0.0) -> None:
