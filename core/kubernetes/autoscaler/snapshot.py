@@ -50,7 +50,8 @@ class Snapshot(Diagnosis):
         self.every, self.now, self.wake_at = every, floor(now), inf
         self.timers = timers or stored_timers(get("configmaps", NAMESPACE, STATUS))
         self.flags, self.errors = parse_flags((get("configmaps", NAMESPACE, NAME) or {}).get("data") or {})
-        self.pods = unreadable.select(lambda pod: not self.is_expendable(pod), every("pods"))
+        expendable = {key_of(pod) for pod in unreadable.select(self.is_expendable, every("pods"))}
+        self.pods = [pod for pod in every("pods") if key_of(pod) not in expendable]  # an unreadable Pod keeps its node
         super().__init__(get, every, self.pods)
         self.nodes = {key_of(node).name: node for node in every("nodes")}
         for name in self.nodes:

@@ -141,6 +141,16 @@ class Cache:
                 self._add_to_node(victim, node)
 
     @contextmanager
+    def only_counting(self, pod: PodInfo, node: str) -> Iterator[None]:
+        """Temporarily hide a Pod from the plugins, but keep it in its node's totals."""
+        with self.without([pod], node):
+            self.nodes[node].count(pod, 1)
+            try:
+                yield
+            finally:
+                self.nodes[node].count(pod, -1)
+
+    @contextmanager
     def including(self, pods: Sequence[PodInfo], node: str) -> Iterator[None]:
         """Temporarily add nominated Pods to a node, so that the filters count them."""
         for pod in pods:

@@ -12,7 +12,7 @@ from core.kubernetes.scheduler.framework import Code, CycleState, PreFilter, Rul
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.isolation import isolated
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
-from core.kubernetes.scheduler.podinfo import PodInfo, pod_info
+from core.kubernetes.scheduler.podinfo import PodInfo, assigned_info, pod_info
 from core.kubernetes.scheduler.profile import Profile
 from core.lib.kube import unreadable
 from core.lib.kube.checks import Check, Path
@@ -61,7 +61,10 @@ class Diagnosis:
         if is_finished(pod):
             return
         if node_of(pod):
-            self.cache.add_pod(pod_info(pod), node_of(pod))
+            info = assigned_info(pod)
+            self.cache.add_pod(info, node_of(pod))
+            if info.is_partial:
+                self.incomplete.add(node_of(pod))
         elif name := (pod.get("status") or {}).get("nominatedNodeName"):
             self.cache.nominate(pod_info(pod), name)
 

@@ -9,7 +9,7 @@ from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.scheduler.cache import Cache
 from core.kubernetes.scheduler.changes import node_change, pod_change
 from core.kubernetes.scheduler.events import ASSIGNED_POD, NODE, THIS_POD, VOLUME, Action, ClusterEvent
-from core.kubernetes.scheduler.podinfo import pod_info
+from core.kubernetes.scheduler.podinfo import assigned_info, pod_info
 from core.kubernetes.scheduler.queue import QueuedPod, SchedulingQueue
 from core.lib.kube.objects import Obj, is_deleting, labels_of
 from core.lib.kube.pods import is_finished
@@ -80,17 +80,18 @@ class EventHandlers:
         placed = self.cache.pods.get(uid)
         old = placed.info.pod if placed else None
         was_assumed = placed is not None and placed.is_assumed
+        was_partial = placed is not None and placed.info.is_partial
         if self.cache.confirm(pod):
             assert old is not None
             action = pod_change(old, pod)
-            if action or is_deleting(old) != is_deleting(pod):
-                self.cache.add_pod(pod_info(pod), pod["spec"]["nodeName"])
+            if action or was_partial or is_deleting(old) != is_deleting(pod):
+                self.cache.add_pod(assigned_info(pod), pod["spec"]["nodeName"])
             if was_assumed:
                 action |= Action.ADD
             if action:
                 self.queue.move(ClusterEvent(ASSIGNED_POD, action, old, pod))
         else:
-            self.cache.add_pod(pod_info(pod), pod["spec"]["nodeName"])
+            self.cache.add_pod(assigned_info(pod), pod["spec"]["nodeName"])
             self.queue.move(ClusterEvent(ASSIGNED_POD, Action.ADD, None, pod))
 
     def _update_in_queue(self, pod: Obj, waiting: QueuedPod | None, cause: int) -> None:

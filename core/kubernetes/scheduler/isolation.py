@@ -49,7 +49,7 @@ def isolated(handle: Handle, pod: PodInfo, run_plugins: Callable[[], T]) -> T:
                 unreadable.report(culprit.error, culprit.node.node or culprit.node.name)
             else:
                 unreadable.report(culprit.error, culprit.pod.pod)
-                stack.enter_context(handle.cache.without([culprit.pod], culprit.node.name))
+                stack.enter_context(handle.cache.only_counting(culprit.pod, culprit.node.name))
         return run_plugins()
 
 

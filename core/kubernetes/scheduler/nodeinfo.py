@@ -74,19 +74,20 @@ class NodeInfo:
     def add(self, pod: PodInfo) -> None:
         """Add a Pod's requests, host ports and claims to the node's totals."""
         self.pods[pod.uid] = pod
-        self._count(pod, 1)
+        self.count(pod, 1)
 
     def remove(self, pod: PodInfo) -> None:
         """Subtract a Pod's requests, host ports and claims from the node's totals."""
         del self.pods[pod.uid]
-        self._count(pod, -1)
+        self.count(pod, -1)
 
     def has_conflict(self, address: str, protocol: str, port: int) -> bool:
         """Return whether a host port is in use on the node. 0.0.0.0 conflicts with every address."""
         taken = self.ports.get((protocol, port))
         return taken is not None and (address == ANY_ADDRESS or address in taken or ANY_ADDRESS in taken)
 
-    def _count(self, pod: PodInfo, sign: int) -> None:
+    def count(self, pod: PodInfo, sign: int) -> None:
+        """Add a Pod to the totals, or subtract it if `sign` is -1. `pods` does not change."""
         requested, demand = self.requested, pod.demand
         for name, value in demand.amounts.items():
             requested[name] = requested.get(name, 0) + sign * value

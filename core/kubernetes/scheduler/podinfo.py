@@ -7,6 +7,7 @@ import orjson
 
 from core.kubernetes.scheduler.affinity import PodAffinity, pod_affinity
 from core.kubernetes.scheduler.resources import PodRequests, pod_requests, requests_in_resize
+from core.lib.kube import unreadable
 from core.lib.kube.nodeselectors import NodeTerm, node_terms, preferred_node_terms
 from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
 from core.lib.kube.packing import packed
@@ -39,6 +40,7 @@ class PodInfo:
     images: tuple[str, ...]
     claims: tuple[str, ...] = ()  # `namespace/name`
     terminating: bool = False
+    is_partial: bool = False  # see `partial_info`
 
     @property
     def spec(self) -> Obj:
@@ -86,6 +88,37 @@ def pod_info(pod: Obj) -> PodInfo:
         claims=tuple(by_claim(pod)),
         terminating=is_deleting(pod),
     )
+
+
+def partial_info(pod: Obj) -> PodInfo:
+    """Build the `PodInfo` of an assigned Pod for which `pod_info` fails. It has only what keeps its room on the node."""
+    key, spec = key_of(pod), pod["spec"]
+    return PodInfo(
+        pod=pod,
+        key=str(key),
+        uid=pod["metadata"]["uid"],
+        namespace=key.namespace,
+        labels=labels_of(pod),
+        priority=spec.get("priority") or 0,
+        demand=pod_requests(spec),
+        host_ports=(),
+        tolerations=[],
+        node_selector=(),
+        node_required=None,
+        node_preferred=(),
+        affinity=None,
+        images=(),
+        is_partial=True,
+    )
+
+
+def assigned_info(pod: Obj) -> PodInfo:
+    """Build the `PodInfo` of an assigned Pod. If it is unreadable, its requests still count, as they do for the kubelet."""
+    try:
+        return pod_info(pod)
+    except Exception as error:
+        unreadable.report(error, pod)
+        return partial_info(pod)
 
 
 def _relevant_fields(container: Obj) -> Obj:

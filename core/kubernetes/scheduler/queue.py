@@ -22,6 +22,7 @@ from core.kubernetes.client import Agenda
 from core.kubernetes.scheduler.events import ClusterEvent, Interest
 from core.kubernetes.scheduler.framework import Status
 from core.kubernetes.scheduler.podinfo import PodInfo
+from core.lib.kube import unreadable
 from core.lib.kube.backoff import backoff
 
 BACKOFF_BASE = 1.0  # seconds: podInitialBackoffSeconds
@@ -174,11 +175,15 @@ class SchedulingQueue:
     def _should_requeue(self, queued: QueuedPod, event: ClusterEvent) -> bool:
         if not queued.rejected_by:
             return True  # no plugin rejected it, so any event may help
-        return any(
-            interest.concerns(queued.info, event)
-            for plugin in queued.rejected_by
-            for interest in self.interests.get(plugin, ())
-        )
+        try:
+            return any(
+                interest.concerns(queued.info, event)
+                for plugin in queued.rejected_by
+                for interest in self.interests.get(plugin, ())
+            )
+        except Exception as error:
+            unreadable.raise_unless_guarded(error)
+            return True  # the next cycle finds the object at fault
 
     def _admit(self, queued: QueuedPod) -> None:
         if self.gate(queued.info) is not None:
