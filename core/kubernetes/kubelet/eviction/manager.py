@@ -31,6 +31,7 @@ from core.kubernetes.runtime.cri import Runtime
 from core.kubernetes.runtime.oci import pid_of
 from core.kubernetes.runtime.records import Eviction, Pressures, Said, State
 from core.kubernetes.runtime.specs import process_of
+from core.lib.kube import unreadable
 from core.lib.kube.leniencies import EVICTED_STATUS
 from core.lib.kube.objects import Obj, key_of
 from core.linux.kernel.processes import OOM_KILLED
@@ -77,9 +78,7 @@ class EvictionManager:
         if not self._has_memory(stats):
             return self._oom_kill(candidates, stats, now)
         met = self._record_pressure(thresholds_met(stats, self.disk.settings), now)
-        over_limit = [
-            (each.pod, why) for each in candidates if not each.is_critical and (why := reasons.exceeded_limit(each))
-        ]
+        over_limit = [(each.pod, why) for each in candidates if not each.is_critical and (why := _exceeded_limit(each))]
         for pod, why in over_limit:
             self._evict(pod, Eviction(why), now)
         if over_limit or not met:
@@ -107,12 +106,12 @@ class EvictionManager:
             or not self._has_memory(worst)
         ):
             return False
-        return not any(map(reasons.exceeded_limit, self._candidates(worst, now)))
+        return not any(map(_exceeded_limit, self._candidates(worst, now)))
 
     def _catch_up_logs(self, now: float) -> None:
         """Bring the lazily simulated logs up to date for each Pod whose logs could exceed its storage limit."""
         for each in self._candidates(peak_stats(self.disk, self.volumes, now), now):
-            for container in self.disk.containers.of_pod(str(key_of(each.pod))) if reasons.exceeded_limit(each) else ():
+            for container in self.disk.containers.of_pod(str(key_of(each.pod))) if _exceeded_limit(each) else ():
                 self.runtime.tasks.running(container, now)
 
     def _stats(self, now: float) -> NodeStats:
@@ -199,3 +198,12 @@ class EvictionManager:
         if not stats.memory.available:
             self.events.warning(self.node, "SystemOOM", SYSTEM_OOM.format(process=program, pid=pid_of(victim.id)))
         return [pod]
+
+
+def _exceeded_limit(candidate: Candidate) -> str:
+    """A Pod whose limits are unreadable exceeds none."""
+    try:
+        return reasons.exceeded_limit(candidate)
+    except Exception as error:
+        unreadable.report(error, candidate.pod)
+        return ""

@@ -13,6 +13,7 @@ from core.kubernetes.kubelet.stats import NodeStats
 from core.kubernetes.runtime.cgroups import limits_of
 from core.kubernetes.runtime.disk import Disk
 from core.kubernetes.runtime.records import Container, State
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import BEST_EFFORT, GUARANTEED, containers_of, qos_class
 
@@ -51,7 +52,12 @@ def victim_of(
         for container in disk.containers.of_pod(str(key_of(each.pod))):
             if container.state(now) is State.RUNNING and container.name in each.containers:
                 share = 1000 * each.containers[container.name].memory_bytes // memory
-                scored.append((share + adjustment_of(container, each.pod, memory), each, container))
+                try:
+                    adjustment = adjustment_of(container, each.pod, memory)
+                except Exception as error:
+                    unreadable.report(error, each.pod)
+                    adjustment = 0
+                scored.append((share + adjustment, each, container))
     if not scored:
         return None
     _, found, container = max(scored, key=lambda row: row[0])

@@ -12,6 +12,7 @@ from core.kubernetes.kubelet.admission import CRITICAL
 from core.kubernetes.kubelet.eviction.thresholds import MEMORY, PIDS, STORAGE
 from core.kubernetes.runtime.stats import Usage
 from core.kubernetes.runtime.volume_mounts import OWN
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import is_static, requests_of
 
@@ -52,7 +53,16 @@ def ranked(candidates: Iterable[Candidate], resource: str) -> list[Candidate]:
         return sorted(candidates, key=lambda each: (each.priority, -each.uses(PIDS)))
 
     def key(each: Candidate) -> tuple[bool, int, int]:
-        above = each.uses(resource) - requests_of(each.pod).get(MEMORY if resource == MEMORY else STORAGE, 0)
+        above = each.uses(resource) - _request(each.pod, MEMORY if resource == MEMORY else STORAGE)
         return above <= 0, each.priority, -above
 
     return sorted(candidates, key=key)
+
+
+def _request(pod: Obj, resource: str) -> int:
+    """An unreadable Pod requests nothing. If it were left out, the kubelet would evict others for its usage."""
+    try:
+        return requests_of(pod).get(resource, 0)
+    except Exception as error:
+        unreadable.report(error, pod)
+        return 0
