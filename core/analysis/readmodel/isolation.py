@@ -4,7 +4,6 @@ A view such as the Application view has too many loops to guard each. When it ra
 which object it was reading. That object is first left out of lists, and if that does not help, out of look-ups too.
 """
 
-import traceback
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from enum import IntEnum
@@ -13,6 +12,7 @@ from typing import Concatenate, NamedTuple, ParamSpec, TypeVar
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.history import Objects
+from core.analysis.readmodel.tracebacks import dicts_in
 from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj, key_of
 
@@ -22,7 +22,6 @@ T = TypeVar("T")
 ATTEMPTS_MAX = 40
 VERIFIED_MAX = 8  # suspects; with more, each counts as unreadable without a test of its own
 SIBLINGS_MAX = 3  # unreadable objects of one owner, from which its template counts as the cause
-TUPLE_MAX = 4  # items; a longer one is a list of objects, which singles out none
 GAVE_UP = "cluster-viz has left out too many objects without avoiding this error"
 
 Address = tuple[str, str, str]  # resource, namespace and name
@@ -149,21 +148,15 @@ def _owners(obj: Obj) -> object:
 def _objects_in(view: ClusterView, error: Exception) -> Iterator[tuple[Address, Obj]]:
     """Yield the view's objects among the local variables of a traceback, from the innermost call outward."""
     original = view.unfiltered or view
-    for frame, _ in reversed(list(traceback.walk_tb(error.__traceback__))):
-        if frame.f_globals is globals():
-            continue
-        for value in _unpacked(list(frame.f_locals.values())):
-            obj = value if isinstance(value, dict) else getattr(value, "obj", None) or getattr(value, "pod", None)
+    steps, step = [], error.__traceback__
+    while step is not None:
+        if step.tb_frame.f_globals is not globals():
+            steps.append(step)
+        step = step.tb_next
+    for step in reversed(steps):
+        for obj in dicts_in(step):
             if (address := address_in(view, obj)) and original.objects.get(*address):
-                yield address, obj  # type: ignore[misc]  # it has an address
-
-
-def _unpacked(values: list[object]) -> Iterator[object]:
-    """Yield the values, and then the items of each short tuple, such as `*args`."""
-    yield from values
-    for value in values:
-        if isinstance(value, tuple) and len(value) <= TUPLE_MAX:
-            yield from value
+                yield address, obj
 
 
 def address_in(view: ClusterView, value: object) -> Address | None:

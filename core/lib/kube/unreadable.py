@@ -115,6 +115,16 @@ def chain_each(read: Callable[[Obj], Iterable[T]], objects: Iterable[Obj]) -> It
     return chain.from_iterable(read_each(lambda obj: list(read(obj)), objects))
 
 
+def fails(read: Callable[[], object]) -> bool:
+    """Return whether `read` raises an exception. After a reader of two objects has failed, try one with a plain partner."""
+    try:
+        read()
+    except Exception as error:
+        raise_unless_guarded(error)
+        return True
+    return False
+
+
 def index_values(index: Callable[[Obj], Iterable[str]], obj: Obj) -> list[str]:
     """Return the values under which an index has an object. An unreadable object is under `UNINDEXED`."""
     try:

@@ -19,6 +19,7 @@ TOO_SMALL = "requested PV is too small"
 OTHER_CLASS = "storageClassName does not match"
 OTHER_VOLUME_MODE = "incompatible volumeMode"
 OTHER_ACCESS_MODE = "incompatible accessMode"
+PLAIN_VOLUME = {"metadata": {"name": "plain"}, "spec": {"capacity": {"storage": "1"}}}
 
 
 def mismatch(volume: Obj, claim: Obj) -> str:
@@ -76,23 +77,26 @@ def best_match(
     taken           names of volumes that others are about to get
     reserved_only   the claim waits for its first consumer: the scheduler chooses among the free ones
     """
-    free = []
+    fitting = []
     for volume in volumes:
         try:
             if node is not None and not is_reachable(volume, *node):
                 continue
             if is_reserved_for(volume, claim):
-                if (
-                    compare(volume["spec"]["capacity"]["storage"], claim["spec"]["resources"]["requests"]["storage"])
-                    >= 0
-                ):
+                if _is_large_enough(volume, claim):
                     return volume
-            elif not reserved_only and _is_free(volume) and volume["metadata"]["name"] not in taken:
-                free.append(volume)
+                continue
+            is_available = not reserved_only and _is_free(volume) and volume["metadata"]["name"] not in taken
+            if is_available and not is_deleting(volume) and not any(obstacles(volume, claim)):
+                fitting.append(volume)
         except Exception as error:
-            unreadable.report(error, volume)
-    fitting = unreadable.select(lambda volume: not is_deleting(volume) and not any(obstacles(volume, claim)), free)
+            is_claim = unreadable.fails(lambda: list(obstacles(PLAIN_VOLUME, claim)))
+            unreadable.report(error, claim if is_claim else volume)
     return min(fitting, key=_extravagance, default=None)
+
+
+def _is_large_enough(volume: Obj, claim: Obj) -> bool:
+    return compare(volume["spec"]["capacity"]["storage"], claim["spec"]["resources"]["requests"]["storage"]) >= 0
 
 
 def _is_free(volume: Obj) -> bool:

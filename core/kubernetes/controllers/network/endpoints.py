@@ -19,6 +19,7 @@ from core.kubernetes.controllers.network.endpointutil import (
     HEADLESS,
     TRIGGER_TIME,
     EndpointPort,
+    culprit_of,
     hostname_of,
     is_headless,
     pods_behind,
@@ -109,7 +110,7 @@ def subsets(service: Obj, pods: list[Obj]) -> tuple[list[dict[str, Any]], bool]:
             address, is_served = _address(service, pod), is_ready(pod) or publishes_unready(service)
             ready, unready = groups.setdefault(ports_of(service, pod), ([], []))
         except Exception as error:
-            unreadable.report(error, pod)
+            unreadable.report(error, culprit_of(service, pod))
         else:
             (ready if is_served else unready).append(address)
     found = []

@@ -18,6 +18,7 @@ from core.kubernetes.controllers.network.endpointutil import (
     HEADLESS,
     TRIGGER_TIME,
     EndpointPort,
+    culprit_of,
     hostname_of,
     is_headless,
     pods_behind,
@@ -117,7 +118,7 @@ class EndpointSliceController(Reconciler):
                 endpoint = self._endpoint(service, pod)
                 by_ports.setdefault(ports_of(service, pod), []).append(endpoint)
             except Exception as error:
-                unreadable.report(error, pod)
+                unreadable.report(error, culprit_of(service, pod))
         current = [endpoint for entry in existing for endpoint in entry["endpoints"] or ()]
         desired = [endpoint for endpoints in by_ports.values() for endpoint in endpoints]
         ready, desired_ready = (sum(each["conditions"].get("ready", True) for each in of) for of in (current, desired))

@@ -64,6 +64,13 @@ def ports_of(service: Obj, pod: Obj) -> tuple[EndpointPort, ...]:
     return tuple(found)
 
 
+def culprit_of(service: Obj, pod: Obj) -> Obj:
+    """Return which of the two is unreadable, after building their endpoint has failed."""
+    plain_pod: Obj = {"metadata": {}, "spec": {"containers": []}}
+    is_service = unreadable.fails(lambda: (publishes_unready(service), ports_of(service, plain_pod)))
+    return service if is_service else pod
+
+
 def target_port(port: Obj, pod: Obj) -> int | None:
     """Return the number of a Service port's `targetPort` on the Pod, or None if the Pod lacks that named port."""
     target = port.get("targetPort") or port["port"]
