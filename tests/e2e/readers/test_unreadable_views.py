@@ -10,6 +10,7 @@ from django.db import OperationalError
 from core.analysis.incidents import causes
 from core.analysis.incidents.detection import failing
 from core.analysis.incidents.grouping import incidents
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secret_filter import NOTICE, SecretFilter
 from core.kubernetes.apiserver.tables import table
 from core.kubernetes.scheduler.plugins.noderesources import NodeResourcesFit
@@ -19,11 +20,15 @@ from core.lib.kube.objects import controller_of, is_deleting
 from core.lib.kube.pods import held_by, node_of, workload_of
 from core.lib.kube.podsummary import summary
 from core.lib.kube.secret_values import secret_names
+from core.linux.network.objects import SLICES
 from core.simulator.engine.creation import demo
+from core.web.dashboard.application.containers import pod_rows
 from core.web.dashboard.feed import compact
 from core.web.dashboard.feed.placeholders import placeholder
 from core.web.dashboard.inspect.selection import select_panel
 from core.web.dashboard.inspect.service import facts as service_facts
+from core.web.dashboard.recording.page import content_of
+from core.web.dashboard.recording.period import period_of
 from tests.support.analysis.why.outlook import get, in_virtual_time, web_cluster
 from tests.support.builders import make_pod, make_service
 from tests.support.planted_faults import errors, plant
@@ -202,3 +207,32 @@ def test_an_unreadable_pod_or_secret_lets_no_value_through(plant):
     plant(values_of)
     assert SecretFilter(world.cluster.pk).text("the password is hunter2-x9") == MASK
     assert "hunter2" not in json.dumps(SecretFilter(world.cluster.pk).masked({"message": "hunter2-x9"}))
+
+
+@pytest.mark.parametrize("kind", ["Service", "EndpointSlice"])
+def test_a_reader_of_two_objects_marks_the_one_whose_field_it_was_reading(lenient_guard, kind):
+    @isolating
+    def read(view):
+        for service in view.objects.all("services", "default"):
+            for piece in view.objects.all(SLICES, "default"):
+                for endpoint in piece["endpoints"]:
+                    if kind == "Service" and service["metadata"]["name"] == "web":
+                        return service["spec"]["absent"]
+                    if kind == "EndpointSlice" and piece["metadata"]["name"].startswith("web"):
+                        return endpoint["absent"]
+        return None
+
+    with unreadable.collecting() as met:
+        read(view_of(cluster()))
+    assert [obj["kind"] for obj in met.values()] == [kind]
+
+
+@pytest.mark.parametrize("helper", [summary, pod_rows], ids=lambda each: each.__name__)
+def test_a_recording_names_an_unreadable_pod_and_explains_the_others(plant, helper):
+    world = cluster()
+    plant(helper)
+    with in_virtual_time(world):
+        content = content_of(period_of(world.cluster, "55", "60"))
+    last = content["explanations"][-1]
+    assert "pod/default/typo" in last["answers"]
+    assert last["health"]["unreadable"] == ["Pod default/odd"]

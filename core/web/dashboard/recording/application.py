@@ -4,7 +4,8 @@ from dataclasses import asdict
 from typing import Any
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.kube.objects import key_of
+from core.lib.kube import unreadable
+from core.lib.kube.objects import Obj, key_of
 from core.web.dashboard.application.cards import STACKS_MAX
 from core.web.dashboard.application.containers import pod_rows, with_headings
 from core.web.dashboard.application.document import Query, document_of
@@ -27,6 +28,10 @@ def _details(view: ClusterView, card: Card) -> list[Row]:
     subjects = [each for each in card.subjects if each.startswith("pod/")][:STACKS_MAX]
     pods = [view.find("pods", *subject.split("/")[1:]) for subject in subjects]
     nodes = {key_of(pod).name: pod["spec"].get("nodeName", "") for pod in pods}
-    images = [row for row in pod_rows(pods[0], is_open=True) if row.path[3:] == ("image",)]
     places = [Row(f"pod/{name}", shortened(name), note=shortened(node)) for name, node in nodes.items()]
-    return places + with_headings(pods[0], images)
+    return [*places, *unreadable.chain_each(_image_rows, pods[:1])]
+
+
+def _image_rows(pod: Obj) -> list[Row]:
+    images = [row for row in pod_rows(pod, is_open=True) if row.path[3:] == ("image",)]
+    return with_headings(pod, images)

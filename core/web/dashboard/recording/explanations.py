@@ -10,6 +10,7 @@ from core.analysis.incidents.explanations import explain, explanation_of
 from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.why.subjects import UnknownSubject
+from core.lib.kube import unreadable
 from core.web.dashboard.incident_reports import diagram_fields, health_fields, pane_context
 from core.web.dashboard.lanes import Document, Period
 from core.web.dashboard.outlook import TRAFFIC_SECONDS, outlook_of
@@ -44,27 +45,38 @@ def explanations_of(period: Period, history: Document) -> Iterator[dict[str, Any
     subjects: set[str] = set()
     for at in turning_points(history):
         view = redacted_view(ClusterView.at(period.cluster, max(period.start, period.cluster.started + at)))
-        view = with_cached_reads(view)
-        problems = detect(view)
-        overdue = [problem for problem in problems if problem.warn_at <= view.now]
-        found = incidents(view, overdue)
-        caption, health = _caption(view, found), health_fields(view, problems, found)
-        health["pane"] = pane_context(view, found, may_work=False, seen=seen)
-        health["marks"] = diagram_fields(health["pane"])["marks"]
-        before, subjects = subjects, {problem.subject for problem in overdue}
-        if subjects != before:
+        with unreadable.collecting() as met:
+            explanation, overdue = _explanation_at(with_cached_reads(view), history, at, seen)
+        if met:
+            explanation["health"]["unreadable"] = list(met)
+        if overdue != subjects:
             seen.append(view.now)
-        chains = {problem.subject: explanation_of(view, problem) for problem in problems[:SUBJECTS_MAX]}
-        for subject in (caption.get("subject"), *islice(_unhealthy(history, at), SUBJECTS_MAX)):
-            with suppress(UnknownSubject, NothingThere):
-                if subject and subject not in chains and (chain := explain(view, subject)):
-                    chains[subject] = chain
-        answers = {}
-        for address, explanation in chains.items():
-            reasons = [{"verdict": clause.verdict, "text": clause.text} for clause in explanation.clauses]
-            upcoming = [{"verdict": "next", "text": step.said} for step in explanation.next]
-            answers[address] = {"question": explanation.question, "reasons": [*reasons, *upcoming]}
-        yield {"at": at, "caption": caption, "health": health, "answers": answers, "documents": documents_of(view)}
+        subjects = overdue
+        yield explanation
+
+
+def _explanation_at(
+    view: ClusterView, history: Document, at: float, seen: list[float]
+) -> tuple[dict[str, Any], set[str]]:
+    """Return the explanation of one turning point, and the subjects that fail at that time."""
+    problems = detect(view)
+    overdue = [problem for problem in problems if problem.warn_at <= view.now]
+    found = incidents(view, overdue)
+    caption, health = _caption(view, found), health_fields(view, problems, found)
+    health["pane"] = pane_context(view, found, may_work=False, seen=seen)
+    health["marks"] = diagram_fields(health["pane"])["marks"]
+    chains = {problem.subject: explanation_of(view, problem) for problem in problems[:SUBJECTS_MAX]}
+    for subject in (caption.get("subject"), *islice(_unhealthy(history, at), SUBJECTS_MAX)):
+        with suppress(UnknownSubject, NothingThere):
+            if subject and subject not in chains and (chain := explain(view, subject)):
+                chains[subject] = chain
+    answers = {}
+    for address, explanation in chains.items():
+        reasons = [{"verdict": clause.verdict, "text": clause.text} for clause in explanation.clauses]
+        upcoming = [{"verdict": "next", "text": step.said} for step in explanation.next]
+        answers[address] = {"question": explanation.question, "reasons": [*reasons, *upcoming]}
+    fields = {"at": at, "caption": caption, "health": health, "answers": answers, "documents": documents_of(view)}
+    return fields, {problem.subject for problem in overdue}
 
 
 def _caption(view: ClusterView, found: list[Incident]) -> dict[str, Any]:
