@@ -203,7 +203,8 @@ export function stripsOf(state, view) {
 
 /** @param {State} state */
 function workloadStrip(state) {
-  const cards = workloadParts(state).map(({ subject, label, ready, want, have, schedule }) => {
+  const cards = workloadParts(state).map(({ subject, label, ready, want, have, schedule, unreadable }) => {
+    if (unreadable) return { subject, name: label, note: tr('simulator gap'), tone: 'wait', says: label };
     const total = want && want <= ready && ready < have ? have : want; // a rollout's extra Pod counts, as in an incident
     const note = schedule || (total ? tr('{ready} of {total} ready', { ready, total }) : tr('scaled to 0'));
     const tone = state.tones?.[subject] ?? (ready < total ? 'wait' : 'mute');

@@ -55,4 +55,6 @@ def test_the_diagram_draws_a_placeholder_of_each_kind(machine, blank):
     expect(blank.locator("#unreadable")).to_contain_text(unreadable.EXPLANATION)
     expect(blank.locator("#unreadable")).to_be_visible()
     expect(blank.locator("#picture")).to_contain_text("worker-2")
+    expect(blank.locator("#picture")).to_contain_text(unreadable.STATUS)
+    expect(blank.locator("#picture")).not_to_contain_text("scaled to 0")
     assert not problems
