@@ -1,26 +1,38 @@
 """With a fault planted in a component, one object gets a Warning Event, and the component serves the others."""
 
+import random
+
 import pytest
 
 from core.kubernetes.apiserver.access.authorization import subjects_of
+from core.kubernetes.autoscaler.snapshot import Snapshot
 from core.kubernetes.controllers.cluster.garbagecollector import GarbageCollector
 from core.kubernetes.controllers.network.endpointutil import ports_of
 from core.kubernetes.controllers.nodes import nodelifecycle
 from core.kubernetes.kubelet import pod_workers
+from core.kubernetes.kubelet.eviction import oom, ranking, reasons
 from core.kubernetes.proxy.services import service_ports
 from core.kubernetes.runtime.records import Rules
+from core.kubernetes.scheduler.events import Interest
 from core.kubernetes.scheduler.plugins.noderesources import NodeResourcesFit
 from core.kubernetes.scheduler.podinfo import pod_info
-from core.lib.kube import quota, unreadable
+from core.lib.kube import quota, unreadable, volumematching
 from core.lib.kube.errors import ApiError, Forbidden
+from core.lib.kube.gateways import HTTP_ROUTES
+from core.lib.kube.gateways.listeners import attach
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.kube.requests import User
+from core.lib.kube.storage import CLAIMS, VOLUMES
 from core.linux.network import dns, ingress, policy
+from core.linux.network.gateway import GatewayProxy
 from core.linux.network.objects import POLICIES, SLICES, ListedObjects, by_namespace
+from core.linux.programs.http import Request
 from core.models import Failure
 from tests.support.analysis.why.outlook import get, inject
 from tests.support.builders import make_pod, make_service, make_slice
 from tests.support.kubernetes.autoscaling import Autoscaled, pod_spec
+from tests.support.kubernetes.cloud.gateway.builders import gateway, route, rule
+from tests.support.kubernetes.kubelet import pods as kubelet_pods
 from tests.support.planted_faults import errors, plant
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
@@ -214,4 +226,122 @@ def test_the_ingress_controller_serves_the_other_ingresses_of_a_host(lenient_gua
 
     ingresses = [make_ingress("odd", [None]), make_ingress("web", [{"path": "/a"}])]
     assert [path for path, _, _ in ingress._paths("shop", ingresses)] == ["/a"]
+    assert len(errors(caplog)) == 1
+
+
+def test_the_mark_lasts_until_the_object_is_corrected(lenient_guard, monkeypatch):
+    def faulty(pod):
+        if pod["metadata"].get("labels", {}).get("shape") == "odd":
+            raise RuntimeError("planted")
+        return pod_info(pod)
+
+    def marked():
+        return list(view_of(world).simulator_gaps.values())
+
+    monkeypatch.setattr("core.kubernetes.scheduler.eventhandlers.pod_info", faulty)
+    world = World(workers=1)
+    start(world, make_pod("a").label("shape", "odd"))
+    for number in range(30):  # more than the spam filter of Events allows
+        world.patch("pods", "default", "a", {"metadata": {"annotations": {"edit": str(number)}}})
+        world.run(0.1)
+    assert marked() == ["Pod default/a"]
+    world.run(900)
+    assert marked() == ["Pod default/a"]
+    world.patch("pods", "default", "a", {"metadata": {"labels": {"shape": "even"}}})
+    world.run(10)
+    assert ready(world) == ["a"]
+    assert marked() == []
+
+
+@pytest.mark.parametrize("reader", ["handler", "plugin"])
+def test_the_scheduler_counts_the_requests_of_an_unreadable_pod(plant, monkeypatch, reader):
+    world, has_room = World(workers=1), NodeResourcesFit.filter
+
+    def faulty(plugin, state, pod, node):
+        if any(each.key == "default/odd" for each in node.pods.values()):
+            raise RuntimeError("planted")
+        return has_room(plugin, state, pod, node)
+
+    if reader == "handler":
+        plant(pod_info)
+    else:
+        monkeypatch.setattr(NodeResourcesFit, "filter", faulty)
+    start(world, make_pod("odd").asks(cpu="3").on("worker-1"))
+    start(world, make_pod("big").asks(cpu="3"), make_pod("small").asks(cpu="100m"))
+    assert ready(world) == ["odd", "small"]
+    assert world.get("pods", "default", "big")["status"]["phase"] == "Pending"
+    world.api("delete", "pods", "default", "odd")
+    world.run(60)
+    assert ready(world) == ["big", "small"]
+
+
+def test_an_unreadable_pending_pod_does_not_keep_others_from_a_freed_node(plant, caplog):
+    world = World(workers=1)
+    start(world, make_pod("odd").asks(cpu="100"), make_pod("z").selects(disk="ssd"))
+    plant(NodeResourcesFit, "filter_for")
+    plant(Interest, "concerns")
+    world.patch("nodes", "", "worker-1", {"metadata": {"labels": {"disk": "ssd"}}})
+    world.run(20)
+    assert ready(world) == ["z"]
+    assert list(view_of(world).simulator_gaps.values()) == ["Pod default/odd"]
+
+
+def test_the_autoscaler_keeps_the_node_of_a_pod_whose_priority_it_cannot_read(plant):
+    world = Autoscaled(workers=2)
+    plant(Snapshot, "is_expendable")
+    for name, node in (("odd-1", "worker-1"), ("odd-2", "worker-2")):
+        world.create("pods", make_pod(name).obj() | {"spec": pod_spec("100m", nodeName=node)})
+    world.run(900)
+    assert world.size() == 2
+
+
+@pytest.mark.parametrize(
+    ("module", "function"), [(reasons, "exceeded_limit"), (ranking, "requests_of"), (oom, "adjustment_of")]
+)
+def test_the_kubelet_frees_memory_beside_an_unreadable_pod(plant, module, function):
+    world = World(workers=1, members=1)
+    size = "9G" if module is oom else "7710M"  # the node has 8 GiB
+    start(world, make_pod("odd"))
+    plant(getattr(module, function))
+    command = ["stress", "--vm", "1", "--vm-bytes", size]
+    world.create("pods", kubelet_pods.make_pod("greedy", image="polinux/stress", command=command))
+    world.run(30)
+    reasons_seen = {each["reason"] for each in world.all("events")}
+    assert ("SystemOOM" if module is oom else "Evicted") in reasons_seen
+    assert not Failure.objects.exists()
+
+
+def test_an_unreadable_service_is_marked_instead_of_its_pods(plant, caplog):
+    world = World(workers=1)
+    plant(ports_of)
+    world.create("services", make_service("odd").port(80).selects(app="web").obj())
+    start(world, make_pod("a"), make_pod("b"))
+    assert_marked(world, caplog)
+
+
+@pytest.mark.parametrize("odd", ["volume", "claim"])
+def test_volume_matching_marks_only_the_unreadable_volume_or_claim(plant, caplog, odd):
+    world = World(workers=1)
+    plant(volumematching.obstacles)
+    shared = {"accessModes": ["ReadWriteOnce"], "storageClassName": "manual"}
+    for name in ("odd" if odd == "volume" else "other", "spare"):
+        spec = shared | {"capacity": {"storage": "1Gi"}, "hostPath": {"path": f"/{name}"}}
+        world.create(VOLUMES, {"metadata": {"name": name}, "spec": spec})
+    world.run(1)
+    for name in ("odd", "web") if odd == "claim" else ("web",):
+        spec = shared | {"resources": {"requests": {"storage": "1Gi"}}}
+        world.create(CLAIMS, {"metadata": {"name": name, "namespace": "default"}, "spec": spec})
+    world.run(20)
+    assert world.get(CLAIMS, "default", "web")["status"]["phase"] == "Bound"
+    assert_marked(world, caplog)
+
+
+def test_a_gateway_serves_its_other_routes(plant, caplog):
+    service = make_service().port(80).obj()
+    stored = {HTTP_ROUTES: [route(rule("other"), name="odd"), route(rule("web"))], "services": [service]}
+    proxy = GatewayProxy(ListedObjects(lambda resource: stored.get(resource, [])))
+    plant(attach)
+    request = Request("GET", "/", [("Host", "shop.test")])
+    choice = proxy.choose(gateway(), 80, request, "10.0.0.1", random.Random(0), is_tls=False)
+    assert choice.backend.service == "default/web"
     assert len(errors(caplog)) == 1
