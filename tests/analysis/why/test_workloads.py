@@ -136,6 +136,7 @@ def test_on_delete_waits_for_the_user() -> None:
     daemons = outdated_daemon_set(updateStrategy={"type": "OnDelete"})
     text, _ = asked(scene(daemons, ready_pod("old", daemons, 100)), "object/daemonsets.apps/default/web")
     assert "Its update strategy is OnDelete" in text
+    assert "each Pod gets the new template once you delete it" in text.replace("Each", "each")
 
 
 def test_daemon_set_waits_for_a_terminating_pod() -> None:
@@ -308,3 +309,11 @@ def test_autoscaler_says_what_keeps_it(hpa: Obj, around: dict[str, Any], says: s
 def test_unfinished_rollout_is_named_as_a_cause() -> None:
     view = scene(workload(updatedReplicas=1), SET, POD)
     assert answer_of(view, subject_at(view, WEB)).symptom.statement_about("web") == "web has not finished rolling out"
+
+
+@pytest.mark.usefixtures("lenient_guard")
+def test_a_workload_that_cannot_be_read_has_no_explanation() -> None:
+    odd = workload(replicas=4) | {"spec": {"replicas": "many"}}
+    view = scene(odd)
+    answer = answer_of(view, subject_at(view, "object/deployments.apps/default/web"))
+    assert answer.symptom.question == "Why is there no explanation?"

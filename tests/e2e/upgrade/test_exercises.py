@@ -4,6 +4,7 @@ import io
 import re
 import shutil
 import zipfile
+from contextlib import nullcontext
 from dataclasses import replace
 
 import pytest
@@ -12,10 +13,11 @@ from django.core.management import call_command
 from django.urls import reverse
 
 from core.lib.instance.paths import ROOT
-from core.lib.kube.leniencies import LENIENCIES
-from core.lib.releases import CURRENT_RELEASE, NUMBERS
+from core.lib.releases import CURRENT_RELEASE, is_at_least
 from core.models import Cluster
 from core.teaching.labs.authoring import uploads
+from core.teaching.labs.demos.script import read_script
+from core.teaching.labs.demos.virtual import DemoFailed, VirtualDemo
 from core.teaching.labs.drills import proofs
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.script import read_scripts
@@ -23,7 +25,8 @@ from core.teaching.labs.drills.setup import set_up_drill
 from core.teaching.labs.drills.verdict import Check
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.loading.registry import DRILLS, lab_named
-from core.teaching.labs.loading.releases import as_assigned
+from core.teaching.labs.loading.release_guess import fitting_leniencies
+from core.teaching.labs.loading.releases import FIRST_WITH_FIELD, as_assigned
 from core.teaching.labs.parsing.problems import BadLab
 from core.teaching.labs.runner.virtual_cluster import START
 from core.teaching.labs.solutions.proofs import prove
@@ -76,11 +79,46 @@ def upload(client, settings, tmp_path):
 
 
 @pytest.mark.consistency
-def test_each_built_in_exercise_names_a_release_without_leniencies():
+def test_each_built_in_exercise_names_a_release_and_gets_no_leniency():
     cards = list((ROOT / "core/teaching/catalog").rglob("lab.yaml"))
-    lines = {f"release: {number}" for number in NUMBERS if not any(each.is_of(number) for each in LENIENCIES)}
     assert cards
-    assert [path for path in cards if lines.isdisjoint(path.read_text().splitlines())] == []
+    lenient = []
+    for card in cards:
+        (release,) = re.findall(r"^release: (.*)", card.read_text(), re.MULTILINE)
+        assert is_at_least(release, FIRST_WITH_FIELD), card
+        if fitting_leniencies(release, card.parent, card.read_text(), card.with_name("lesson.md").read_text()):
+            lenient.append(card.parent.name)
+    assert lenient == []
+
+
+@pytest.mark.consistency
+def test_no_built_in_demo_gets_a_leniency():
+    scripts = list(map(read_script, (ROOT / "core/teaching/catalog/demos").glob("*.txt")))
+    assert scripts
+    assert [script.name for script in scripts if script.beginning.leniencies] == []
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize(("option", "passes"), [("", True), ("--release 0.5.0", True), ("--release 0.6.0", False)])
+def test_an_earlier_demo_still_sees_the_back_off_soon_after_a_probe(tmp_path, option, passes):
+    lines = [
+        "# Probes",
+        "# A probe fails.",
+        "",
+        f"> cluster --members 1 --workers 1 {option}",
+        "| {apiVersion: v1, kind: Pod, metadata: {name: live}, spec: {containers: [",
+        "|   {name: web, image: nginx, livenessProbe: {tcpSocket: {port: 81}}}]}}",
+        "",
+        "> within 80s objects.pods.exists(p, has(p.status.containerStatuses) && p.status.containerStatuses.exists(c, "
+        "has(c.state.waiting) && c.state.waiting.reason == 'CrashLoopBackOff'))",
+        "# The kubelet backs off.",
+    ]
+    (tmp_path / "probes.txt").write_text("\n".join(lines) + "\n")
+    with (
+        nullcontext() if passes else pytest.raises(DemoFailed),
+        VirtualDemo(read_script(tmp_path / "probes.txt")) as demo,
+    ):
+        assert any(list(demo.steps()))
 
 
 @pytest.mark.parametrize("release", ["0.3.0", "0.4.0", "0.5.0"])

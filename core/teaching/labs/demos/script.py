@@ -33,6 +33,7 @@ from core.teaching.labs.demos.commands import DEMO_WORDS, RELEASED_DEMO_WORDS
 from core.teaching.labs.demos.presentation import presentation_of
 from core.teaching.labs.demos.releases import has_new_term, is_new_command
 from core.teaching.labs.loading.loader import read_objects
+from core.teaching.labs.loading.release_guess import demo_leniencies
 from core.teaching.labs.model.lab import Beginning
 from core.teaching.labs.model.requirements import installation_advice
 from core.teaching.labs.parsing.fields import BadLab, text_of
@@ -208,6 +209,7 @@ def parse_script(path: Path, text: str, is_strict: bool = False) -> Script:
     title, about = caption(head[:1]), caption(head[1:])
     options = _options(path.name, wanted)
     beginning = _beginning(path.name, wanted, options)
+    beginning = replace(beginning, leniencies=demo_leniencies(options.get(RELEASE_OPTION, ""), text))
     is_current = is_at_least(options.get(RELEASE_OPTION, ""), ONE_LANGUAGE)
     if is_current and (marked := with_marked_input(text)) != text:
         return parse_script(path, marked, is_strict)

@@ -17,6 +17,7 @@ from core.lib.kube.leniencies import (
     GUARD_RAILS,
     LENIENCIES,
     OWN_PROGRAMS,
+    PROBE_BACKOFF,
     WORKAROUNDS,
     Leniency,
 )
@@ -77,6 +78,13 @@ def default_leniencies(release: str) -> frozenset[str]:
 def fitting_leniencies(release: str, folder: Path, card_text: str, lesson: str) -> frozenset[str]:
     """Return the leniencies of an exercise that names its release: the defaults, and those that its files rely on."""
     return _select(release, "\n".join([card_text, *scripts_in(folder), lesson]))
+
+
+def demo_leniencies(release: str, script: str) -> frozenset[str]:
+    """Return the leniencies of a demo: only the earlier back-off, if a command or its expected output relies on it."""
+    commands = "\n".join(line for line in script.splitlines() if not line.startswith("#"))
+    is_earlier = not release or PROBE_BACKOFF.is_of(release)
+    return frozenset([PROBE_BACKOFF.name] if is_earlier and _fits(PROBE_BACKOFF, commands) else [])
 
 
 def scripts_in(folder: Path) -> Iterator[str]:
