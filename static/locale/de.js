@@ -91,6 +91,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Pod failure": "Pod-Ausfall",
 "slow disk": "langsame Platte",
 "cluster-viz cannot read this object. This is a gap in the simulator, not your mistake.": "cluster-viz kann dieses Objekt nicht lesen. Das ist eine Lücke im Simulator, nicht dein Fehler.",
+"simulator gap": "Lücke im Simulator",
 "between a number and its tenths\u0004.": ",",
 "Timeline": "Zeitleiste",
 "Budget spent": "Verbraucht",
