@@ -1,6 +1,7 @@
 """Exercises of earlier releases keep working. `make check-exercises` plays all that those releases shipped."""
 
 import io
+import json
 import re
 import shutil
 import zipfile
@@ -27,6 +28,7 @@ from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.loading.registry import DRILLS, lab_named
 from core.teaching.labs.loading.release_guess import fitting_leniencies
 from core.teaching.labs.loading.releases import FIRST_WITH_FIELD, as_assigned
+from core.teaching.labs.loading.stored_guess import code_digest
 from core.teaching.labs.parsing.problems import BadLab
 from core.teaching.labs.runner.virtual_cluster import START
 from core.teaching.labs.solutions.proofs import prove
@@ -150,6 +152,23 @@ def test_an_upload_keeps_its_leniencies_until_more_than_prose_changes(upload):
     uploads.remove("own")
     assert not pulls_any_image(downloaded)
     assert pulls_any_image(downloaded | lab_files("Run `kubectl get pods`."))
+
+
+@pytest.mark.parametrize(("text", "expected"), [(PROBE_LOOP, {"sysctls", "probe-backoff"}), ("Read.", {"sysctls"})])
+def test_a_selection_that_0_5_0_stored_gains_the_later_leniencies(tmp_path, text, expected):
+    folder = write_lab(tmp_path, text)
+    stored = {"digest": code_digest(folder), "leniencies": [["sysctls"]]}
+    (folder / "guessed-leniencies.txt").write_text(json.dumps(stored))
+    assert read_lab(folder).beginning.leniencies == expected
+
+
+@pytest.mark.parametrize("release", ["", "0.5.0"])
+@pytest.mark.parametrize("is_lenient", [True, False])
+def test_rewording_an_upload_keeps_its_back_off(upload, release, is_lenient):
+    texts = {True: "Add a `livenessProbe`, and wait for CrashLoopBackOff.", False: "Add a `livenessProbe`, and wait."}
+    for text in (texts[is_lenient], texts[not is_lenient]):
+        assert upload(lab_files(text, release)).status_code == 200
+        assert ("probe-backoff" in lab_named("own").beginning.leniencies) == is_lenient
 
 
 def test_the_release_is_no_part_of_the_edition(tmp_path):

@@ -9,6 +9,7 @@ from core.lib.releases import CURRENT_RELEASE, is_at_least, is_newer, release_er
 from core.teaching.labs.loading.release_guess import (
     INHERITED,
     SECOND_RELEASE,
+    Guess,
     default_leniencies,
     fitting_leniencies,
     guess_leniencies,
@@ -41,9 +42,10 @@ def without_release(card_text: str) -> str:
 def with_leniencies(lab: Lab, folder: Path, card_text: str, lesson: str) -> Lab:
     """Return the exercise with the leniencies of its cluster, and the other sets that a drill's symptom may need."""
     if is_at_least(lab.release, FIRST_WITH_FIELD):
-        names = fitting_leniencies(lab.release, folder, card_text, lesson)
-        return replace(lab, beginning=replace(lab.beginning, leniencies=names))
-    names, alternatives = stored_guess(folder) or guess_leniencies(lab, folder, card_text, lesson)
+        guess = Guess(fitting_leniencies(lab.release, folder, card_text, lesson), ())
+    else:
+        guess = guess_leniencies(lab, folder, card_text, lesson)
+    names, alternatives = stored_guess(folder, guess.leniencies) or guess
     return replace(lab, beginning=replace(lab.beginning, leniencies=names, alternatives=alternatives))
 
 
