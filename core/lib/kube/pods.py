@@ -272,6 +272,12 @@ def with_current_account(template: Obj) -> Obj:
     return template | {"spec": spec | {"serviceAccount": spec["serviceAccountName"]}}
 
 
+def pod_cidrs(node_spec: Obj) -> list[str]:
+    """Return all Pod CIDRs of a Node. As in Kubernetes, `podCIDR` wins if it differs from the first of `podCIDRs`."""
+    first, ranges = node_spec.get("podCIDR"), node_spec.get("podCIDRs") or []
+    return [first] if first and ranges[:1] != [first] else ranges
+
+
 def pod_cidr(node: Obj | None) -> str:
     """Return a Node's Pod CIDR. It is empty until one is assigned, and for IPv6, which the simulated network lacks."""
     cidr: str = ((node or {}).get("spec") or {}).get("podCIDR") or ""

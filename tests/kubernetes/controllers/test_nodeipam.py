@@ -3,6 +3,7 @@
 import pytest
 
 from core.kubernetes.controllers.nodes.nodeipam import RANGES, pod_range
+from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import condition, is_true
 from tests.support.builders import make_pod
 from tests.support.kubernetes.cloud.machines import do
@@ -42,6 +43,36 @@ def test_a_node_that_registers_anew_gets_its_range_again_and_a_new_one_what_is_f
     world.run(15)
     assert ranges(world)["worker-1"] == "10.244.1.0/24"
     world.create("nodes", {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "paper"}})
+    world.run(1)
+    assert ranges(world)["paper"] == "10.244.3.0/24"
+
+
+@pytest.mark.parametrize(
+    "spec",
+    [
+        {"podCIDR": "10.9.0.0/24"},
+        {"podCIDRs": ["10.9.0.0/24"]},
+        {"podCIDR": "10.9.0.0/24", "podCIDRs": ["10.8.0.0/24", "fd00::/64"]},
+    ],
+)
+def test_either_field_gives_a_node_its_range_for_good(spec):
+    world = World(workers=1)
+    world.create("nodes", {"metadata": {"name": "paper"}, "spec": spec})
+    node = world.get("nodes", "", "paper")
+    assert node["spec"] == {"podCIDR": "10.9.0.0/24", "podCIDRs": ["10.9.0.0/24"]}
+    with pytest.raises(ApiError, match="may not change podCIDR"):
+        world.api("update", "nodes", "", "paper", node | {"spec": node["spec"] | {"podCIDR": "10.7.0.0/24"}})
+
+
+def test_a_malformed_range_is_refused():
+    with pytest.raises(ApiError, match=r'spec.podCIDRs\[0\]: Invalid value: "a/b"'):
+        World(workers=1).create("nodes", {"metadata": {"name": "paper"}, "spec": {"podCIDR": "a/b"}})
+
+
+def test_a_range_that_is_written_as_one_of_its_addresses_is_not_assigned_again():
+    world = World(workers=1)
+    world.create("nodes", {"metadata": {"name": "own"}, "spec": {"podCIDR": "10.244.2.5/24"}})
+    world.create("nodes", {"metadata": {"name": "paper"}})
     world.run(1)
     assert ranges(world)["paper"] == "10.244.3.0/24"
 

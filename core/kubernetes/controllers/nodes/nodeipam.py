@@ -13,6 +13,7 @@ from itertools import chain
 from core.kubernetes.client import Reconciler, Result, again
 from core.kubernetes.client.transport import WatchEvent
 from core.lib.kube.objects import Obj
+from core.lib.kube.pods import pod_cidr
 from core.lib.kube.requests import service_account
 from core.lib.language import noted
 
@@ -70,8 +71,8 @@ class NodeIPAMController(Reconciler):
 
 
 def by_pod_cidr(node: Obj) -> list[str]:
-    """Index function: return the Node's Pod CIDR, if it has one."""
-    cidr = (node.get("spec") or {}).get("podCIDR")
+    """Index function: return the Node's Pod CIDR, if it has one. An IPv4 range is in its canonical form."""
+    cidr = pod_cidr(node) or (node.get("spec") or {}).get("podCIDR")
     return [cidr] if cidr else []
 
 

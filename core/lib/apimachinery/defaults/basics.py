@@ -5,6 +5,7 @@ import base64
 from core.lib.apimachinery.defaults.filling import canonical_lists, fill, section
 from core.lib.apimachinery.defaults.pods import claim
 from core.lib.kube.objects import Obj
+from core.lib.kube.pods import pod_cidrs
 from core.lib.kube.wellknown import NAMESPACE_NAME
 
 
@@ -50,8 +51,10 @@ def namespace(obj: Obj) -> None:
 
 
 def node(obj: Obj) -> None:
-    """Allocatable is all there is, until a kubelet says what it keeps for itself."""
-    section(obj, "spec")
+    """Allocatable is all there is, until a kubelet says what it keeps for itself. Both Pod CIDR fields agree."""
+    spec = section(obj, "spec")
+    if ranges := pod_cidrs(spec):
+        spec.update(podCIDR=ranges[0], podCIDRs=ranges)
     status = section(obj, "status")
     canonical_lists(status, "capacity", "allocatable")
     if "capacity" in status:

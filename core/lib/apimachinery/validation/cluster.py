@@ -15,6 +15,7 @@ from core.lib.apimachinery.validation.pods import PREEMPTION_POLICIES
 from core.lib.apimachinery.validation.pods.resources import amount, requirements, resource_name
 from core.lib.apimachinery.validation.pods.scheduling import EFFECTS, tolerations
 from core.lib.kube.objects import Obj, is_deleting
+from core.lib.kube.pods import pod_cidrs
 
 USER_PRIORITY_MAX = 1_000_000_000
 SYSTEM_CLASSES = ("system-cluster-critical", "system-node-critical")
@@ -68,6 +69,7 @@ def _amounts(obj: Obj) -> Iterator[Cause]:
 def node_update(new: Obj, old: Obj) -> Iterator[Cause]:
     """What other machines rely on is set once."""
     after, before = new.get("spec") or {}, old.get("spec") or {}
+    before = before | {"podCIDRs": pod_cidrs(before)}  # release 0.5.0 could store two fields that disagree
     for name, told in (("podCIDRs", "podCIDR"), ("providerID", "providerID")):
         if before.get(name) and after.get(name) != before[name]:
             yield forbidden(f"spec.{name}", SET_ONCE.format(name=told))
