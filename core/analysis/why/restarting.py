@@ -29,7 +29,7 @@ from core.kubernetes.runtime.tasks import START_ERROR
 from core.lib.kube.events import COMBINED, about, happened_at, newest_about
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import is_finished, is_mirror, is_ready, serving_containers
-from core.lib.kube.podsummary import summary
+from core.lib.kube.podsummary import RUNNING, summary
 from core.lib.language import marked, tr, trc
 from core.lib.language.durations import span
 from core.linux.kernel.processes import OOM_KILLED
@@ -68,7 +68,9 @@ def why(view: View, pod: Subject) -> Answer | None:
     ):
         return None
     container = candidates[0]
-    symptom = in_status(summary(pod.obj).word) if container.ended or container.waiting else RESTARTED
+    word = summary(pod.obj).word
+    is_down = container.ended or container.waiting
+    symptom = in_status(word) if is_down and word != RUNNING else RESTARTED
     clauses = list(_exit_clauses(view, pod, container))
     if not failing:
         clauses = [each._replace(verdict=Verdict.HOLDS) for each in clauses]

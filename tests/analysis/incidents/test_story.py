@@ -140,3 +140,14 @@ def test_only_objects_that_never_matched_can_both_be_wrong(has_worked):
     text = why(play(world, 60))
     assert "app=wbe" in text
     assert ("can also be in the other one" in text) != has_worked
+
+
+def test_a_sidecar_that_keeps_completing_is_explained():
+    sidecar = "{name: shipper, image: busybox, restartPolicy: Always, command: [sleep, '5']}"
+    world = play(World(members=1, workers=1), workload(pod=f"initContainers: [{sidecar}]"), 120)
+    (pod,) = world.all("pods", "default")
+    assert pod["status"]["initContainerStatuses"][0]["state"]["terminated"]["reason"] == "Completed"
+    text = why(world)
+    assert re.search(r"Incident: .*keeps restarting", text)
+    assert "Container shipper exited" in text
+    assert "Why is it Running?" not in why(world, f"pod/default/{pod['metadata']['name']}")
