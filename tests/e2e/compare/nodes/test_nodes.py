@@ -49,8 +49,7 @@ def test_a_changed_outcome_is_unexplained(old, new):
 
 @pytest.mark.django_db
 def test_a_timeline_shows_the_restarts_and_notices_other_times_and_states():
-    cases = case_files.load(ROOT / "tests/support/compare/nodes/restarts.yaml")
-    (timeline,) = simulate({"case": cases["liveness-tcp"]}).values()
+    (timeline,) = simulate({"case": AREAS["restarts"]["liveness-tcp"]}).values()
     *_, fourth, back_off, fifth = timeline.splitlines(keepends=True)
     assert fourth.endswith("restarts=4 1/1 Running phase=Running\n")
     assert back_off.endswith("restarts=4 0/1 CrashLoopBackOff phase=Running back-off=40s\n")

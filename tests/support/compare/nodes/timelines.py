@@ -41,16 +41,36 @@ def differences(real: str, simulated: str) -> list[str]:
         return [f"restart counts: {list(theirs)} (real), {list(ours)} (simulated)"]
     found = [line for line in simulated.splitlines() if not LINE.match(line)]
     for before, count in pairwise(theirs):
-        expected, took = (side[count][0].seconds - side[before][0].seconds for side in (theirs, ours))
+        expected, took = (_seconds_between(side, before, count) for side in (theirs, ours))
         if abs(expected - took) > TOLERANCE:
             found.append(f"restart {count} follows after {expected} s (real), {took} s (simulated)")
     for count in theirs:
         expected_states, states = ([each.state for each in side[count]] for side in (theirs, ours))
         if count == 0:  # a real kubelet skips some states of a Pod's start
             expected_states, states = expected_states[-1:], states[-1:]
-        if not _shows_the_same(expected_states, states):
+        if count == max(theirs) and _ends_before_the_exit(expected_states, states):
+            continue
+        if not _shows_the_same(_without_late_phase(expected_states), states):
             found.append(f"after {count} restarts: {expected_states} (real), {states} (simulated)")
     return found
+
+
+def _seconds_between(entries: dict[int, list[Entry]], before: int, count: int) -> int:
+    """The first restart counts from the last state before it, because a busy node is slow to create the sandbox."""
+    start = entries[before][-1 if before == 0 else 0]
+    return entries[count][0].seconds - start.seconds
+
+
+def _ends_before_the_exit(real: list[str], simulated: list[str]) -> bool:
+    """A case ends at its last restart. A container that exits at once still runs then on a real node."""
+    return len(real) == 1 and " Running " in real[0] and " Error " in simulated[0]
+
+
+def _without_late_phase(real: list[str]) -> list[str]:
+    """A real kubelet reports the final phase only after it has stopped the sandbox."""
+    if len(real) > 1 and real[-1] == real[-2].replace("phase=Running", "phase=Succeeded"):
+        return [*real[:-2], real[-1]]
+    return real
 
 
 def _shows_the_same(real: list[str], simulated: list[str]) -> bool:

@@ -1,5 +1,5 @@
 # Written by `make compare-nodes OPTIONS=--record`.
-versions: kubelet v1.34.3, containerd 1.6.20 and Linux 6.1.0-59-cloud-amd64
+versions: kubelet v1.34.3, containerd 1.6.20 and Linux 6.1.0-61-cloud-amd64
 rollout:
   real:
     The new Pod is ready after: 34

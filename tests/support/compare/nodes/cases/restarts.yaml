@@ -1,4 +1,4 @@
-# Timelines up to the fifth restart, for `--cases`. Once they are recorded, move this file to `cases`.
+# Timelines up to the fifth restart.
 # Most probes kill on each tick of a long period, so that a slow node has the same outcome.
 crash-at-once: &crash
   timeline: true
