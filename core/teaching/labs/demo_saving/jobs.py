@@ -8,6 +8,7 @@ from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
 
 from core.journal.actors import SENT_FROM_OUTSIDE
+from core.lib.kube.node_pools import NODE_POOLS
 from core.lib.kube.resources import REGISTRY
 from core.lib.language import speaking, tr
 from core.models import Cluster, SavedCheckpoint, UserCommand
@@ -145,6 +146,8 @@ def _notes_on_commands(scenes: list[Scene], commands: list[UserCommand]) -> Iter
 def _uncaptured(cluster: Cluster, start: Capture) -> list[str]:
     """Return the keys of what the script does not start with: custom objects, and the edits of added Nodes."""
     custom = cluster.objects_now.exclude(resource__in=REGISTRY)
+    if cluster.options.autoscale:  # the script starts with its node pools
+        custom = custom.exclude(resource=NODE_POOLS)
     added = cluster.objects_now.filter(resource="nodes", name__in=start.added_machines)
     edits = cluster.revisions.filter(SENT_FROM_OUTSIDE, key__in=added.values("key"))
     return [*custom.values_list("key", flat=True), *edits.values_list("key", flat=True)]

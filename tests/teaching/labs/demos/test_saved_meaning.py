@@ -6,6 +6,7 @@ from random import Random
 
 import pytest
 
+from core.lib.kube.cluster_options import ClusterOptions
 from core.models import ImageRecord, UserCommand
 from core.simulator.engine.creation.beginning import Beginning
 from core.simulator.engine.history import checkpoints, forks
@@ -68,6 +69,15 @@ def test_setting_in_a_secret_does_not_break_a_manifest(client, tmp_path):
     (secret, _), _, (_, table) = played(response, tmp_path)
     assert re.search(r"web +NodePort .* 5432:.*app=web", table)
     assert (secret.count("=REDACTED"), omissions(response)) == (5, [])
+
+
+def test_node_pool_in_the_script_is_not_listed_as_omitted():
+    world = World(members=1, workers=1, options=ClusterOptions(autoscale=(1, 2)))
+    with learner_at(world) as shell:
+        enter(world, shell, "kubectl get nodepools")
+    response = saved_in_this_process(world)
+    assert "kind: NodePool" in response.text
+    assert omissions(response) == []
 
 
 def test_only_a_command_that_failed_becomes_a_failing_scene(client, tmp_path):
