@@ -13,8 +13,10 @@ REFERENCE_MAX = 512  # characters of a reference that is remembered
 NAME_MAX = 255  # characters without the tag or digest, as in the reference package
 DOCKER_HUB = "docker.io"
 OLD_DOCKER_HUB = "index.docker.io"
+IPV6_REGISTRY = r"\[[a-fA-F0-9]*:[a-fA-F0-9:]*\](?::[0-9]+)?/"
 PATTERN = re.compile(
-    r"(?P<name>[a-z0-9][a-zA-Z0-9.:/_-]*?)(?::(?P<tag>[A-Za-z0-9_][A-Za-z0-9._-]{0,127}))?(?:@(?P<digest>sha256:[0-9a-f]{64}))?"
+    rf"(?P<name>(?:{IPV6_REGISTRY})?[a-z0-9][a-zA-Z0-9.:/_-]*?)"
+    r"(?::(?P<tag>[A-Za-z0-9_][A-Za-z0-9._-]{0,127}))?(?:@(?P<digest>sha256:[0-9a-f]{64}))?"
 )
 PATH = re.compile(r"[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*(?:/[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*)*")
 

@@ -24,6 +24,8 @@ def runtime(profile: str = "classroom") -> Runtime:
         ("registry.k8s.io/pause:3.10", "registry.k8s.io/pause:3.10"),
         ("localhost:5000/a/b", "localhost:5000/a/b:latest"),
         ("localhost/app:v1", "localhost/app:v1"),
+        ("[2001:db8::1]:5000/a/b:c", "[2001:db8::1]:5000/a/b:c"),
+        ("[fd00::1]/app", "[fd00::1]/app:latest"),
         (f"busybox:1.38.0@{DIGEST}", f"docker.io/library/busybox@{DIGEST}"),
     ],
 )
@@ -31,7 +33,23 @@ def test_reference_in_full(text: str, full: str) -> None:
     assert str(parse_reference(text)) == full
 
 
-@pytest.mark.parametrize("text", ["", "Nginx", "a b", "nginx:", "nginx:a:b", "nginx@sha256:12", "-x", "a//b"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "",
+        "Nginx",
+        "a b",
+        "nginx:",
+        "nginx:a:b",
+        "nginx@sha256:12",
+        "-x",
+        "a//b",
+        "[::1]",
+        "[::1]:5000",
+        "[::g]/a",
+        "[ab]/a",
+    ],
+)
 def test_text_that_names_no_image(text: str) -> None:
     with pytest.raises(BadReference):
         parse_reference(text)
