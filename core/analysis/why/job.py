@@ -15,6 +15,7 @@ from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import rejected_creation
 from core.kubernetes.controllers.batch.job.conditions import BACKOFF_EXCEEDED, deadline_in, finished_at, is_finished
+from core.kubernetes.controllers.batch.job.controller import MANAGED_BY
 from core.kubernetes.controllers.batch.job.jobpods import JobPods
 from core.lib.kube.objects import condition, is_true, key_of
 from core.lib.kube.pods import is_ready
@@ -34,6 +35,9 @@ def why(view: View, job: Subject) -> Answer | None:
     job_pods = JobPods(job.obj, list(controlled_by(view, "pods", job.obj)))
     if is_finished(job.obj):
         return failed_job(view, job, job_pods)
+    if (manager := job.obj["spec"].get("managedBy", "")) not in MANAGED_BY:
+        text = tr("The Job controller ignores it, because {manager} manages it", manager=manager)
+        return answer(NOT_FINISHED, waits(text, job.address, "spec.managedBy"))
     if job.obj["spec"].get("suspend"):
         resumed = Next(tr("its Pods are created once you resume it"), None, job.address)
         return answer(NOT_STARTED, waits(tr("It is suspended"), job.address, "spec.suspend"), then=resumed)
@@ -82,6 +86,9 @@ def ttl_deletion(view: View, job: Subject) -> Iterator[Next]:
 def active_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
     """Explain a Job whose Pods are running, pending or in back-off."""
     steps, clauses = list(deadline(view, job)), list(failures(job, job_pods))
+    if not job_pods.active and job.obj["spec"].get("parallelism") == 0:
+        text = tr("Its parallelism is 0, so the Job controller creates no Pods")
+        return answer(NOT_FINISHED, *clauses, waits(text, job.address, "spec.parallelism"), then=steps)
     if not job_pods.active and (message := rejected_creation(view, job.obj)):
         rejected, service = rejection(view, job, message, "status")
         return answer(NOT_FINISHED, *clauses, *rejected, then=steps, because=service)

@@ -225,6 +225,19 @@ def test_job_says_why_it_does_not_end(objects: list[Obj], around: dict[str, Any]
     assert [part for part in says if part not in text] == [], text
 
 
+@pytest.mark.parametrize(
+    ("spec", "reason"),
+    [
+        ({"parallelism": 0}, "Its parallelism is 0, so the Job controller creates no Pods."),
+        ({"managedBy": "example.com/queue"}, "The Job controller ignores it, because example.com/queue manages it."),
+    ],
+)
+def test_job_that_gets_no_pod_promises_none(spec: Obj, reason: str) -> None:
+    text, _ = asked(scene(job(**spec)), "object/jobs.batch/default/sum")
+    assert reason in text
+    assert "next Pod" not in text
+
+
 def test_job_that_works_says_that_its_pods_do() -> None:
     pod = make_pod("sum-1").owned_by(job()).obj() | {
         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
