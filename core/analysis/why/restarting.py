@@ -136,7 +136,8 @@ def ended(view: View, pod: Subject, container: ContainerReport, verdict: Verdict
     end, name = container.last_end, container.name
     code, reason = end.get("exitCode", 0), end.get("reason", "")
     shown = f"container/{pod.key}/{name}", trc("a proof", "its process")
-    when = ago(view.age(end.get("finishedAt")))
+    age = view.age(end.get("finishedAt"))
+    when = tr("at an unknown time") if age is None else ago(age)
     if reason == OOM_KILLED:
         limits = (container.spec.get("resources") or {}).get("limits", {})
         limit = limits.get("memory", trc("a limit", "not set"))

@@ -110,6 +110,10 @@ ENDS = {
         reported(CRASH, ended(3)),
         "Why is it CrashLoopBackOff? [fails] Container app exited 20 s ago with code 3.",
     ),
+    "without a time": (
+        reported(CRASH, {"terminated": {"exitCode": 3}}),
+        "Container app exited at an unknown time with code 3.",
+    ),
     "with nothing to do": (reported(CRASH, ended(0)), "exited 20 s ago with code 0 (completed successfully)."),
     "without its program": (reported(CRASH, ended(127)), "with code 127 (command not found)"),
     "for want of memory": (
