@@ -1,10 +1,11 @@
 """Explains a lack of capacity: what the eligible nodes have free, a lost node, or a rollout that needs a spare one."""
 
+from collections import Counter
 from collections.abc import Iterator
 
 from core.analysis.references.model import Field, Reference
 from core.analysis.why.answer import Clause, Mismatch, fails, waits
-from core.analysis.why.formatting import amount, quantity_text
+from core.analysis.why.formatting import amount, quantity_text, short_list
 from core.analysis.why.mismatches import editable_field, replica_fields, with_field
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.view import View
@@ -21,7 +22,7 @@ from core.lib.kube.objects import controller_of, key_of
 from core.lib.kube.pods import workload_of
 from core.lib.kube.quantities import counts
 from core.lib.kube.taints import taints_of
-from core.lib.language import tr, trc
+from core.lib.language import tr, trc, trn
 
 ALLOCATABLE = "status.allocatable"
 CONDITION_TAINTS = "node.kubernetes.io/", "node.cloudprovider.kubernetes.io/"
@@ -55,15 +56,48 @@ def insufficient_resource(
     if not size:
         advice = tr("Remove the request, or add a node that offers {resource}.", resource=resource)
     elif size >= requested:
-        advice, verdict = tr("Lower the request, run fewer Pods, or add a node."), waits
-        outlook = tr(
-            "It would fit if other Pods left {node}, which has {amount} allocatable", node=largest, amount=total
-        )
+        candidates = [each for each in nodes if _room_beside_daemons(each, resource) >= requested]
+        if candidates:
+            size, largest = max((each.allocatable[resource], each.name) for each in candidates)
+            advice, verdict = tr("Lower the request, run fewer Pods, or add a node."), waits
+            outlook = tr(
+                "It would fit if other Pods left {node}, which has {amount} allocatable",
+                node=largest,
+                amount=amount(resource, size),
+            )
+        else:
+            outlook = _no_room_beside_daemons(diagnosis.cache.nodes[largest], resource)
         fields += (Field.of("pods", each.pod, path) for each in workloads for path in request_paths(each, resource))
         fields += replica_fields(view, fields)
     failure = fails(text, f"node/{node}", ALLOCATABLE, fields=fields)
     yield with_field(view, failure, pod.field_at(*check.path), check.desired, free, advice, reference)
     yield verdict(outlook, f"node/{largest}", ALLOCATABLE)
+
+
+def _daemon_requests(node: NodeInfo, resource: str) -> Counter[str]:
+    """Return what each DaemonSet requests on a node. Its Pods cannot move, and a new node gets them too."""
+    requests: Counter[str] = Counter()
+    for each in node.pods.values():
+        if (owner := controller_of(each.pod)) and owner["kind"] == "DaemonSet":
+            requested = each.demand.amounts.get(resource, 0)
+            requests[owner["name"]] = max(requests[owner["name"]], requested)  # a surge Pod replaces the old one
+    return +requests
+
+
+def _room_beside_daemons(node: NodeInfo, resource: str) -> int:
+    return node.allocatable.get(resource, 0) - _daemon_requests(node, resource).total()
+
+
+def _no_room_beside_daemons(node: NodeInfo, resource: str) -> str:
+    names = sorted(_daemon_requests(node, resource))
+    return trn(
+        "Waiting will not help: beside the DaemonSet {names}, {node} has room for only {amount}",
+        "Waiting will not help: beside the DaemonSets {names}, {node} has room for only {amount}",
+        len(names),
+        names=short_list(names),
+        node=node.name,
+        amount=amount(resource, max(0, _room_beside_daemons(node, resource))),
+    )
 
 
 def lost_nodes(view: View, pod: PodInfo, diagnosis: Diagnosis) -> Iterator[Clause]:

@@ -346,3 +346,22 @@ __all__ = ["expected_phrases"]  # a fixture
 PHRASES = {
     "test_pending_pod_says_what_it_needs[for another scheduler]": ["Remove schedulerName, or run that scheduler."],
 }
+
+
+def advice_for(*objects: Obj) -> list[str]:
+    return [each.mismatch.advice for each in ask(scene(*objects), POD).clauses if each.mismatch]
+
+
+@pytest.mark.parametrize(("cpu", "can_fit"), [("3300m", True), ("3301m", False)])
+def test_pod_cannot_wait_for_the_share_of_a_daemonset(cpu: str, can_fit: bool) -> None:
+    daemon_set = {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "agent", "uid": "uid-agent"}}
+    objects = (
+        tried(make_pod("web").asks(cpu=cpu), "1 Insufficient cpu"),
+        NODE,
+        make_pod("agent-1").asks(cpu="700m").on("worker-1").owned_by(daemon_set).obj(),
+        make_pod("other").asks(cpu="1").on("worker-1").obj(),
+    )
+    text, _ = asked(scene(*objects), POD)
+    assert ("It would fit if other Pods left worker-1" in text) == can_fit
+    assert ("beside the DaemonSet agent, worker-1 has room for only 3.3 CPU" in text) != can_fit
+    assert ("add a node that is large enough" in advice_for(*objects)[0]) != can_fit
