@@ -128,6 +128,8 @@ def _found(view: View, reference: Reference) -> list[str]:
 def _advice(view: View, reference: Reference) -> str:
     if not (missing := reference.missing):
         return tr(ADVICE[reference.kind]) if reference.kind in ADVICE else ""
+    if "/" in missing.name:
+        return tr("Correct the name. It cannot contain a slash or specify a namespace.")
     name = field_text(view, missing)
     if missing.namespace:
         name = tr("{name} in the namespace {namespace}", name=name, namespace=missing.namespace)

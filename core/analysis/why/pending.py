@@ -74,9 +74,9 @@ def unready_claim(view: View, pod: Subject) -> Answer | None:
                 "{subject} needs the PersistentVolumeClaim {claim}, which does not exist", subject=pod.first, claim=name
             )
             later = Next(tr("the scheduler tries again once you create {claim}", claim=name), None, SCHEDULER)
-            return answer(
-                PENDING, with_reference(view, fails(text, pod.address, "spec.volumes"), reference), then=later
-            )
+            missing = with_reference(view, fails(text, pod.address, "spec.volumes"), reference)
+            can_exist = "/" not in name
+            return answer(PENDING, missing, then=later if can_exist else ())
         if is_deleting(claim):
             text = tr("Its PersistentVolumeClaim {claim} is being deleted", claim=name)
             return answer(PENDING, fails(text, address, fields=[Field.of(CLAIMS, claim)]), because=address)

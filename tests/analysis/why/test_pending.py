@@ -365,3 +365,10 @@ def test_pod_cannot_wait_for_the_share_of_a_daemonset(cpu: str, can_fit: bool) -
     assert ("It would fit if other Pods left worker-1" in text) == can_fit
     assert ("beside the DaemonSet agent, worker-1 has room for only 3.3 CPU" in text) != can_fit
     assert ("add a node that is large enough" in advice_for(*objects)[0]) != can_fit
+
+
+def test_advice_never_creates_a_name_with_a_slash() -> None:
+    pod = claiming(make_pod("web")).obj()
+    pod["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"] = "storage/data"
+    assert advice_for(pod) == ["Correct the name. It cannot contain a slash or specify a namespace."]
+    assert "once you create" not in asked(scene(pod), POD)[0]
