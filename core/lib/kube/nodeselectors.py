@@ -80,7 +80,7 @@ def node_check(rule: str, path: Path, terms: list[Obj], node: Obj) -> Check:
     """Compare a node with the terms of a node selector. The check finds the labels that they ask about, or the name."""
     name = node["metadata"]["name"]
     requirements = [[*(term.get("matchExpressions") or ()), *(term.get("matchFields") or ())] for term in terms]
-    desired = " | ".join(",".join(map(_requirement_text, term)) for term in requirements)
+    desired = " | ".join(",".join(map(_requirement_text, term)) or "{}" for term in requirements)
     keys = sorted({each.get("key", "") for term in requirements for each in term})
     found = Field.of("nodes", node, (), name) if keys == ["metadata.name"] else labels_field("nodes", node, keys)
     is_met = any(term.matches(labels_of(node), name) for term in node_terms(terms))

@@ -372,3 +372,8 @@ def test_advice_never_creates_a_name_with_a_slash() -> None:
     pod["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"] = "storage/data"
     assert advice_for(pod) == ["Correct the name. It cannot contain a slash or specify a namespace."]
     assert "once you create" not in asked(scene(pod), POD)[0]
+
+
+def test_empty_term_of_a_node_affinity_is_visible() -> None:
+    pod = tried(make_pod("web").requires_node([]), "1 node(s) didn't match Pod's node affinity/selector")
+    assert "It requires a node with {}, which rules out worker-1" in asked(scene(pod, NODE), POD)[0]
