@@ -5,17 +5,22 @@ from collections.abc import Iterable, Iterator, Sequence
 from math import inf
 from typing import Any, NamedTuple
 
+from core.analysis.incidents.changes import SLACK
 from core.analysis.incidents.deadlines import created, lacks_pods, replica_counts
 from core.analysis.incidents.requests import BRIEF_SECONDS, SERVICE
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.history import Version, path_of
-from core.analysis.why.rollout import LOOPS
+from core.analysis.why.containers import reported
+from core.analysis.why.restarting import is_in_crash_loop
+from core.analysis.why.rollout import LOOPS, pods_of
+from core.analysis.why.subjects import UnknownSubject, address_of, subject_at
 from core.journal.events import Outcome, RequestsCounted
 from core.journal.traffic import edges_of, is_troubled, newest_rows
 from core.kubernetes.kubelet.backoff import RESET_AFTER
 from core.lib.kube.objects import Obj, is_true, key_of
 from core.lib.kube.pods import is_ready
 from core.models.fields import load_json
+from core.simulator.engine.history.past import Forgotten
 
 QUIET_SECONDS = 15.0  # without slow or failing requests, after which an outage is over
 SUCCESSES_MIN = 5  # in a row; fewer can have missed a failing Pod by chance
@@ -133,7 +138,8 @@ def unhealthy_since(view: ClusterView, resource: str, obj: Obj, changes: Sequenc
     """Return the end of an object's last healthy period. For a crash loop, pass the times of the users' `changes`.
 
     A crash loop is ready before each exit. A period that ended without any change shows for how long, and periods of
-    about that length do not count.
+    about that length do not count. Its first restarts leave a Pod ready, so a period that a rollout ended does not
+    count either if the old Pods were in a crash loop by then.
     """
     periods: Iterable[_Period] = _healthy_periods(view, resource, obj)
     brief: dict[int, float] = {}
@@ -145,9 +151,21 @@ def unhealthy_since(view: ClusterView, resource: str, obj: Obj, changes: Sequenc
                 brief[generation] = max(brief.get(generation, 0.0), end - start + JITTER_SECONDS)
     shortest = 0 if is_true(obj, "ReplicaFailure") else BRIEF_SECONDS  # rejected Pods are never briefly ready
     for period in periods:
-        if period.end - period.start >= brief.get(period.generation, shortest):
+        if period.end - period.start < brief.get(period.generation, shortest):
+            continue
+        may_hide_restarts = changes is not None and period.was_replaced and resource in LOOPS
+        if not (may_hide_restarts and _was_in_crash_loop(view, resource, obj, period.end - SLACK)):
             return Onset(period.end, has_worked=period.generation != ABSENT)
     return Onset(view.now, has_worked=False)
+
+
+def _was_in_crash_loop(view: ClusterView, resource: str, workload: Obj, time: float) -> bool:
+    try:
+        past = ClusterView.at(view.cluster, time)
+        subject = subject_at(past, address_of(resource, key_of(workload)))
+    except (Forgotten, UnknownSubject):
+        return False
+    return any(is_in_crash_loop(past, each) for pod in pods_of(past, subject) for each in reported(pod))
 
 
 def _healthy_periods(view: ClusterView, resource: str, obj: Obj) -> Iterator[_Period]:
