@@ -27,6 +27,11 @@ WELL = {
     ),
     "a Job that is done": (JOB, "The Job is complete."),
     "a CronJob": (NIGHTLY, "It is waiting for its next scheduled time, when it creates a Job."),
+    "31 February": (
+        replace(NIGHTLY, schedule="0 0 31 2 *"),
+        "No date matches its schedule, so it never creates a Job.",
+    ),
+    "29 February": (replace(NIGHTLY, schedule="0 0 29 2 *"), "It is waiting for its next scheduled time"),
     "suspended": (
         replace(JOB, ready=0, is_suspended=True),
         "It is suspended, so no Pods are created until you resume it.",

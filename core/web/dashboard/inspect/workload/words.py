@@ -1,5 +1,6 @@
 """How many pods a workload has, and whether that is as it should be."""
 
+from core.lib.kube.cron import parse_schedule
 from core.lib.language import tr
 from core.web.dashboard.inspect.panel import Why, well
 from core.web.dashboard.inspect.workload.facts import Workload
@@ -22,6 +23,14 @@ def is_lacking(workload: Workload) -> bool:
     return workload.ready < workload.want or is_old or workload.have > workload.want or not workload.is_seen
 
 
+def _never_runs(schedule: str) -> bool:
+    """Return whether a valid schedule names only dates that do not exist, such as 31 February."""
+    try:
+        return parse_schedule(schedule).next(0) is None
+    except ValueError:  # it starts with a time zone
+        return False
+
+
 def why(workload: Workload) -> Why:
     """The sentence on top of one that has what is wanted."""
     if workload.manager:
@@ -33,6 +42,8 @@ def why(workload: Workload) -> Why:
         return well(idle if workload.schedule else f"{idle} {last}")
     if workload.is_suspended:
         return well(tr("Why is nothing happening? It is suspended, so no Pods are created until you resume it."))
+    if workload.schedule and _never_runs(workload.schedule):
+        return well(tr("Why is nothing happening? No date matches its schedule, so it never creates a Job."))
     if workload.schedule:
         return well(tr("What is it doing? It is waiting for its next scheduled time, when it creates a Job."))
     if workload.is_job:
