@@ -28,7 +28,6 @@ LEASE_SECONDS = 60  # after which the round of a killed worker is repeated
 BACKOFF_MAX = 900
 ACTIVE_SECONDS = 600  # for which a class counts as active, because results follow the work with a delay
 RESYNC_EVERY = 3600
-SCORE_DECIMALS = 6
 
 
 def scores_of(course: Course) -> QuerySet[OutgoingScore]:
@@ -64,11 +63,10 @@ def resume(course: Course, *, overwrite: bool) -> None:
 
 
 def _differs(score: OutgoingScore, stored: OutgoingScore | None) -> bool:
-    """An upgrade sends nothing: an earlier release's score gets its date and more decimals with its next change."""
+    """A score from an earlier release gets its date only with its next change, so an upgrade sends nothing."""
     if stored is None or stored.points is None:
         return score.points is not None
-    has_same_points = score.points is not None and stored.points in (score.points, round(score.points, 2))
-    if not has_same_points or score.maximum != stored.maximum:
+    if (score.points, score.maximum) != (stored.points, stored.maximum):
         return True
     was_sent_undated = stored.retry_at is None and stored.handed_in is None and stored.accepted_hand_in == 0
     return score.handed_in != stored.handed_in and not was_sent_undated
@@ -128,7 +126,7 @@ def _current_scores(book: gradebook.Gradebook, links: list[ResourceLink], now: f
             score = OutgoingScore(link=link, identity=person, maximum=grade.maximum, retry_at=0)
             is_visible = grade.counts or unit.is_open(now) or course.has_earlier_grading
             if is_visible and score.maximum and grade.points is not None:
-                score.points = round(grade.exact_points, SCORE_DECIMALS)
+                score.points = grade.points
                 score.handed_in = _hand_in_of_week(grade.grades) if unit.week else _hand_in_of(grade.grades[0])
             yield score
 

@@ -87,15 +87,13 @@ class UnitGrade(NamedTuple):
     """The result of the `grades` that are not excused. `points` is None until one has points, or the unit is missed.
 
     A unit that `counts` is part of the total. It `is_missed` if it is due without a result, and then has 0 points.
-    `points` has two decimals, for display. Percentages come from the `exact` values.
+    `points` has two decimals, and percentages come from that value, so a reader can recompute them.
     """
 
     grades: Sequence[Grade]
     points: float | None
     maximum: float
     points_on_time: float
-    exact_points: float
-    exact_points_on_time: float
     is_excused: bool
     is_manual: bool
     counts: bool
@@ -104,7 +102,7 @@ class UnitGrade(NamedTuple):
     @property
     def percent(self) -> float | None:
         """The points as a percentage of the maximum, or None without points."""
-        return 100 * self.exact_points / self.maximum if self.points is not None and self.maximum else None
+        return 100 * self.points / self.maximum if self.points is not None and self.maximum else None
 
     @property
     def extension(self) -> float | None:
@@ -162,18 +160,13 @@ def grade_in(unit: Unit, row: Row, now: float) -> UnitGrade:
         counts, is_missed = unit.is_open(now) or not course.is_weighted, False
     else:
         counts, is_missed = is_due, is_due and maximum > 0 and not has_result
-    is_manual = 0 < manual_maximum == maximum
-    if is_manual:  # the instructor has entered two decimals, which the exercises' shares only approximate
-        points, on_time = round(points, 2), round(on_time, 2)
     return UnitGrade(
         [grade for _, grade, _, _ in parts],
         round(points, 2) if has_result or is_missed else None,
         round(maximum, 2),
         round(on_time, 2),
-        exact_points=points,
-        exact_points_on_time=on_time,
         is_excused=bool(unit.columns) and not parts,
-        is_manual=is_manual,
+        is_manual=0 < manual_maximum == maximum,
         counts=counts and maximum > 0,
         is_missed=is_missed,
     )
@@ -204,8 +197,8 @@ def total_of(units: Sequence[Unit], grades: Sequence[UnitGrade]) -> Total:
     for unit, grade in zip(units, grades, strict=True):
         if grade.counts:
             weight = unit.weight_with(grade.maximum)
-            earned += weight * grade.exact_points / grade.maximum
-            on_time += weight * grade.exact_points_on_time / grade.maximum
+            earned += weight * (grade.points or 0) / grade.maximum
+            on_time += weight * grade.points_on_time / grade.maximum
             weights += weight
             points += grade.points or 0
             maximum += grade.maximum

@@ -163,7 +163,7 @@ class Term(Assigned):
         assert number(row["A: points by the due date"]) == self.points_at(due), f"rule 2: {events}"
         assert number(self.row("&by=week")["Week 1 (%)"]) == round(100 * points / self.maximum, 2), events
         if self.clock.time > max(due, self.skipped.due):
-            total = pytest.approx(25 * points / self.maximum, abs=0.006)
+            total = pytest.approx(25 * points / self.maximum, abs=0.06)  # a week has two decimals
             assert (float(row["Total (%)"]), self.platform.total("Ada")) == (total, total), f"one total: {events}"
         if points:
             last = min(each.time for each in self.log if self.points_at(each.time) == points)

@@ -148,7 +148,7 @@ def test_an_extension_withdraws_the_0_of_collected_work(linked):
     assert (linked.sent_after(6000), linked.row()["Total (%)"]) == (0, "0")
 
 
-def test_a_percentage_comes_from_unrounded_points(linked):
+def test_a_percentage_comes_from_the_rounded_points_in_every_view(linked):
     week = linked.lab.course.weeks.create(number=1)
     other = linked.lab.course.assignments.create(kind="cluster", lab="managed", manual_maximum=1, week=week)
     week.assignments.add(linked.lab)
@@ -157,7 +157,8 @@ def test_a_percentage_comes_from_unrounded_points(linked):
     linked.lab.students.create(enrollment=linked.ada, maximum=1, **graded(1))
     other.students.create(enrollment=linked.ada, override=0.25)
     minutes = assignments.choice_of(linked.lab).minutes
-    expected = pytest.approx(100 * (minutes + 30 * 0.25) / (minutes + 30), abs=0.0051)
+    points = round(2 * (minutes + 30 * 0.25) / (minutes + 30), 2)
+    expected = pytest.approx(100 * points / 2, abs=0.0051)
     row = linked.row("&by=week")
     assert [float(row[f"{name} (%)"]) for name in ("Week 1", "Total", "Total by the due dates")] == [expected] * 3
     assert linked.sent_after(15) == expected
