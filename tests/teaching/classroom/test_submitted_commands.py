@@ -8,6 +8,7 @@ from core.simulator.engine.clock import wall_time
 from core.teaching.classroom import personal_data
 from core.terminal.workstation import command_log
 from core.terminal.workstation.command_log import record_command
+from core.terminal.workstation.command_results import CommandResults
 from core.terminal.workstation.home import home_of_student, home_of_user
 from core.terminal.workstation.workstation import Workstation
 from tests.support.teaching.classroom.assignments import Assigned, folder, in_hours
@@ -28,7 +29,7 @@ async def workstation_of(cluster, home_id):
 def enter(command, home_id=None):
     workstation = workstation_of(Cluster.objects.get(), home_id or home_of_student(Enrollment.objects.get()))
     for position, line in enumerate(command.split("\n")):
-        workstation._record_line(line, position > 0)
+        workstation._record_line(CommandResults(), line, position > 0)
     assert workstation.save_home() == ""
 
 
