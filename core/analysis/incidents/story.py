@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from core.analysis.incidents.changes import Change
 from core.analysis.incidents.commands import commands_for
-from core.analysis.incidents.grouping import CauseState, Incident, Origin
+from core.analysis.incidents.grouping import CauseState, Incident
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.requests import incoming
 from core.analysis.incidents.step_times import step_times
@@ -28,7 +28,6 @@ from core.lib.kube.objects import Key
 from core.lib.language import marked, tr
 
 NEXT_MAX = 2
-EITHER_SIDE = marked("The two objects have never matched, so the mistake can also be in the other one.")
 WITHOUT_CAUSE = {
     CauseState.UNKNOWN: marked("The cause is unknown: no recorded change fits the explanation."),
     CauseState.EXPIRED: marked("The cause is unknown: it may be older than the history that this cluster keeps."),
@@ -105,8 +104,6 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
     times = step_times(view, incident, clauses)
     mismatches = {each.mismatch.field._replace(value=""): each.mismatch for each in clauses if each.mismatch}
     advice = [each.advice for each in mismatches.values() if each.advice] or [each.advice for each in sections]
-    if incident.origin == Origin.NEW and any(map(_is_between_objects, mismatches.values())):
-        advice.append(tr(EITHER_SIDE))
     subjects = [
         *(each.subject for each in incident.problems),
         *(each.evidence.subject for each in clauses),
@@ -127,11 +124,6 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
         focus=tuple(dict.fromkeys(subjects)),
         commands=tuple(commands_for(incident, explanations[0] if explanations else [])),
     )
-
-
-def _is_between_objects(mismatch: Mismatch) -> bool:
-    """Return whether a field refers to something that another object has under a different value."""
-    return mismatch.reference is not None and bool(mismatch.wanted and mismatch.found)
 
 
 def _upcoming(view: ClusterView, sections: list[Section]) -> tuple[Upcoming, ...]:

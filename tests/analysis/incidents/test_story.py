@@ -9,7 +9,7 @@ from django.test import Client
 from core.lib.kube.podsummary import summary
 from core.simulator.faults import act
 from tests.support.analysis.incidents.fix_cases import play
-from tests.support.analysis.incidents.manifests import client, service, workload
+from tests.support.analysis.incidents.manifests import workload
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.linux.kernel.load.shop import change, scale, shop
@@ -130,16 +130,6 @@ def test_a_running_pod_that_a_probe_keeps_restarting_is_an_incident(place):
 
 def test_history_does_not_call_every_change_an_incident():
     assert 'data-period="Latest activity"' in get(web_cluster(), "history/").text
-
-
-@pytest.mark.parametrize("has_worked", [False, True])
-def test_only_objects_that_never_matched_can_both_be_wrong(has_worked):
-    world = play(World(members=1, workers=1), workload("wbe"), service("web", "app: wbe" if has_worked else ""))
-    play(world, client("web"), 60)
-    world.patch("services", "default", "web", {"spec": {"selector": {"app": "web"}}})
-    text = why(play(world, 60))
-    assert "app=wbe" in text
-    assert ("can also be in the other one" in text) != has_worked
 
 
 def test_a_sidecar_that_keeps_completing_is_explained():
