@@ -28,7 +28,7 @@ def test_both_shortages_of_addresses_say_what_ends_them():
 @pytest.mark.parametrize(
     ("starvation", "growth", "subject", "text"),
     [
-        (True, 200, "node/worker-1", "Set limits that together fit the node"),
+        (True, 200, "node/worker-1", "Set memory limits that together leave 620Mi"),
         (False, 5000, "deployment/default/leak", "Its node worker-1 ran out of memory."),
     ],
 )

@@ -4,6 +4,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, expect
 
+from core.lib.releases import CURRENT_RELEASE
 from tests.support.machine import Machine
 
 pytestmark = pytest.mark.slow
@@ -18,6 +19,7 @@ def test_menu_item_downloads_a_script(empty_machine: Machine, browser: Browser) 
         page.get_by_role("link", name="Save as demo").click()
         with page.expect_download(timeout=120_000) as download:
             page.get_by_role("button", name="Download the script").click()
-        assert download.value.path().read_text().endswith("0.5.0\n\n> kill scheduler\n# Run `kill scheduler`.\n")
+        script = download.value.path().read_text()
+        assert script.endswith(f"{CURRENT_RELEASE}\n\n> kill scheduler\n# Run `kill scheduler`.\n")
         expect(page.get_by_text("Saved. The first lines")).to_be_visible()
         assert not Axe().run(page).response["violations"]
