@@ -16,7 +16,6 @@ export class ManifestEditor {
   /** `addressOf(subject)` is the URL of its form. `onClose` is called when the manifest or the whole pane closes. */
   constructor(addressOf, onClose) {
     this.panel = document.getElementById('manifest-editor');
-    showFailuresIn(this.panel, tr('The server is not responding.'));
     this.addressOf = addressOf;
     this.onClose = onClose;
     this.subject = '';
@@ -24,6 +23,7 @@ export class ManifestEditor {
   }
 
   listen() {
+    showFailuresIn(this.panel, tr('The server is not responding.'));
     document.addEventListener('pane:opened', ({ detail }) => detail.name === 'editor' && isEmpty() && this.showDefault(detail.passive));
     document.addEventListener('pane:closed', ({ detail }) => detail.name === 'editor' && this.onClose());
     new MutationObserver(() => isEmpty() && send('pane:close')).observe(document.getElementById('file-editor'), { attributeFilter: ['hidden'] });
