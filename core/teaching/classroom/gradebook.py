@@ -128,7 +128,7 @@ def grade_in(work: Work, assignment: Assignment, now: float) -> Grade:
 def is_due_or_finished(grade: Grade, assignment: Assignment, now: float) -> bool:
     """Return whether the student has finished the work, or should have. The end of the class is a deadline too."""
     work = grade.work
-    if work.override is not None or (work.submissions and not is_zero_withdrawn(grade, assignment, now)):
+    if work.submissions or work.override is not None:
         return True
     if assignment.kind == "exam" and work.joined is not None:  # it is running, or waiting for its checks
         return False
@@ -138,14 +138,6 @@ def is_due_or_finished(grade: Grade, assignment: Assignment, now: float) -> bool
             return False
         deadline = min(deadline or ended, ended - MINUTE)
     return deadline is not None and minutes_late(now, work.deadline(deadline)) > 0
-
-
-def is_zero_withdrawn(grade: Grade, assignment: Assignment, now: float) -> bool:
-    """Return whether a running extension takes back the 0 of homework that was handed in or collected."""
-    work = grade.work
-    if work.extension is None or work.override is not None or assignment.kind == "exam":
-        return False
-    return grade.points == 0 and not minutes_late(now, work.deadline(work.extension))
 
 
 def counted(work: Work, assignment: Assignment, now: float) -> Work:

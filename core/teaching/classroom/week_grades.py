@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from core.lib.language import tr
 from core.models import Assignment, Week
-from core.teaching.classroom.gradebook import Column, Gradebook, Row, is_due_or_finished, is_zero_withdrawn
+from core.teaching.classroom.gradebook import Column, Gradebook, Row, is_due_or_finished
 from core.teaching.classroom.grades import Grade
 from core.teaching.labs.course.topics import topics
 
@@ -87,7 +87,6 @@ class UnitGrade(NamedTuple):
     """The result of the `grades` that are not excused. `points` is None until one has points, or the unit is missed.
 
     A unit that `counts` is part of the total. It `is_missed` if it is due without a result, and then has 0 points.
-    `points` has two decimals, and percentages come from that value, so a reader can recompute them.
     """
 
     grades: Sequence[Grade]
@@ -142,20 +141,19 @@ def units_of(book: Gradebook) -> list[Unit]:
 def grade_in(unit: Unit, row: Row, now: float) -> UnitGrade:
     """Return a student's grade in a unit. Every page, export and platform link reads it here."""
     parts = parts_in(unit, row)
-    course = unit.source.course
     points = maximum = manual_maximum = on_time = 0.0
     has_result, is_due = False, True
     for column, grade, own_maximum, factor in parts:
         maximum += own_maximum
         if grade.work.override is not None:
             manual_maximum += own_maximum
-        is_withdrawn = is_zero_withdrawn(grade, column.assignment, now) and not course.has_earlier_grading
-        if grade.points is not None and not is_withdrawn:
+        if grade.points is not None:
             has_result = True
             points += factor * grade.points
             on_time += factor * (grade.points_on_time or 0)
         if own_maximum and is_due:
             is_due = is_due_or_finished(grade, column.assignment, now)
+    course = unit.source.course
     if course.has_earlier_grading:
         counts, is_missed = unit.is_open(now) or not course.is_weighted, False
     else:

@@ -7,7 +7,7 @@ import pytest
 
 from core.models import Assignment, Course, Enrollment, GradeChange
 from core.teaching.campus import outbox
-from core.teaching.classroom import assignments, courses, scores
+from core.teaching.classroom import assignments, courses
 from tests.support.teaching.campus.course_total import PlatformGradebook, resend_form
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.exam_attempts import graded
@@ -134,18 +134,6 @@ def test_an_old_page_does_not_confirm_a_later_weight(linked):
     set_weight(linked, 1)  # the first weight, but the platform may have 10 by now
     linked.teacher.post(url, form)
     assert is_update_requested(linked)
-
-
-def test_an_extension_withdraws_the_0_of_collected_work(linked):
-    now = linked.clock.time
-    Assignment.objects.update(due=now - 600)
-    work = linked.lab.students.create(enrollment=linked.ada, joined=now - 900, maximum=4)
-    scores.collect(Assignment.objects.get())
-    assert linked.sent_after(15) == 0
-    work.extension = now + 9000
-    work.save(update_fields=["extension"])
-    assert (linked.sent_after(4000), linked.row()["Total (%)"]) == (None, "")
-    assert (linked.sent_after(6000), linked.row()["Total (%)"]) == (0, "0")
 
 
 def test_a_percentage_comes_from_the_rounded_points_in_every_view(linked):
