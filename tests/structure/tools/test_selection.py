@@ -67,4 +67,4 @@ def test_ci_always_runs_the_cheap_files_that_make_test_leaves_out(monkeypatch):
     config = SimpleNamespace(rootpath=durations.ROOT, option=SimpleNamespace(selected=True, suite="long"))
     collected = {file for file in recorded if not suites.pytest_ignore_collect(durations.ROOT / file, config)}
     cheap = {file for file, cost in recorded.items() if cost <= selection.CHEAP_SECONDS}
-    assert collected == cheap - durations.quick_files(recorded) != set()
+    assert collected == cheap - durations.files_of_make_test(recorded) != set()
