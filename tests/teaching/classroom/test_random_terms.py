@@ -163,7 +163,7 @@ class Term(Assigned):
         assert number(row["A: points by the due date"]) == self.points_at(due), f"rule 2: {events}"
         assert number(self.row("&by=week")["Week 1 (%)"]) == round(100 * points / self.maximum, 2), events
         if self.clock.time > max(due, self.skipped.due):
-            total = pytest.approx(25 * points / self.maximum, abs=0.06)  # a week has two decimals
+            total = pytest.approx(25 * points / self.maximum, abs=0.006)
             assert (float(row["Total (%)"]), self.platform.total("Ada")) == (total, total), f"one total: {events}"
         if points:
             last = min(each.time for each in self.log if self.points_at(each.time) == points)
@@ -592,7 +592,10 @@ class CourseTerm(Assigned):
         for unit, minutes in self.units.items():
             is_finished = all((person, each) in self.shares for each in minutes)
             if (person, unit) not in self.excused and (is_finished or self.is_due(person, unit)):
-                percents.append(100 * fmean([self.shares.get((person, each), 0) for each in minutes], minutes.values()))
+                share = fmean([self.shares.get((person, each), 0) for each in minutes], minutes.values())
+                maximum = sum(assignments.choice_of(each).maximum for each in minutes)
+                points = round(share * maximum, 2)  # the manual's rule: percentages come from the displayed points
+                percents.append(100 * points / maximum)
                 weights.append(self.weights[unit])
         return fmean(percents, weights) if weights else None
 
