@@ -18,7 +18,6 @@ function showHelp() {
 function closeSuggestions() {
   document.getElementById('tries').remove();
   keepAsked('start', null);
-  document.dispatchEvent(new CustomEvent('pane:offer', { detail: !document.getElementById('incidents').hidden }));
 }
 
 /** Bind the page's buttons, links and keys to the play, the inspector, the zoom and the time bar. */

@@ -86,9 +86,6 @@ export class IncidentPane {
     if (pane === this.html) return;
     const isInLog = document.activeElement?.closest('#story');
     if (isInLog || (incidents && !this.count)) this.select(this.tabs[isInLog ? 1 : 0]);
-    const hasEnded = !pane && this.root.dataset.tab === 'incidents' && !document.body.matches('[data-was="true"]');
-    if (incidents > this.count || hasEnded)
-      document.dispatchEvent(new CustomEvent('pane:offer', { detail: !hasEnded }));
     this.count = incidents;
     const hadFocus = this.root.contains(document.activeElement);
     this.html = pane;

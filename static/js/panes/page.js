@@ -3,14 +3,14 @@
 // Other scripts send `pane:open` and `pane:close` to the document, with the detail {name}, and get `pane:opened` and `pane:closed` with
 // the same detail. `passive` in it means that the user did not ask for the pane, which must then not take the focus. `temporary` opens
 // a pane only until a `pane:close` that is also temporary. `pane:layout` with {layout} arranges the panes as a lab step does.
-// `pane:offer` says whether the dashboard's inspector has an incident to show.
 import { keep, kept } from '../memory.js';
 import { arrange, gridOf } from './layout.js';
 import { Separator, STEP } from './separator.js';
-import { closed, offered, opened, PANES, panesOfStep, parseOpen, parseSizes, released, resized } from './state.js';
+import { closed, opened, openedBehind, PANES, panesOfStep, parseOpen, parseSizes, released, resized } from './state.js';
 
 const IDS = { lesson: 'lab', chart: 'chart', diagram: 'diagram', inspector: 'side', terminal: 'shell', editor: 'editor' };
 const SIZES_KEY = 'cluster-viz.panes.sizes';
+const COLLAPSED_KEY = 'cluster-viz.panes.inspector-collapsed'; // the open panes do not say so: earlier releases started without the inspector
 const OLD_WIDTH_KEY = 'cluster-viz.side';
 
 const page = document.body;
@@ -22,7 +22,7 @@ const isFramed = page.matches('[data-beside], .embedded');
 const isRemembered = !isFramed && !page.matches('.showing');
 const openKey = `cluster-viz.panes.${element('lesson') ? 'lab' : 'dashboard'}`;
 const isDashboard = isRemembered && !element('lesson') && !page.matches('.recording');
-const defaults = element('lesson') ? ['diagram', 'lesson'] : [...(isDashboard ? [] : ['inspector']), 'diagram'];
+const defaults = element('lesson') ? ['diagram', 'lesson'] : ['inspector', 'diagram'];
 const scale = () => Number(getComputedStyle(page).getPropertyValue('--grow')) || 1;
 const isEditingFile = () => document.getElementById('file-editor')?.hidden === false; // a command in the terminal waits for it
 const send = (type, detail) => document.dispatchEvent(new CustomEvent(type, { detail }));
@@ -31,9 +31,9 @@ const stored = parseOpen(isRemembered ? kept(openKey) : null, available);
 const storedSizes = parseSizes(isFramed ? null : kept(SIZES_KEY) ?? `{"inspector.width": ${Number(kept(OLD_WIDTH_KEY))}}`);
 let state = { open: stored.open.length ? stored.open : defaults, temporary: [], sizes: storedSizes };
 if (state.open.includes(defaults.at(-1))) state = opened(state, defaults.at(-1)); // a phone starts on this tab
+if (isDashboard && (kept(COLLAPSED_KEY) !== 'true' || document.getElementById('tries'))) state = openedBehind(state, 'inspector');
 let step = { id: stored.step }; // the lab step whose layout was applied last
 let visible = {};
-let isOffered = false; // the inspector is open for an incident or for suggestions, and outlasts a panel
 let isMaximized = false; // the terminal fills the window, except for the task and the file that it edits
 const separators = new Map(); // by key
 
@@ -91,6 +91,7 @@ function update(next) {
   if (isRemembered) {
     const lasting = state.open.filter((name) => !state.temporary.includes(name) && !(name === 'editor' && isEditingFile()));
     keep(openKey, JSON.stringify({ open: lasting, step: step.id }));
+    if (isDashboard) keep(COLLAPSED_KEY, String(!lasting.includes('inspector')));
   }
   render();
 }
@@ -106,14 +107,7 @@ function close(detail) {
   if (!state.open.includes(detail.name)) return;
   isMaximized &&= detail.name !== 'terminal';
   update(detail.temporary ? released(state, detail.name) : closed(state, detail.name));
-  if (detail.name === 'inspector' && isOffered) offerInspector(detail.temporary);
   if (!state.open.includes(detail.name)) send('pane:closed', detail);
-}
-
-function offerInspector(isWanted) {
-  isOffered = isDashboard && isWanted;
-  if (isOffered) update(offered(state, 'inspector'));
-  else if (isDashboard && !element('inspector').dataset.open) update(released(state, 'inspector'));
 }
 
 /** Close a pane and put the focus on the button that opens it again. */
@@ -173,7 +167,6 @@ document.addEventListener('click', (event) => {
 document.addEventListener('pane:open', ({ detail }) => open(detail));
 document.addEventListener('pane:close', ({ detail }) => close(detail));
 document.addEventListener('pane:layout', ({ detail }) => applyLayout(detail));
-document.addEventListener('pane:offer', ({ detail }) => offerInspector(detail || Boolean(document.getElementById('tries'))));
 // By then, the scripts of the panes listen.
 addEventListener('DOMContentLoaded', () => state.open.forEach((name) => send('pane:opened', { name, passive: true })));
 
@@ -188,5 +181,4 @@ new MutationObserver(() => {
 }).observe(page, { attributeFilter: ['data-big', 'data-link', 'data-level'] });
 if (element('editor')) new MutationObserver(render).observe(document.getElementById('file-editor'), { attributeFilter: ['hidden'] });
 new MutationObserver(render).observe(element('inspector'), { attributeFilter: ['data-open'] });
-if (document.getElementById('tries')) offerInspector(true);
 render();

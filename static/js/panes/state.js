@@ -13,8 +13,8 @@ export function opened(state, name, isTemporary = false) {
   return { ...state, open: [...without(state.open, name), name], temporary: [...without(state.temporary, name), ...(staysTemporary ? [name] : [])] };
 }
 
-/** Open a pane temporarily and behind the others, so that it displaces none. */
-export const offered = (state, name) => (state.open.includes(name) ? state : { ...state, open: [name, ...state.open], temporary: [...state.temporary, name] });
+/** Open a pane behind the others, so that it displaces none. */
+export const openedBehind = (state, name) => (state.open.includes(name) ? state : { ...state, open: [name, ...state.open] });
 
 /** The diagram takes the place of the last pane in the center. The last pane of all cannot be closed. */
 export function closed(state, name) {

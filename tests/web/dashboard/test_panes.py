@@ -71,8 +71,6 @@ def test_panes_resize_and_collapse_and_are_remembered(page: Page) -> None:
     expect_panes(page, "terminal")
     page.locator("#menu > summary").click()
     page.get_by_role("button", name="Restore the default layout").click()
-    expect_panes(page, "diagram")
-    way_back.click()
     expect_panes(page, "diagram", "inspector")
     assert width_of(side) == pytest.approx(default, abs=2)
 

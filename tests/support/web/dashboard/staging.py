@@ -10,7 +10,6 @@ from tests.support.machine import Machine
 
 OPEN_LOG_AND_TIMELINE = """
   localStorage['cluster-viz.log-details'] = localStorage['cluster-viz.timeline-open'] = 'true';
-  localStorage['cluster-viz.panes.dashboard'] ??= '{"open": ["inspector", "diagram"]}';
 """
 
 

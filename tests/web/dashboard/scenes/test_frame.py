@@ -1,4 +1,4 @@
-"""The timeline and the event log leave their room to the diagram, which moves only while you can watch time pass."""
+"""The timeline leaves its room to the diagram, which moves only while you can watch time pass."""
 
 import json
 import re
@@ -52,13 +52,12 @@ def dashboard_of(responses, *, has_animations=False):
         yield page, feed, run
 
 
-def test_the_log_and_the_timeline_are_closed_until_they_are_needed():
+def test_an_incident_replaces_the_log_and_the_timeline_starts_closed():
     responses = responses_of(clusters.lost_node(), "", "inspect/node/worker-1")
     report = json.loads(responses[REPORT])
     with dashboard_of(responses | {REPORT: b"{}"}) as (page, feed, run):
-        expect_panes(page, "diagram")
+        expect_panes(page, "diagram", "inspector")
         assert page.locator("#timebar").bounding_box()["height"] == 46
-        page.get_by_role("button", name="Event log").press("Enter")
         election = page.locator("#story-list").get_by_text("won the election")
         expect(election).to_be_hidden()
         expect(page.locator("#story-list > .story-fault").first).to_contain_text("worker-2")
@@ -70,6 +69,8 @@ def test_the_log_and_the_timeline_are_closed_until_they_are_needed():
         report["failures"]["service/default/web"]["percent"] = 7
         feed.send({"t": "report", "report": report})
         run()
+        expect_panes(page, "diagram")
+        page.locator("#pane-bar").get_by_role("button", name="Inspector").press("Enter")
         expect_panes(page, "diagram", "inspector")
         page.evaluate("location.hash = 'node/worker-1'")
         page.locator("#inspector [data-close]").press("Enter")
@@ -85,7 +86,8 @@ def test_the_log_and_the_timeline_are_closed_until_they_are_needed():
         toggle.press("Enter")
         feed.send({"t": "report", "report": {}})
         run()
-        expect_panes(page, "diagram")
+        expect_panes(page, "diagram", "inspector")
+        expect(page.locator("#story-list")).to_be_visible()
 
         run()
         bar = page.locator("#timeline .plot-track").bounding_box()  # it spans a minute
