@@ -35,6 +35,7 @@ from core.kubernetes.runtime.machine import counts_of
 from core.kubernetes.runtime.volumes import Volumes, volumes_of
 from core.lib.apimachinery.clienttime import to_client_time
 from core.lib.kube import unreadable
+from core.lib.kube.controlplane import DISABLED_LOOPS
 from core.lib.kube.events import about, happened_at
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Key, Obj, controller_of
@@ -50,7 +51,7 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.past import Then, cluster_then, position_at, revision_at, status_then
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.status import Status, cluster_status
-from core.simulator.engine.nodes.disks import load_container_rows, load_disk, load_listeners
+from core.simulator.engine.nodes.disks import load_container_rows, load_disk, load_listeners, load_proxy_notes
 from core.simulator.engine.nodes.image_store import ImageStore
 from core.simulator.engine.nodes.volume_contents import volumes_beside
 
@@ -103,6 +104,7 @@ class Part:
 
     mode           the proxy mode, for a kube-proxy
     hidden_reason  why it is hidden; empty if it is visible
+    disabled_loops  the control loops that its flags turn off
     """
 
     target: str
@@ -112,6 +114,7 @@ class Part:
     age: float
     mode: str = ProxyMode.IPTABLES
     hidden_reason: str = ""
+    disabled_loops: tuple[str, ...] = ()
 
     @property
     def word(self) -> str:
@@ -179,6 +182,7 @@ class ClusterView:
     pushed_manifest: Callable[[str], str] = str
     secret_filter: SecretFilter | None = None
     unfiltered: "ClusterView | None" = None
+    read_proxy_notes: Callable[[Sequence[str]], Mapping[str, Disk]] | None = None
 
     @property
     def shows_commands(self) -> bool:
@@ -202,7 +206,7 @@ class ClusterView:
             as_shown(status_then(cluster, then), hidden),
             RetainedObjects(server.cache, then.revision),
             _journal_of(row, then.time, hidden, until=then.seq),
-            _no_disk,
+            no_disk,
             history=History.of(row, server, then.time),
             is_past=True,
             traffic=partial(counted_between, cluster.pk, until=then.time),
@@ -253,9 +257,19 @@ class ClusterView:
             usage=lambda since, node: usage_between(cluster.pk, since, now, node),
             listener_rows=lambda: dict(load_listeners(cluster.pk)),
             container_rows=partial(load_container_rows, cluster.pk),
+            read_proxy_notes=partial(load_proxy_notes, cluster.pk),
             clock_offset=WallClock().offset(cluster),
             hidden=hidden,
         )
+
+    @cached_property
+    def derived(self) -> dict[type, Any]:
+        """What the packages above this one have computed from the view, by its type. A copy of the view starts empty."""
+        return {}
+
+    def proxy_notes(self, nodes: Sequence[str]) -> Mapping[str, Disk]:
+        """Return these nodes' disks with at least what kube-proxy wrote, which is much cheaper than the whole disks."""
+        return self.read_proxy_notes(nodes) if self.read_proxy_notes else {node: self.disk(node) for node in nodes}
 
     @cached_property
     def registry(self) -> Registry:
@@ -279,6 +293,7 @@ class ClusterView:
                 self.now - row["since"],
                 row.get("mode", ProxyMode.IPTABLES),
                 row.get("fog", ""),
+                tuple(row.get(DISABLED_LOOPS, ())),
             )
             for row in self.status["components"]
         }
@@ -420,7 +435,8 @@ def _watching(cluster: Cluster, server: ApiServer) -> WatchState:
     )
 
 
-def _no_disk(node: str) -> Disk:
+def no_disk(node: str) -> Disk:
+    """Stand in for the disks in a view that has none. Raises NotKept."""
     raise NotKept(
         tr(
             "past disk contents of {node} are not recorded: containers, logs and iptables rules are available "

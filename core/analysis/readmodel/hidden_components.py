@@ -15,6 +15,7 @@ from django.db.models import FilteredRelation, Q, QuerySet
 from core.analysis.readmodel.secrecy import EXPLANATIONS, INTERNALS, hidden_etcd, is_disclosed, without_internals
 from core.journal.events import ComponentChanged, Intervened
 from core.journal.events.base import JournalEvent
+from core.lib.kube.controlplane import DISABLED_LOOPS
 from core.models import Cluster, State
 from core.models.prepared import prepared
 from core.simulator.engine.lifecycle.status import Status, cluster_status, etcd_status
@@ -57,7 +58,8 @@ def as_shown(status: Status, hidden: Mapping[str, str]) -> Status:
     since = min(row["since"] for row in status["components"])
     runs = {"state": State.RUNNING, "since": since}
     reasons = {part: {"fog": why} for part, why in hidden.items() if why}  # of a blind drill not even this may be seen
-    rows = [row | runs | reasons.get(row["name"], {}) if row["name"] in hidden else row for row in status["components"]]
+    rows = [{name: value for name, value in row.items() if name != DISABLED_LOOPS} for row in status["components"]]
+    rows = [row | runs | reasons.get(row["name"], {}) if row["name"] in hidden else row for row in rows]
     nodes = [row | {"state": State.RUNNING} if NODE + row["name"] in hidden else row for row in status["nodes"]]
     faults = [row for row in status["faults"] if row["target"] not in hidden]
     return status | {"components": rows, "nodes": nodes, "faults": faults}

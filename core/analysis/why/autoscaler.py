@@ -7,7 +7,7 @@ from itertools import pairwise
 
 from core.analysis.references.model import Field, Kind
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
-from core.analysis.why.availability import unavailability_of
+from core.analysis.why.availability import explained_by, unavailability_of
 from core.analysis.why.formatting import ago, capitalized, quoted, short_list
 from core.analysis.why.mismatches import broken_references, with_field, with_reference
 from core.analysis.why.rollout import LOOPS
@@ -75,7 +75,7 @@ def _from_conditions(view: View, scaler: Subject) -> Answer | None:
     """Explain the autoscaler's conditions."""
     if unavailability := unavailability_of(view, "controller-manager"):
         text = marked("The desired number of replicas is not being calculated: {silence}")
-        return unavailability.explains(NOT_SCALING, text)
+        return explained_by(unavailability, NOT_SCALING, text)
     look = next_check(view)
     found = {kind: condition(scaler.obj, kind) or {} for kind in ("AbleToScale", "ScalingActive", "ScalingLimited")}
     for kind in ("AbleToScale", "ScalingActive"):

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from core.analysis.references.model import Field, Kind, Reference
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, holds, waits
-from core.analysis.why.availability import panel_of, unavailability_of
+from core.analysis.why.availability import explained_by, panel_of, unavailability_of
 from core.analysis.why.formatting import quoted
 from core.analysis.why.mismatches import (
     ADVICE,
@@ -168,7 +168,7 @@ def provisioning(view: View, claim: Subject) -> Answer:
         text = tr("It requests {modes}, but a disk can be attached to only one node at a time", modes=modes)
         return answer(UNBOUND, fails(text, claim.address, "spec.accessModes"))
     if unavailability := unavailability_of(view, CLOUD):
-        return unavailability.explains(UNBOUND, marked("Its disk is not being provisioned: {silence}"))
+        return explained_by(unavailability, UNBOUND, marked("Its disk is not being provisioned: {silence}"))
     later = Next(tr("the claim is bound once the disk exists"), None, "controller/csi-provisioner")
     text = tr("The cloud provider is provisioning its disk")
     return answer(UNBOUND, waits(text, later.subject, trc("a proof", "its recent activity")), then=later)
@@ -232,7 +232,7 @@ def _waits_for_directory(view: View, claim: Subject, provisioner: str) -> Answer
         )
         return answer(UNBOUND, fails(text, claim.address, "spec"))
     if unavailability := unavailability_of(view, CLOUD):
-        return unavailability.explains(UNBOUND, marked("Its volume is not being provisioned: {silence}"))
+        return explained_by(unavailability, UNBOUND, marked("Its volume is not being provisioned: {silence}"))
     return answer(
         UNBOUND, waits(tr("The provisioner {provisioner} is creating its volume", provisioner=provisioner), loop)
     )

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from core.analysis.why.answer import Answer, Next, answer, fails, waits
-from core.analysis.why.availability import unavailability_of
+from core.analysis.why.availability import explained_by, unavailability_of
 from core.analysis.why.claim import users
 from core.analysis.why.formatting import short_list
 from core.analysis.why.kubelets import after_wait, sync_context_of, waits_of
@@ -118,7 +118,7 @@ def blocked_by_finalizer(view: View, subject: Subject) -> Answer:
     loop = finalizer_owner.loop
     if unavailability := unavailability_of(view, finalizer_owner.process):
         text = marked("The {loop} controller must remove its finalizer, but {silence}")
-        return unavailability.explains(NOT_DELETED, text, loop=loop)
+        return explained_by(unavailability, NOT_DELETED, text, loop=loop)
     until = tr(finalizer_owner.until)
     text = tr("The finalizer {finalizer} blocks its deletion: {until}", finalizer=found[0], until=until)
     blocked = waits(text, subject.address, WHERE)

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from core.lib.kube.quantities import write_size
+from core.lib.language import capitalized as capitalized
 from core.lib.language import decimal, marked, tr, trc, trn
 from core.lib.language.durations import span
 
@@ -14,11 +15,6 @@ NAMED_MAX = 3
 def ago(seconds: float | None) -> str:
     """How long something is past; None: it never was."""
     return tr("never") if seconds is None else tr("{span} ago", span=span(seconds))
-
-
-def capitalized(text: str) -> str:
-    """The first letter large, the others as they are: `The kubelet`, where `capitalize` would spoil names."""
-    return text[:1].upper() + text[1:]
 
 
 def sentence(text: str) -> str:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from core.analysis.references.inputs import template_of
 from core.analysis.why.admission import rejection
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds, waits
-from core.analysis.why.availability import NOT_RECONCILED, unavailability_of
+from core.analysis.why.availability import NOT_RECONCILED, explained_by, unavailability_of
 from core.analysis.why.containers import reported
 from core.analysis.why.formatting import quoted
 from core.analysis.why.mismatches import with_field
@@ -42,7 +42,7 @@ def why(view: View, job: Subject) -> Answer | None:
         resumed = Next(tr("its Pods are created once you resume it"), None, job.address)
         return answer(NOT_STARTED, waits(tr("It is suspended"), job.address, "spec.suspend"), then=resumed)
     if unavailability := unavailability_of(view, "controller-manager"):
-        return unavailability.explains(NOT_FINISHED, NOT_RECONCILED)
+        return explained_by(unavailability, NOT_FINISHED, NOT_RECONCILED)
     return active_job(view, job, job_pods)
 
 

@@ -3,7 +3,7 @@
 from collections import Counter
 
 from core.analysis.why.answer import Answer, Next, answer, fails, waits
-from core.analysis.why.availability import unavailability_of
+from core.analysis.why.availability import explained_by, unavailability_of
 from core.analysis.why.formatting import short_list
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_DELETED
@@ -22,7 +22,7 @@ def why(view: View, namespace: Subject) -> Answer | None:
     if not is_deleting(namespace.obj):
         return None
     if unavailability := unavailability_of(view, "controller-manager"):
-        return unavailability.explains(NOT_DELETED, marked("Its contents are not being deleted: {silence}"))
+        return explained_by(unavailability, NOT_DELETED, marked("Its contents are not being deleted: {silence}"))
     name = namespace.key.name
     left = [
         (row.name, obj)

@@ -6,7 +6,7 @@ from core.analysis.references.model import Field, Kind
 from core.analysis.references.table import references_of
 from core.analysis.why import node_scaling, preemption
 from core.analysis.why.answer import Answer, Next, Verdict, answer, fails, holds, waits
-from core.analysis.why.availability import panel_of, unavailability_of
+from core.analysis.why.availability import explained_by, panel_of, unavailability_of
 from core.analysis.why.formatting import ago, short_list
 from core.analysis.why.mismatches import broken_references, with_field, with_reference
 from core.analysis.why.scheduler_reasons import TAINTED, explained
@@ -61,7 +61,9 @@ def without_scheduler(view: View, pod: Subject) -> Answer | None:
     unavailability = unavailability_of(view, "scheduler")
     if unavailability is None:
         return answer(PENDING, because=SCHEDULER) if without_lease(view, "scheduler") else None
-    return unavailability.explains(PENDING, marked("No node is being chosen for {object}: {silence}"), object=pod.it)
+    return explained_by(
+        unavailability, PENDING, marked("No node is being chosen for {object}: {silence}"), object=pod.it
+    )
 
 
 def unready_claim(view: View, pod: Subject) -> Answer | None:

@@ -80,7 +80,7 @@ class KubeProxy(Reconciler):
         text = userspace.table_text(listens, self._address())
         services = {port.cluster_ip for port in listens.values()}
         portals = Portals(
-            {str(number): [endpoint.address for endpoint in port.usable()] for number, port in listens.items()},
+            userspace.endpoints_by_port(listens),
             [str(number) for number, port in listens.items() if port.affinity_seconds],
         )
         return Table(text, count_rules(text), len(services)), portals

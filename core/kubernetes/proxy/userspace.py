@@ -62,6 +62,11 @@ def proxy_ports(ports: Iterable[ServicePort]) -> dict[int, ServicePort]:
     return taken
 
 
+def endpoints_by_port(listens: Mapping[int, ServicePort]) -> dict[str, list[str]]:
+    """Return the `ip:port` of the endpoints behind each port that kube-proxy listens on."""
+    return {str(number): [endpoint.address for endpoint in port.usable()] for number, port in listens.items()}
+
+
 def table_text(listens: Mapping[int, ServicePort], address: str) -> str:
     """Return the filter and nat tables that redirect each Service port to kube-proxy at the node's `address`."""
     open_ports: list[str] = []

@@ -14,13 +14,14 @@ The only I/O is reading each catalog once. Start with: `speech.py`.
 
 from core.lib.language.notes import noted, noted_n, retold
 from core.lib.language.phrases import Phrase, Quote, phrase, phrase_n
-from core.lib.language.speech import ENGLISH, LANGUAGES, decimal, language, marked, speaking, tr, trc, trn
+from core.lib.language.speech import ENGLISH, LANGUAGES, capitalized, decimal, language, marked, speaking, tr, trc, trn
 
 __all__ = [
     "ENGLISH",
     "LANGUAGES",
     "Phrase",
     "Quote",
+    "capitalized",
     "decimal",
     "language",
     "marked",

@@ -68,6 +68,11 @@ def marked(message: str, /) -> str:
     return message
 
 
+def capitalized(text: str) -> str:
+    """Return text with a capital first letter. Unlike `str.capitalize`, this keeps the case of the names in it."""
+    return text[:1].upper() + text[1:]
+
+
 def decimal(number: str) -> str:
     """A number that was written with a point, as the language writes it: `1,5`."""
     return number.replace(".", trc("between a number and its tenths", "."))

@@ -8,7 +8,49 @@
 
 /** @typedef {{ key: string[] } & Record<string, unknown[]>} Columns Compact objects, with one array for each field. */
 
-/** @typedef {Record<string, unknown>} Status The state of etcd, the components, the faults and the clock, by part. */
+/** @typedef {Record<string, unknown>} Status The state of etcd, the components, the faults, the clock and the gaps, by part. */
+
+/**
+ * A top-level workload, counted from its spec and the Pods that exist.
+ *
+ * @typedef {object} WorkloadCounts
+ * @property {string} resource
+ * @property {string} key
+ * @property {number} desired
+ * @property {number} existing Without terminating and failed Pods. A Job includes its succeeded Pods.
+ * @property {number} ready For a Job, its succeeded Pods.
+ * @property {number} updated With the current template.
+ * @property {number} changed When its spec last changed, as far as known.
+ */
+
+/**
+ * Work that a control loop has not done yet. core/analysis/gaps/model.py describes the fields.
+ *
+ * @typedef {object} Gap
+ * @property {'replicasets' | 'pods' | 'binding' | 'start' | 'stop' | 'endpoints' | 'rules' | 'condition'} kind
+ * @property {string} reason
+ * @property {string} loop
+ * @property {string} component
+ * @property {string} node
+ * @property {string} resource
+ * @property {string} key The object may have been deleted.
+ * @property {string} workload
+ * @property {number} desired
+ * @property {number} actual
+ * @property {string[]} missing The first few.
+ * @property {string[]} stale The first few.
+ * @property {string} text A phrase that follows the object's name, such as "wants 7, has 3".
+ * @property {{ target: string, subject: string, state: string, text: string } | null} held_by Why the loop cannot work.
+ */
+
+/**
+ * The part `gaps` of the status.
+ *
+ * @typedef {object} Gaps
+ * @property {WorkloadCounts[]} workloads
+ * @property {Gap[]} open
+ * @property {{ workloads: number, open: number }} [omitted] How many entries a large cluster's lists leave out.
+ */
 
 /** @typedef {{ s: number } & Record<string, unknown>} TrafficEvent A journal event that counts requests. */
 

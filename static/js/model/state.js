@@ -7,6 +7,7 @@ import * as clock from './clock.js';
 import * as components from './components.js';
 import * as election from './election.js';
 import * as etcd from './etcd.js';
+import * as gaps from './gaps.js';
 import * as objects from './objects.js';
 import * as programme from './programme.js';
 import * as requests from './requests.js';
@@ -14,7 +15,7 @@ import * as story from './story.js';
 import * as untold from './untold.js';
 import * as work from './work.js';
 
-const SUBJECTS = [clock, components, election, etcd, objects, programme, requests, story, untold, work];
+const SUBJECTS = [clock, components, election, etcd, gaps, objects, programme, requests, story, untold, work];
 const STATUS = Object.assign({}, ...SUBJECTS.map((subject) => subject.status));
 const SINCE_MAX = 200; // entries of a subject that are kept for a status that is told late
 const SUBJECT_BY_KIND = new Map(SUBJECTS.toReversed().flatMap((subject) => Object.keys(subject.told ?? {}).map((kind) => [kind, subject])));

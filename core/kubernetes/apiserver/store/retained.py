@@ -7,7 +7,7 @@ shared with the current watch cache.
 from collections.abc import Iterable
 
 from core.kubernetes.apiserver.store.stored import Stored
-from core.kubernetes.apiserver.store.watchcache import WatchCache, place_of
+from core.kubernetes.apiserver.store.watchcache import Event, WatchCache, place_of
 from core.kubernetes.etcd import Change, newest_versions, values_of
 
 
@@ -39,3 +39,13 @@ class RetainedObjects(WatchCache):
     def follow(self, changes: Iterable[Change]) -> None:
         """Advance the cache by replaying the next `changes`, which `since` then returns as watch events."""
         self.apply(changes)
+
+    def follow_events(self, events: Iterable[Event]) -> None:
+        """Advance the objects by the watch events of another cache, whose parsed objects they then share."""
+        for event in events:
+            table = self.objects.setdefault(event.resource, {})
+            if event.type == "DELETED":
+                table.pop(event.key, None)
+            else:
+                table[event.key] = event.now
+            self.revision = self.versions[event.resource] = event.revision

@@ -175,12 +175,7 @@ class EndpointSliceController(Reconciler):
         }
 
     def _endpoint(self, service: Obj, pod: Obj) -> Endpoint:
-        serving, terminating = is_ready(pod), is_deleting(pod)
-        ready = publishes_unready(service) or (serving and not terminating)
-        endpoint: Endpoint = {
-            "addresses": [pod["status"]["podIP"]],
-            "conditions": {"ready": ready, "serving": serving, "terminating": terminating},
-        }
+        endpoint: Endpoint = {"addresses": [pod["status"]["podIP"]], "conditions": conditions_of(service, pod)}
         hostname = hostname_of(service, pod)
         if hostname:
             endpoint["hostname"] = hostname
@@ -192,6 +187,13 @@ class EndpointSliceController(Reconciler):
             if zone:
                 endpoint["zone"] = zone
         return endpoint
+
+
+def conditions_of(service: Obj, pod: Obj) -> dict[str, bool]:
+    """Return the conditions of a Pod's endpoint."""
+    serving, terminating = is_ready(pod), is_deleting(pod)
+    ready = publishes_unready(service) or (serving and not terminating)
+    return {"ready": ready, "serving": serving, "terminating": terminating}
 
 
 def plan_slices(existing: list[Obj], desired: list[Endpoint]) -> Plan:

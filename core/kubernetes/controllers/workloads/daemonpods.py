@@ -104,7 +104,7 @@ def plan(owner: Obj, placements: list[Placement], digest: str, is_available: IsA
     """Return the Pods to create and delete next, so that each eligible node runs one Pod of the current revision."""
     result = Plan()
     surge, unavailable = rolling_update_limits(owner, sum(each.should_run for each in placements))
-    is_rolling = (owner["spec"].get("updateStrategy") or {}).get("type", "RollingUpdate") == "RollingUpdate"
+    is_rolling = is_rolling_update(owner)
     allows_surge = is_rolling and surge > 0
     for each in placements:
         if not each.may_stay:
@@ -121,6 +121,11 @@ def plan(owner: Obj, placements: list[Placement], digest: str, is_available: IsA
     elif is_rolling:
         _replace(result, staying, digest, is_available, unavailable)
     return result
+
+
+def is_rolling_update(owner: Obj) -> bool:
+    """Return whether a DaemonSet's update strategy is RollingUpdate rather than OnDelete."""
+    return bool((owner["spec"].get("updateStrategy") or {}).get("type", "RollingUpdate") == "RollingUpdate")
 
 
 def rolling_update_limits(owner: Obj, desired: int) -> tuple[int, int]:

@@ -39,12 +39,18 @@ def claim_revisions(revisions: Informer, owner: Obj) -> ClaimResult:
     return claim_objects(owner, object_selector(owner["spec"]["selector"]), owned, orphans)
 
 
+def find_revision(owner: Obj, revisions: Iterable[Obj]) -> Obj | None:
+    """Return the newest ControllerRevision that stores the owner's current template, or None."""
+    data, ordered = revision_data(owner), sorted(revisions, key=number_of)
+    return next((each for each in reversed(ordered) if _has_data(each, data)), None)
+
+
 async def ensure_revision(client: Client, owner: Obj, known: Iterable[Obj], collisions: int) -> UpdateRevision:
     """Find or create the ControllerRevision for the owner's current template, and give it the highest revision number."""
     revisions = sorted(known, key=number_of)
     data = revision_data(owner)
     last = number_of(revisions[-1]) if revisions else 0
-    same = next((each for each in reversed(revisions) if _has_data(each, data)), None)
+    same = find_revision(owner, revisions)
     if same is not None:
         if number_of(same) == last:
             return UpdateRevision(same, collisions)

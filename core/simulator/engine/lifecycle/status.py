@@ -11,7 +11,7 @@ from django.db.models import QuerySet
 
 from core.kubernetes.etcd import group_status
 from core.lib.impairments import ETCD, IMPAIRMENTS
-from core.lib.kube.controlplane import node_of
+from core.lib.kube.controlplane import DISABLED_LOOPS, node_of
 from core.lib.kube.objects import is_true
 from core.lib.kube.times import timestamp
 from core.lib.language import marked, tr
@@ -122,8 +122,10 @@ def holds(member: Status, index: int, term: int) -> bool:
 
 
 def _component(row: Component) -> Status:
-    """`mode` only where it is out of the ordinary."""
+    """`mode` and `disabled_loops` only where they are out of the ordinary."""
     status = {"name": row.target, "kind": row.kind, "node": row.node, "state": row.state, "since": row.since}
+    if disabled := row.settings.get(DISABLED_LOOPS):
+        status[DISABLED_LOOPS] = disabled
     return status if row.mode == ProxyMode.IPTABLES else status | {"mode": row.mode}
 
 

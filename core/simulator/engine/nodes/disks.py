@@ -4,7 +4,7 @@ Every container start saves a disk, so saving uses plain SQL. With the ORM, it t
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache, partial
 from operator import itemgetter
 from typing import Any, NamedTuple
@@ -117,6 +117,20 @@ def load_container_rows(cluster_id: int, node: str) -> dict[str, str]:
             f"SELECT {table.key}, data FROM {table.name} WHERE cluster_id = %s AND node = %s", [cluster_id, node]
         )
         return dict(cursor.fetchall())
+
+
+def load_proxy_notes(cluster_id: int, nodes: Sequence[str]) -> dict[str, Disk]:
+    """Return the part of each node's disk that kube-proxy writes, in one query."""
+    disks = {node: Disk(node) for node in nodes}
+    with prepared_cursor() as cursor:
+        cursor.execute(
+            f"SELECT node, name, data FROM {TABLES['notes'].name}"
+            f" WHERE cluster_id = %s AND name IN (%s, %s) AND node IN ({', '.join(['%s'] * len(nodes))})",
+            [cluster_id, records.Rules.key, records.Portals.key, *nodes],
+        )
+        for node, name, data in cursor.fetchall():
+            disks[node].notes.put(records.note_from_row(name, load_json(data)))
+    return disks
 
 
 @prepared

@@ -1,14 +1,14 @@
 """Reads the batches of one cluster, one after the other, with as few queries as what happened allows."""
 
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from math import inf
 from time import monotonic
 from typing import Any
 
 from django.db.models import Exists, QuerySet
 
-from core.analysis.readmodel.hidden_components import etcd_shown
+from core.analysis.readmodel.hidden_components import etcd_shown, hidden_in
 from core.journal.events import DERIVED, JOURNALED, Committed, Decided, Dropped
 from core.journal.tail import POLL
 from core.kubernetes.apiserver.server import ApiServer
@@ -17,6 +17,8 @@ from core.models.prepared import prepared
 from core.simulator.engine.lifecycle.status import Status
 from core.web.dashboard.feed.batches import FULL, Batch, Detail, Position
 from core.web.dashboard.feed.clock import clock_of
+from core.web.dashboard.feed.gap_tracker import GapTracker
+from core.web.dashboard.feed.gaps import feed_view, gaps_part
 from core.web.dashboard.feed.nodes import NodeReader
 from core.web.dashboard.feed.reading import read_batch, status_at, status_of
 from core.web.dashboard.feed.scribe import mark_watched
@@ -38,6 +40,8 @@ class FeedReader:
         self._topology, self._polled_at = -1, -inf
         self._quiet_state: object = None  # when the whole status was last read
         self._nodes = NodeReader(server)
+        self._gaps = GapTracker(server.cache)
+        self._hidden: Mapping[str, str] = {}  # when the whole status was last read
 
     def catch_up(self, since: Position) -> Batch:
         """Return everything after `since` and the whole status, for a new socket. The next `read` leaves no gap."""
@@ -46,7 +50,13 @@ class FeedReader:
             self._at = self._at or Position(cluster.revision, cluster.journal_seq)
         past = read_batch(self.server, since, cluster)
         mark_watched(cluster)
-        return past | {"status": status_of(cluster) | self._nodes.known, "status_at": list(status_at(cluster))}
+        status = status_of(cluster) | self._nodes.known
+        view = feed_view(cluster, past["now"], status, self.server.cache, hidden_in(cluster.pk), is_past=False)
+        status["gaps"] = gaps_part(view)
+        with self._lock:  # this socket's gaps can differ from the last and the next that `read` finds
+            if status["gaps"] != self._status.get("gaps"):
+                self._status.pop("gaps", None)
+        return past | {"status": status, "status_at": list(status_at(cluster))}
 
     def is_poll_due(self, slowdown: float) -> bool:
         """Return whether it is time to look for changes that no commit announces. This makes no query."""
@@ -67,6 +77,7 @@ class FeedReader:
             since = self._at or Position(cluster.revision, cluster.journal_seq)
             made = read_batch(self.server, since, cluster, detail)
             status = self._status | self._read_status(cluster, since, made, slowdown) | self._nodes.read(slowdown)
+            status["gaps"] = self._gaps.read(cluster, made["now"], status, self._hidden, self._wall())
             if changed := {part: value for part, value in status.items() if value != self._status.get(part)}:
                 made["status"], made["status_at"] = changed, list(status_at(cluster))
             self._at, self._status = Position(*made["at"]), status
@@ -84,6 +95,7 @@ class FeedReader:
             state = quiet_state(cluster)
             is_known = state and state == self._quiet_state and is_stable(self._status) and not self._status["failures"]
             status = {"clock": clock_of(cluster)} if is_known else status_of(cluster)
+            self._hidden = self._hidden if is_known else hidden_in(cluster.pk)
             self._topology, self._polled_at, self._quiet_state = topology, self._wall(), state
             return status
         if is_stable(self._status) and explains_etcd(made, since):

@@ -13,8 +13,7 @@ from core.journal.events import RequestsCounted
 from core.journal.reading import Entry, RawEntry, after
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.apiserver.store.retained import RetainedObjects
-from core.kubernetes.apiserver.store.watchcache import Event
-from core.lib.kube.registry import Registry
+from core.kubernetes.apiserver.store.watchcache import Event, WatchCache
 from core.models import Cluster
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.past import (
@@ -27,6 +26,7 @@ from core.simulator.engine.history.past import (
     status_then,
 )
 from core.web.dashboard.feed.batches import Batch, Position, batch
+from core.web.dashboard.feed.gap_tracker import GapTracker
 from core.web.dashboard.feed.reading import lineage_then, link_of, parts_of
 from core.web.dashboard.feed.store import drawn
 
@@ -46,7 +46,7 @@ def replay(server: ApiServer, time: float, step: float) -> dict[str, Any]:
     slices, known = _next_slices(server, present, then, now, step)
     told = slices[:BATCHES]
     until = told[-1][-1].time if len(slices) > BATCHES else known.time
-    return {"until": until, "batches": list(_batches(present, then, told, hidden, server.cache.registry))}
+    return {"until": until, "batches": list(_batches(present, then, told, hidden, server.cache))}
 
 
 def batches_between(server: ApiServer, start: float, end: float, step: float) -> Iterator[Batch]:
@@ -55,7 +55,7 @@ def batches_between(server: ApiServer, start: float, end: float, step: float) ->
     then = position_at(present, start)
     while True:
         slices, reached = _next_slices(server, present, then, end, step)
-        yield from _batches(present, then, slices, hidden_in(present.pk), server.cache.registry)
+        yield from _batches(present, then, slices, hidden_in(present.pk), server.cache)
         if (reached.revision, reached.seq) == (then.revision, then.seq):
             return
         then = reached
@@ -81,11 +81,14 @@ def _next_slices(
 
 
 def _batches(
-    present: Cluster, then: Then, slices: Sequence[Sequence[Happened]], hidden: Mapping[str, str], registry: Registry
+    present: Cluster, then: Then, slices: Sequence[Sequence[Happened]], hidden: Mapping[str, str], cache: WatchCache
 ) -> Iterator[Batch]:
     """One of each slice, with what of the status is another then."""
     lineage = lineage_then(cluster_then(present, then))
     status = parts_of(as_shown(status_then(present, then), hidden))
+    objects = RetainedObjects(cache, then.revision)
+    tracker = GapTracker(objects, is_past=True)
+    gaps = None  # the first batch has them, because the page may have others
     for happened in slices:
         entries = [one for one in happened if isinstance(one, Entry)]
         changes = [one for one in happened if not isinstance(one, Entry)]
@@ -94,7 +97,7 @@ def _batches(
         seq = entries[-1].seq if entries else then.seq
         then = Then(happened[-1].time, revision, seq)
         at = Position(revision, seq)
-        made = batch(changes, list(map(RawEntry.of, entries)), at, lineage, registry) | {"now": then.time}
+        made = batch(changes, list(map(RawEntry.of, entries)), at, lineage, cache.registry) | {"now": then.time}
         before = status
         if any(not (entry.event.fine or isinstance(entry.event, RequestsCounted)) for entry in entries):
             # The undo records of a transaction can follow its last event, and would take the change back.
@@ -102,6 +105,11 @@ def _batches(
             status = parts_of(as_shown(status_then(present, then), hidden))
         elif changes and INTERNALS not in hidden:  # nothing happened to anybody: the members' logs grew
             status = status | {"etcd": drawn(etcd_then(present, then))}
-        if changed := {part: value for part, value in status.items() if value != before[part]}:
+        changed = {part: value for part, value in status.items() if value != before[part]}
+        objects.follow_events(changes)
+        pace = None if happened is slices[-1] else then.time
+        if (found := tracker.read(present, then.time, status, hidden, pace)) != gaps:
+            gaps = changed["gaps"] = found
+        if changed:
             made |= {"status": changed, "status_at": [then.revision, then.seq]}
         yield made

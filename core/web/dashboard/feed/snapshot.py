@@ -37,6 +37,7 @@ from core.models import Cluster, Revision
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.past import cluster_then, earliest, position_at, status_then
 from core.web.dashboard.feed.compact import COMPACT, Compact, columns, compact
+from core.web.dashboard.feed.gaps import feed_view, gaps_part
 from core.web.dashboard.feed.lineage import OF_NO_PERSON, Lineage
 from core.web.dashboard.feed.reading import BEHIND_MAX, lineage_of, lineage_then, parts_of, status_at, status_of
 from core.web.dashboard.feed.story import reported
@@ -104,13 +105,14 @@ def picture(
     objects = {resource: table(resource, found, known) for resource, found in tables.items()}
     story: list[Entry[Any]] = [*writes(cluster, now, revision), *bindings(tables["pods"]), *events(cache, revision)]
     story.sort(key=lambda entry: entry.time)
-    lineage = lineage_now()
+    lineage, status = lineage_now(), status_now(cluster)
+    view = feed_view(cluster, now, status, cache, hidden_in(cluster.pk), is_past=isinstance(cache, RetainedObjects))
     return {
         "t": "snapshot",
         "at": [revision, cluster.journal_seq],
         "now": now,
         "started": cluster.started,
-        "status": status_now(cluster),
+        "status": status | {"gaps": gaps_part(view)},
         "status_at": list(status_at(cluster)),
         "loops": families(),
         "objects": objects,

@@ -8,6 +8,7 @@ import orjson
 from django.template.loader import render_to_string
 
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.analysis.readmodel.hidden_components import hidden_in
 from core.analysis.readmodel.secret_filter import SecretFilter
 from core.lib.kube.errors import Expired
 from core.models import Cluster
@@ -16,6 +17,7 @@ from core.web.common.access.rights import Permission
 from core.web.dashboard.application.cache import document_json
 from core.web.dashboard.application.document import Query
 from core.web.dashboard.feed.batches import Position
+from core.web.dashboard.feed.gaps import feed_view, gaps_part
 from core.web.dashboard.feed.reading import TooOld, read_batch, status_at, status_of
 from core.web.dashboard.feed.snapshot import snapshot
 from core.web.dashboard.inspect.panel_access import as_seen, why_not
@@ -45,11 +47,13 @@ class FeedCursor:
         server, status, message = server_of(cluster.pk), status_of(cluster), None
         if not is_whole:
             with suppress(TooOld, Expired):
-                changed = {part: value for part, value in status.items() if value != self._status[part]}
                 message = read_batch(server, self._position)
+                view = feed_view(cluster, message["now"], status, server.cache, hidden_in(cluster.pk), is_past=False)
+                status["gaps"] = gaps_part(view)
+                changed = {part: value for part, value in status.items() if value != self._status[part]}
                 message |= {"status": changed, "status_at": list(status_at(cluster))}
         message = message or snapshot(server)
-        self._position, self._status = Position(*message["at"]), status
+        self._position, self._status = Position(*message["at"]), status | message["status"]
         return SecretFilter(cluster.pk).feed_message(message)
 
 

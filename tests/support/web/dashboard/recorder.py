@@ -4,9 +4,11 @@ import json
 from math import inf
 from typing import Any
 
+from core.analysis.readmodel.hidden_components import hidden_in
 from core.models import Cluster
 from core.simulator.faults import act
 from core.web.dashboard.feed.batches import Position
+from core.web.dashboard.feed.gap_tracker import GapTracker
 from core.web.dashboard.feed.reader import FeedReader
 from core.web.dashboard.feed.reading import read_batch, status_at, status_of
 from core.web.dashboard.feed.snapshot import snapshot
@@ -24,6 +26,7 @@ class Recorder:
         Cluster.objects.filter(pk=world.cluster.pk).update(watched_until=world.now + 1e6)
         self.snapshot = snapshot(self.server)
         self.at, self.status = Position(*self.snapshot["at"]), self.snapshot["status"]
+        self.gaps = GapTracker(self.server.cache)
         self.ms = 0
         self.batches: list[dict[str, Any]] = []
 
@@ -40,6 +43,7 @@ class Recorder:
         self.at = Position(*made["at"])
         cluster = Cluster.objects.get(pk=self.world.cluster.pk)
         status = status_of(cluster)
+        status["gaps"] = self.gaps.read(cluster, self.world.now, status, hidden_in(cluster.pk))
         if changed := {part: value for part, value in status.items() if value != self.status[part]}:
             self.status, made["status"], made["status_at"] = status, changed, list(status_at(cluster))
         if made["objects"] or made["journal"] or made.get("traffic") or "status" in made:

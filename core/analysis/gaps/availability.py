@@ -1,0 +1,188 @@
+"""Finds what keeps a component or one of its control loops from working.
+
+The API has only the last report of a kubelet about its node and Pods. That report goes stale while the kubelet, its
+machine, its link, the API server or etcd is unavailable.
+"""
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+from core.analysis.readmodel.cluster_view import ClusterView, Part
+from core.analysis.readmodel.history import Objects
+from core.journal.events import QuorumChanged
+from core.journal.terms import term
+from core.kubernetes.client.leaderelection import NAMESPACE
+from core.kubernetes.controllers import REGISTRY
+from core.kubernetes.kubelet.heartbeat import NodeHeartbeat
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, kind_of
+from core.lib.kube.holders import leader_of
+from core.lib.kube.node_pools import NODE_POOLS
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import LEASES
+from core.lib.language import capitalized, marked, tr, trc
+from core.lib.language.durations import span
+from core.models import wire_of
+
+APISERVER = "apiserver"
+CUT, NO_QUORUM = "cut", "without quorum"  # states of a wire and of etcd, beside those of a process
+DISABLED = "disabled"  # the state of a loop that its process does not run
+NAMES = {
+    # kind of component → what it is called as the subject of a sentence
+    "apiserver": marked("the API server"),
+    "scheduler": marked("the scheduler"),
+    "controller-manager": marked("the controller manager"),
+    "cloud-controller-manager": marked("the cloud controller manager"),
+    "cluster-autoscaler": marked("the cluster autoscaler"),
+    "kubelet": marked("the kubelet on {node}"),
+    "kube-proxy": marked("the kube-proxy on {node}"),
+    "runtime": marked("the container runtime on {node}"),
+    "node": marked("the node {node}"),
+}
+PANELS = {
+    # process of the control plane → the address of its panel, where its name is not that
+    "controller-manager": "controllers/",
+    "cloud-controller-manager": "controllers/cloud-controller-manager",
+    "cluster-autoscaler": "component/cluster-autoscaler",
+}
+
+
+class FailurePoint(StrEnum):
+    """What is out of order, from the component outwards."""
+
+    MACHINE = "machine"
+    PROCESS = "process"
+    LOOP = "loop"
+    WIRE = "wire"
+    APISERVER = "API server"
+    STORE = "store"
+
+
+OUTSIDE = frozenset({FailurePoint.WIRE, FailurePoint.APISERVER, FailurePoint.STORE})
+"""What leaves the component itself at work, but deaf and dumb."""
+
+
+@dataclass(frozen=True, slots=True)
+class Unavailability:
+    """`name` has been `state` for `age` seconds, and so somebody is not heard. The age is None when nobody remembers it.
+    `target` is what a fault would name it; of the group of members there is none."""
+
+    failure_point: FailurePoint
+    name: str
+    state: str
+    age: float | None
+    target: str = ""
+
+    def __str__(self) -> str:
+        """`the machine worker-1 has been stopped for 3 s`: a main clause, wherever it is put."""
+        others = {CUT: trc("state of a network link", "partitioned"), NO_QUORUM: tr("without quorum")}
+        others[DISABLED] = trc("state of a controller", "disabled")
+        state = others.get(self.state) or term(self.state)
+        if self.age is None:
+            return tr("{name} is {state}", name=self.name, state=state)
+        return tr("{name} has been {state} for {span}", name=self.name, state=state, span=span(self.age))
+
+    @property
+    def sentence(self) -> str:
+        """The same as the beginning of a sentence."""
+        return capitalized(str(self))
+
+    @property
+    def subject(self) -> str:
+        """The address of the panel that shows it."""
+        return panel_of(self.target) if self.target else "etcd/"
+
+
+def unavailability_of(view: ClusterView, target: str) -> Unavailability | None:
+    """The first thing that keeps `target` (`scheduler`, `kubelet/worker-1`) from being heard; None when it is heard, or when
+    there is no such component."""
+    part = view.parts.get(target)
+    return None if part is None else _nearest(view, active_instance(view, part)) or outage(view)
+
+
+def loop_unavailability(view: ClusterView, component: str, loop: str) -> Unavailability | None:
+    """Return what keeps one control loop from working, or None if it works or an exercise hides the cause.
+
+    `loop` is the loop's name in the journal, or its key in the controllers' `REGISTRY`.
+    """
+    part = view.parts.get(component)
+    if part is None:
+        return None
+    if part.kind == "kubelet" and loop != NodeHeartbeat.name:
+        runtime = view.parts.get(f"runtime/{part.node}", part)
+        return _nearest(view, part) or _nearest(view, runtime) or outage(view)
+    return unavailability_of(view, component) or _disabled(view, part, loop)
+
+
+def _disabled(view: ClusterView, part: Part, loop: str) -> Unavailability | None:
+    """Only the flags of the controller manager that holds the Lease count."""
+    if part.kind != CONTROLLER_MANAGER:
+        return None
+    leader = view.parts.get(leader_of(part.kind, leader_lease(view.objects, part.kind)))
+    acting = leader if leader is not None and leader.runs else active_instance(view, part)
+    name = REGISTRY[loop].name if loop in REGISTRY else loop
+    if name not in acting.disabled_loops:
+        return None
+    controller = tr("the {loop} controller", loop=name)
+    return Unavailability(FailurePoint.LOOP, controller, DISABLED, acting.age, acting.target)
+
+
+def leader_lease(objects: Objects, kind: str) -> Obj | None:
+    """Return the Lease with which the processes of a kind elect their leader."""
+    return objects.get(LEASES, NAMESPACE, f"kube-{kind}")
+
+
+def active_instance(view: ClusterView, part: Part) -> Part:
+    """The part itself; or, of a process that does not run, the standby that stands in for it.
+
+    If no static Pod of its kind runs, it is the one that stopped last.
+    """
+    if part.runs or part.node:
+        return part
+    peers = [other for other in view.parts.values() if other.kind == part.kind]
+    last_to_stop = min(peers, key=lambda other: other.age) if view.status.get("layout") == "kubeadm" else part
+    return next((other for other in peers if other.runs), last_to_stop)
+
+
+def unreachable_nodes(view: ClusterView) -> frozenset[str]:
+    """The nodes whose kubelets cannot be heard, for reasons of their own: an outage concerns all, and is told by `stale`."""
+    return frozenset(part.node for part in view.parts.values() if part.kind == "kubelet" and _nearest(view, part))
+
+
+def _nearest(view: ClusterView, part: Part) -> Unavailability | None:
+    """What is out of order at the component itself, or between it and the API server."""
+    machine = view.parts.get(f"node/{part.node}")
+    if machine is not None and not machine.runs:
+        return Unavailability(
+            FailurePoint.MACHINE, tr("the machine {node}", node=part.node), machine.state, machine.age, machine.target
+        )
+    if not part.runs:
+        return Unavailability(FailurePoint.PROCESS, name_of(part), part.state, part.age, part.target)
+    cut = view.cuts.get(wire_of(part.node))
+    wire = tr("the network link between {node} and the API server", node=part.node)
+    return None if cut is None else Unavailability(FailurePoint.WIRE, wire, CUT, cut, f"node/{part.node}")
+
+
+def outage(view: ClusterView) -> Unavailability | None:
+    """Why nothing that is reported can be kept: no API server runs, or etcd has no quorum."""
+    api = view.parts.get(APISERVER)
+    if api is not None and not (api := active_instance(view, api)).runs:
+        return Unavailability(FailurePoint.APISERVER, name_of(api), api.state, api.age, api.target)
+    if view.status["etcd"]["quorum"]:
+        return None
+    lost = view.journal(QuorumChanged, most=1, has=False)
+    return Unavailability(FailurePoint.STORE, tr("the etcd cluster"), NO_QUORUM, lost[0].age if lost else None)
+
+
+def name_of(part: Part) -> str:
+    """`the kubelet of worker-1`"""
+    return tr(NAMES[part.kind], node=part.node) if part.kind in NAMES else part.target
+
+
+def panel_of(target: str) -> str:
+    """The address of the panel of a process or a machine, named as a fault names it."""
+    kind, slash, name = target.partition("/")
+    if target.startswith("etcd-"):
+        return f"member/{target}"
+    if not slash:
+        return PANELS.get(kind_of(target), f"{kind_of(target)}/")
+    return {"node": target, "nodepool": f"object/{NODE_POOLS}/{name}"}.get(kind, f"component/{target}")

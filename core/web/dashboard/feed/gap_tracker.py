@@ -1,0 +1,71 @@
+"""Builds the feed's part `gaps` again only after a change that can matter. Leases and Events do not.
+
+Two things change without a revision of the objects that it compares. A node's grace period ends at a known time, and
+kube-proxy writes its rules a moment after a change, so the tracker reads them until they are up to date.
+"""
+
+from collections.abc import Mapping
+from math import inf
+
+from core.analysis.gaps import GapKind
+from core.analysis.gaps.availability import leader_lease
+from core.analysis.gaps.inventory import RESOURCES
+from core.analysis.gaps.nodes import Heartbeats, heartbeats
+from core.kubernetes.apiserver.store.watchcache import WatchCache
+from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
+from core.lib.kube.controlplane import CONTROLLER_MANAGER
+from core.lib.kube.holders import leader_of
+from core.models import Cluster
+from core.simulator.engine.lifecycle.status import Status
+from core.web.dashboard.feed.gaps import GapsPart, feed_view, gaps_part
+
+SMALL = 200  # Pods and nodes; up to here, every change is shown at once
+SECONDS_PER_OBJECT = 0.0005  # between two passes over a larger cluster
+
+
+class GapTracker:
+    """Follows the gaps of the objects in one watch cache, of the present or of a replay."""
+
+    def __init__(self, objects: WatchCache, *, is_past: bool = False) -> None:
+        self._objects, self._is_past = objects, is_past
+        self._part: GapsPart = {}
+        self._versions: list[int | None] = []
+        self._conditions: object = None
+        self._heartbeats = Heartbeats(next_due=-inf)
+        self._built_at = -inf
+        self._awaits_rules = False
+
+    def read(
+        self, cluster: Cluster, now: float, status: Status, hidden: Mapping[str, str], wall: float | None = None
+    ) -> GapsPart:
+        """Return the part. Given the `wall` time, a large cluster's part may lag until a later call."""
+        versions = [self._objects.versions.get(resource) for resource in RESOURCES]
+        conditions = self._conditions_of(status, hidden)
+        are_conditions_new = conditions != self._conditions
+        if not are_conditions_new and wall is not None and wall - self._built_at < self._interval():
+            return self._part
+        have_objects_changed = versions != self._versions
+        have_heartbeats_changed = self._check_heartbeats(now, have_objects_changed)
+        if are_conditions_new or have_objects_changed or have_heartbeats_changed or self._awaits_rules:
+            self._part = gaps_part(feed_view(cluster, now, status, self._objects, hidden, is_past=self._is_past))
+            self._versions, self._conditions = versions, conditions
+            self._built_at = -inf if wall is None else wall
+            self._awaits_rules = any(gap["kind"] == GapKind.RULES and not gap["held_by"] for gap in self._part["open"])
+        return self._part
+
+    def _conditions_of(self, status: Status, hidden: Mapping[str, str]) -> object:
+        """Return what decides whether a loop can work, and whether the page may show that."""
+        leader = leader_of(CONTROLLER_MANAGER, leader_lease(self._objects, CONTROLLER_MANAGER))
+        return status["components"], status["faults"], status["etcd"]["quorum"], leader, hidden
+
+    def _interval(self) -> float:
+        size = self._objects.count("pods") + self._objects.count("nodes")
+        return size * SECONDS_PER_OBJECT if size > SMALL else 0.0
+
+    def _check_heartbeats(self, now: float, have_objects_changed: bool) -> bool:
+        """Return whether the set of overdue nodes has changed."""
+        before = self._heartbeats
+        has_new_deadline = have_objects_changed and before.next_due > now + GRACE
+        if before.overdue or now > before.next_due or has_new_deadline:
+            self._heartbeats = heartbeats(self._objects, now)
+        return self._heartbeats.overdue != before.overdue

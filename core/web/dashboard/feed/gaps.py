@@ -1,0 +1,129 @@
+"""Builds the part `gaps` of the feed's status: each workload's counts, and the work that the control loops have not done.
+
+The part holds names and numbers only, so it needs no Secret filter. `gap_tracker.py` decides when to build it again.
+"""
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from core.analysis.gaps import Gap, ReplicaCounts, describe
+from core.analysis.gaps.inventory import WORKLOADS, workload_address
+from core.analysis.gaps.survey import Survey, survey_of
+from core.analysis.readmodel.cluster_view import ClusterView, no_disk
+from core.analysis.readmodel.history import Objects
+from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS, INTERNALS
+from core.lib.kube import unreadable
+from core.lib.kube.controlplane import kind_of
+from core.lib.kube.objects import Obj, key_of
+from core.models import Cluster
+from core.simulator.engine.lifecycle.status import Status
+from core.simulator.engine.nodes.disks import load_proxy_notes
+from core.web.dashboard.feed.spec_times import created_at, spec_times
+
+GapsPart = dict[str, Any]
+WORKLOADS_MAX, OPEN_MAX, NAMES_MAX = 100, 60, 3
+
+
+def feed_view(
+    cluster: Cluster, now: float, status: Status, objects: Objects, hidden: Mapping[str, str], *, is_past: bool
+) -> ClusterView:
+    """Return a view of what the feed has read already. It has no journal, and of the nodes' disks only the rules."""
+    return ClusterView(
+        cluster,
+        now,
+        status | {"layout": cluster.layout},
+        objects,
+        lambda *kinds, most, **fields: [],
+        no_disk,
+        is_past=is_past,
+        hidden=hidden,
+        read_proxy_notes=partial(load_proxy_notes, cluster.pk),
+    )
+
+
+def gaps_part(view: ClusterView) -> GapsPart:
+    """Return the part for a view. If a list is too long, `omitted` counts the entries that matter least."""
+    try:
+        survey = survey_of(view)
+    except Exception as error:  # the rest of the feed does not depend on this part
+        unreadable.report(error, "the desired state")
+        survey = Survey([], [])
+    gaps = [gap for gap in survey.gaps if not _points_at_hidden(gap, view.hidden)]
+    shown = _most_important(gaps)
+    rows = _workload_rows(view, survey, {gap.workload for gap in shown})
+    part: GapsPart = {"workloads": rows, "open": list(map(_on_wire, shown))}
+    omitted = {"workloads": len(survey.workloads) - len(rows), "open": len(gaps) - len(shown)}
+    return part | {"omitted": omitted} if any(omitted.values()) else part
+
+
+def _points_at_hidden(gap: Gap, hidden: Mapping[str, str]) -> bool:
+    """A gap is drawn at its component, which would name the suspect. A blind drill has no reasons, and hides all gaps."""
+    if hidden.keys() & {CAUSES, EXPLANATIONS, INTERNALS} or not all(hidden.values()):
+        return True
+    suspects = {gap.component, f"runtime/{gap.node}", f"node/{gap.node}"}
+    return any(kind_of(target) == gap.component or target in suspects for target in hidden)
+
+
+def _most_important(gaps: list[Gap]) -> list[Gap]:
+    """Keep the gaps that are held up first, and one of each component and kind before a second one."""
+    if len(gaps) <= OPEN_MAX:
+        return gaps
+    seen: Counter[tuple[str, str]] = Counter()
+    ranks = []
+    for index, gap in enumerate(gaps):
+        ranks.append((gap.held_by is None, seen[gap.component, gap.kind], index))
+        seen[gap.component, gap.kind] += 1
+    kept = sorted(index for *_, index in sorted(ranks)[:OPEN_MAX])
+    return [gaps[index] for index in kept]
+
+
+def _workload_rows(view: ClusterView, survey: Survey, unfinished: set[str]) -> list[dict[str, Any]]:
+    """In an exercise, the time of the last change would point at the workload that it has broken."""
+    workloads = survey.workloads
+    if len(workloads) > WORKLOADS_MAX:
+        by_need = sorted(
+            workloads, key=lambda pair: (workload_address(pair[0]) not in unfinished, _is_settled(pair[1]))
+        )
+        workloads = by_need[:WORKLOADS_MAX]
+    objects = [workload for workload, _ in workloads]
+    times = list(map(created_at, objects)) if view.hidden else spec_times(view, objects)
+    return [_row(workload, counts, time) for (workload, counts), time in zip(workloads, times, strict=True)]
+
+
+def _is_settled(counts: ReplicaCounts) -> bool:
+    return counts.desired == counts.existing == counts.ready == counts.updated
+
+
+def _row(workload: Obj, counts: ReplicaCounts, changed: float) -> dict[str, Any]:
+    return {
+        "resource": WORKLOADS[workload["kind"]],
+        "key": str(key_of(workload)),
+        "desired": counts.desired,
+        "existing": counts.existing,
+        "ready": counts.ready,
+        "updated": counts.updated,
+        "changed": changed,
+    }
+
+
+def _on_wire(gap: Gap) -> dict[str, Any]:
+    held = gap.held_by and replace(gap.held_by, age=None)  # so that the part does not change with time
+    return {
+        "kind": gap.kind.value,
+        "reason": gap.reason.value,
+        "loop": gap.loop,
+        "component": gap.component,
+        "node": gap.node,
+        "resource": gap.resource,
+        "key": gap.key,
+        "workload": gap.workload,
+        "desired": gap.desired,
+        "actual": gap.actual,
+        "missing": list(gap.missing[:NAMES_MAX]),
+        "stale": list(gap.stale[:NAMES_MAX]),
+        "text": describe(gap),
+        "held_by": held and {"target": held.target, "subject": held.subject, "state": held.state, "text": str(held)},
+    }
