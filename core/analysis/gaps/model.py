@@ -70,6 +70,7 @@ class Gap:
 class ReplicaCounts:
     """A workload's Pods, counted from its spec and the Pods that exist.
 
+    desired   for a Job, its completions; a work queue has none, and needs the Pods that it runs
     existing  without terminating and failed Pods; a Job includes its succeeded Pods
     ready     for a Job, its succeeded Pods
     updated   with the current template

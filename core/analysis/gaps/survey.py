@@ -49,6 +49,7 @@ def survey_of(view: ClusterView) -> Survey:
     return survey
 
 
+@isolating
 def replica_counts(view: ClusterView, workload: Obj) -> ReplicaCounts:
     """Count the Pods of a Deployment, ReplicaSet, ReplicationController, StatefulSet, DaemonSet or Job."""
     original = view.unfiltered or view

@@ -161,7 +161,7 @@ def _pods_gap(owner: Obj, counts: ReplicaCounts, surplus: list[Obj], outdated: l
 def _job(job: Obj, owned: list[Obj]) -> Comparison:
     """The gap compares the active Pods. Only the Job's status remembers the finished Pods that have been deleted."""
     pods = JobPods(job, owned)
-    completions = pods.spec.get("parallelism", 1) if pods.completions is None else pods.completions
+    completions = pods.succeeded + pods.desired_active() if pods.completions is None else pods.completions
     active = len(pods.active)
     existing = active + pods.succeeded
     counts = ReplicaCounts(completions, existing, ready=pods.succeeded, updated=existing)

@@ -218,7 +218,11 @@ class Cards:
         if card.tone or tone != "wait":
             self.by_address[address] = card
             card.subjects.append(subject_of(address))
-            if not _workload_name(obj)[1] and not self._is_idle(address) and desired_count(obj) != card.count:
+            if (
+                not _workload_name(obj)[1]
+                and not self._is_idle(address)
+                and desired_count(self.view, obj) != card.count
+            ):
                 card.marks = [replace(slots, label=obj["kind"], text=status) for slots in replicas(self.view, obj)]
 
 

@@ -3,6 +3,7 @@
 from collections import Counter, defaultdict
 from functools import cached_property
 
+from core.analysis.gaps import replica_counts
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.pod_states import tone_of
 from core.analysis.readmodel.secrecy import EXPLANATIONS
@@ -61,7 +62,7 @@ class Statuses:
         if is_deleting(obj):
             return "Terminating", "gone"
         if resource in WORKLOADS:
-            return _workload(compact(resource, obj) or {})
+            return _workload(self.view, resource, obj)
         if resource == "services":
             return self._service(obj)
         if resource == "nodes":
@@ -132,13 +133,15 @@ def pod_name(pod: Obj) -> str:
     return shortened(name, NAME_MAX, tail=SUFFIX_LENGTH)
 
 
-def _workload(state: Obj) -> tuple[str, Tone]:
+def _workload(view: ClusterView, resource: str, workload: Obj) -> tuple[str, Tone]:
+    state = compact(resource, workload) or {}
     if "phase" in state:
         return state["phase"], TONES.get(state["phase"], "")
     if "schedule" in state:
         return ("Suspended", "gone") if state["suspended"] else (shortened(state["schedule"]), "")
-    if not state["want"]:
+    counts = replica_counts(view, workload)
+    if not counts.desired:
         return tr("scaled to 0"), "gone"
-    ready, desired, existing = state["ready"], state["want"], state["have"]
+    ready, desired, existing = counts.ready, counts.desired, counts.existing
     total = existing if desired <= ready < existing else desired  # a rollout's extra Pod counts, as in an incident
     return tr("{ready} of {total} ready", ready=ready, total=total), "wait" if ready < total else ""

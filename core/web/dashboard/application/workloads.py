@@ -91,7 +91,7 @@ class Workloads:
         status, tone = min(map(self._status, members), key=lambda each: SEVERITY[each[1]])
         card.status, card.tone = (status, tone) if tone in ("bad", "wait") else self._status(home)
         if home[0] in RUNNING.values() and home in self.objects:
-            count = 0 if card.tone == "gone" else desired_count(self.objects[home])
+            count = 0 if card.tone == "gone" else desired_count(self.view, self.objects[home])
             card.workload, card.slots = home[2], Slots([replica_of(self.view, pod) for pod in pods], count)
         return card
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
+from core.analysis.gaps import replica_counts
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.kubernetes.controllers.workloads.daemonpods import rolling_update_limits
 from core.kubernetes.controllers.workloads.deployment.sizes import Limits, limits
@@ -11,22 +12,20 @@ from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_finished, phase_of
 from core.lib.kube.selectors import matches
 from core.lib.language import tr
-from core.web.dashboard.feed.compact import daemonset, job, workload
 from core.web.dashboard.marks.model import Bound, Replica, Slots
 from core.web.dashboard.marks.pods import pods_of, replica_of, revisions_of
 
 
-def desired_count(obj: Obj) -> int:
+def desired_count(view: ClusterView, obj: Obj) -> int:
     """Return how many Pods a workload wants. A CronJob or a Pod wants none."""
-    read = {"DaemonSet": daemonset, "Job": job}.get(obj["kind"], workload)
-    return 0 if obj["kind"] in ("CronJob", "Pod") else int(read(obj)["want"])
+    return 0 if obj["kind"] in ("CronJob", "Pod") else replica_counts(view, obj).desired
 
 
 def replicas(view: ClusterView, obj: Obj) -> Iterator[Slots]:
     """While a workload has Pods of an old revision, each Pod shows its revision."""
     pods = [pod for pod in pods_of(view, obj) if obj["kind"] == "CronJob" or not is_finished(pod)]
     shapes = _shapes(view, pods)
-    count = desired_count(obj)
+    count = desired_count(view, obj)
     bounds = []
     if any(shape.is_old for shape in shapes):
         _, newest = revisions_of(view, pods[0])
@@ -38,11 +37,11 @@ def replicas(view: ClusterView, obj: Obj) -> Iterator[Slots]:
 
 def completions(view: ClusterView, obj: Obj) -> Iterator[Slots]:
     """A failed Pod takes no slot."""
-    state = job(obj)
+    counts = replica_counts(view, obj)
     shapes = [replica_of(view, pod) for pod in pods_of(view, obj) if phase_of(pod) != "Failed"]
     shapes.sort(key=lambda shape: shape.state != "ended")
-    text = tr("{count} of {total} succeeded", count=state["ready"], total=state["want"])
-    yield Slots(shapes, state["want"], text=text)
+    text = tr("{count} of {total} succeeded", count=counts.ready, total=counts.desired)
+    yield Slots(shapes, counts.desired, text=text)
 
 
 def budget(view: ClusterView, obj: Obj) -> Iterator[Slots]:

@@ -71,7 +71,7 @@ BROKEN: dict[str, tuple[list[tuple[str, ...]], str, str, str]] = {
     "a workload nobody minds": (
         [(KILL, MANAGER)],
         "object/deployments.apps/default/web",
-        "Last reported status: 4 of 4 ready",
+        "Its Pods: 4 of 4 ready",
         "nothing to do",
     ),
     "a loop of a dead process": (
@@ -211,7 +211,7 @@ def test_every_kind_of_workload_is_listed_and_says_what_it_lacks(client: Client)
     cron = {"schedule": "0 3 * * *", "jobTemplate": {"spec": job}}
     meta = {"name": "nightly", "namespace": "default"}
     world.create("cronjobs.batch", {"apiVersion": "batch/v1", "kind": "CronJob", "metadata": meta, "spec": cron})
-    assert "No, 1 of 4 is not. Open it to see why." in panel(client, "workloads/")
+    assert "No, 2 of 4 are not. Open one to see why." in panel(client, "workloads/")
     world.run(60)
     page = panel(client, "workloads/")
     assert "Yes, all of them are." in page

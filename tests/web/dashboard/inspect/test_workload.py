@@ -13,6 +13,7 @@ from core.web.dashboard.inspect.workload import facts, words
 from core.web.dashboard.inspect.workload.facts import Workload
 from core.web.dashboard.inspect.workload.panel import workloads
 from tests.support.builders import Builder, make_pod
+from tests.support.kubernetes.controllers.stage import LABELS, template
 from tests.support.web.dashboard.scene import scene, stamp
 
 WEB = Workload("deployments.apps", "Deployment", "default/web", want=3, have=3, ready=3, updated=3)
@@ -39,8 +40,8 @@ WELL = {
     "as wanted, unminded": (
         replace(WEB, manager=NO_MANAGER),
         (
-            "The controller manager has been stopped for 1 min, so this workload is not being reconciled. Last "
-            "reported status: 3 of 3 ready."
+            "The controller manager has been stopped for 1 min, so this workload is not being reconciled. "
+            "Its Pods: 3 of 3 ready."
         ),
     ),
     "a CronJob, unminded": (
@@ -72,15 +73,25 @@ def test_workload_that_is_not_as_wanted_lacks_something(workload: Workload) -> N
 
 
 def deployment(name: str = "web", **status: Any) -> Obj:
-    """One whose three pods are ready, but for what `status` says."""
+    """One that wants three Pods. Its status says that they are ready."""
     meta = {"name": name, "namespace": "default", "uid": f"uid-{name}", "generation": 2, "creationTimestamp": stamp(50)}
     usual = {"replicas": 3, "readyReplicas": 3, "updatedReplicas": 3, "observedGeneration": 2}
-    obj = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": meta, "spec": {"replicas": 3}}
+    spec = {"replicas": 3, "selector": {"matchLabels": LABELS}, "template": template()}
+    obj = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": meta, "spec": spec}
     return obj | {"status": usual | status}
 
 
 def replica_set(owner: Obj) -> Obj:
-    return Builder(deployment("web-1") | {"kind": "ReplicaSet"}).owned_by(owner).obj()
+    made = deployment(f"{owner['metadata']['name']}-1") | {"kind": "ReplicaSet"}
+    return Builder(made).labels(LABELS).owned_by(owner).obj()
+
+
+def with_pods(owner: Obj, count: int) -> list[Obj]:
+    """A Deployment, its ReplicaSet and `count` ready Pods."""
+    made = replica_set(owner)
+    status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
+    pods = (make_pod(f"{made['metadata']['name']}-{number}").labels(LABELS).owned_by(made) for number in range(count))
+    return [owner, made, *(pod.obj() | {"status": status} for pod in pods)]
 
 
 class TestFacts:
@@ -94,26 +105,23 @@ class TestFacts:
 
 
 def test_list_counts_what_lacks_something() -> None:
-    panel = workloads(scene(deployment(), deployment("shop", readyReplicas=1)), "")
+    panel = workloads(scene(*with_pods(deployment(), 3), *with_pods(deployment("shop"), 1)), "")
     assert panel.why == ("Are all workloads in their desired state? No, 1 of 2 is not. Open it to see why.", True)
     assert panel.rows["rows"][0][1:] == ("default/shop", "Deployment", "1 of 3 ready", True)
-    assert workloads(scene(deployment()), "").why.text.endswith("Yes, all of them are.")
+    assert workloads(scene(*with_pods(deployment(), 3)), "").why.text.endswith("Yes, all of them are.")
     assert workloads(scene(), "").why.text.endswith("The cluster has no workloads yet.")
 
 
 class TestObject:
     def test_workload_shows_what_it_made_and_who_wants_it(self) -> None:
-        web = deployment()
-        made = replica_set(web)
-        pod = make_pod("web-1-x").owned_by(made).phase("Running").obj()
-        moment = scene(web, made, pod)
+        moment = scene(*with_pods(deployment(), 1))
         top, middle = (thing(moment, key) for key in ("deployments.apps/default/web", "replicasets.apps/default/web-1"))
         assert [(row.subject, row.words) for row in top.rows["made"]] == [
-            ("object/replicasets.apps/default/web-1", "3 of 3 ready")
+            ("object/replicasets.apps/default/web-1", "1 of 3 ready")
         ]
-        assert [(row.subject, row.words) for row in middle.rows["made"]] == [("pod/default/web-1-x", "Running")]
+        assert [(row.subject, row.words) for row in middle.rows["made"]] == [("pod/default/web-1-0", "Running")]
         assert [owner.subject for owner in middle.facts.owners] == ["object/deployments.apps/default/web"]
-        assert {("desired", 3), ("current", 3), ("ready", 3), ("created", "50 s ago")} <= set(top.figures)
+        assert {("desired", 3), ("current", 1), ("ready", 1), ("created", "50 s ago")} <= set(top.figures)
 
     def test_schedule_is_shown_instead_of_numbers(self) -> None:
         meta = {"name": "nightly", "namespace": "default", "uid": "u"}

@@ -1,13 +1,16 @@
-"""A workload's numbers are its controller's last word: whether they still hold depends on that controller."""
+"""Counts a workload's Pods, and finds out whether its controller can work."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from core.analysis.gaps import Unavailability, loop_unavailability, replica_counts
+from core.analysis.gaps.workloads import LOOPS
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.kubernetes.controllers.batch.cronjob import CronJobController
+from core.lib.kube.controlplane import CONTROLLER_MANAGER
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.resources import REGISTRY, WORKLOADS
 from core.web.dashboard.feed.compact import COMPACT
-from core.web.dashboard.inspect.silence import Unavailability, unavailability_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +46,10 @@ class Workload:
 def read(view: ClusterView, resource: str, obj: Obj) -> Workload:
     """Of one object of WORKLOADS."""
     numbers = COMPACT[resource](obj) or {}
+    if obj["kind"] in LOOPS:
+        counts = replica_counts(view, obj)
+        numbers |= {"want": counts.desired, "have": counts.existing, "ready": counts.ready, "updated": counts.updated}
+    loop = LOOPS.get(obj["kind"], CronJobController.name)
     status, meta = obj.get("status") or {}, obj["metadata"]
     return Workload(
         resource=resource,
@@ -53,7 +60,7 @@ def read(view: ClusterView, resource: str, obj: Obj) -> Workload:
         is_owned=bool(numbers["owner"]),
         is_suspended=bool(obj["spec"].get("suspend")),
         is_seen=status.get("observedGeneration", meta.get("generation", 0)) >= meta.get("generation", 0),
-        manager=unavailability_of(view, "controller-manager"),
+        manager=loop_unavailability(view, CONTROLLER_MANAGER, loop),
     )
 
 

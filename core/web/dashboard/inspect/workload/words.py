@@ -38,8 +38,8 @@ def why(workload: Workload) -> Why:
             "Why is nothing changing? {silence}, so this workload is not being reconciled.",
             silence=workload.manager.sentence,
         )
-        last = tr("Last reported status: {tally}.", tally=tally(workload))
-        return well(idle if workload.schedule else f"{idle} {last}")
+        pods = tr("Its Pods: {tally}.", tally=tally(workload))
+        return well(idle if workload.schedule else f"{idle} {pods}")
     if workload.is_suspended:
         return well(tr("Why is nothing happening? It is suspended, so no Pods are created until you resume it."))
     if workload.schedule and _never_runs(workload.schedule):
