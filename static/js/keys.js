@@ -1,6 +1,7 @@
 // The keyboard: one tab stop a room, arrows within it by where things stand, and a key for what is done often.
 
 const DIRECTIONS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
+const SELF_HANDLED = '.part-toggle, .power, .row-button'; // these open no panel, and have their own listener for a click
 
 /** The nearest of `spots` from `here` in a direction; sideways distance counts double. Pure. */
 export function nearest(here, spots, [dx, dy]) {
@@ -35,7 +36,7 @@ export function rove(svg) {
 export function listenInPicture(svg, open) {
   const activate = (hit) => {
     if (hit.dataset.folds) document.dispatchEvent(new CustomEvent('diagram:fold', { detail: hit.dataset.folds }));
-    else if (!hit.matches('.part-toggle, .power')) open(hit.dataset.inspect ?? hit.dataset.opens, hit);
+    else if (!hit.matches(SELF_HANDLED)) open(hit.dataset.inspect ?? hit.dataset.opens, hit);
   };
   svg.addEventListener('click', (event) => {
     const hit = event.target.closest('.hit, [data-opens]'); // some things have a second place, for the pointer only
@@ -54,7 +55,7 @@ export function listenInPicture(svg, open) {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
       event.stopPropagation();
-      if (hit.matches('.part-toggle, .power')) hit.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+      if (hit.matches(SELF_HANDLED)) hit.dispatchEvent(new MouseEvent('click', { bubbles: true }));
       else activate(hit);
     } else if (DIRECTIONS[event.key]) {
       event.preventDefault();

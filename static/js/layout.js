@@ -2,13 +2,14 @@
 //
 // The plan is higher than the pane if folding (node-cards.js, folded/layout.js) does not save enough, and the pane then scrolls.
 import { layoutFolded } from './folded/layout.js';
+import { processes } from './model/components.js';
 import { nodeNames } from './model/objects.js';
-import { hasStuckPods } from './model/work.js';
 import { layoutOpenParts } from './parts/layout.js';
 import { subjectsOfPart } from './parts/links.js';
 import { CONTROL_PARTS } from './parts/names.js';
 import { clamp } from './words.js';
-import { layoutComponents, layoutControlPlane } from './layout/control-plane.js';
+import { layoutWorkloadRows } from './workloads/layout.js';
+import { cardSizes, layoutComponents, layoutControlPlane } from './layout/control-plane.js';
 import { FOLDED_STEP, layoutNodeCards } from './layout/node-cards.js';
 import { NODE_GAP } from './layout/node-grid.js';
 import { layoutNodes, leastHeight } from './layout/nodes.js';
@@ -33,7 +34,7 @@ const NO_CONTROL = { control: box(0, 0, 0, 0), etcd: null, apiserver: null, sche
 function layoutControl(state, level, open, { w, height, isRoomy }) {
   if (open.length) return layoutOpenParts(state.members, open, { x: GAP, w, height });
   if (level === 'internals') return NO_CONTROL;
-  return (level === 'components' ? layoutComponents : layoutControlPlane)(state.members, GAP, w, isRoomy, hasStuckPods(state));
+  return (level === 'components' ? layoutComponents : layoutControlPlane)(state.members, GAP, w, isRoomy, cardSizes(height, nodeNames(state).length));
 }
 
 /** The level, its layers and the open parts. Overview has no parts, so an open one shows Components. */
@@ -54,11 +55,19 @@ export function layout(state, width, height, asked = WHOLE) {
   const { stops, ...plan } = choosePlan(state, width, height, { ...view, partSubjects });
   const high = heightOf(plan.bottom, height);
   const parts = level === 'internals' ? [[plan.etcd], [plan.apiserver], [plan.scheduler, plan.controllers]] : [[plan.etcd]];
+  const sizes = cardSizes(height, nodeNames(state).length);
   return {
-    ...plan, level, open, layers, partSubjects, width, height: high, seen: seenOf(view, width, high),
+    ...plan, sizes, rows: layoutRows(state, plan, sizes, view), level, open, layers, partSubjects, width, height: high, seen: seenOf(view, width, high),
     tour: [...parts, ...stops].map((rooms) => rooms.filter(Boolean)),
     selected: view.selected, isPinned: view.isPinned,
   };
+}
+
+/** The rows of workloads are in the card of the closed controller manager, unless an exercise covers that. */
+function layoutRows(state, { controllers: card, isControlFolded }, { head, pitch }, view) {
+  const isCovered = processes(state, 'controller-manager').some(({ fog }) => fog);
+  if (!card || isControlFolded || isCovered || view.open.includes('controllers')) return undefined;
+  return layoutWorkloadRows(state, box(card.x, card.y + head, card.w, card.h - head), pitch, view);
 }
 
 /** The cluster folds around its open parts if its cards do not fit. A phone, which scrolls either way, keeps the cards. */

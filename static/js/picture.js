@@ -4,13 +4,14 @@ import { DiagramFocus } from './diagram-focus.js';
 import { setText } from './dom.js';
 import { isCrowd } from './draw/crowd.js';
 import { Stage } from './draw/stage.js';
+import { LastingGaps } from './gaps/lasting.js';
 import { report, withTones } from './incidents/report.js';
 import { rove } from './keys.js';
 import { decimal, tr } from './language.js';
 import { level } from './level.js';
 import { growth, scale, typeFor } from './layout/scale.js';
 import { WHOLE } from './layout.js';
-import { changed } from './model/regions.js';
+import { GAP_REGIONS, changed } from './model/regions.js';
 import { hidesOutlook } from './outlook.js';
 import { Overlay } from './overlay.js';
 import { openControlParts, openDetail } from './parts/open.js';
@@ -22,6 +23,8 @@ import { follow } from './spotlight.js';
 import { Story } from './story.js';
 import { TopBar } from './topbar.js';
 import { drawUnreadable } from './unreadable.js';
+import { HeldRows } from './workloads/holding.js';
+import { bindSteppers } from './workloads/scaling.js';
 
 const PRINT = matchMedia('print');
 
@@ -49,6 +52,10 @@ export class Picture {
     this.traffic = undefined; // the recent requests (see model/traffic-summary.js)
     this.requestRedraw = () => {}; // play.js, which owns the frames, replaces it
     this.focus = new DiagramFocus(this.room, () => this.requestRedraw());
+    this.lastingGaps = new LastingGaps();
+    this.heldRows = new HeldRows(this.stage.svg, () => this.stage.plan?.rows?.order ?? [], () => this.requestRedraw('workloads'));
+    const scaler = document.getElementById('send-scale'); // absent for a read-only visitor
+    if (scaler) bindSteppers(scaler, this.stage.svg, () => this.requestRedraw('workloads'));
     const sender = document.getElementById('send-fault'); // absent for a read-only visitor
     if (sender) bindPowerButtons(sender, this.stage.svg, () => this.requestRedraw('etcd'));
   }
@@ -84,9 +91,13 @@ export class Picture {
     this.postponed = ['health', 'top', 'story'].filter((name) => !regions || regions.has(name));
     if (!regions || !isCrowd(state)) this.drawSurroundings(); // first: it measures, and would wait for all that was changed before
     if (this.isShown) {
-      const shown = { ...withTones(state), isSecret: hidesOutlook(state) };
-      this.stage.draw(shown, this.size, now, regions, { ...this.view, ...this.focus.view, traffic: this.traffic, problems: report()?.problems, level: level(), open: this.open, part: this.part });
+      const isSecret = hidesOutlook(state);
+      const { open, isChanged } = this.lastingGaps.select(state, performance.now(), isSecret);
+      if (isChanged) for (const region of GAP_REGIONS) regions?.add(region);
+      const shown = { ...withTones(state), isSecret, gaps: { ...state.gaps, open } };
+      this.stage.draw(shown, this.size, now, regions, { ...this.view, ...this.focus.view, heldRows: this.heldRows.view, traffic: this.traffic, problems: report()?.problems, level: level(), open: this.open, part: this.part });
       this.focus.keepStep(this.stage.plan.bestStep);
+      this.heldRows.keepOrder();
       this.cover();
       rove(this.stage.svg);
       veil(state);

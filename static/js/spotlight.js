@@ -46,17 +46,24 @@ function moveSpotlight() {
   veil.querySelector('g').replaceChildren(...found.map((spot) => shape(spot, 'rim')));
 }
 
-/** The elements that stand for these subjects or patterns at the current level. */
+/**
+ * The elements that stand for these subjects or patterns at the current level. In the Cluster view, a workload has its Pods and its row in
+ * the controller manager's card. With the field `replicas`, it has only the row.
+ */
 export function elementsFor(patterns) {
   const diagram = document.querySelector('#stage[data-detail] #drawing') ?? document.getElementById(ownView()?.root ?? 'picture');
   if (!diagram || !shown || !patterns.length) return [];
   const drawn = new Map();
-  for (const hit of diagram.querySelectorAll('[data-inspect], [data-contains]')) {
+  const rows = new Map([...diagram.querySelectorAll('.workload-row[data-inspect^="object/"]')].map((row) => [row.dataset.inspect, row]));
+  for (const hit of diagram.querySelectorAll(':is([data-inspect], [data-contains]):not(.workload-row)')) {
     const { inspect, contains = '' } = hit.dataset; // a group lists the subjects that it does not draw one by one
     for (const subject of [inspect, ...contains.split(' ')].filter(Boolean)) drawn.set(subject, [...(drawn.get(subject) ?? []), outlineOf(hit)]);
   }
   const outlinesOf = (pattern) => drawnSubjects(shown, [pattern], drawn).flatMap((subject) => drawn.get(subject));
-  const found = patterns.map((pattern) => pattern.split('#')).flatMap(([pattern, fields]) => outlinesOf(pattern).flatMap((outline) => rowsOf(outline, fields)));
+  const found = patterns.map((pattern) => pattern.split('#')).flatMap(([pattern, fields]) => {
+    const own = /^(object|workloads)\//.test(pattern) ? drawnSubjects(shown, [pattern], rows).map((subject) => rows.get(subject)) : [];
+    return fields === 'replicas' && own.length ? own : [...outlinesOf(pattern).flatMap((outline) => rowsOf(outline, fields)), ...own];
+  });
   return [...new Set(found)];
 }
 

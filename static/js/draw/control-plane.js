@@ -2,8 +2,9 @@
 import { POWER, drawPowerButton } from '../cards/power.js';
 import { statusStyle } from '../cards/status.js';
 import { STATES } from '../events.gen.js';
+import { drawGapText } from '../gaps/draw.js';
+import { controlPlaneGaps, controllerName, gapLine, gapsAt, heldFirst } from '../gaps/words.js';
 import { tr, trn } from '../language.js';
-import { QUEUE } from '../layout/control-plane.js';
 import { CORNER, box } from '../layout/rhythm.js';
 import { drawTimer } from '../marks/timer.js';
 import { actingState, failureOf, leaseTimer, processes } from '../model/components.js';
@@ -11,9 +12,10 @@ import { isLeaderStale } from '../model/etcd.js';
 import { unplaced } from '../model/objects.js';
 import { TOGGLE, drawToggle } from '../parts/buttons.js';
 import { clamp, worded } from '../words.js';
+import { measureMore } from '../workloads/more.js';
 import { drawBox, drawCaption, drawHalted, drawIcon, faultAttributes } from '../cards/card.js';
 import { fit, width } from './letters.js';
-import { drawPodRow, drawWaitingPods } from './waiting-pods.js';
+import { drawWaitingPods, widthOfWaitingPods } from './waiting-pods.js';
 
 const TITLE = tr('Control plane');
 export const PROCESSES = [
@@ -58,6 +60,7 @@ export function drawControlPlane(pen, state, plan) {
     drawCaption(inside, { x: title.x + 50, y, room: title.w - 58, font: 'big strong' }, TITLE, notes, tone);
   }, { 'data-contains': 'scheduler/ controllers/' });
   drawFoldedNodes(pen, state, plan);
+  drawOverviewGaps(pen, state, plan);
   if (!client) return;
   pen.group('client', {}, (inside) => {
     inside.rect('room', client.x, client.y, client.w, client.h, CORNER.card, 'room');
@@ -66,16 +69,33 @@ export function drawControlPlane(pen, state, plan) {
   });
 }
 
-/** The button that stands for the healthy control plane nodes, if the pane has no room for them. */
-function drawFoldedNodes(pen, state, { machines, fold: { x, y, w, h } }) {
-  if (!machines?.names.length) return;
-  const { names, isExpanded } = machines;
+/** Overview has one line for what the controllers and the scheduler have left undone. It shares that line with the folded nodes. */
+function drawOverviewGaps(pen, state, { fold, machines }) {
+  const gaps = heldFirst(controlPlaneGaps(state));
+  if (!gaps.length) return;
+  const left = 6 + (machines?.names.length ? foldedNodesLabel(state, machines.names, fold.w, true).w : 0);
+  const name = gaps[0].component === 'scheduler' ? tr('Scheduler') : controllerName(gaps[0]);
+  const [both, first, brief] = gapLine(gaps);
+  const isOneLoop = gaps.every(({ loop }) => loop === gaps[0].loop);
+  const texts = [`${name} · ${isOneLoop ? both : first}`, both, first, brief];
+  drawGapText(pen, gaps, texts, { x: fold.x + left, y: fold.y + fold.h / 2 + 4.5, w: fold.w - left });
+}
+
+function foldedNodesLabel(state, names, room, isBrief) {
   const nodes = trn('{count} node', '{count} nodes', names.length);
   const pods = trn('{count} system Pod', '{count} system Pods', names.flatMap((name) => state.placed.get(name) ?? []).length);
-  const label = fit([`${nodes} Ready, ${pods}`, `${nodes} Ready`, nodes], w - 24, 'small');
+  const label = fit(isBrief ? nodes : [`${nodes} Ready, ${pods}`, `${nodes} Ready`, nodes], room - 24, 'small');
+  return { label, w: width(label, 'small') + 24 };
+}
+
+/** The button that stands for the healthy control plane nodes, if the pane has no room for them. */
+function drawFoldedNodes(pen, state, { level, machines, fold: { x, y, w: room, h } }) {
+  if (!machines?.names.length) return;
+  const { names, isExpanded } = machines;
+  const { label, w } = foldedNodesLabel(state, names, room, level === 'overview' && controlPlaneGaps(state).length > 0);
   const attributes = { 'data-folds': 'control-plane', 'aria-expanded': String(isExpanded), 'data-contains': isExpanded ? null : names.map((name) => `node/${name}`).join(' ') };
   pen.group('folded', {}, (group) => group.button('nodes', null, names.join(', '), 'folded-nodes', (inside) => {
-    inside.rect('area', x, y, width(label, 'small') + 24, h, CORNER.chip, 'area');
+    inside.rect('area', x, y, w, h, CORNER.chip, 'area');
     inside.path('arrow', isExpanded ? `M${x + 5} ${y + h / 2 + 2}l4 -4l4 4` : `M${x + 7} ${y + h / 2 - 4}l4 4l-4 4`, 'glyph');
     inside.text('label', x + 18, y + h / 2 + 4.5, label, 'small mute');
   }, attributes));
@@ -87,7 +107,7 @@ export function drawProcesses(pen, state, plan, now) {
   pen.rect('room', control.x, control.y, control.w, control.h, CORNER.card, 'room control-plane');
   pen.text('title', title.x, title.y + title.h / 2 + 4.5, TITLE, 'strong mute');
   pen.rect('client', client.x, client.y, client.w, client.h, client.h / 2, 'card');
-  pen.text('client-word', client.x + client.w / 2, client.y + 12.5, tr('clients'), 'small mute middle');
+  pen.text('client-word', client.x + client.w / 2, client.y + 12.5, fit([`kubectl ${tr('and others')}`, 'kubectl'], client.w - 8, 'small'), 'small mute middle');
   for (const process of PROCESSES.filter(({ place }) => !plan.open.includes(place))) drawProcess(pen, state, process, plan, now.time);
   drawFoldedNodes(pen, state, plan);
 }
@@ -106,8 +126,6 @@ export function processStatus(state, { kind, purpose }) {
   return { notes: [tr('{running} of {total} running', { running, total }), `${running} / ${total}`], tone: running < total ? 'wait' : 'mute' };
 }
 
-const TWO_LINES = 36; // the least height of a card with its status below its name
-
 /** A sign replaces the icon of a process that does not run. The timer around the icon is that of its Lease. */
 export function drawProcessIcon(pen, state, kind, { x, y }, time) {
   if (stateOf(state, kind) !== STATES.RUNNING) return drawHalted(pen, stateOf(state, kind), { x, y, r: 11 });
@@ -117,31 +135,64 @@ export function drawProcessIcon(pen, state, kind, { x, y }, time) {
   return drawIcon(pen, kind, { x: x - size / 2, y, size }, 'etcd');
 }
 
-function drawProcess(pen, state, process, plan, time) {
-  const { kind, place, name } = process;
+/** The process that a card's power button kills. Several have none. */
+const onlyProcess = (state, kind) => processes(state, kind).length === 1 && processes(state, kind)[0];
+
+/**
+ * The first line of a card: its name, its buttons, and the box between them. The API server's card has only this head. The panel
+ * and the toolbar have the buttons that do not fit.
+ */
+export function headOf(state, { kind, place, name, short = name }, plan) {
   const card = plan[place];
-  const waiting = kind === 'scheduler' ? unplaced(state) : [];
-  const hasQueue = waiting.length > 0 && card.h >= 2 * QUEUE;
-  const head = { ...card, h: hasQueue ? card.h - QUEUE - 2 : card.h };
-  const [x, y] = [card.x + 32, card.y + head.h / 2];
+  const isApi = kind === 'apiserver';
+  const h = isApi ? card.h : plan.sizes.head;
+  const font = card.w < 260 && !isApi ? 'small strong' : 'strong';
+  const title = card.w < 260 ? short : name;
+  const needed = Math.max(132, (isApi ? 38 : 92) + width(title, font));
+  const buttons = clamp(Math.floor((card.w - needed) / TOGGLE), 0, onlyProcess(state, kind) ? 2 : 1);
+  const left = card.x + 32 + width(title, font) + 7;
+  const right = card.x + card.w - 4 - buttons * TOGGLE;
+  return { title, font, buttons, box: { ...card, h }, rest: box(left, card.y, Math.max(0, right - left), h) };
+}
+
+function drawProcess(pen, state, process, plan, time) {
+  const { kind, place } = process;
+  const card = plan[place];
+  const head = headOf(state, process, plan);
+  const [x, y] = [card.x + 32, card.y + head.box.h / 2];
   const up = stateOf(state, kind);
   const { notes, tone } = processStatus(state, process);
-  const row = processes(state, kind).length === 1 && processes(state, kind)[0];
-  const [font, style] = [card.w < 230 && kind !== 'apiserver' ? 'small strong' : 'strong', statusStyle(tone)];
-  const needed = head.h < TWO_LINES ? 104 + width(name, font) : Math.max(132, 38 + width(name, font));
-  const buttons = clamp(Math.floor((card.w - needed) / TOGGLE), 0, row ? 2 : 1); // the panel and the toolbar have the rest
-  const room = card.w - 36 - buttons * TOGGLE;
-  const beside = Math.max(0, room - width(name, font) - 8);
-  const hasRow = waiting.length > 0 && !hasQueue;
+  const row = onlyProcess(state, kind);
+  const waiting = kind === 'scheduler' ? unplaced(state) : [];
+  const gaps = kind === 'scheduler' ? gapsAt(state, kind) : [];
+  const folded = kind === 'controller-manager' ? plan.rows?.folded : undefined;
+  const room = head.rest.w - (folded?.length ? measureMore(folded, head.rest.w).w : 0);
+  const isNoteBelow = kind === 'scheduler' && !waiting.length && !gaps.length;
+  const style = statusStyle(tone);
+  const beside = fit([...(gaps.length && tone === 'mute' ? [] : notes), ''], Math.max(0, room), style);
+  const below = box(card.x + 4, card.y + head.box.h, card.w - 10, Math.min(plan.sizes.pitch, card.h - head.box.h) - 1);
   pen.button(place, `${place}/`, worded(up), `process ${up}`, (inside) => {
     drawBox(inside, card, tone);
-    drawProcessIcon(inside, state, kind, { x: x - 15, y }, time);
-    if (head.h >= TWO_LINES && !hasRow) return drawCaption(inside, { x, y, room, font }, [name, process.short ?? name], notes, tone);
-    inside.text('name', x, y + 4.5, name, font);
-    return inside.text('note', x + room - 2, y + 4.5, hasRow ? '' : fit([...notes, ''], beside, style), `${style} end`);
+    drawProcessIcon(inside, state, kind, { x: x - 15, y: y + (kind === 'apiserver' ? 0 : 1) }, time);
+    if (kind === 'apiserver') return drawCaption(inside, { x, y, room: head.rest.x + head.rest.w - x, font: head.font }, head.title, notes, tone);
+    inside.text('name', x, y + 5.5, head.title, head.font);
+    if (isNoteBelow) return inside.text('note', x, y + 21, fit([...notes, ''], card.w - 38, style), style);
+    return inside.text('note', head.rest.x, y + 5.5, beside, style);
   }, faultAttributes(state, row));
-  if (buttons) drawToggle(pen, place, head, false);
-  if (buttons > 1) drawPowerButton(pen, state, row, { x: card.x + card.w - TOGGLE - POWER / 2, y, r: 10 });
-  if (hasRow) drawPodRow(pen, state, waiting, box(x + room - beside, y - 12, beside, 24));
-  if (hasQueue) drawWaitingPods(pen, state, plan, box(card.x + 3, card.y + head.h, card.w - 8, QUEUE - 2));
+  if (head.buttons) drawToggle(pen, place, head.box, false);
+  if (head.buttons > 1) drawPowerButton(pen, state, row, { x: card.x + card.w - TOGGLE - POWER / 2, y, r: kind === 'apiserver' ? 10 : 9 });
+  const used = beside ? width(beside, style) + 8 : 0;
+  if (kind === 'scheduler') drawSchedulerWork(pen, state, plan, box(head.rest.x + used, card.y + 1, room - used - 2, head.box.h), below);
+}
+
+/** The gaps are beside the scheduler's name if their words fit there. Otherwise they share the line of the waiting Pods. */
+function drawSchedulerWork(pen, state, plan, inHead, below) {
+  const gaps = gapsAt(state, 'scheduler');
+  const hasPods = unplaced(state).length > 0;
+  const texts = gaps.length ? gapLine(gaps) : [];
+  const needed = width(texts.at(-1) ?? '', 'small strong') + 6;
+  const isBelow = gaps.length > 0 && needed > inHead.w && needed <= below.w - (hasPods ? widthOfWaitingPods(state) : 0);
+  const place = isBelow ? { ...below, x: below.x + below.w - needed, w: needed } : inHead;
+  if (gaps.length) drawGapText(pen, gaps, texts, { ...place, y: place.y + place.h / 2 + 4 }, 'end');
+  if (hasPods) drawWaitingPods(pen, state, plan, { ...below, w: below.w - (isBelow ? needed : 0) });
 }

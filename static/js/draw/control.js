@@ -1,5 +1,7 @@
 // The control plane below etcd: API server with its stages, controllers, scheduler.
 import { QUEUES, STAGES, STATES } from '../events.gen.js';
+import { GAP_LINE, drawGapLines, drawGapText } from '../gaps/draw.js';
+import { gapLine, gapsAt } from '../gaps/words.js';
 import { decimal, tr, trc, trn } from '../language.js';
 import { actingState, componentState, failureOf, leaderOf, processes } from '../model/components.js';
 import { isLeaderStale } from '../model/etcd.js';
@@ -110,7 +112,11 @@ export function drawControllers(pen, state, plan, now) {
   drawCloud(pen, state, room, right - (status ? width(status) + 8 : 0), now);
   drawReplicas(pen, state, 'controller-manager', 'controllers/', { x: left, y: room.y + 13, w: right - CHIP - left });
   drawLoops(pen, state, box(room.x + 10, room.y + 36, room.w - 20, room.h - 38 - FOOT), plan, (loop) => now.hops - loop.lit < LIT);
-  drawLastDeed(pen, [...state.loops], room);
+  const gaps = gapsAt(state, 'controller-manager');
+  const foot = box(room.x + MARGIN, room.y + room.h - FOOT, room.w - 2 * MARGIN, FOOT);
+  pen.path('rule', `M${foot.x} ${foot.y}h${foot.w}`, 'rule');
+  if (gaps.length) drawGapLines(pen, gaps, ({ loop }) => loop, { ...foot, y: foot.y + 6, h: 2 * GAP_LINE });
+  else drawLastDeed(pen, [...state.loops], room);
 }
 
 const COUNT = 34; // the width of the chip that counts replicas
@@ -170,7 +176,6 @@ const clauses = (sentence) => [sentence, sentence.split(/[:;,] /)[0]];
 function drawLastDeed(pen, loops, room) {
   const last = loops.filter(([, loop]) => loop.key).sort((a, b) => b[1].at - a[1].at)[0];
   const y = room.y + room.h - FOOT + 17;
-  pen.path('rule', `M${room.x + MARGIN} ${y - 17}h${room.w - 2 * MARGIN}`, 'rule');
   pen.text('last-key', room.x + MARGIN, y, last ? fit([`${last[0]} · ${last[1].key}`, `${last[0]} · ${last[1].key.split('/').at(-1)}`, last[0]], room.w - 2 * MARGIN, 'small') : tr('no activity recorded yet'), 'small');
   pen.text('last-note', room.x + MARGIN, y + 15, last ? fit([...clauses(deedOf(last[1])), last[1].writes ? deedOf({ writes: last[1].writes }) : '', ''], room.w - 2 * MARGIN, 'small') : '', `small mute${last?.[1].retry ? ' tone-wait' : ''}`);
 }
@@ -187,10 +192,13 @@ export function drawScheduler(pen, state, plan, now) {
   const down = waiting.length ? [tr('{state}, not scheduling', { state: worded(up) }), worded(up)] : worded(up);
   const idle = isUp ? tr('no pending Pods') : down;
   const lines = isUp && waiting.length ? queues(state, now.time).map(([queue, pods]) => [QUEUE_WORDS[queue] ?? queue, pods]) : [[idle, waiting]];
-  const fits = Math.max(1, Math.floor((room.h - 48) / LINE));
+  const gaps = gapsAt(state, 'scheduler');
+  const gapHeight = gaps.length ? LINE : 0;
+  const fits = Math.max(1, Math.floor((room.h - 48 - gapHeight) / LINE));
   const told = lines.length <= fits ? lines : [[trn('{count} queue', '{count} queues', lines.length), lines.flatMap(([, pods]) => pods)]];
   told.forEach(([words, pods], i) => pen.group(`queue-${i}`, {}, (inside) => drawQueue(inside, state, room, i, words, pods, isUp)));
-  const top = room.y + 44 + told.length * LINE;
+  const top = room.y + 44 + told.length * LINE + gapHeight;
+  if (gaps.length) drawGapText(pen, gaps, gapLine(gaps), { x: room.x + MARGIN, y: top - 12, w: room.w - MARGIN - 6 });
   const space = room.y + room.h - top;
   if (space < 24) return;
   const draw = (inside) => (space >= DECISION ? drawDecision(inside, state, room, top) : drawOutcome(inside, state, room, top + 14));

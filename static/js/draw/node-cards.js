@@ -1,10 +1,15 @@
 // @ts-check
-// A node: its name and status, its components, and the cards of its Pods.
+// A node: its name and status, its components with their open gaps, and the cards of its Pods.
+/** @import {Gap} from '../gaps/words.js' */
 /** @import {Pen} from '../layout/types.js' */
 import { STATES } from '../events.gen.js';
+import { GAP_LINE, drawGapLines, drawGapText } from '../gaps/draw.js';
+import { describeGaps, gapLine, gapTone } from '../gaps/words.js';
 import { tr } from '../language.js';
 import { CORNER } from '../layout/rhythm.js';
+import { gapsOnNode, nodeGapLine, partNameOfGap, partOfGap } from '../nodes/gaps.js';
 import { drawThinUsage, drawUsage } from '../nodes/usage.js';
+import { statusStyle } from '../cards/status.js';
 import { drawBox, drawIcon } from '../cards/card.js';
 import { drawPowerButton } from '../cards/power.js';
 import { MARGIN, SIGN } from '../layout/node-head.js';
@@ -15,6 +20,9 @@ import { beliefOf, drawNodeBox, partOn, partState } from './nodes.js';
 import { drawPodCard } from './pod-cards.js';
 
 /** @typedef {ReturnType<typeof import('../layout/node-grid.js').placeGrid>['boxes'][number]} NodeBox */
+/** @typedef {NodeBox['parts'][number] & { gaps?: Gap[] }} Part With `gaps`, it writes them out. */
+
+const ICON_ONLY = 20;
 
 /**
  * @param {Pen} pen
@@ -29,10 +37,16 @@ export function drawNodeCard(pen, state, plan, node, now) {
   const subject = `node/${name}`;
   drawNodeBox(pen, state, node, belief, (/** @type {Pen} */ inside) => drawHead(inside, node, belief, now));
   drawPowerButton(pen, state, state.components.get(subject), { x: x + w - 17, y: y + node.head.middle, r: 10 });
-  for (const part of belief.machine === 'absent' ? [] : node.parts) {
-    drawPart(pen, name, part, belief.machine === STATES.RUNNING ? partState(state, part.kind, name) : belief.machine);
+  const gaps = gapsOnNode(state, name);
+  const parts = belief.machine === 'absent' ? [] : node.parts;
+  const isInParts = gaps.length > 0 && !node.usage && parts.length > 0;
+  for (const part of isInParts ? widened(parts, gaps) : parts) {
+    const status = belief.machine === STATES.RUNNING ? partState(state, part.kind, name) : belief.machine;
+    const own = gaps.filter((gap) => partOfGap(gap) === part.kind);
+    drawPart(pen, name, part, status, own);
   }
-  const { usage } = node;
+  const usage = node.usage && drawGapsOverUsage(pen, gaps, node.usage);
+  if (gaps.length && !node.usage && !isInParts) drawGapText(pen, gaps, nodeGapLine(gaps), spareInHead(node));
   if (usage && belief.node)
     drawUsage(pen.inside('usage', { 'data-opens': subject }), state, name, usage, plan.level === 'internals');
   else drawThinUsage(pen, state, name, node);
@@ -40,6 +54,42 @@ export function drawNodeCard(pen, state, plan, node, now) {
   for (const card of node.pods) drawPodCard(inside, subject, card, now);
   if (!node.pods.length && plan.layers.objects)
     pen.text('empty', x + w / 2, (node.top + y + h) / 2 + 2, tr('no Pods'), 'small mute middle');
+}
+
+/**
+ * Gaps take their lines from the gauge, so that nothing else moves. Returns the box that is left for it, if any.
+ * @type {(pen: Pen, gaps: Gap[], usage: import('../layout/types.js').Box) => import('../layout/types.js').Box | null}
+ */
+function drawGapsOverUsage(pen, gaps, usage) {
+  if (!gaps.length) return usage;
+  drawGapLines(pen, gaps, partNameOfGap, usage);
+  const top = gaps.length * GAP_LINE + 2;
+  return usage.h - top >= GAP_LINE ? { ...usage, y: usage.y + top, h: GAP_LINE } : null;
+}
+
+/** @type {(node: NodeBox) => { x: number, y: number, w: number }} */
+const spareInHead = ({ x, y, head }) => ({
+  x: x + head.spare.left - 1,
+  y: y + head.middle + 4.5,
+  w: head.spare.right - head.spare.left,
+});
+
+/**
+ * In a node without a gauge, the component with the first gap takes the width of the others in its line.
+ * @type {(parts: NodeBox['parts'], gaps: Gap[]) => Part[]}
+ */
+function widened(parts, gaps) {
+  const main = parts.find(({ kind }) => kind === partOfGap(gaps[0])) ?? parts[0];
+  const line = parts.filter(({ y }) => y === main.y);
+  const last = line[line.length - 1];
+  const wide = last.x + last.w - line[0].x - (line.length - 1) * (ICON_ONLY + 2);
+  let x = line[0].x;
+  return parts.map((part) => {
+    if (!line.includes(part)) return part;
+    const place = part === main ? { x, w: wide, gaps } : { x, w: ICON_ONLY };
+    x += place.w + 2;
+    return { ...part, ...place };
+  });
 }
 
 /** @type {(pen: Pen, node: NodeBox, belief: ReturnType<typeof beliefOf>, now: number) => void} */
@@ -64,22 +114,28 @@ function drawHead(pen, { x, y, w, head }, { machine, isBroken }, now) {
 /**
  * @param {Pen} pen
  * @param {string} node
- * @param {NodeBox['parts'][number]} part
+ * @param {Part} part
  * @param {string} status
+ * @param {Gap[]} own The gaps that wait for it.
  */
-function drawPart(pen, node, { kind, name, x, y, w, h }, status) {
-  const [style, color] = status === STATES.RUNNING ? ['mute', 'plain'] : ['tone-bad', 'bad'];
+function drawPart(pen, node, { kind, name, gaps, x, y, w, h }, status, own) {
+  const working = own.length ? gapTone(own) : 'ok';
+  const tone = status === STATES.RUNNING ? working : 'bad';
+  const [style, color] = tone === 'ok' ? ['mute', 'plain'] : [`tone-${tone}`, tone];
   const spare = w - width(name, 'small');
   const indent = spare > SIGN + 4 ? SIGN : 0;
-  pen.button(
-    kind,
-    `component/${kind}/${node}`,
-    partOn(node, status),
-    `part node-part ${kind} ${status}`,
-    (/** @type {Pen} */ inside) => {
-      drawBox(inside, { x, y, w, h }, status === STATES.RUNNING ? 'ok' : 'bad');
+  const says = [w === ICON_ONLY && name, partOn(node, status), describeGaps(own)].filter(Boolean).join(', ');
+  const paint = (/** @type {Pen} */ inside) => {
+    drawBox(inside, { x, y, w, h }, tone);
+    if (w === ICON_ONLY) drawIcon(inside, name, { x: x + 3, y: y + h / 2, size: 14 }, color);
+    else if (gaps) {
+      const left = width(name, 'small strong') + 9;
+      inside.text('name', x + 4, y + h / 2 + 4, name, statusStyle(tone));
+      drawGapText(inside, gaps, gapLine(gaps).slice(1), { x: x + left, y: y + h / 2 + 4, w: w - left - 2 });
+    } else {
       if (indent) drawIcon(inside, name, { x: x + (spare - indent) / 2, y: y + h / 2, size: 14 }, color);
       inside.text('name', x + (w + indent) / 2, y + h / 2 + 4, name, `small middle ${style}`);
-    },
-  );
+    }
+  };
+  pen.button(kind, `component/${kind}/${node}`, says, `part node-part ${kind} ${status}`, paint);
 }

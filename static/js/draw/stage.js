@@ -8,6 +8,7 @@ import { moveBoundPods } from '../nodes/arrivals.js';
 import { drawPodButton, drawSmallTiles, drawTile } from '../nodes/tiles.js';
 import { drawToggle } from '../parts/buttons.js';
 import { drawPartLinks } from '../parts/links.js';
+import { drawWorkloadRows } from '../workloads/draw.js';
 import { drawControlPlane, drawProcesses } from './control-plane.js';
 import { drawApiserver, drawControllers, drawScheduler } from './control.js';
 import { hasSharedPaths, podAt } from './crowd.js';
@@ -40,7 +41,7 @@ const drawFrame = (pen, state, plan, now) => plan.apiserver && !plan.isControlFo
 /** The regions from back to front: [name, draw(pen, state, plan, now), the changes that it shows (see model/regions.js)]. */
 export const REGIONS = [
   ['control-plane', drawFrame, CONTROL_PLANE], ['wires', drawWires, ['nodes']], part('etcd', drawEtcd, drawEtcdCard),
-  part('apiserver', drawApiserver), part('scheduler', drawScheduler), part('controllers', drawControllers),
+  part('apiserver', drawApiserver), part('scheduler', drawScheduler), part('controllers', drawControllers), ['workloads', drawWorkloadRows, ['workloads', 'nodes']],
   ['nodes', drawNodes, ['nodes']], ['services', drawStrips, STRIPS], ['endpoints', drawEndpointLinks, STRIPS], ['requests', drawRequests, STRIPS],
   ['folded', drawGroups, PLACED_BY], ['part', drawPartLinks, PLACED_BY],
 ];

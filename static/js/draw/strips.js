@@ -57,7 +57,10 @@ function drawCard(pen, card, time) {
   drawBox(pen, card, trafficTone === 'bad' ? 'bad' : tone);
   if (icon) drawIcon(pen, 'Service', { x: x - ENTRY.icon, y, size: 20 }, colorClass(icon.workload));
   const status = warning && width(`${warning} ${errors}`, font) <= room ? warning : note;
-  drawCaption(pen, { x, y, room, font }, fit(name, room - (load ? width(load, 'small') + 5 : 0), font), [status], tone);
+  const noteRoom = room - (errors ? width(` ${errors}`, font) : 0) + 1;
+  const alternatives = [status, ...(card.briefNotes ?? [])];
+  const notes = [alternatives.find((each) => width(each, font) <= noteRoom) ?? alternatives[alternatives.length - 1]];
+  drawCaption(pen, { x, y, room, font }, fit(name, room - (load ? width(load, 'small') + 5 : 0), font), notes, tone);
   if (timer) drawTimer(pen, { ...timer, tone: 'wait' }, { x: x + room + ENTRY.icon / 2, y, r: 6 }, time);
   if (gauge) drawGauge(pen, gauge, { x: x + room + ENTRY.icon, y: y - 11, w: GAUGE, h: 9 });
   if (load) pen.text('load', x + room, y - 2.5, load, `small end ${loadColor}`);

@@ -9,10 +9,11 @@ import { drawPod } from '../marks/pod.js';
 import { isSecret } from '../model/hidden.js';
 import { unplaced } from '../model/objects.js';
 import { refusal, shortageOf } from '../model/work.js';
-import { shortPodName } from '../model/replicas.js';
+import { nameOf, shortPodName } from '../model/replicas.js';
 import { fit, width } from './letters.js';
 
-const [CAPTION, GAUGE] = [230, 40]; // the width that further Pods leave to the first, and the least width of its gauge
+const [CAPTION, GAUGE] = [290, 40]; // the width that further Pods leave to the first, and the least width of its gauge
+const SPACE = 6;
 
 /** @type {(pen: Pen, state: State, key: string, box: Box, drawMore?: (pen: Pen) => void) => void} */
 function drawWaitingPod(pen, state, key, { x, y, w, h }, drawMore) {
@@ -40,29 +41,38 @@ export function drawPodRow(pen, state, keys, { x, y, w, h }) {
 export function drawWaitingPods(pen, state, { isPinned }, { x, y, w, h }) {
   const rank = (/** @type {string} */ key) => (isPinned?.(`pod/${key}`) ? 2 : Number(isRefused(state, key)));
   const [first, ...others] = /** @type {string[]} */ (unplaced(state)).toSorted((a, b) => rank(b) - rank(a));
-  const row = Math.min(others.length * h, Math.max(h, w - h - CAPTION, width(`+${others.length} `, 'strong')));
+  const needed = isRefused(state, first) ? CAPTION + GAUGE : CAPTION / 2 - 12;
+  const row = Math.min(others.length * h, Math.max(h, w - h - needed, width(`+${others.length} `, 'strong')));
   const caption = { x: x + h + 3, y, w: w - row - h - 7, h };
   drawWaitingPod(pen, state, first, { x, y, w: w - row, h }, (inside) => drawReason(inside, state, first, caption));
   drawPodRow(pen, state, others, { x: x + w - row, y, w: row, h });
+}
+
+/** @type {(state: State) => number} The least width for the first Pod with its status or reason, and a count of the others. */
+export function widthOfWaitingPods(state) {
+  const keys = /** @type {string[]} */ (unplaced(state));
+  return keys.some((key) => isRefused(state, key)) ? CAPTION + GAUGE : CAPTION / 2 + 30;
 }
 
 /** @type {(state: State, key: string) => boolean} */
 const isRefused = (state, key) => !isSecret(state) && state.tables.pods.get(key).queue === QUEUES.UNSCHEDULABLE;
 
 /** @type {(pen: Pen, state: State, key: string, box: Box) => void} */
-function drawReason(pen, state, key, { x, y, w }) {
+function drawReason(pen, state, key, { x, y, w, h }) {
   const { word } = state.tables.pods.get(key);
-  const name = fit([shortPodName(state, key), replicaOf(state, key).workload], w, 'small strong');
+  const names = [shortPodName(state, key), nameOf(key, state.tables.pods.get(key))[1]].filter(Boolean);
+  const name = fit(names, w - width(word, 'small strong') - SPACE, 'small strong');
+  const start = width(name, 'small strong') + SPACE;
   const shortage = isRefused(state, key) && shortageOf(state, key);
   const reasons = isRefused(state, key) ? reasonsOf(state, key, shortage) : [];
-  const note = fit([...reasons.map((reason) => `${word}: ${reason}`), word], w, 'small strong');
-  pen.text('name', x, y + 11, name, 'small strong');
-  pen.text('note', x, y + 25, note, 'small strong tone-wait');
-  const left = width(name, 'small strong') + 8;
+  const note = fit([...reasons.map((reason) => `${word}: ${reason}`), word], w - start, 'small strong');
+  pen.text('name', x, y + h / 2 + 4, name, 'small strong');
+  pen.text('note', x + start, y + h / 2 + 4, note, 'small strong tone-wait');
+  const left = start + width(note, 'small strong') + SPACE;
   if (!shortage || w - left < GAUGE) return;
   const segments = [{ value: shortage.free, ...replicaOf(state, key) }, { value: shortage.request - shortage.free }];
   const gauge = { limit: shortage.request, segments, bounds: [{ at: shortage.free }], tone: 'wait' };
-  drawGauge(pen, gauge, { x: x + left, y: y + 2, w: w - left, h: 9 });
+  drawGauge(pen, gauge, { x: x + left, y: y + h / 2 - 4.5, w: w - left, h: 9 });
 }
 
 /** @type {(state: State, key: string, shortage: any) => string[]} The longest first. */

@@ -4,6 +4,7 @@
 /** @import {GroupBox} from './rows.js' */
 import { statusStyle } from '../cards/status.js';
 import { drawBox, faultAttributes } from '../cards/card.js';
+import { gapAttributes } from '../gaps/words.js';
 import { CORNER } from '../layout/rhythm.js';
 import { drawPod } from '../marks/pod.js';
 import { CHIP } from './rows.js';
@@ -35,7 +36,7 @@ function drawChip(pen, state, chip) {
     drawBox(inside, chip, tone);
     if (chip.replica) drawPod(inside, 'shape', chip.replica, { x: x + 11, y: y + CHIP.h / 2, r: CHIP.shape / 2 });
     inside.text('name', x + chip.start, y + BASELINE, name, 'small strong');
-    inside.text('note', x + indent, y + BASELINE, note, statusStyle(tone));
+    inside.text('note', x + indent, y + BASELINE, note, statusStyle(tone), gapAttributes(chip.gaps ?? []));
   };
   pen.button(subject, subject, says, style, paint, {
     ...faultAttributes(state, chip.target),

@@ -1,9 +1,11 @@
 // @ts-check
 // What the folded cluster shows around an open part: groups of chips, each with a name and a status. Pure.
+/** @import {Gap} from '../gaps/words.js' */
 /** @import {State, View} from '../layout/types.js' */
 import { PROCESSES, processStatus } from '../draw/control-plane.js';
 import { beliefOf, podCount } from '../draw/nodes.js';
 import { STATES } from '../events.gen.js';
+import { controllerName, describeGaps, gapCount, gapLine, gapTone, gapsAt } from '../gaps/words.js';
 import { tr } from '../language.js';
 import { stoppedComponent } from '../layout/node-cards.js';
 import { PARTS, statusOf } from '../layout/node-head.js';
@@ -11,6 +13,7 @@ import { FOLD, foldPods, podCard, statusWord, toneOf } from '../layout/pod-group
 import { stripsOf } from '../layout/strips.js';
 import { quorum } from '../model/etcd.js';
 import { nodeNames } from '../model/objects.js';
+import { gapsOnNode, nodeGapLine } from '../nodes/gaps.js';
 import { worded } from '../words.js';
 
 /**
@@ -18,8 +21,10 @@ import { worded } from '../words.js';
  * @property {string} subject
  * @property {string} name
  * @property {string} note
+ * @property {string[]} [briefNotes] For a row that is too narrow for the note.
  * @property {string} tone
  * @property {string} [says] More words for a screen reader.
+ * @property {Gap[]} [gaps] The open gaps that its note names or counts.
  * @property {string[]} [contains] The subjects that the chip stands for.
  * @property {import('../marks/types.js').Replica} [replica]
  * @property {boolean} [isPinned]
@@ -32,6 +37,16 @@ import { worded } from '../words.js';
 /** @param {{ tone: string }} chip */
 export const isUnhealthy = ({ tone }) => tone === 'bad' || tone === 'wait';
 
+/** @type {(chip: Chip, gaps: Gap[], text: string) => Chip} The text of the gaps follows what is wrong with the chip itself. */
+const withGaps = (chip, gaps, text) => ({
+  ...chip,
+  gaps,
+  note: isUnhealthy(chip) ? `${chip.note} · ${text}` : text,
+  briefNotes: gapCount(gaps).map((count) => (isUnhealthy(chip) ? `${chip.note} · ${count}` : count)),
+  tone: chip.tone === 'bad' ? chip.tone : gapTone(gaps),
+  says: `${chip.says}, ${describeGaps(gaps)}`,
+});
+
 /**
  * @param {State} state
  * @param {boolean} hasEtcd False if etcd is the open part.
@@ -41,7 +56,11 @@ export function controlGroup(state, hasEtcd) {
   const processes = PROCESSES.map((process) => {
     const { notes, tone } = processStatus(state, process);
     const note = isUnhealthy({ tone }) ? notes.at(-1) : '';
-    return { subject: `${process.place}/`, name: process.name, note, tone, says: notes[0] };
+    const chip = { subject: `${process.place}/`, name: process.name, note, tone, says: notes[0] };
+    const gaps = gapsAt(state, process.kind);
+    if (!gaps.length) return chip;
+    const [, text] = gapLine(gaps);
+    return withGaps(chip, gaps, process.kind === 'scheduler' || note ? text : `${controllerName(gaps[0])} · ${text}`);
   });
   const chips = [...(hasEtcd ? etcdChips(state) : []), ...processes].map((chip) => ({ ...chip, isPinned: true }));
   return { kind: 'control', label: tr('Control plane'), subject: 'apiserver/', chips };
@@ -110,7 +129,8 @@ function nodeChip(state, { name, belief, pods }, isPinned) {
   const labels = statusOf(belief, stoppedComponent(state, name));
   const status = labels.map(({ texts }) => texts[0]).join(', ');
   const tone = ['bad', 'wait'].find((each) => labels.some((label) => label.tone === each));
-  return {
+  const gaps = gapsOnNode(state, name);
+  const chip = {
     subject,
     name,
     note: tone ? status : podCount(pods),
@@ -119,6 +139,7 @@ function nodeChip(state, { name, belief, pods }, isPinned) {
     isPinned: isPinned(subject),
     target: state.components.get(subject),
   };
+  return gaps.length ? withGaps(chip, gaps, nodeGapLine(gaps)[tone ? 2 : 1]) : chip;
 }
 
 /**

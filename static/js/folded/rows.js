@@ -49,7 +49,8 @@ function chosenChips({ kind, subject, label, chips }, { healthy, others }) {
   if (shown.length === chips.length) return chips;
   const worst = urgent.slice(others).find(isUnhealthy);
   const note = `${shown.length ? '+' : ''}${chips.length - shown.length}${worst ? '!' : ''}`;
-  return [...shown, { subject, name: '', note, tone: worst?.tone ?? 'mute', says: label }];
+  const gaps = urgent.slice(others).flatMap((chip) => chip.gaps ?? []);
+  return [...shown, { subject, name: '', note, tone: worst?.tone ?? 'mute', says: label, gaps }];
 }
 
 /**
@@ -62,7 +63,8 @@ function measureChip(chip, room) {
   const name = fit(chip.name, CHIP.longest, BOLD);
   const start = CHIP.margin + (chip.replica ? CHIP.shape : 0);
   const indent = start + width(name, BOLD) + (name && chip.note ? CHIP.space : 0);
-  const note = fit(chip.note, room - indent - CHIP.margin, statusStyle(chip.tone));
+  const notes = [chip.note, ...(chip.briefNotes ?? [])];
+  const note = fit(notes, room - indent - CHIP.margin, statusStyle(chip.tone));
   const steady = note.replace(/\d/g, '0'); // a changing figure does not move the next chip
   const w = Math.max(CHIP.h, Math.ceil(indent + width(steady, statusStyle(chip.tone)) + CHIP.margin));
   const shortened = [name !== chip.name && chip.name, note !== chip.note && chip.note];

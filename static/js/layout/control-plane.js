@@ -8,7 +8,6 @@ const INSET = 8; // from the edge of the control plane to what it contains
 const CLIENT = { w: 132, link: 34, least: 720 }; // the clients have a card if the diagram is at least this wide
 const TITLE = { w: 208, h: 58 };
 export const ETCD_WIDTH = 312;
-export const QUEUE = 30; // the height of the waiting Pods in the scheduler's card
 
 /** Overview: {control, title, etcd, members, client, apiserver, fold}. `apiserver` is where the links to the nodes begin. */
 export function layoutControlPlane(members, x, w) {
@@ -27,29 +26,51 @@ export function layoutControlPlane(members, x, w) {
 }
 
 const MEMBER = { caption: 66, h: 30 };
-const WIDTHS = { apiserver: [118, 240], process: [208, 420] };
+const WIDTHS = { apiserver: [118, 240], process: [208, 780] };
 const CARD = 40; // the height of a card with two lines
 const LINK = 16; // the least length of a link between two cards
 const THREE_CARDS = 480; // the least width for three cards in a row
-const PILL = { w: 58, h: 17 };
+const PILL = { wide: 132, narrow: 58, h: 17 };
 const TITLE_WIDTH = 100;
+const BETWEEN = 3; // two cards above one another
+const LANE = 14; // beside stacked cards, for their links
+
+/**
+ * The sizes in the cards of the controller manager and the scheduler, from this height of the pane: that of a card's
+ * head, that of a line below it, and the number of lines for workloads. They never depend on the state of the cluster.
+ */
+const SIZES = [
+  { from: 720, head: 26, pitch: 24, lines: 5 },
+  { from: 600, head: 26, pitch: 24, lines: 4 },
+  { from: 480, head: 26, pitch: 24, lines: 3 },
+  { from: 400, head: 24, pitch: 22, lines: 3 },
+  { from: 300, head: 23, pitch: 18, lines: 2 },
+  { from: -Infinity, head: 23, pitch: 18, lines: 1 },
+];
+const MANY_NODES = { count: 10, height: 80 }; // from this count, the nodes need this much more of the pane
+export const cardSizes = (height, nodes) => SIZES.find(({ from }) => height >= from + (nodes >= MANY_NODES.count ? MANY_NODES.height : 0));
+const schedulerHeight = ({ head, pitch }) => head + pitch;
+const controllersHeight = ({ head, pitch, lines }) => head + lines * pitch + 1;
 
 /** Components: {control, title, etcd, members, client, apiserver, scheduler, controllers, fold}. `fold` is for the folded nodes. */
-export function layoutComponents(members, x, w, isRoomy, hasQueue) {
+export function layoutComponents(members, x, w, isRoomy, sizes) {
   const [y, head] = isRoomy ? [6, 24] : [4, 23];
   const inner = box(x + INSET, y + head, w - 2 * INSET, Math.max(membersHeight(members), isRoomy ? 100 : 0));
   const isRow = ETCD_WIDTH + WIDTHS.apiserver[0] + WIDTHS.process[0] + 2 * LINK <= inner.w;
-  const cards = (isRow ? inRow : inColumn)(inner, hasQueue, members);
+  const isStacked = inner.w < THREE_CARDS;
+  const cards = isRow ? inRow(inner, sizes, y + (isRoomy ? 7 : 3)) : (isStacked ? inStack : inColumn)(inner, sizes, members);
   const bottom = Math.max(...Object.values(cards).map((card) => card.y + card.h)) + (isRoomy ? 7 : 5);
-  return { ...cards, ...frameAround(box(x, y, w, bottom - y), head, isRow ? cards.apiserver : null), members: membersIn(members, cards.etcd) };
+  const frame = frameAround(box(x, y, w, bottom - y), head, isRow ? cards.apiserver : null);
+  return { ...cards, ...frame, ...(isStacked && { isStacked, trunk: inner.x + LANE / 2 - 1 }), members: membersIn(members, cards.etcd) };
 }
 
 /** The control plane's box, and what is in its head. The clients are above `apiserver`, or else on the right. */
 export function frameAround(control, head, apiserver) {
   const { x, y, w } = control;
-  const clientX = apiserver ? apiserver.x + (apiserver.w - PILL.w) / 2 : x + w - INSET - PILL.w - 8;
+  const pill = w < THREE_CARDS ? PILL.narrow : PILL.wide;
+  const clientX = apiserver ? apiserver.x + (apiserver.w - pill) / 2 : x + w - INSET - pill - 8;
   return {
-    control, title: box(x + 10, y, TITLE_WIDTH, head), client: box(clientX, y + (head - PILL.h) / 2, PILL.w, PILL.h),
+    control, title: box(x + 10, y, TITLE_WIDTH, head), client: box(clientX, y + (head - PILL.h) / 2, pill, PILL.h),
     fold: box(x + TITLE_WIDTH, y + 1, clientX - x - TITLE_WIDTH - 4, head - 2),
   };
 }
@@ -57,31 +78,39 @@ export function frameAround(control, head, apiserver) {
 const rowsOf = (members) => Math.max(2, 1 + Math.floor(members.length / 2));
 export const membersHeight = (members) => MEMBER.h * rowsOf(members) + 6;
 
-/** etcd, the API server, and the scheduler above the controller manager. */
-function inRow({ x, y, w, h: least }, hasQueue) {
-  const h = Math.max(least, hasQueue ? 60 + QUEUE : 0);
+/** etcd, the API server, and the controller manager above the scheduler. Those two begin at `top`, beside the control plane's title. */
+function inRow({ x, y, w, h: least }, sizes, top) {
+  const low = schedulerHeight(sizes);
+  const h = Math.max(least, top + controllersHeight(sizes) + BETWEEN + low - y);
   const etcd = box(x, y, ETCD_WIDTH, h);
   const spare = w - etcd.w - WIDTHS.apiserver[0] - WIDTHS.process[0] - 2 * LINK;
-  const api = clamp(WIDTHS.apiserver[0] + 0.35 * spare, ...WIDTHS.apiserver);
-  const process = clamp(WIDTHS.process[0] + 0.55 * spare, ...WIDTHS.process);
-  const row = h < 60 + QUEUE ? h / 2 - 2 : h - 34 - QUEUE;
+  const api = clamp(WIDTHS.apiserver[0] + 0.32 * spare, ...WIDTHS.apiserver);
+  const link = clamp(spare / 16, LINK, 3 * LINK);
+  const process = clamp(w - etcd.w - api - 2 * link, ...WIDTHS.process);
   const high = 48;
   return {
     etcd, apiserver: box(x + (w + etcd.w - process - api) / 2, y + (h - high) / 2, api, high),
-    scheduler: box(x + w - process, y, process, h - row - 4), controllers: box(x + w - process, y + h - row, process, row),
+    controllers: box(x + w - process, top, process, y + h - low - BETWEEN - top), scheduler: box(x + w - process, y + h - low, process, low),
   };
 }
 
-/** etcd on top. The API server is between the other two, or below them if the diagram is narrow. */
-function inColumn({ x, y, w }, hasQueue, members) {
+/** etcd on top, and the API server between the other two. The pane has no height to spare for more than two lines. */
+function inColumn({ x, y, w }, sizes, members) {
   const etcd = box(x, y, w, membersHeight(members));
-  const high = hasQueue ? 30 + QUEUE : CARD;
   const top = y + etcd.h + 10;
-  const isWide = w >= THREE_CARDS;
-  const card = isWide ? (w - 2 * LINK) / 3 : (w - LINK) / 2;
-  const [, api] = WIDTHS.apiserver;
-  const apiserver = isWide ? box(x + card + LINK, top, card, CARD) : box(x + (w - api) / 2, top + high + 14, api, CARD);
-  return { etcd, apiserver, scheduler: box(x, top, card, high), controllers: box(x + w - card, top, card, CARD) };
+  const [api] = WIDTHS.apiserver;
+  const rest = w - api - 2 * LINK;
+  const [left, low] = [Math.max(156, 0.38 * rest), schedulerHeight(sizes)];
+  const high = controllersHeight({ ...sizes, lines: Math.max(1, sizes.lines - 1) });
+  return { etcd, scheduler: box(x, top, left, low), apiserver: box(x + left + LINK, top, api, low), controllers: box(x + w - rest + left, top, rest - left, high) };
+}
+
+/** A phone: all four above one another. The links from the API server run in a lane on the left. */
+function inStack({ x, y, w }, sizes, members) {
+  const etcd = box(x, y, w, membersHeight(members));
+  const apiserver = box(x, y + etcd.h + 10, w, CARD);
+  const controllers = box(x + LANE, apiserver.y + CARD + 2 * BETWEEN, w - LANE, controllersHeight({ ...sizes, lines: Math.min(3, sizes.lines) }));
+  return { etcd, apiserver, controllers, scheduler: box(x + LANE, controllers.y + controllers.h + BETWEEN, w - LANE, schedulerHeight(sizes)) };
 }
 
 /** A ring, clockwise and in rows, with the captions outside. An odd member shares the first row with the card's title. */

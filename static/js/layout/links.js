@@ -29,6 +29,7 @@ export function linkTo(plan, place) {
   if (place === 'client') return plan.client && clientLink(plan);
   if (plan.level === 'overview') return null;
   if (place.startsWith('stage/')) return plan.stages ? toStage(plan.stages, place.slice('stage/'.length)) : refusal(plan.apiserver);
+  if (plan.isStacked && ['scheduler', 'controllers'].includes(place)) return alongLane(plan, plan[place]);
   if (['etcd', 'scheduler', 'controllers'].includes(place)) return between(plan.apiserver, plan[place]);
   const spot = plan.ring?.spots.find(({ name }) => name === place);
   if (spot) return intoRing(between(plan.apiserver, plan.etcd), spot, plan.ring.centre, plan.etcd);
@@ -75,6 +76,8 @@ function toStage(stages, name) {
 
 /** A rejected request ends inside the API server. */
 const refusal = ({ x, y, w }) => sideways({ x: x + w - 30, y: y + 12 }, { x: x + w - 14, y: y + 12 });
+
+const alongLane = ({ apiserver, trunk }, card) => polyline([trunk, apiserver.y + apiserver.h], [trunk, card.y + 12], [card.x, card.y + 12]);
 
 /** Between the facing edges of two cards. */
 function between(a, b) {

@@ -81,7 +81,8 @@ function withTimer([status, ...rest], timer) {
 
 /**
  * Returns the labels of a node's head, relative to its corner, and its height. They are right-aligned beside the name,
- * and continue on further lines. `x` is the end of a label's text, which its icon or ring follows.
+ * and continue on further lines. `x` is the end of a label's text, which its icon or ring follows. `spare` is what
+ * they leave of the first line.
  *
  * @param {{ name: string, belief: Belief, stopped: string[], timer: Timer | null }} node
  * @param {number} w
@@ -109,7 +110,8 @@ export function layoutHead({ name, belief, stopped, timer }, w, height) {
     const y = height / 2 + index * LINE + (index ? 4 : 0);
     return Object.assign(status, { text: status.texts[texts.indexOf(text)] ?? text, style, x, y });
   });
-  return { title, indent, middle: height / 2, labels, height: Math.max(height, ...labels.map(({ y }) => y + 9)) };
+  const bottom = Math.max(height, ...labels.map(({ y }) => y + 9));
+  return { title, indent, middle: height / 2, labels, spare: lines[0], height: bottom };
 }
 
 /**

@@ -4,6 +4,7 @@
 /** @import {TrafficSummary} from '../model/traffic-summary.js' */
 import { called } from '../words.js';
 import { STATES } from '../events.gen.js';
+import { gapTone, openGaps } from '../gaps/words.js';
 import { tr, trn } from '../language.js';
 import { componentState } from '../model/components.js';
 import { nameOf } from '../model/replicas.js';
@@ -12,6 +13,8 @@ import { namespaceOf } from '../model/subjects.js';
 import { CLIENTS } from '../model/traffic-summary.js';
 import { isSystemObject } from './pod-groups.js';
 
+const LISTED_MAX = 3; // the feed cuts a gap's lists to this length
+const ROOMY_MAX = 2; // so many Services keep room for a longer note
 const ICONS_MAX = 4; // with more Services, their icons would take a row from the Pods
 
 /**
@@ -44,7 +47,45 @@ function endpointsNote(type, { ready = 0, total = 0, dead = 0 }) {
   if (type === 'ExternalName') return { note: type, tone: 'mute' };
   if (!total) return { note: tr('no endpoints'), tone: 'wait' };
   if (dead) return { note: tr('{dead} of {ready} down', { dead, ready }), tone: 'bad' };
-  return { note: tr('{ready} of {total} ready', { ready, total }), tone: ready === total ? 'mute' : 'wait' };
+  if (ready === total) return { note: endpointCount(total), tone: 'mute' };
+  const briefNotes = [
+    tr('{ready} of {total} endpoints', { ready, total }),
+    tr('{ready}/{total} endpoints', { ready, total }),
+  ];
+  return { note: tr('{ready} of {total} endpoints ready', { ready, total }), briefNotes, tone: 'wait' };
+}
+
+/** @param {number} count */
+const endpointCount = (count) => trn('{count} endpoint', '{count} endpoints', count);
+
+/**
+ * Returns the note of a Service whose EndpointSlices no longer match its Pods.
+ *
+ * @param {import('../gaps/words.js').Gap} gap
+ * @param {{ total?: number }} counts
+ */
+function outdatedNote(gap, { total = 0 }) {
+  const countOf = (/** @type {string[]} */ { length }) => (length < LISTED_MAX ? length : `${length}+`);
+  let briefNote = tr('outdated');
+  if (gap.stale.length) briefNote = tr('{count} stale', { count: countOf(gap.stale) });
+  else if (gap.missing.length) briefNote = tr('{count} missing', { count: countOf(gap.missing) });
+  return { note: `${endpointCount(total)}, ${briefNote}`, briefNotes: [briefNote], tone: gapTone([gap]) };
+}
+
+/**
+ * Returns the notes for which a Service's card keeps room, so that a gap or an unready Pod does not change its width.
+ * @type {(type: string, counts: { total?: number }, isRoomy: boolean) => string[]}
+ */
+function longestNotes(type, { total = 0 }, isRoomy) {
+  if (type === 'ExternalName') return [type];
+  const count = total < 10 ? 4 : 10 ** String(total).length - 1;
+  const stale = isRoomy ? `${endpointCount(count)}, ${tr('{count} stale', { count: 4 })}` : '';
+  return [
+    tr('{ready}/{total} endpoints', { ready: count, total: count }),
+    tr('no endpoints'),
+    tr('{dead} of {ready} down', { dead: count, ready: count }),
+    stale,
+  ];
 }
 
 /**
@@ -112,7 +153,9 @@ export function serviceCards(state, view) {
   const others = [...services.keys()].sort((a, b) => Number(isSystemService(a)) - Number(isSystemService(b)));
   const keys = [...new Set([...inCallOrder(calls), ...others])].filter((key) => services.has(key));
   const flow = flowOf(state, keys, view);
-  const hasIcons = keys.filter((key) => !isSystemService(key)).length <= ICONS_MAX;
+  const own = keys.filter((key) => !isSystemService(key));
+  const hasIcons = own.length <= ICONS_MAX;
+  const gaps = new Map(openGaps(state).flatMap((gap) => (gap.kind === 'endpoints' ? [[gap.key, gap]] : [])));
   return keys.map((key) => {
     const figures = traffic?.services.get(key);
     const callers = calls
@@ -125,11 +168,15 @@ export function serviceCards(state, view) {
     const counts = endpoints.get(key) ?? {};
     const count = state.isDrill ? 0 : counts.dead;
     const warning = count ? trn('still sends to {count} dead Pod', 'still sends to {count} dead Pods', count) : '';
+    const listed = state.isDrill ? { note: type, tone: 'mute' } : endpointsNote(type, counts);
+    const gap = gaps.get(key);
     return {
       subject: `service/${key}`,
       name: called(key),
       says: tr('Service {service}', { service: key }),
-      ...(state.isDrill ? { note: type, tone: 'mute' } : endpointsNote(type, counts)),
+      ...(gap ? outdatedNote(gap, counts) : listed),
+      sizedFor:
+        state.isDrill || isSystemService(key) ? [listed.note] : longestNotes(type, counts, own.length <= ROOMY_MAX),
       ...(figures && figuresText(figures)),
       trafficTone: ['bad', 'wait'].find((tone) => callers.some((caller) => caller.tone === tone)),
       callers,

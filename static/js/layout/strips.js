@@ -2,15 +2,17 @@
 // The strips below the nodes: Services, volumes, and the Pods that have no node yet. Pure.
 /** @import {State} from './types.js' */
 import { POWER } from '../cards/power.js';
-import { width } from '../draw/letters.js';
+import { widest, width } from '../draw/letters.js';
 import { whereabouts } from '../draw/volumes.js';
 import { tr } from '../language.js';
 import { storage, unplaced } from '../model/objects.js';
 import { shortPodName } from '../model/replicas.js';
+import { objectSubject } from '../model/subjects.js';
 import { hasStuckPods } from '../model/work.js';
 import { poolStrips } from '../nodes/pools.js';
 import { workloadParts } from '../parts/names.js';
 import { called, clamp } from '../words.js';
+import { countedWorkloads } from '../workloads/rows.js';
 import { box, inLines } from './rhythm.js';
 import { serviceCards } from './service-cards.js';
 
@@ -20,6 +22,8 @@ import { serviceCards } from './service-cards.js';
  * @property {string} name
  * @property {string} says
  * @property {string} note
+ * @property {string[]} [briefNotes] For a card that is too narrow for its note.
+ * @property {string[]} [sizedFor] The notes that decide its width, so that a gap does not.
  * @property {string} tone
  * @property {{ workload?: string }} [icon] A Service's icon has the color of its workload.
  * @property {string} [load] A Service's request rate and latency.
@@ -59,7 +63,14 @@ const MOST = 24; // cards in a strip; its panel lists the rest
 function withProblem(card, problems = [], tones = {}) {
   const isQuiet = card.tone === 'mute' && !card.load;
   const problem = isQuiet && problems.find(({ subject, target }) => subject === card.subject && !target);
-  if (problem) return { ...card, note: problem.symptom, tone: 'bad' };
+  if (problem)
+    return {
+      ...card,
+      note: problem.symptom,
+      briefNotes: [],
+      sizedFor: [problem.symptom, ...(card.sizedFor ?? [])],
+      tone: 'bad',
+    };
   return card.tone === 'wait' && tones[card.subject] === 'bad' ? { ...card, tone: 'bad' } : card;
 }
 
@@ -95,9 +106,10 @@ export function layoutStrips(strips, { x, y, w, isRoomy }, { isPinned = () => fa
  *
  * @param {Card} card
  */
-function cardWidth({ name, note, load, errors = '', icon, warning, gauge, target }) {
+function cardWidth({ name, note, sizedFor = [note], load, errors = '', icon, warning = '', gauge, target }) {
   const first = width(name, 'small strong') + (load ? Math.max(84, width(load, 'small')) + 6 : 0);
-  const second = width(warning || note, 'small strong') + (load ? Math.max(56, width(errors, 'small strong')) + 6 : 0);
+  const notes = widest([warning, ...sizedFor], 'small strong');
+  const second = notes + (load ? Math.max(56, width(errors, 'small strong')) + 6 : 0);
   const marks = (icon ? ENTRY.icon : 0) + (gauge ? GAUGE + ENTRY.icon : 0) + (target ? POWER : 0);
   return Math.min(CARD.widest, Math.ceil(Math.max(first, second)) + 2 * CARD_MARGIN) + marks;
 }
@@ -203,12 +215,16 @@ export function stripsOf(state, view) {
 
 /** @param {State} state */
 function workloadStrip(state) {
-  const cards = workloadParts(state).map(({ subject, label, ready, want, have, schedule, unreadable }) => {
-    if (unreadable) return { subject, name: label, note: tr('simulator gap'), tone: 'wait', says: label };
-    const total = want && want <= ready && ready < have ? have : want; // a rollout's extra Pod counts, as in an incident
-    const note = schedule || (total ? tr('{ready} of {total} ready', { ready, total }) : tr('scaled to 0'));
-    const tone = state.tones?.[subject] ?? (ready < total ? 'wait' : 'mute');
-    return { subject, name: label, note, tone, says: label };
+  const counts = new Map(countedWorkloads(state).map((each) => [objectSubject(each.resource, each.key), each]));
+  const cards = workloadParts(state).map(({ subject, label, schedule, unreadable, ...reported }) => {
+    const card = { subject, name: label, says: label };
+    if (unreadable) return { ...card, note: tr('simulator gap'), tone: 'wait' };
+    if (schedule) return { ...card, note: schedule, tone: state.tones?.[subject] ?? 'mute' };
+    const recorded = { desired: reported.want, existing: reported.have, ready: reported.ready }; // an older recording has no counts
+    const { desired, existing, ready } = counts.get(subject) ?? recorded;
+    const total = desired && desired <= ready && ready < existing ? existing : desired; // a rollout's extra Pod counts, as in an incident
+    const note = total ? tr('{ready} of {total} ready', { ready, total }) : tr('scaled to 0');
+    return { ...card, note, tone: state.tones?.[subject] ?? (ready < total ? 'wait' : 'mute') };
   });
   return { kind: 'Deployment', subject: 'workloads/', label: tr('Workloads'), cards };
 }

@@ -21,6 +21,7 @@
  * @property {boolean} [hasFocus] Whether a step or scene sets `focus`.
  * @property {boolean} [hasSubjects] Whether a step names subjects, or a demo is running.
  * @property {Set<string>} [expanded] The groups that the user has unfolded: `node/NAME` and `control-plane`.
+ * @property {{order: string[], page: number}} [heldRows] The rows of workloads, while they keep their places (workloads/holding.js).
  * @property {number} [firstStep] The folding step to keep, although an earlier one fits.
  * @property {import('../model/traffic-summary.js').TrafficSummary} [traffic]
  * @property {import('../incidents/report.js').Problem[]} [problems]

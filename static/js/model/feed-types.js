@@ -20,6 +20,7 @@
  * @property {number} existing Without terminating and failed Pods. A Job includes its succeeded Pods.
  * @property {number} ready For a Job, its succeeded Pods.
  * @property {number} updated With the current template.
+ * @property {string} [autoscaler] The name of a HorizontalPodAutoscaler that scales it.
  * @property {number} changed When its spec last changed, as far as known.
  */
 

@@ -1,12 +1,15 @@
 // Which rooms of the picture look different after a change: those that show a value which is no longer the same. Pure.
 import { NODE_POOLS, WORKLOADS } from './objects.js';
 
+export const GAP_REGIONS = ['workloads', 'controllers', 'scheduler', 'nodes', 'services'];
+
 const SHOWN_IN = {
   speed: ['top', 'apiserver'], paused: ['top', 'apiserver'],
   members: ['etcd', 'apiserver', 'top'], election: ['etcd'], leader: ['etcd', 'apiserver', 'top'], quorum: ['etcd', 'apiserver', 'top'], verdict: ['etcd', 'top'], revision: ['etcd'],
   components: ['apiserver', 'controllers', 'scheduler', 'nodes', 'top'], faults: ['etcd', 'nodes', 'top'], failures: ['controllers', 'scheduler', 'nodes', 'top'], uses: ['nodes'],
   requests: ['apiserver'], rate: ['apiserver'], stages: ['apiserver'],
   loops: ['controllers'], cloud: ['controllers'], decision: ['scheduler'], rests: ['scheduler'], proxies: ['nodes'],
+  gaps: GAP_REGIONS,
   story: ['story'], programme: ['health'], isDrill: ['health', 'etcd', 'services'],
 };
 

@@ -7,7 +7,7 @@ import { NODE_POOLS, storage } from './objects.js';
 import { OWNER_RESOURCES, namespaceOf } from './subjects.js';
 
 /** What somebody asked for that led to this: of a pod of a ReplicaSet, the Deployment. '' when nobody did. */
-function originOf(state, namespace, owner) {
+export function originOf(state, namespace, owner) {
   const [kind, name] = owner.split('/');
   const resource = OWNER_RESOURCES[kind];
   if (!resource) return '';

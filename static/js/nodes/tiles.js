@@ -1,6 +1,7 @@
 // @ts-check
 // The nodes of a cluster that is too large for cards: a name, a status if there is room, and a shape for each Pod.
 /** @import {Box, Pen, Plan, State} from '../layout/types.js' */
+/** @import {Gap} from '../gaps/words.js' */
 /** @import {Belief} from '../layout/node-head.js' */
 /** @typedef {{name: string, room: Box, head: number, pods: (Box & {key: string})[]}} Tile */
 import { POWER, drawPowerButton } from '../cards/power.js';
@@ -10,6 +11,7 @@ import { drawShapes, isCrowd } from '../draw/crowd.js';
 import { fit, width } from '../draw/letters.js';
 import { beliefOf, describeStatus, drawNodeBox, partOn, partState, podCount, podStatus } from '../draw/nodes.js';
 import { STATES } from '../events.gen.js';
+import { describeGaps, gapAttributes, gapCount, gapTone } from '../gaps/words.js';
 import { tr } from '../language.js';
 import { stoppedComponent } from '../layout/node-cards.js';
 import { MARGIN, PARTS } from '../layout/node-head.js';
@@ -18,6 +20,7 @@ import { replicaOf } from '../layout/pod-groups.js';
 import { CORNER } from '../layout/rhythm.js';
 import { drawPod } from '../marks/pod.js';
 import { drawTimer } from '../marks/timer.js';
+import { gapsOnNode, nodeGapLine } from './gaps.js';
 import { nodeTimer } from './timers.js';
 import { drawThinUsage } from './usage.js';
 
@@ -35,7 +38,8 @@ export function drawSmallTiles(pen, state, tiles) {
   const replicas = tiles.flatMap((tile) => {
     const belief = beliefOf(state, tile.name);
     const own = tile.pods.map(({ key }) => replicaOf(state, key, belief));
-    pen.group('tiles', {}, (/** @type {Pen} */ inside) => drawSmallTile(inside, tile, belief, own));
+    const gaps = gapsOnNode(state, tile.name);
+    pen.group('tiles', {}, (/** @type {Pen} */ inside) => drawSmallTile(inside, tile, belief, own, gaps));
     return own;
   });
   drawShapes(pen, tiles.flatMap(({ pods }) => pods).map(circleIn), replicas);
@@ -43,18 +47,27 @@ export function drawSmallTiles(pen, state, tiles) {
 
 /**
  * The button is one element, because there can be thousands.
- * @type {(pen: Pen, tile: Tile, belief: Belief, pods: import('../marks/types.js').Replica[]) => void}
+ * @type {(pen: Pen, tile: Tile, belief: Belief, pods: import('../marks/types.js').Replica[], gaps: Gap[]) => void}
  */
-function drawSmallTile(pen, { name, head, room: { x, y, w, h } }, belief, pods) {
+function drawSmallTile(pen, { name, head, room: { x, y, w, h } }, belief, pods, gaps) {
   const count = pods.filter(({ state }) => state !== 'ready' && state !== 'ended').length;
   const unhealthy = count ? [tr('{count} unhealthy', { count })] : [];
-  const says = [tr('node {node}', { node: name }), describeStatus(belief)[0], podCount(pods), ...unhealthy].join(', ');
-  const tone = belief.isBroken ? 'bad' : belief.tone;
-  const data = { 'data-inspect': `node/${name}`, 'data-says': says, 'data-tone': tone };
+  const undone = gaps.length ? [describeGaps(gaps)] : [];
+  const says = [
+    tr('node {node}', { node: name }),
+    describeStatus(belief)[0],
+    podCount(pods),
+    ...unhealthy,
+    ...undone,
+  ].join(', ');
+  const ownTone = belief.isBroken ? 'bad' : belief.tone;
+  const tone = gaps.length && ownTone !== 'bad' ? gapTone(gaps) : ownTone;
+  const data = { 'data-inspect': `node/${name}`, 'data-says': says, 'data-tone': tone, ...gapAttributes(gaps) };
   const button = { role: 'button', tabindex: -1, 'aria-label': says, ...data };
   pen.rect(name, x, y, w, h, Math.min(CORNER.chip, h / 4), 'hit tile card', button);
   if (head < NAME_HEIGHT) return;
-  const notes = tone === 'ok' ? [podCount(pods), String(pods.length)] : [SIGNS[tone]];
+  const notes =
+    tone === 'ok' ? [podCount(pods), String(pods.length)] : [...(gaps.length ? gapCount(gaps) : []), SIGNS[tone]];
   const title = fit([name, name.split('-').at(-1), ''], w - MARGIN, 'small');
   const note = fit([...notes, ''], Math.max(0, w - MARGIN - width(`${title} `, 'small')), statusStyle(tone));
   pen.text(`${name} name`, x + MARGIN / 2, y + 13, title, 'small');
@@ -68,6 +81,7 @@ function drawSmallTile(pen, { name, head, room: { x, y, w, h } }, belief, pods) 
 export function drawTile(pen, state, plan, { name, room, pods }, now) {
   const belief = beliefOf(state, name);
   const stopped = stoppedComponent(state, name);
+  const gaps = gapsOnNode(state, name);
   const y = room.y + 20;
   const timer = plan.detail > 1 && room.w >= WIDTHS.timer && nodeTimer(state, name, belief);
   const parts = plan.layers.components && room.w >= WIDTHS.components && belief.machine !== 'absent' ? PARTS : [];
@@ -76,7 +90,11 @@ export function drawTile(pen, state, plan, { name, room, pods }, now) {
   drawNodeBox(pen, state, { name, ...room }, belief, (/** @type {Pen} */ inside) => {
     const place = { x: room.x + MARGIN, y, room: end - room.x - MARGIN, font: 'small strong' };
     inside.rect('area', room.x + 4, y - 15, place.room + 4, 30, CORNER.chip, 'area');
-    drawCaption(inside, place, name, describeStatus(belief, stopped), stopped.length ? 'bad' : belief.tone);
+    const notes = describeStatus(belief, stopped);
+    const tone = stopped.length ? 'bad' : belief.tone;
+    if (!gaps.length) return drawCaption(inside, place, name, notes, tone);
+    const group = inside.inside('gaps', { ...gapAttributes(gaps), role: 'note', 'aria-label': describeGaps(gaps) });
+    return drawCaption(group, place, name, withGaps(notes, tone, gaps), tone === 'bad' ? tone : gapTone(gaps));
   });
   if (room.w >= WIDTHS.power)
     drawPowerButton(pen, state, state.components.get(`node/${name}`), { x: right + 15, y, r: 10 });
@@ -95,6 +113,16 @@ export function drawTile(pen, state, plan, { name, room, pods }, now) {
   const replicas = isCrowd(state) && pods.map(({ key }) => replicaOf(state, key, belief));
   if (replicas) drawShapes(pen, pods.map(circleIn), replicas);
   else for (const place of pods) drawPodButton(pen, state, place, true);
+}
+
+/** @type {(notes: string[], tone: string, gaps: Gap[]) => string[]} What is wrong with the node itself comes first. */
+function withGaps(notes, tone, gaps) {
+  const undone = [...nodeGapLine(gaps), ...gapCount(gaps)];
+  if (tone === 'ok') return undone;
+  return [
+    ...undone.map((text) => `${notes[0]} · ${text}`),
+    ...notes.flatMap((note) => [`${note} · ${undone.at(-1)}`, note]),
+  ];
 }
 
 /** @type {(pen: Pen, state: State, place: Tile['pods'][number], hasShape: boolean) => void} */

@@ -1,6 +1,6 @@
 // @ts-check
 // The control plane with open parts: etcd, and beside or below it the API server above its two clients. Pure.
-import { ETCD_WIDTH, QUEUE, frameAround, membersHeight, membersIn } from '../layout/control-plane.js';
+import { ETCD_WIDTH, frameAround, membersHeight, membersIn } from '../layout/control-plane.js';
 import { box } from '../layout/rhythm.js';
 import { layoutRing, ringHeight } from '../layout/ring.js';
 import { layoutStages } from '../layout/stages.js';
@@ -13,7 +13,7 @@ const LEAST = 160; // the height of the parts above a folded cluster
 const INSET = 8;
 const LINK = 14; // between two parts
 const CLOSED = 44; // the height of a closed part
-const SCHEDULER = 30 + QUEUE; // and of the closed scheduler
+const CLIENT = 60; // and of the closed scheduler and controller manager
 const WIDTHS = { ring: 384, open: 426, closed: 290 };
 const BELOW = 230; // the height that the nodes and the strips keep while the parts grow
 
@@ -59,15 +59,15 @@ export function layoutOpenParts(members, open, { x, w, height, limit }) {
 function layoutProcesses(open, { x, y, w, h }, isCentered) {
   const [hasStages, hasQueues, hasLoops] = ['apiserver', 'scheduler', 'controllers'].map((name) => open.includes(name));
   const isLowerOpen = hasQueues || hasLoops;
-  const stages = isLowerOpen ? Math.max(102, Math.round(0.36 * h)) : h - LINK - SCHEDULER;
+  const stages = isLowerOpen ? Math.max(102, Math.round(0.36 * h)) : h - LINK - CLIENT;
   const upper = hasStages ? stages : CLOSED;
-  const lower = isLowerOpen ? Math.max(116, h - upper - LINK) : SCHEDULER;
+  const lower = isLowerOpen ? Math.max(116, h - upper - LINK) : CLIENT;
   const top = y + (isCentered ? Math.max(0, h - upper - LINK - lower) / 2 : 0);
   const low = top + upper + LINK;
   const left = Math.round((w - LINK) * (hasLoops ? 0.4 : 0.5));
   return {
     apiserver: box(x, top, w, upper),
-    scheduler: box(x, low, left, hasQueues ? lower : SCHEDULER),
-    controllers: box(x + left + LINK, low, w - left - LINK, hasLoops ? lower : CLOSED),
+    scheduler: box(x, low, left, hasQueues ? lower : CLIENT),
+    controllers: box(x + left + LINK, low, w - left - LINK, lower),
   };
 }

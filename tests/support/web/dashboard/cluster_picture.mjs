@@ -46,6 +46,13 @@ function* pictureProblems(state, { height, level, parts, subjects, focus }) {
   }
 }
 
+/** A Service's card in the Cluster view names its endpoints. The Application view draws them. */
+const withoutEndpoints = (note) =>
+  note
+    .replace(/^(\d+) endpoints?$/, '$1 of $1 ready')
+    .replace(' endpoints ready', ' ready')
+    .replace(/^\d+ endpoints?, /, '');
+
 function* disagreements(state, { cards }) {
   const pods = [...state.tables.pods].map(([key, { node }]) => {
     const card = podCard(state, key, beliefOf(state, node, state.now), false);
@@ -55,7 +62,7 @@ function* disagreements(state, { cards }) {
     const other = cards[card.subject];
     if (!other) continue;
     const isBound = card.subject.startsWith('claim/') && /^(on |not attached)/.test(card.note); // the Cluster view says where
-    if ((isBound ? 'Bound' : card.note) !== other.status || COLORS[card.tone] !== COLORS[other.tone])
+    if ((isBound ? 'Bound' : withoutEndpoints(card.note)) !== other.status || COLORS[card.tone] !== COLORS[other.tone])
       yield `${card.subject} is ${card.note} (${card.tone}), but ${other.status} (${other.tone}) in Application`;
     if (card.base && !other.name.includes('…') && ![card.name, `${card.base} ${card.suffix}`].includes(other.name))
       yield `${card.subject} is named ${other.name} in Application`;

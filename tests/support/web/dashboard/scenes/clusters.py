@@ -92,6 +92,39 @@ def stopped_components() -> World:
     return after(world, 8)
 
 
+@played_once
+def demo_cluster() -> World:
+    world = World()
+    for resource, obj in demo.demo_objects():
+        if resource != "namespaces":
+            obj["metadata"].setdefault("namespace", "default")
+        world.create(resource, obj)
+    return after(world, 20)
+
+
+def delete_pod(world: World, app: str, node: str) -> None:
+    """Delete one Pod of an application on a node."""
+    pods = [pod for pod in world.all("pods") if pod["metadata"].get("labels", {}).get("app") == app]
+    name = next(pod["metadata"]["name"] for pod in pods if pod["spec"].get("nodeName") == node)
+    world.api("delete", "pods", "default", name)
+
+
+def stopped_controllers() -> World:
+    """Without a controller manager, `web` is scaled to 7 and loses a Pod."""
+    world = after(demo_cluster(), 1, "kill controller-manager")
+    world.patch("deployments.apps", "default", "web", {"spec": {"replicas": 7}})
+    delete_pod(world, "web", "worker-1")
+    return after(world, 15)
+
+
+def stopped_node_components() -> World:
+    """One node keeps a rule for a deleted Pod, and another cannot start its new Pods."""
+    world = after(demo_cluster(), 1, "kill kube-proxy/worker-1", "kill runtime/worker-2")
+    delete_pod(world, "web", "worker-1")
+    world.patch("deployments.apps", "default", "web", {"spec": {"replicas": 7}})
+    return after(world, 15)
+
+
 def bad_rollout() -> World:
     world = two_tiers()
     spec = deepcopy(world.get("deployments.apps", "default", "api")["spec"])

@@ -52,6 +52,20 @@ SCENES = {
     "slow-release": Scene(clusters.slow_release, {"service/default/storefront": "% fail"}),
     "partition": Scene(clusters.partition, {"node/worker-3": "cut off", "node/": "NotReady"}, is_dark=True),
     "stopped-components": Scene(clusters.stopped_components, {"scheduler/": "stopped", "pod/default/web": "Pending"}),
+    "stopped-controllers": Scene(
+        clusters.stopped_controllers,
+        {"object/deployments.apps/default/web": "wants 7", "service/default/web": "1 stale", "controllers/": "stopped"},
+    ),
+    "stopped-controllers-and-terminal": Scene(
+        clusters.stopped_controllers,
+        {"object/deployments.apps/default/web": "wants 7", "service/default/web": "1 stale"},
+        has_terminal=True,
+        is_dark=True,
+    ),
+    "stopped-node-components": Scene(
+        clusters.stopped_node_components,
+        {"object/deployments.apps/default/web": "wants 7, has 7", "node/worker-1": "kube-proxy stopped"},
+    ),
     "kubeadm-worker": Scene(clusters.kubeadm_lost_worker, {"node/worker-1": "NotReady"}, has_terminal=True),
     "kubeadm-control-plane": Scene(
         clusters.kubeadm_lost_control_plane_node, {"node/control-plane-2": "powered off", "apiserver/": "2 of 3"}

@@ -1,0 +1,83 @@
+// @ts-check
+// The tone and the words of the open gaps (model/gaps.js), for every card that draws them. Pure.
+/** @import {State} from '../layout/types.js' */
+import { SIGNS } from '../cards/status.js';
+import { tr } from '../language.js';
+import { called } from '../words.js';
+
+/** @typedef {import('../model/feed-types.js').Gap} Gap */
+
+/** @type {(state: State) => Gap[]} */
+export const openGaps = (state) => state.gaps?.open ?? [];
+
+/** @type {(gap: Gap) => string} */
+export const gapId = ({ kind, component, resource, key }) => `${kind}:${component}:${resource}/${key}`;
+
+/** @type {(gaps: Gap[]) => Gap[]} */
+export const heldFirst = (gaps) => gaps.toSorted((a, b) => Number(Boolean(b.held_by)) - Number(Boolean(a.held_by)));
+
+/** @type {(state: State, component: string) => Gap[]} */
+export const gapsAt = (state, component) => heldFirst(openGaps(state).filter((gap) => gap.component === component));
+
+/** @type {(state: State) => Gap[]} */
+export const controlPlaneGaps = (state) => [...gapsAt(state, 'controller-manager'), ...gapsAt(state, 'scheduler')];
+
+/** @type {(gaps: Gap[]) => string} A gap is ordinary while its loop works, and a problem when the loop cannot. */
+export const gapTone = (gaps) => (gaps.some((gap) => gap.held_by) ? 'bad' : 'wait');
+
+/**
+ * Names the gaps that an element writes out or counts, so that a test can find them.
+ * @type {(gaps: Gap[]) => Record<string, string | null>}
+ */
+export const gapAttributes = (gaps) => ({ 'data-gaps': gaps.map(gapId).join(' ') || null });
+
+/** @type {(gap: Gap) => string} The workload, Service, node or Pod that waits. */
+export function gapName({ kind, resource, key, workload }) {
+  if (resource === 'services')
+    return kind === 'rules' ? called(key) : tr('Service {service}', { service: called(key) });
+  return (workload || key).split('/').at(-1) ?? key;
+}
+
+/** @type {Record<string, string>} */
+const CONTROLLERS = {
+  deployment: 'Deployment',
+  replicaset: 'ReplicaSet',
+  replication: 'ReplicationController',
+  statefulset: 'StatefulSet',
+  daemonset: 'DaemonSet',
+  job: 'Job',
+  'endpoint-slice': 'EndpointSlice',
+  node: 'Node',
+};
+
+/** @type {(gap: Gap) => string} */
+export const controllerName = ({ loop }) => tr('{name} controller', { name: CONTROLLERS[loop] ?? loop });
+
+/** @type {(gaps: Gap[]) => string[]} The number of gaps, in fewer and fewer words. */
+export function gapCount(gaps) {
+  const count = gaps.length;
+  const sign = SIGNS[gapTone(gaps)];
+  return [tr('{count} to do', { count }), `${sign} ${count}`];
+}
+
+/** @type {(gaps: Gap[]) => string[]} The first gap with a count of the others, in fewer and fewer words. */
+export function gapLine(gaps) {
+  const [first] = gaps;
+  const more = gaps.length > 1 ? ` (+${gaps.length - 1})` : '';
+  const all = gaps.map((gap) => `${gapName(gap)}: ${gap.text}`);
+  return [
+    all.slice(0, 2).join(' · ') + (gaps.length > 2 ? ` (+${gaps.length - 2})` : ''),
+    all[0] + more,
+    first.text + more,
+  ];
+}
+
+const SPOKEN = 5; // gaps that an accessible name lists
+
+/** @type {(gaps: Gap[]) => string} For a screen reader and the tooltip: what is undone, and what holds it up. */
+export function describeGaps(gaps) {
+  const listed = gaps.slice(0, SPOKEN).map((gap) => `${gapName(gap)}: ${gap.text}`);
+  const more = gaps.length > SPOKEN ? [`+${gaps.length - SPOKEN}`] : [];
+  const reasons = new Set(gaps.flatMap(({ held_by }) => (held_by ? [held_by.text] : [])));
+  return [...listed, ...more, ...reasons].join('; ');
+}
