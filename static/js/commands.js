@@ -5,10 +5,12 @@ import { tr } from './language.js';
 export const token = () => document.cookie.match(/(?:^|; )csrftoken=([^;]+)/)?.[1] ?? '';
 const WORDS = ['verb', 'target', 'peer', 'speed', 'plugin', 'on', 'to', 'at', 'question', 'answer', 'fix']; // of a button's data: the words of its command
 
-export function say(message, tone = 'ok') {
+/** With `isDrawn`, the diagram shows the same, so only a screen reader gets the message. */
+export function say(message, tone = 'ok', isDrawn = false) {
   const line = document.getElementById('said');
   line.textContent = message;
   line.dataset.tone = tone;
+  line.toggleAttribute('data-drawn', isDrawn);
   line.classList.remove('fresh');
   requestAnimationFrame(() => line.classList.add('fresh'));
 }
@@ -46,4 +48,4 @@ document.addEventListener('htmx:error', (event) => {
   if (commands(event)) say(tr('The server is not responding. The action may or may not have run.'), 'bad');
 });
 
-document.addEventListener('said', (event) => say(event.detail.message, event.detail.tone));
+document.addEventListener('said', ({ detail, target }) => say(detail.message, detail.tone, target.id === 'send-fault' && detail.tone === 'ok'));

@@ -5,6 +5,7 @@
 import { listenEverywhere } from '../keys.js';
 import { trc } from '../language.js';
 import { drawIcon, faultAttributes } from './card.js';
+import { PowerPresses } from './power-presses.js';
 
 export const POWER = 24; // the least size of the pointer's target
 
@@ -40,18 +41,51 @@ export function drawPowerButton(pen, state, row, { x, y, r }) {
 }
 
 /**
+ * Resolves to whether the server accepted the fault.
+ * @type {(sender: HTMLElement, verb: string, target: string) => Promise<boolean>}
+ */
+function post(sender, verb, target) {
+  return new Promise((resolve) => {
+    const finish = (/** @type {Event} */ event) => {
+      const isAccepted = /** @type {CustomEvent} */ (event).detail.ctx.response?.status < 300;
+      setTimeout(resolve, 0, isAccepted); // until then, htmx counts the request as running
+    };
+    sender.addEventListener('htmx:finally:request', finish, { once: true });
+    Object.assign(sender.dataset, { verb, target });
+    sender.click();
+  });
+}
+
+/**
+ * Calls `listener` once for each target whose verb a drawing has changed. A card and its button both have the verb.
+ * @type {(svg: SVGElement, listener: (target: string, verb: string) => void) => void}
+ */
+function onVerbChange(svg, listener) {
+  const observer = new MutationObserver((changes) => {
+    const changed = changes.map(({ target }) => /** @type {SVGElement} */ (target).dataset);
+    const verbs = new Map(changed.map(({ faultTarget = '', faultVerb = '' }) => [faultTarget, faultVerb]));
+    for (const [target, verb] of verbs) listener(target, verb);
+  });
+  observer.observe(svg, { subtree: true, attributeFilter: ['data-fault-verb'] });
+}
+
+/**
  * `sender` is the hidden element through which htmx posts the fault.
  * @type {(sender: HTMLElement, svg: SVGElement, redraw: () => void) => void}
  */
 export function bindPowerButtons(sender, svg, redraw) {
+  const presses = new PowerPresses();
+  let sent = Promise.resolve(); // the server must get the presses in their order
   const send = (/** @type {SVGElement | null} */ source) => {
     if (!source || document.body.dataset.was === 'true') return;
-    Object.assign(sender.dataset, { verb: source.dataset.faultVerb, target: source.dataset.faultTarget });
-    sender.click();
+    const { faultVerb = '', faultTarget: target = '' } = source.dataset;
+    const verb = presses.press(target, faultVerb, performance.now());
+    sent = sent.then(async () => {
+      if (!(await post(sender, verb, target))) presses.forget(target);
+    });
   };
-  svg.addEventListener('click', ({ target, detail }) => {
-    if (detail < 2) send(/** @type {Element} */ (target).closest('.power')); // a double click would undo itself
-  });
+  onVerbChange(svg, (target, verb) => presses.drawn(target, verb));
+  svg.addEventListener('click', ({ target }) => send(/** @type {Element} */ (target).closest('.power')));
   listenEverywhere({ x: () => send(svg.querySelector('[data-fault-verb]:focus')) });
   new MutationObserver(redraw).observe(document.body, { attributeFilter: ['data-was', 'data-hidden-controls'] });
 }
