@@ -3,6 +3,7 @@
 // user opened. It also marks the matches, so that the style sheet can dim everything else.
 import { on } from './dom.js';
 import { matches } from './model/subjects.js';
+import { aimsAtDiagram, onLeavingDiagram } from './pointer.js';
 import { elementsFor } from './spotlight.js';
 
 const SETTLING = 5000; // milliseconds for which there must be room before the diagram unfolds again
@@ -15,6 +16,8 @@ export class DiagramFocus {
   /** @type {string[]} */
   highlights = [];
   selected = '';
+  /** The selection that is unfolded. It lags while the user aims at the diagram, or a clicked Pod would leave its group. */
+  pinned = '';
   step = { index: 0, neededAt: 0 };
 
   /**
@@ -25,7 +28,8 @@ export class DiagramFocus {
     this.stage = stage;
     on('cv:filter', ({ subjects }) => (this.found = subjects && new Set(subjects)));
     on('diagram:highlight', (patterns) => (this.highlights = patterns));
-    on('diagram:select', (subject) => (this.selected = subject));
+    on('diagram:select', (subject) => this.select(subject));
+    onLeavingDiagram(() => (this.pinned = this.selected));
     on('diagram:fold', (group) => this.toggle(group));
     for (const type of ['cv:filter', 'diagram:highlight', 'diagram:select', 'diagram:fold']) on(type, () => redraw());
     on('diagram:drawn', () => {
@@ -34,11 +38,19 @@ export class DiagramFocus {
     });
   }
 
+  /** @param {string} subject */
+  select(subject) {
+    const isDrawn = this.stage.querySelector(`#picture [data-inspect="${CSS.escape(subject)}"]`);
+    const needsUnfolding = subject && !isDrawn;
+    this.selected = subject;
+    if (needsUnfolding || !aimsAtDiagram()) this.pinned = subject;
+  }
+
   /** The part of a view (layout/types.js) that this class decides. */
   get view() {
-    const { expanded, selected, found, highlights } = this;
+    const { expanded, selected, pinned, found, highlights } = this;
     const isPinned = (/** @type {string} */ subject) =>
-      subject === selected ||
+      subject === pinned ||
       Boolean(found?.has(subject)) ||
       highlights.some((pattern) => (pattern.includes('*') ? matches(pattern, subject) : pattern === subject));
     const hasFocus = document.body.hasAttribute('data-has-focus');

@@ -16,6 +16,7 @@ import { hidesOutlook } from './outlook.js';
 import { Overlay } from './overlay.js';
 import { openControlParts, openDetail } from './parts/open.js';
 import { leavesControlPlane } from './places.js';
+import { aimsAtDiagram, onLeavingDiagram } from './pointer.js';
 import { Bar } from './top-bar/overflow.js';
 import { offerFirstCommand } from './first-command.js';
 import { veil } from './fog.js';
@@ -56,6 +57,8 @@ export class Picture {
     this.heldRows = new HeldRows(this.stage.svg, () => this.stage.plan?.rows?.order ?? [], () => this.requestRedraw('workloads'));
     const scaler = document.getElementById('send-scale'); // absent for a read-only visitor
     if (scaler) bindSteppers(scaler, this.stage.svg, () => this.requestRedraw('workloads'));
+    this.isKept = false; // the scale and the nodes' boxes stay as they are, because the user aims at them
+    onLeavingDiagram(() => this.requestRedraw());
     const sender = document.getElementById('send-fault'); // absent for a read-only visitor
     if (sender) bindPowerButtons(sender, this.stage.svg, () => this.requestRedraw('etcd'));
   }
@@ -95,7 +98,8 @@ export class Picture {
       const { open, isChanged } = this.lastingGaps.select(state, performance.now(), isSecret);
       if (isChanged) for (const region of GAP_REGIONS) regions?.add(region);
       const shown = { ...withTones(state), isSecret, gaps: { ...state.gaps, open } };
-      this.stage.draw(shown, this.size, now, regions, { ...this.view, ...this.focus.view, heldRows: this.heldRows.view, traffic: this.traffic, problems: report()?.problems, level: level(), open: this.open, part: this.part });
+      const keptGrid = this.isKept ? this.stage.plan?.grid : undefined;
+      this.stage.draw(shown, this.size, now, regions, { ...this.view, ...this.focus.view, heldRows: this.heldRows.view, traffic: this.traffic, problems: report()?.problems, level: level(), open: this.open, part: this.part, keptGrid });
       this.focus.keepStep(this.stage.plan.bestStep);
       this.heldRows.keepOrder();
       this.cover();
@@ -153,6 +157,8 @@ export class Picture {
     const { offsetWidth: width, offsetHeight: height } = this.viewport; // a scroll bar lies in the drawing's margin
     this.isShown = width > 0 && height > 0; // not in a collapsed pane, nor at the level `objects`
     const pane = String([width, height, pageWidth, pageHeight, isBig, level(), this.open, this.part]);
+    this.isKept = pane === this.pane && aimsAtDiagram();
+    if (this.isKept && !this.overflows) return;
     if (pane === this.pane && state.tables === this.drawn?.tables) return;
     const best = this.isShown ? scale(state, width, height, typeFor(pageHeight, isBig), level(), this.open, this.part) : 1;
     if (pane === this.pane && best >= this.scale) return;

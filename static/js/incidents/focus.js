@@ -3,6 +3,7 @@
 import { asked, keepAsked } from '../address.js';
 import { isMatrix, level, setLevel } from '../level.js';
 import { closePart, openDetail, openPart } from '../parts/open.js';
+import { aimsAtDiagram } from '../pointer.js';
 import { rememberedLevel } from '../top-bar/view-switch.js';
 import { report } from './report.js';
 
@@ -33,9 +34,9 @@ export class ViewChooser {
     for (const { key } of report()?.focus ?? []) this.settled?.add(key);
   }
 
-  /** Call this with each report of the present. */
+  /** Call this with each report of the present. It changes nothing while the user aims at the diagram. */
   update() {
-    if (report()?.isUnknown) return;
+    if (report()?.isUnknown || (this.settled && aimsAtDiagram())) return;
     const keys = (report()?.focus ?? []).map(({ key }) => key);
     const isChosen = this.isLevelChosen || ['level', 'parts', 'zoom'].some(asked) || rememberedLevel();
     this.settled ??= new Set(isChosen ? keys : []);

@@ -6,12 +6,24 @@ import { STATES } from '../events.gen.js';
 import { nodeNames, unplaced } from '../model/objects.js';
 import { nodeTimer } from '../nodes/timers.js';
 import { worded } from '../words.js';
-import { STYLES, cardWidth, columnCounts, measureGrid, placeGrid } from './node-grid.js';
+import { NODE_GAP, STYLES, cardWidth, columnCounts, measureGrid, placeGrid, rowHeights } from './node-grid.js';
 import { LINE, PARTS } from './node-head.js';
 import { FOLD, foldPods, podCard, unfoldPods } from './pod-groups.js';
 
 /** @typedef {ReturnType<typeof describeNode>} Node */
 /** @typedef {{ style: keyof typeof STYLES, fold: number, shortensNames?: boolean, pitch?: number }} Step */
+
+/**
+ * The places of the nodes, their power buttons and their components.
+ * @typedef {object} KeptGrid
+ * @property {string} key What the user has chosen. Another choice ends the grid.
+ * @property {string[]} names
+ * @property {number} columns
+ * @property {number[]} rowHeights
+ * @property {boolean} scrolls
+ * @property {import('./node-grid.js').Style} headStyle
+ * @property {Record<string, number>} headHeights
+ */
 
 /** A cluster within neither limit has tiles instead of cards (nodes.js). */
 const LIMITS = [
@@ -85,10 +97,13 @@ function describeNode(state, name, { isPinned = () => false, level }) {
  * @param {Node[]} nodes
  * @param {number} fold
  * @param {Set<string>} expanded
+ * @param {KeptGrid} [kept] It decides which nodes are left out.
  */
-function foldNodes(nodes, fold, expanded) {
+function foldNodes(nodes, fold, expanded, kept) {
   const hasOthers = nodes.some(({ canFold }) => !canFold);
-  const foldable = nodes.filter(({ canFold }) => canFold && hasOthers && fold >= FOLD.machines);
+  const canLeaveOut = (/** @type {string} */ name) =>
+    kept && !expanded.has('control-plane') ? !kept.names.includes(name) : fold >= FOLD.machines;
+  const foldable = nodes.filter(({ name, canFold }) => canFold && hasOthers && canLeaveOut(name));
   const shown = nodes
     .filter((node) => expanded.has('control-plane') || !foldable.includes(node))
     .map((node) => {
@@ -129,6 +144,52 @@ function arrange(nodes, step, area, { hasParts = false, expanded = new Set(), mu
 }
 
 /**
+ * Returns the nodes in the boxes of `kept`, or null if a step's Pods do not fit or other nodes must be shown. The last
+ * row may use the rest of `area`, and with `canScroll` any height.
+ *
+ * @param {Node[]} nodes
+ * @param {Step} step
+ * @param {import('./types.js').Box} area
+ * @param {View & { kept: KeptGrid, canScroll?: boolean }} view
+ */
+function arrangeInKept(nodes, step, area, { hasParts = false, expanded = new Set(), kept, canScroll }) {
+  const { shown, foldable } = foldNodes(nodes, step.fold, expanded, kept);
+  if (String(shown.map(({ name }) => name)) !== String(kept.names)) return null;
+  const style = { ...STYLES[step.style], pitch: step.pitch };
+  const upperRows = kept.rowHeights.slice(0, -1);
+  const rest = upperRows.reduce((left, h) => left - h - NODE_GAP, area.h);
+  for (const isList of style.lines ? [true] : [true, false]) {
+    const grid = measureGrid(shown, { style, columns: kept.columns, wide: area.w, hasParts, isList, kept });
+    const last = Math.max(grid.heights[upperRows.length], Math.min(rest, kept.rowHeights[upperRows.length]));
+    const fits = upperRows.every((h, row) => grid.heights[row] <= h) && (canScroll || last <= rest);
+    if (fits && (grid.keepsNames || step.shortensNames)) return { grid, foldable, heights: [...upperRows, last] };
+  }
+  return null;
+}
+
+/**
+ * Returns the first step from `index` at which the nodes fit the boxes of `view.keptGrid`, with its grid, or else null.
+ * Without an `index`, the search starts at the step of a pane that scrolls.
+ *
+ * @param {Node[]} nodes
+ * @param {number} index
+ * @param {import('./types.js').Box} area
+ * @param {View & { canScroll: boolean }} view
+ */
+function keepGrid(nodes, index, area, view) {
+  const kept = view.keptGrid;
+  if (!kept?.names.length || kept.key !== choicesOf(area, view)) return null;
+  for (const step of STEPS.slice(index < 0 ? SCROLLING_STEP : index)) {
+    const arranged = arrangeInKept(nodes, step, area, { ...view, kept });
+    if (arranged) return { step, ...arranged };
+  }
+  return null;
+}
+
+/** @type {(area: import('./types.js').Box, view: View) => string} */
+const choicesOf = ({ x, y, w }, { hasParts, expanded = new Set() }) => String([x, y, w, hasParts, ...expanded]);
+
+/**
  * Returns the cards for `area`, or null if the cluster is too large for cards. `height` exceeds the area if the pane
  * must scroll. What the user has unfolded does not change the step, so nothing else folds in response.
  *
@@ -150,9 +211,13 @@ export function layoutNodeCards(state, area, view) {
   const { firstStep = 0, expanded } = view;
   const bestStep = STEPS.findIndex(fits);
   const index = firstStep > bestStep && firstStep < FOLDED_STEP && fits(STEPS[firstStep]) ? firstStep : bestStep;
-  const step = STEPS[index] ?? STEPS[SCROLLING_STEP];
-  const { grid, foldable, cards } = (!expanded?.size && tried.get(STEPS[index])) || arrange(nodes, step, area, view);
-  if (index < 0 && (names.length > SCROLLED.nodes || (cards > SCROLLED.cards && !expanded?.size))) return null;
+  const freeStep = STEPS[index] ?? STEPS[SCROLLING_STEP];
+  const free = (!expanded?.size && tried.get(STEPS[index])) || arrange(nodes, freeStep, area, view);
+  if (index < 0 && (names.length > SCROLLED.nodes || (free.cards > SCROLLED.cards && !expanded?.size))) return null;
+  const canScroll = !free.fits || Boolean(view.keptGrid?.scrolls);
+  const kept = keepGrid(nodes, index, area, { ...view, canScroll });
+  const { step, grid, foldable, heights } = kept ?? { ...free, step: freeStep, heights: rowHeights(free.grid, area) };
+  const { boxes, height } = placeGrid(grid, area, heights);
   return {
     mode: 'named',
     podStyle: step.style,
@@ -160,7 +225,18 @@ export function layoutNodeCards(state, area, view) {
     bestStep,
     detail: 1,
     machines: { names: foldable.map(({ name }) => name), isExpanded: Boolean(expanded?.has('control-plane')) },
-    ...placeGrid(grid, area),
+    boxes,
+    height,
+    /** @type {KeptGrid} */
+    grid: {
+      key: choicesOf(area, view),
+      names: boxes.map(({ name }) => name),
+      columns: grid.columns,
+      rowHeights: heights,
+      scrolls: height > area.h + 1,
+      headStyle: grid.headStyle,
+      headHeights: Object.fromEntries(boxes.map(({ name, head }) => [name, head.height])),
+    },
   };
 }
 

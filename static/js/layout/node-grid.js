@@ -1,6 +1,7 @@
 // @ts-check
 // Places nodes in columns, and the cards of their Pods inside them. Pure.
 /** @import {PodCard} from './pod-groups.js' */
+/** @import {KeptGrid} from './node-cards.js' */
 /** @import {Box} from './types.js' */
 import { widest } from '../draw/letters.js';
 import { LINE, layoutHead, layoutParts } from './node-head.js';
@@ -40,15 +41,27 @@ export function columnCounts(names, wide) {
 }
 
 /**
+ * Gives a head the height `kept`. The lines that do not fit go below the node's components, which are `partsHeight` high.
+ * @type {(head: ReturnType<typeof layoutHead>, kept: number, partsHeight: number) => ReturnType<typeof layoutHead>}
+ */
+function withHeight(head, kept, partsHeight) {
+  const labels = head.labels.map((label) => (label.y >= kept ? { ...label, y: label.y + partsHeight } : label));
+  return { ...head, labels, height: kept };
+}
+
+/**
  * Returns the contents of a node, relative to its corner, and the height that they need.
  *
  * @param {Node} node
- * @param {{ style: Style, w: number, per: number, parts: ReturnType<typeof layoutParts> }} grid
+ * @param {{ style: Style, w: number, per: number, parts: ReturnType<typeof layoutParts>, kept?: KeptGrid }} grid
  */
-function fillNode(node, { style, w, per, parts }) {
+function fillNode(node, { style, w, per, parts, kept }) {
   const { row, gap, side } = style;
-  const head = layoutHead(node, w, style.head);
-  const belowParts = head.height + Math.max(0, ...parts.map(({ y, h }) => y + h + gap));
+  const headStyle = kept?.headStyle ?? style;
+  const partsHeight = Math.max(0, ...parts.map(({ y, h }) => y + h + gap));
+  const natural = layoutHead(node, w, headStyle.head);
+  const head = kept ? withHeight(natural, kept.headHeights[node.name], partsHeight) : natural;
+  const belowParts = Math.max(natural.height, head.height) + partsHeight;
   const usage = node.hasUsage && style.gauge ? box(side, belowParts, w - 2 * side, style.gauge) : null;
   const top = belowParts + (usage ? usage.h + 2 : 0);
   const pods = (style.lines ? placeTiles : placeRows)(node.cards, style, w - 2 * side, per);
@@ -62,7 +75,7 @@ function fillNode(node, { style, w, per, parts }) {
     head,
     usage,
     pods,
-    parts: parts.map((part) => shifted(part, side, head.height)),
+    parts: parts.map((part) => shifted(part, headStyle.side, head.height)),
   };
 }
 
@@ -87,38 +100,49 @@ export function cardWidth(nodes, style) {
  * `isList`, a node has one column of Pods, which leaves the most room for their statuses.
  *
  * @param {Node[]} nodes
- * @param {{ style: Style, columns: number, wide: number, hasParts: boolean, isList: boolean }} options
+ * @param {{ style: Style, columns: number, wide: number, hasParts: boolean, isList: boolean, kept?: KeptGrid }} options
  * @param {number} needed Pass it if you measure several grids of the same nodes.
  */
-export function measureGrid(nodes, { style, columns, wide, hasParts, isList }, needed = cardWidth(nodes, style)) {
+export function measureGrid(nodes, { style, columns, wide, hasParts, isList, kept }, needed = cardWidth(nodes, style)) {
   const w = (wide + NODE_GAP) / columns - NODE_GAP;
   const inner = w - 2 * style.side;
   const most = isList ? 1 : Math.max(...nodes.map(({ cards }) => cards.length));
   const per = Math.max(1, Math.min(Math.ceil(most / 2), Math.floor((inner + style.side) / (needed + style.side))));
-  const parts = hasParts ? layoutParts(inner, style) : [];
-  const filled = nodes.map((node) => fillNode(node, { style, w, per, parts }));
+  const headStyle = kept?.headStyle ?? style;
+  const parts = hasParts ? layoutParts(w - 2 * headStyle.side, headStyle) : [];
+  const filled = nodes.map((node) => fillNode(node, { style, w, per, parts, kept }));
   const rows = Array.from({ length: Math.ceil(nodes.length / columns) }, (_, i) =>
     filled.slice(i * columns, (i + 1) * columns),
   );
   const heights = rows.map((row) => Math.max(...row.map(({ h }) => h)));
   const height = heights.reduce((sum, h) => sum + h + NODE_GAP, -NODE_GAP);
-  return { rows, heights, height, columns, keepsNames: needed <= inner };
+  return { rows, heights, height, columns, headStyle, keepsNames: needed <= inner };
 }
 
 /**
- * Returns the boxes of a measured grid in `area`, whose spare height the rows share.
- *
- * @param {ReturnType<typeof measureGrid>} grid
- * @param {Box} area
+ * Returns the heights of a measured grid's rows, which share the spare height of `area`.
+ * @type {(grid: ReturnType<typeof measureGrid>, area: Box) => number[]}
  */
-export function placeGrid({ rows, heights, height }, area) {
+export function rowHeights({ rows, heights, height }, area) {
   const equal = (area.h + NODE_GAP) / rows.length - NODE_GAP;
   const spare = Math.max(0, area.h - height) / rows.length;
   const tallest = Math.max(...heights);
+  if (tallest > equal) return heights.map((h) => h + spare);
+  return heights.map(() => Math.min(equal, SPARE_HEIGHT * Math.ceil(tallest / SPARE_HEIGHT)));
+}
+
+/**
+ * Returns the boxes of a measured grid in `area`.
+ *
+ * @param {ReturnType<typeof measureGrid>} grid
+ * @param {Box} area
+ * @param {number[]} heights Of its rows.
+ */
+export function placeGrid(grid, area, heights = rowHeights(grid, area)) {
+  const { rows } = grid;
   let bottom = area.y - NODE_GAP;
   const boxes = rows.flatMap((row, index) => {
-    const h =
-      tallest <= equal ? Math.min(equal, SPARE_HEIGHT * Math.ceil(tallest / SPARE_HEIGHT)) : heights[index] + spare;
+    const h = heights[index];
     const y = bottom + NODE_GAP;
     bottom = y + h;
     return row.map((node, column) => {

@@ -10,6 +10,7 @@ import { box, inLines } from './rhythm.js';
 /** @typedef {ReturnType<typeof import('../draw/nodes.js').beliefOf>} Belief */
 /** @typedef {import('../nodes/timers.js').NodeTimer} Timer */
 /** @typedef {{ key: string, texts: string[], tone: string, icon?: string, timer?: Timer | null, expired?: string }} Status */
+/** @typedef {{ left: number, right: number }} Span */
 
 export const PARTS = [
   ['kubelet', 'kubelet'],
@@ -22,6 +23,7 @@ export const SIGN = 19; // the width of an icon or a ring, with its gap
 const BUTTON = 24;
 const ICON_FROM = 190; // a narrower node has no icon
 const SPACE = 7;
+const TWO_LINES = 28; // the least height of a head with two lines beside the name
 
 /**
  * Returns what is wrong with a node's machine or network, in fewer and fewer words. The API does not know it.
@@ -80,9 +82,40 @@ function withTimer([status, ...rest], timer) {
 }
 
 /**
+ * Returns the line and the right edge for each width. `first` are the free spans of the first lines, and `further` is
+ * that of every other.
+ * @type {(widths: number[], first: Span[], further: Span) => {line: number, right: number}[]}
+ */
+function alignRight(widths, first, further) {
+  const lines = first.map((span) => ({ ...span }));
+  return widths.map((wide) => {
+    let line = lines.findIndex(({ left, right }) => wide <= right - left);
+    if (line < 0) line = lines.push({ ...further }) - 1;
+    const { right } = lines[line];
+    lines[line].right -= wide + SPACE;
+    return { line, right };
+  });
+}
+
+/**
+ * Returns the right edge and the middle of each label. Two lines beside the name come before a line below it, so that a
+ * failure does not move the node's components.
+ * @type {(widths: number[], beside: Span, below: Span, height: number) => {right: number, y: number}[]}
+ */
+function placeLabels(widths, beside, below, height) {
+  const stacked = alignRight(widths, [beside, beside], below);
+  if (height >= TWO_LINES && Math.max(...stacked.map(({ line }) => line)) === 1) {
+    const pitch = Math.min(LINE, height / 2 - 1);
+    return stacked.map(({ line, right }) => ({ right, y: height / 2 + (line - 0.5) * pitch + 0.5 }));
+  }
+  const places = alignRight(widths, [beside], below);
+  return places.map(({ line, right }) => ({ right, y: height / 2 + line * LINE + (line ? 4 : 0) }));
+}
+
+/**
  * Returns the labels of a node's head, relative to its corner, and its height. They are right-aligned beside the name,
  * and continue on further lines. `x` is the end of a label's text, which its icon or ring follows. `spare` is what
- * they leave of the first line.
+ * they leave beside the name.
  *
  * @param {{ name: string, belief: Belief, stopped: string[], timer: Timer | null }} node
  * @param {number} w
@@ -91,27 +124,27 @@ function withTimer([status, ...rest], timer) {
 export function layoutHead({ name, belief, stopped, timer }, w, height) {
   const indent = MARGIN + (w < ICON_FROM ? 0 : SIGN + 4);
   const title = fit(name, w - MARGIN - BUTTON - indent, 'strong');
-  const lines = [{ left: indent + width(title, 'strong') + 4, right: w - MARGIN - BUTTON }];
+  const beside = { left: indent + width(title, 'strong') + 4, right: w - MARGIN - BUTTON };
   const longest = span(timer?.evicts ? 284 : 44); // so that nothing moves while the time runs
   /** @type {Status[]} */
   const facts = ['zone', 'version'].map((key) => ({ key, texts: [belief.node?.[key]], tone: 'mute' }));
   facts.unshift(...belief.labels.filter(({ tone }) => tone === 'mute').map((label) => ({ ...label })));
   const statuses = [...withTimer(statusOf(belief, stopped), timer), ...facts.filter(({ texts }) => texts[0])];
-  const labels = statuses.map((status) => {
+  const measured = statuses.map((status) => {
     const style = statusStyle(status.tone);
     const sign = status.icon || status.timer ? SIGN : 0;
     const texts = status.texts.map((each) => each.replace('{time}', longest));
     const text = fit(texts, w - 2 * MARGIN - sign, style);
     const wide = width(text, style) + sign;
-    let index = lines.findIndex(({ left, right }) => wide <= right - left);
-    if (index < 0) index = lines.push({ left: MARGIN, right: w - MARGIN }) - 1;
-    const x = lines[index].right - sign;
-    lines[index].right -= wide + SPACE;
-    const y = height / 2 + index * LINE + (index ? 4 : 0);
-    return Object.assign(status, { text: status.texts[texts.indexOf(text)] ?? text, style, x, y });
+    return { label: { ...status, text: status.texts[texts.indexOf(text)] ?? text, style }, sign, wide };
   });
-  const bottom = Math.max(height, ...labels.map(({ y }) => y + 9));
-  return { title, indent, middle: height / 2, labels, spare: lines[0], height: bottom };
+  const widths = measured.map(({ wide }) => wide);
+  const places = placeLabels(widths, beside, { left: MARGIN, right: w - MARGIN }, height);
+  const labels = measured.map(({ label, sign }, i) => ({ ...label, x: places[i].right - sign, y: places[i].y }));
+  const bottoms = labels.filter(({ y }) => y >= height).map(({ y }) => y + 9);
+  const starts = places.flatMap(({ right, y }, i) => (y < height ? [right - widths[i] - SPACE] : []));
+  const spare = { left: beside.left, right: Math.min(beside.right, ...starts) };
+  return { title, indent, middle: height / 2, labels, spare, height: Math.max(height, ...bottoms) };
 }
 
 /**

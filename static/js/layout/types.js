@@ -23,6 +23,7 @@
  * @property {Set<string>} [expanded] The groups that the user has unfolded: `node/NAME` and `control-plane`.
  * @property {{order: string[], page: number}} [heldRows] The rows of workloads, while they keep their places (workloads/holding.js).
  * @property {number} [firstStep] The folding step to keep, although an earlier one fits.
+ * @property {import('./node-cards.js').KeptGrid} [keptGrid] The nodes' boxes to keep, if their Pods fit into them.
  * @property {import('../model/traffic-summary.js').TrafficSummary} [traffic]
  * @property {import('../incidents/report.js').Problem[]} [problems]
  */
