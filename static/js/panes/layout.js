@@ -6,6 +6,8 @@
 // to share: there, the inspector gets its own column, and a game day's chart takes turns with the diagram.
 // In a lab and in the Application view, the diagram stays above the editor (`keepsDiagram`). Unless the window is tall, the editor
 // then takes turns with the terminal. With `favorsEditor`, it takes its turn beside the diagram, at full height.
+// A panel that you open from the diagram must not move it: it shares a column if there is one (`sparesDiagram`), and otherwise opens on
+// the side away from the pointer (`inspectorSide`).
 
 const DIAGRAM_FULL = 836; // the width at which the diagram is drawn at full size (layout/scale.js)
 const DIAGRAM_USABLE = 690;
@@ -31,7 +33,7 @@ const lessonWidth = (width) => clamp(width * 0.32, 320, 500);
 const inspectorWidth = (width) => clamp(width * 0.26, 300, 420);
 
 /** The visible panes as columns, each from top to bottom. User sizes play no part, so that dragging never rearranges the panes. */
-export function columnsOf(open, width, height = Infinity, keepsDiagram = false, favorsEditor = false) {
+export function columnsOf(open, width, height = Infinity, keepsDiagram = false, favorsEditor = false, sparesDiagram = false) {
   const rivals = open.filter((name) => name === 'chart' || name === 'diagram');
   const covered = height < TALL ? rivals.at(-2) : null;
   const has = (name) => open.includes(name) && name !== covered;
@@ -48,11 +50,25 @@ export function columnsOf(open, width, height = Infinity, keepsDiagram = false, 
   if (has('inspector')) {
     const fits = !center.length || rest - (hasEditorColumn ? EDITOR_USABLE : 0) - inspectorWidth(width) >= DIAGRAM_FULL;
     const sparesLesson = lesson.length && !hasEditorColumn && height < LOW;
-    if (fits || sparesLesson || !(lesson.length || editor.length)) inspector.push('inspector');
+    const canShare = lesson.length || editor.length;
+    if (!canShare || (!sparesDiagram && (fits || sparesLesson))) inspector.push('inspector');
     else if (lesson.length) lesson.push('inspector');
     else if (!isBehindEditor('inspector')) editor.push('inspector');
   }
   return [lesson, center, editor, inspector].filter((column) => column.length);
+}
+
+/** The side of `pane` at which a column of `width` pixels covers none of `spans`, or null. All are {left, right}. */
+export function freeSide(pane, width, spans) {
+  if (spans.every(({ right }) => right <= pane.right - width)) return 'right';
+  return spans.every(({ left }) => left >= pane.left + width) ? 'left' : null;
+}
+
+/** With `inspectorSide: 'left'`, the inspector's own column comes first. */
+function placedColumns(open, { width, height, keepsDiagram, favorsEditor, sparesDiagram, inspectorSide }) {
+  const columns = columnsOf(open, width, height, keepsDiagram, favorsEditor, sparesDiagram);
+  const isLeft = inspectorSide === 'left' && columns.length === 2 && columns[1][0] === 'inspector';
+  return isLeft ? columns.toReversed() : columns;
 }
 
 /** The one column of a narrow window. A tablet shows a command and its effect together. */
@@ -110,15 +126,15 @@ function divide(names, flexible, dimension, total, sizes) {
  * Returns {boxes, separators, hidesTimeline, hidesPlots}. `boxes` maps each visible pane to {left, top, right, bottom}. A separator is {pane, key,
  * edge, size, min, max, box}: it lies on that edge of `box` and changes `sizes[key]`.
  *
- * `space` is {width, height, isTabs, favorsTerminal, favorsEditor, keepsDiagram}. With `isTabs`, there is only one column. With `favorsTerminal`, the
- * terminal gets up to half of the height by default.
+ * `space` is {width, height, isTabs, favorsTerminal, favorsEditor, keepsDiagram, sparesDiagram, inspectorSide}. With `isTabs`, there is only
+ * one column. With `favorsTerminal`, the terminal gets up to half of the height by default.
  */
 export function arrange({ open, sizes }, space) {
   const { width, height, isTabs } = space;
-  const columns = isTabs ? [rowsOf(open, space)] : columnsOf(open, width, height, space.keepsDiagram, space.favorsEditor);
+  const columns = isTabs ? [rowsOf(open, space)] : placedColumns(open, space);
   const wanted = { ...defaultSizes(columns, space), ...sizes };
   const heads = columns.map(([name]) => name);
-  const center = heads.findIndex((name) => name !== 'lesson');
+  const center = heads.findIndex((name) => name !== 'lesson' && (name !== 'inspector' || heads[0] === 'lesson'));
   const [boxes, separators] = [{}, []];
   divide(heads, Math.max(0, center), 'width', width, wanted).forEach(({ start: left, end: right, separator: beside }, index) => {
     if (beside) separators.push({ ...beside, box: { left, right, top: 0, bottom: Math.round(height) } });

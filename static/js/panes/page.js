@@ -4,6 +4,8 @@
 // the same detail. `passive` in it means that the user did not ask for the pane, which must then not take the focus. `temporary` opens
 // a pane only until a `pane:close` that is also temporary. `pane:layout` with {layout} arranges the panes as a lab step does.
 import { keep, kept } from '../memory.js';
+import { aimsAtDiagram, isPointerOnDiagram } from '../pointer.js';
+import { DrawingHold } from './hold.js';
 import { arrange, gridOf } from './layout.js';
 import { Separator, STEP } from './separator.js';
 import { closed, opened, openedBehind, PANES, panesOfStep, parseOpen, parseSizes, released, resized } from './state.js';
@@ -35,7 +37,9 @@ if (isDashboard && (kept(COLLAPSED_KEY) !== 'true' || document.getElementById('t
 let step = { id: stored.step }; // the lab step whose layout was applied last
 let visible = {};
 let isMaximized = false; // the terminal fills the window, except for the task and the file that it edits
+let inspectorPlace = {}; // {sparesDiagram, inspectorSide}: chosen when the inspector appears, and kept until it goes
 const separators = new Map(); // by key
+const hold = new DrawingHold(element('diagram'));
 
 const isWithTerminal = (name) => name === 'terminal' || name === 'lesson' || (name === 'editor' && isEditingFile());
 
@@ -47,12 +51,28 @@ function wanted() {
   return open.length ? open : ['diagram'];
 }
 
+/** Arrange the panes so that the inspector comes and goes without moving the drawing, if the user aims at it. */
+function arrangeSteadily(space) {
+  const arranged = (place) => arrange({ open: wanted(), sizes: state.sizes }, { ...space, ...place });
+  const layout = arranged(inspectorPlace);
+  const { inspector } = layout.boxes;
+  if (!inspector) inspectorPlace = {};
+  const comesOrGoes = Boolean(inspector) !== Boolean(visible.inspector);
+  if (!comesOrGoes || !visible.diagram || space.isTabs || !aimsAtDiagram()) return layout;
+  if (inspector) {
+    const inspectorSide = isPointerOnDiagram() && hold.sideFor((inspector.right - inspector.left) * scale());
+    inspectorPlace = { sparesDiagram: true, inspectorSide };
+  }
+  hold.begin();
+  return arranged(inspectorPlace);
+}
+
 function render() {
   const [width, height] = [grid.clientWidth / scale(), grid.clientHeight / scale()];
   if (!width || !height) return;
   const favorsTerminal = step.layout === 'ticket' || (step.layout === 'terminal' && !step.needsHeight);
   const keepsDiagram = available.includes('lesson') || page.dataset.level === 'application';
-  const layout = arrange({ open: wanted(), sizes: state.sizes }, { width, height, isTabs: narrow.matches, favorsTerminal, favorsEditor: step.favorsEditor, keepsDiagram });
+  const layout = arrangeSteadily({ width, height, isTabs: narrow.matches, favorsTerminal, favorsEditor: step.favorsEditor, keepsDiagram });
   const { template, areaOf } = gridOf(Object.values(layout.boxes));
   visible = layout.boxes;
   grid.style.gridTemplate = template;
@@ -74,6 +94,9 @@ function render() {
     button.setAttribute('aria-pressed', String((button.dataset.paneToggle ?? button.dataset.paneOpen) in visible));
     button.toggleAttribute('data-is-open', state.open.includes(button.dataset.paneOpen));
   }
+  // The bar would disappear with its last button, and widen the diagram.
+  document.querySelector('#pane-bar [data-pane-open="inspector"]')?.toggleAttribute('data-stays', Boolean(inspectorPlace.sparesDiagram && element('inspector').dataset.open));
+  hold.apply();
 }
 
 function separatorFor(key, pane) {
