@@ -5,6 +5,9 @@ from playwright.sync_api import Page
 
 RUN = """async (within) => {
   await document.fonts.ready;
+  for (const animation of document.getAnimations()) {
+    if (animation instanceof CSSTransition) animation.finish(); // halfway, text and background have similar colors
+  }
   const rules = { 'target-size': { enabled: true } }; // what WCAG 2.2 added has to be asked for
   const { violations } = await axe.run(within || document, { rules, resultTypes: ['violations'], preload: false });
   return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target}: ${node.failureSummary}`));
