@@ -6,21 +6,30 @@ from shlex import quote
 from core.analysis.incidents.changes import Action
 from core.analysis.incidents.explanations import Step
 from core.analysis.incidents.grouping import Incident
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.calls import lookups, permissions
 from core.analysis.why.containers import reported
 from core.analysis.why.endpoints import NO_ENDPOINT, written
 from core.analysis.why.floods import API, DNS, OVERLOADED
 from core.analysis.why.slow_service import FAILING, SLOW
 from core.analysis.why.subjects import OBJECT
+from core.analysis.why.units import UNITS
+from core.lib.kube.controlplane import APISERVER, CONTROLLER_MANAGER, ETCD, KUBE_PROXY, SCHEDULER, kind_of
 from core.linux.network.objects import POLICIES
 
 COMMANDS_MAX = 4
 POLICY_PREFIX = f"{OBJECT}/{POLICIES}/"
 WITH_ROLLOUTS = ("Deployment", "StatefulSet", "DaemonSet")
+SYSTEM_PODS = "kubectl get pods -n kube-system"
+LEASES = "kubectl get leases -n kube-system"
 OF_COMPONENTS = {
-    **dict.fromkeys(("etcd", "member"), "etcdctl endpoint health --cluster"),
-    **dict.fromkeys(("scheduler", "controllers"), "kubectl get leases -n kube-system"),
-    "apiserver": "kubectl get --raw '/readyz?verbose'",
+    ETCD: ("etcdctl endpoint health --cluster",),
+    APISERVER: ("kubectl get --raw '/readyz?verbose'",),
+    SCHEDULER: (f"{SYSTEM_PODS} -l component=kube-scheduler", LEASES),
+    CONTROLLER_MANAGER: (f"{SYSTEM_PODS} -l component=kube-controller-manager", LEASES),
+    KUBE_PROXY: (f"{SYSTEM_PODS} -l k8s-app=kube-proxy -o wide",),
+    "cloud-controller-manager": (SYSTEM_PODS, LEASES),
+    "cluster-autoscaler": (SYSTEM_PODS, "kubectl describe configmap cluster-autoscaler-status -n kube-system"),
 }
 OF_FLOODS = {
     API: (
@@ -34,14 +43,40 @@ OF_FLOODS = {
 }
 
 
-def commands_for(incident: Incident, steps: list[Step]) -> list[str]:
-    """Return the commands for the last steps of an explanation, and for the cause."""
+def commands_for(view: ClusterView, incident: Incident, steps: list[Step]) -> list[str]:
+    """Return the commands for the failing component or node, for the last steps of an explanation, and for the cause."""
+    first = _of_part(view, incident)
+    if first:  # the metrics and logs of a Service's Pods do not show why a part is down
+        steps = [(subject, answer) for subject, answer in steps if answer.symptom not in (FAILING, SLOW)]
     commands = [command for step in steps for command in (*_of_step(step), *_of_policies(step), *_of_calls(step))]
     cause = incident.cause
     is_rollout = cause and cause.action == Action.UPDATE and cause.kind in WITH_ROLLOUTS
     if cause and is_rollout and any(path.startswith("spec.template") for path in cause.fields):
         commands.append(f"kubectl rollout history {cause.kind.lower()}/{cause.name}{_namespace(cause.namespace)}")
-    return list(dict.fromkeys(commands))[-COMMANDS_MAX:]
+    others = [command for command in dict.fromkeys(commands) if command not in first]
+    return [*first, *others[len(first) - COMMANDS_MAX :]]
+
+
+def _of_part(view: ClusterView, incident: Incident) -> tuple[str, ...]:
+    """Return the commands for the most urgent component or node that fails. They leave room for one more."""
+    for problem in incident.problems:
+        if problem.fault:
+            continue
+        kind, _, node = (problem.target or problem.subject).partition("/")
+        if kind in ("node", *UNITS):
+            return "kubectl get nodes", f"kubectl describe node {node}", *_of_units(view, node)
+        if problem.target:
+            return OF_COMPONENTS.get(kind_of(kind), ())
+    return ()
+
+
+def _of_units(view: ClusterView, node: str) -> list[str]:
+    """You can log in only to a machine that runs."""
+    machine = view.parts.get(f"node/{node}")
+    if machine is None or not machine.runs:
+        return []
+    stopped = [unit for kind, unit in UNITS.items() if (part := view.parts.get(f"{kind}/{node}")) and not part.runs]
+    return [f"ssh {node} systemctl status {' '.join(stopped)}"] if stopped else []
 
 
 def _of_policies(step: Step) -> Iterator[str]:
@@ -68,10 +103,6 @@ def _of_step(step: Step) -> Iterator[str]:
     if answer.symptom is OVERLOADED:
         yield from OF_FLOODS.get(subject.address, ())
         return
-    if subject.kind in OF_COMPONENTS:
-        yield OF_COMPONENTS[subject.kind]
-    elif subject.kind == "component" and subject.address.count("/") > 1:  # the autoscaler runs on no node
-        yield f"kubectl describe node {subject.address.rpartition('/')[2]}"
     if not subject.obj:
         return
     flag, name = _namespace(subject.key.namespace), quote(subject.key.name)

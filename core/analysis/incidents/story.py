@@ -122,7 +122,7 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
         failed_percent=percent,
         failed_requests=incident.failed_requests,
         focus=tuple(dict.fromkeys(subjects)),
-        commands=tuple(commands_for(incident, explanations[0] if explanations else [])),
+        commands=tuple(commands_for(view, incident, explanations[0] if explanations else [])),
     )
 
 

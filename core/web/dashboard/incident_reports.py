@@ -148,7 +148,7 @@ def incident_fields(view: ClusterView, incident: Incident, *, may_read_values: b
         "problems": list(map(_problem, incident.problems)),
         "cause": cause and _cause(view, cause, may_read_values),
         "cause_state": incident.cause_state,
-        "commands": commands_for(incident, steps_of(view, first.subject)),
+        "commands": commands_for(view, incident, steps_of(view, first.subject)),
     }
 
 
