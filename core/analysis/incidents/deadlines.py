@@ -5,6 +5,7 @@ object is only "progressing" until that time, so a normal start or rollout raise
 object alone: they are the same in the past, and show nothing that `kubectl get -o yaml` does not.
 """
 
+from core.analysis.gaps import ReplicaCounts
 from core.analysis.readmodel.pod_states import queue_of, tone_of
 from core.kubernetes.scheduler.queue import SubQueue
 from core.lib.kube.nodes import pressures, readiness
@@ -37,39 +38,38 @@ def pod_deadline(pod: Obj, summary: Summary) -> float | None:
     return max(created(pod), _time(pod.get("status", {}).get("startTime"))) + _start_seconds(pod["spec"])
 
 
-def workload_deadline(workload: Obj, *, is_lacking: bool) -> float | None:
-    """A workload that has Pods is judged by them: it does not record when a controller last changed it."""
+def shortage_deadline(workload: Obj, *, has_pods: bool) -> float | None:
+    """For a workload that lacks ready or updated Pods. One that has Pods is judged by them."""
     progress = condition(workload, "Progressing") or {}
-    if is_deleting(workload) or not is_lacking:
+    if is_deleting(workload):
         return None
     if is_true(workload, "ReplicaFailure") or progress.get("reason") == "ProgressDeadlineExceeded":
         return NOW
-    status = workload.get("status", {})
-    if status.get("replicas") or status.get("currentNumberScheduled"):
-        return NEVER
-    return _last_change(workload) + START_SECONDS
+    return NEVER if has_pods else _last_change(workload) + START_SECONDS
 
 
-def replica_counts(workload: Obj) -> tuple[int, int, int]:
-    """Return how many Pods of a workload are desired, exist and are ready. Not for Jobs and CronJobs."""
-    status = workload.get("status", {})
-    if "desiredNumberScheduled" in status or workload.get("kind") == "DaemonSet":
-        desired = status.get("desiredNumberScheduled", 0)
-        return desired, status.get("currentNumberScheduled", 0), status.get("numberReady", 0)
-    return workload.get("spec", {}).get("replicas", 1), status.get("replicas", 0), status.get("readyReplicas", 0)
-
-
-def lacks_pods(workload: Obj) -> bool:
-    """Return whether too few of a workload's Pods are ready, or have the template that it is rolling out."""
-    desired, _, ready = replica_counts(workload)
+def is_short(workload: Obj, counts: ReplicaCounts) -> bool:
+    """Return whether too few of a workload's Pods are ready, or have the template that a Deployment is rolling out."""
     is_rolling = workload.get("kind") == "Deployment" and not workload.get("spec", {}).get("paused")
-    return ready < desired or (is_rolling and workload.get("status", {}).get("updatedReplicas", 0) < desired)
+    return counts.ready < counts.desired or (is_rolling and counts.updated < counts.desired)
 
 
-def is_paused_rollout(workload: Obj) -> bool:
-    """Return whether a pause keeps old Pods running. Kubernetes suspends the progress deadline, so that is no failure."""
+def reported_counts(workload: Obj) -> ReplicaCounts:
+    """Return what a workload's controller last reported. It says nothing about the present while that is stopped."""
     status = workload.get("status", {})
-    return bool(workload.get("spec", {}).get("paused") and status.get("updatedReplicas", 0) < status.get("replicas", 0))
+    if workload.get("kind") == "DaemonSet":
+        return ReplicaCounts(
+            desired=status.get("desiredNumberScheduled", 0),
+            existing=status.get("currentNumberScheduled", 0),
+            ready=status.get("numberReady", 0),
+            updated=status.get("updatedNumberScheduled", 0),
+        )
+    return ReplicaCounts(
+        desired=workload.get("spec", {}).get("replicas", 1),
+        existing=status.get("replicas", 0),
+        ready=status.get("readyReplicas", 0),
+        updated=status.get("updatedReplicas", 0),
+    )
 
 
 def node_deadline(node: Obj) -> float | None:

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator
 
+from core.analysis.gaps import ReplicaCounts, replica_counts
+from core.analysis.gaps.availability import unavailability_of
 from core.analysis.incidents import deadlines
 from core.analysis.incidents.deadlines import NEVER, NOW, SETTLE_SECONDS, START_SECONDS, created
 from core.analysis.incidents.problem import Problem
@@ -21,6 +23,7 @@ from core.analysis.why.subjects import address_of
 from core.kubernetes.cloud.service import wants_load_balancer
 from core.kubernetes.controllers.batch.job.conditions import is_finished
 from core.kubernetes.scheduler.queue import SubQueue
+from core.lib.kube.controlplane import CONTROLLER_MANAGER
 from core.lib.kube.events import failed_creation
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
 from core.lib.kube.ingresses import INGRESSES
@@ -38,6 +41,7 @@ from core.linux.network.objects import SLICES
 
 JOBS = "jobs.batch"
 OWNER_RESOURCES = {REGISTRY[resource].kind: resource for resource in WORKLOADS}
+WITHOUT_REPLICA_FAILURE = ("StatefulSet", "DaemonSet")
 CLAIMS_MAX = 200  # unbound claims that are examined
 CRONJOBS_MAX = 50  # that are examined; each reads the Events of its namespace
 RESTARTS_MIN = 2  # of a container that runs again, for its last exit to count
@@ -46,7 +50,7 @@ RESTARTS_MIN = 2  # of a container that runs again, for its last exit to count
 def object_problems(view: ClusterView) -> list[Problem]:
     """Return the nodes, workloads, Pods, Services and Ingresses that are failing or still progressing."""
     objects, now = view.objects, view.now
-    workloads = list(_workloads(objects, now))
+    workloads = list(_workloads(view))
     starting = [obj for obj, problem in workloads if problem.warn_at > now and not obj["spec"].get("paused")]
     others = [*(problem for _, problem in workloads), *_services(objects, starting), *_routes(view, INGRESSES)]
     return [*_nodes(objects), *sorted(others, key=lambda problem: problem.name)]
@@ -97,56 +101,79 @@ def _nodes(objects: Objects) -> Iterator[Problem]:
             yield _problem("nodes", node, symptom, warn_at)
 
 
-def _workloads(objects: Objects, now: float) -> Iterator[tuple[Obj, Problem]]:
+def _workloads(view: ClusterView) -> Iterator[tuple[Obj, Problem]]:
     """One problem for each workload, with the reason of its first failing Pod, and one for each standalone Pod."""
+    objects, now = view.objects, view.now
     groups: dict[tuple[str, Key], tuple[Obj, list[tuple[float, Obj]]]] = {}
-    for resource in (*LOOPS, JOBS, "pods"):
-        for obj in objects.all(resource):
-            warn_at = NOW if _has_rejected_pods(objects, resource, obj) else _warn_at(resource, obj, now)
-            if warn_at is None:
-                continue
+    for resource, obj, warn_at in _deadlines(view):
+        if warn_at is not None:
             top, owner = workload_of(objects, resource, obj)
-            if resource == "pods" or owner is obj:
-                groups.setdefault((top, key_of(owner)), (owner, []))[1].append((warn_at, obj))
+            groups.setdefault((top, key_of(owner)), (owner, []))[1].append((warn_at, obj))
     for (resource, _), (owner, members) in groups.items():
         warn_at = min(time for time, _ in members)
         if resource == JOBS and (warn_at > now or is_true(owner, "Complete")):
             continue
         pods = [obj for time, obj in members if time <= now and obj is not owner]
-        problem = _problem(resource, owner, _symptom(resource, owner, pods), warn_at)
+        problem = _problem(resource, owner, _symptom(view, resource, owner, pods), warn_at)
         yield owner, problem._replace(affected=tuple(f"pod/{key_of(pod)}" for pod in pods))
 
 
-def _has_rejected_pods(objects: Objects, resource: str, obj: Obj) -> bool:
+def _deadlines(view: ClusterView) -> Iterator[tuple[str, Obj, float | None]]:
+    """Yield each top-level workload and each Pod, with its resource and its deadline."""
+    objects, are_reports_current = view.objects, _do_controllers_work(view)
+    for resource in LOOPS:
+        for obj in objects.all(resource):
+            is_settled = are_reports_current and _is_reported_complete(obj)
+            if not is_settled and workload_of(objects, resource, obj)[1] is obj:
+                yield resource, obj, _workload_warn_at(view, obj)
+    yield from ((JOBS, job, _job_warn_at(objects, job)) for job in objects.all(JOBS))
+    yield from (("pods", pod, pod_warn_at(pod, view.now)) for pod in objects.all("pods"))
+
+
+def _do_controllers_work(view: ClusterView) -> bool:
+    """Counting all Pods would double the cost of a healthy cluster, in which the controllers have just done that."""
+    has_disabled_loops = any(part.disabled_loops for part in view.parts.values())
+    return not (view.status["faults"] or has_disabled_loops or unavailability_of(view, CONTROLLER_MANAGER))
+
+
+def _is_reported_complete(workload: Obj) -> bool:
+    return not workload["spec"].get("paused") and not deadlines.is_short(workload, deadlines.reported_counts(workload))
+
+
+def _workload_warn_at(view: ClusterView, workload: Obj) -> float | None:
+    """Kubernetes suspends the progress deadline of a paused rollout, so that is no failure."""
+    counts = replica_counts(view, workload)
+    is_incomplete = workload["kind"] in WITHOUT_REPLICA_FAILURE and counts.existing < counts.desired
+    if is_incomplete and _has_rejected_pods(view.objects, workload):
+        return NOW
+    if deadlines.is_short(workload, counts):
+        return deadlines.shortage_deadline(workload, has_pods=counts.existing > 0)
+    return NEVER if _is_paused_with_old_pods(workload, counts) else None
+
+
+def _job_warn_at(objects: Objects, job: Obj) -> float | None:
+    is_idle = not (job.get("status", {}).get("active") or job["spec"].get("suspend") or is_finished(job))
+    return NOW if is_true(job, "Failed") or (is_idle and _has_rejected_pods(objects, job)) else None
+
+
+def _has_rejected_pods(objects: Objects, workload: Obj) -> bool:
     """A Job, a StatefulSet and a DaemonSet have no ReplicaFailure condition, so only an Event reports this."""
-    if resource == JOBS:
-        lacks_pods = not (obj.get("status", {}).get("active") or obj["spec"].get("suspend") or is_finished(obj))
-    elif resource in ("statefulsets.apps", "daemonsets.apps"):
-        desired, existing, _ = deadlines.replica_counts(obj)
-        lacks_pods = existing < desired
-    else:
-        return False
-    return lacks_pods and bool(failed_creation(objects.all("events", key_of(obj).namespace), obj))
+    return bool(failed_creation(objects.all("events", key_of(workload).namespace), workload))
 
 
-def _warn_at(resource: str, obj: Obj, now: float) -> float | None:
-    if resource == "pods":
-        return pod_warn_at(obj, now)
-    if resource == JOBS:
-        return NOW if is_true(obj, "Failed") else None
-    if deadlines.is_paused_rollout(obj) and not deadlines.lacks_pods(obj):
-        return NEVER
-    return deadlines.workload_deadline(obj, is_lacking=deadlines.lacks_pods(obj))
+def _is_paused_with_old_pods(workload: Obj, counts: ReplicaCounts) -> bool:
+    return bool(workload["spec"].get("paused")) and counts.updated < counts.existing
 
 
-def _symptom(resource: str, owner: Obj, failing_pods: list[Obj]) -> str:
+def _symptom(view: ClusterView, resource: str, owner: Obj, failing_pods: list[Obj]) -> str:
     if resource == "pods":
         return _reason(owner) or tr("not ready")
     reason = _reason(failing_pods[0]) if failing_pods else ""
     if resource == JOBS:
         return "Failed" if is_true(owner, "Failed") else reason or (tr("not ready") if failing_pods else "FailedCreate")
-    desired, existing, ready = deadlines.replica_counts(owner)
-    if deadlines.is_paused_rollout(owner) and ready >= existing:
+    counts = replica_counts(view, owner)
+    desired, existing, ready = counts.desired, counts.existing, counts.ready
+    if _is_paused_with_old_pods(owner, counts) and ready >= existing:
         return tr("rollout paused")
     total = desired if ready < desired else max(desired, existing)  # a rollout's extra Pod can be all that fails
     tally = tr(PODS_READY, ready=ready, total=total)

@@ -6,7 +6,7 @@ from math import inf
 from typing import Any, NamedTuple
 
 from core.analysis.incidents.changes import SLACK
-from core.analysis.incidents.deadlines import created, lacks_pods, replica_counts
+from core.analysis.incidents.deadlines import created, is_short, reported_counts
 from core.analysis.incidents.requests import BRIEF_SECONDS, SERVICE
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.history import Version, path_of
@@ -201,7 +201,7 @@ def was_rolled_out(view: ClusterView, resource: str, workload: Obj, time: float)
     for version in view.versions(resource, *key_of(workload)) if resource in LOOPS else ():
         if version.obj and view.now - version.age <= time - 2 * BRIEF_SECONDS:
             observed = version.obj.get("status", {}).get("observedGeneration", 0)
-            return observed >= workload["metadata"]["generation"] and is_complete(version.obj)
+            return observed >= workload["metadata"]["generation"] and _was_complete(version.obj)
     return False
 
 
@@ -211,10 +211,10 @@ def is_healthy(resource: str, obj: Obj) -> bool:
         return is_ready(obj)
     if resource == "endpoints":
         return any(subset.get("addresses") for subset in obj.get("subsets") or ())
-    return resource not in LOOPS or (is_complete(obj) and replica_counts(obj)[0] > 0)
+    return resource not in LOOPS or (_was_complete(obj) and reported_counts(obj).desired > 0)
 
 
-def is_complete(workload: Obj) -> bool:
-    """Return whether a workload has all its Pods, and no others."""
-    desired, existing, _ = replica_counts(workload)
-    return not lacks_pods(workload) and existing <= desired
+def _was_complete(version: Obj) -> bool:
+    """Return whether a workload had all its Pods, and no others. Only its status remembers the Pods of that time."""
+    counts = reported_counts(version)
+    return not is_short(version, counts) and counts.existing <= counts.desired

@@ -2,8 +2,8 @@
 
 from collections.abc import Collection, Iterator
 
+from core.analysis.gaps import replica_counts
 from core.analysis.incidents.changes import Action, Change
-from core.analysis.incidents.deadlines import replica_counts
 from core.analysis.incidents.objects import JOBS
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.why.subjects import OBJECT, RESOURCES
@@ -52,15 +52,15 @@ def mounted_claims(objects: Objects, workload: Obj) -> int:
     return sum(bool(objects.get(CLAIMS, namespace, claims.get(name, {}).get("claimName", ""))) for name in mounted)
 
 
-def stopped_workloads(objects: Objects, protected: Protected) -> Iterator[str]:
-    """Yield the kind and name of each protected workload that has since been deleted or stopped."""
+def stopped_workloads(earlier: ClusterView, view: ClusterView, protected: Protected) -> Iterator[str]:
+    """Yield the kind and name of each workload that was protected in the `earlier` view, and is deleted or stopped."""
     for (resource, key), before in protected.items():
         owner = controller_of(before)
         is_replaceable = owner is not None and owner["kind"] != "Node"  # a node owns its static Pods
-        if resource not in WITH_PODS or is_replaceable or not _is_active(before):
+        if resource not in WITH_PODS or is_replaceable or not _wants_pods(earlier, before):
             continue
-        current = objects.get(resource, *key)
-        is_kept = _is_active(current) if current else resource == JOBS  # a finished Job can expire
+        current = view.objects.get(resource, *key)
+        is_kept = _wants_pods(view, current) if current else resource == JOBS  # a finished Job can expire
         if not is_kept:
             yield f"{before['kind']} {key}"
 
@@ -90,7 +90,12 @@ def _needed_by(view: ClusterView, resource: str, obj: Obj) -> Iterator[tuple[str
 
 
 def _is_active(workload: Obj) -> bool:
-    """Return whether a workload asks for at least one Pod."""
-    desired, _, _ = replica_counts(workload)
+    """Return whether the spec of a workload allows at least one Pod."""
     spec = workload["spec"]
-    return spec.get("parallelism", desired) > 0 and not spec.get("suspend") and not is_deleting(workload)
+    count = spec.get("parallelism", spec.get("replicas", 1))
+    return count > 0 and not spec.get("suspend") and not is_deleting(workload)
+
+
+def _wants_pods(view: ClusterView, workload: Obj) -> bool:
+    """A DaemonSet also needs a node that it may run on."""
+    return _is_active(workload) and (workload["kind"] != "DaemonSet" or replica_counts(view, workload).desired > 0)

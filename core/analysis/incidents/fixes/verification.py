@@ -190,7 +190,7 @@ class Verifier:
 
     def _lost_objects(self, view: ClusterView) -> Iterator[str]:
         """Yield the protected workloads that have stopped, and the bound claims that were deleted."""
-        yield from stopped_workloads(view.objects, self.protected)
+        yield from stopped_workloads(self.view, view, self.protected)
         kept = {claim["metadata"]["uid"] for claim in view.objects.all(CLAIMS) if not is_deleting(claim)}
         for claim in filter(is_bound, self.view.objects.all(CLAIMS)):
             if claim["metadata"]["uid"] not in kept and not is_deleting(claim):

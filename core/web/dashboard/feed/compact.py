@@ -13,11 +13,12 @@ from typing import Any
 from core.analysis.incidents.deadlines import (
     NOW,
     created,
-    lacks_pods,
+    is_short,
     link_deadline,
     node_deadline,
     pod_deadline,
-    workload_deadline,
+    reported_counts,
+    shortage_deadline,
 )
 from core.analysis.readmodel.pod_states import dots_of, queue_of, tone_of
 from core.analysis.references.names import routes_of, used_by
@@ -130,9 +131,15 @@ def workload(obj: Obj) -> Compact:
         "ready": ready,
         "updated": updated,
         "owner": owner_of(obj),
-        "warn_at": workload_deadline(obj, is_lacking=lacks_pods(obj)),
+        "warn_at": reported_deadline(obj),
         **({"revision": revision} if revision else {}),
     }
+
+
+def reported_deadline(obj: Obj) -> float | None:
+    """A row repeats its object's status. The diagram's marks come from the incident report, which counts the Pods."""
+    reported = reported_counts(obj)
+    return shortage_deadline(obj, has_pods=reported.existing > 0) if is_short(obj, reported) else None
 
 
 def replicaset(obj: Obj) -> Compact:
@@ -152,7 +159,7 @@ def daemonset(obj: Obj) -> Compact:
         "updated": updated,
         **({"revision": template_hash(revision_data(obj), status.get("collisionCount", 0))} if updated < have else {}),
         "owner": "",
-        "warn_at": workload_deadline(obj, is_lacking=lacks_pods(obj)),
+        "warn_at": reported_deadline(obj),
     }
 
 
