@@ -16,6 +16,7 @@ MOVED = {
     "analysis.incidents.impact.telling": "analysis.incidents.impact.serialization",
     "analysis.incidents.predictions.prediction_server": "analysis.incidents.predictions.forecast",
     "analysis.incidents.selection": "lib.kube.services",
+    "analysis.incidents.still_working": "analysis.incidents.user_impact",
     "analysis.incidents.undo_server": "simulator.jobs.server",
     "analysis.readmodel.explanations": "analysis.incidents.explanations",
     "analysis.readmodel.references": "analysis.references.names",

@@ -10,9 +10,11 @@ from core.analysis.incidents import evidence, service_inputs
 from core.analysis.incidents.call_inputs import call_onset
 from core.analysis.incidents.candidates import Candidate, best, joined
 from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
-from core.analysis.incidents.component_inputs import needed_component, of_component
+from core.analysis.incidents.component_inputs import needed_component, of_component, of_disabled_loops
+from core.analysis.incidents.components import component_problems
 from core.analysis.incidents.deadlines import created
 from core.analysis.incidents.explanations import Step, steps_of
+from core.analysis.incidents.held_gaps import explains_failure
 from core.analysis.incidents.inputs import Faults, Weight, missing
 from core.analysis.incidents.objects import JOBS, object_problems, pod_warn_at, workload_of
 from core.analysis.incidents.onsets import IDLE_SECONDS, QUIET_SECONDS, Onset, Outages, is_healthy, outages
@@ -83,6 +85,10 @@ class CauseFinder:
         return {each.subject: each for each in object_problems(self.view) if each.warn_at <= self.view.now}
 
     @cached_property
+    def _holders(self) -> list[Problem]:
+        return [problem for problem in component_problems(self.view) if problem.gaps]
+
+    @cached_property
     def outages(self) -> Outages:
         """The latest period of slow or failing requests of each Service."""
         return outages(self.view) if any(map(is_troubled, self.view.recent_traffic.edges)) else {}
@@ -97,6 +103,8 @@ class CauseFinder:
         """Return the root and the cause of a problem."""
         if problem.fault:
             return Finding(problem.subject, best(self.log, [Faults(problem.target, (problem.fault,))], None))
+        if problem.has_disabled_loops:
+            return Finding(problem.subject, best(self.log, of_disabled_loops(self.view, problem.target), None))
         if problem.target and problem.source != Source.CONTROL_PLANE:
             root = problem.subject.replace("component/runtime/", "node/")  # the node reports that its runtime is down
             return Finding(root, self._of_component(problem.target))
@@ -181,6 +189,8 @@ class CauseFinder:
 
     def _of_subject(self, subject: str) -> Finding:
         """Start at the root of the explanation, and go back toward the symptom until a change fits."""
+        if holder := self._holder_of(subject):
+            return self.find(holder)
         findings = []
         for target, answer in reversed(self.steps(subject)):
             if target.address == subject or not self._is_bystander(target):
@@ -190,6 +200,15 @@ class CauseFinder:
         word, *key = subject.split("/")
         absent = missing("services", *key) if word == "service" and not findings else ()
         return _first_firm(findings) if findings else Finding(subject, best(self.log, absent, None))
+
+    def _holder_of(self, subject: str) -> Problem | None:
+        """Return the part whose undone work is why a subject fails. The write that asked for that work is no cause."""
+        for address in (subject, *(each.address for each, _ in self.steps(subject))) if self._holders else ():
+            failing_pods = self._warnings[address].affected if address in self._warnings else ()
+            for holder in self._holders:
+                if explains_failure(self.view, holder, address, failing_pods):
+                    return holder
+        return None
 
     def _is_bystander(self, subject: Subject) -> bool:
         """A Pod that is starting normally, or an autoscaler at its maximum, does not begin an incident."""

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from shlex import quote
 
 from core.analysis.incidents.changes import Action
+from core.analysis.incidents.disabled_loops import FLAG
 from core.analysis.incidents.explanations import Step
 from core.analysis.incidents.grouping import Incident
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -62,6 +63,8 @@ def _of_part(view: ClusterView, incident: Incident) -> tuple[str, ...]:
     for problem in incident.problems:
         if problem.fault:
             continue
+        if problem.has_disabled_loops:
+            return (f"{SYSTEM_PODS} -l component=kube-controller-manager -o yaml | grep -e {FLAG}",)
         kind, _, node = (problem.target or problem.subject).partition("/")
         if kind in ("node", *UNITS):
             return "kubectl get nodes", f"kubectl describe node {node}", *_of_units(view, node)

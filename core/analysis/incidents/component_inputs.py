@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from core.analysis.incidents import disabled_loops
 from core.analysis.incidents.inputs import Faults, Fields, Files, Input, Weight, named
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.static_pods import failing_api_servers, node_holding
@@ -74,6 +75,12 @@ def _process(view: ClusterView, target: str) -> Iterator[Input]:
     if node := node_holding(view, target):
         yield Faults(f"node/{node}", OUTAGES)
         yield Files(node, (paths.manifest(STATIC_PODS[kind_of(target)]),), target)
+
+
+def of_disabled_loops(view: ClusterView, target: str) -> Iterator[Input]:
+    """Yield the flag with which a controller manager's manifest turns controllers off."""
+    if node := node_holding(view, target):
+        yield Files(node, (paths.manifest(STATIC_PODS[kind_of(target)]),), target, disabled_loops.FLAG)
 
 
 def needed_component(view: ClusterView, target: str) -> str:

@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from core.analysis.incidents.disabled_loops import disabled_loop_problems
+from core.analysis.incidents.held_gaps import with_held_gaps
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why import floods, leases
@@ -21,13 +23,18 @@ from core.models import DRIFT, DROP, LOAD, State, cut_among
 CONTROL_PLANE = (APISERVER, "controller-manager", "scheduler")
 
 
-def component_problems(view: ClusterView) -> Iterator[Problem]:
-    """Yield the problems of everything that is not a Kubernetes object."""
+def component_problems(view: ClusterView) -> list[Problem]:
+    """Return the problems of everything that is not a Kubernetes object, with the work that each leaves undone."""
+    return with_held_gaps(view, list(_problems(view)))
+
+
+def _problems(view: ClusterView) -> Iterator[Problem]:
     unheard = unreachable_nodes(view)
     yield from _etcd(view)
     yield from _silent_nodes(view, unheard)
     yield from (Problem(f"node/{name}", f"Node {name}", tr("starved")) for name in view.starved)
     yield from _processes(view, unheard)
+    yield from disabled_loop_problems(view)
     yield from filter(None, map(_fault, view.status["faults"]))
 
 

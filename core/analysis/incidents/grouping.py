@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
+from functools import cached_property
 from operator import attrgetter
 from typing import Any
 from zlib import crc32
@@ -13,6 +14,7 @@ from core.analysis.incidents.causes import CauseFinder, Finding
 from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
 from core.analysis.incidents.detection import failing
 from core.analysis.incidents.failures import Failures, failures_of
+from core.analysis.incidents.held_gaps import waiting_subjects
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -48,7 +50,7 @@ class Origin(StrEnum):
     NEW = "new"
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Incident:
     """The first of `problems` is the one that users notice. `failures` are its failed requests.
 
@@ -68,8 +70,13 @@ class Incident:
     healthy_at: float | None = None
 
     def affects(self, subject: str) -> bool:
-        """Return whether a subject has one of the problems, or fails with it."""
-        return any(subject in (problem.subject, *problem.affected) for problem in self.problems)
+        """Return whether a subject has one of the problems, fails with it, or waits for the part that has it."""
+        has_problem = any(subject in (problem.subject, *problem.affected) for problem in self.problems)
+        return has_problem or subject in self._waiting
+
+    @cached_property
+    def _waiting(self) -> set[str]:
+        return waiting_subjects(self.problems)
 
     @property
     def failed_requests(self) -> int:

@@ -56,11 +56,15 @@ class Faults(NamedTuple):
 
 
 class Files(NamedTuple):
-    """The files of a node whose paths start with one of `prefixes`. The component `reader` reads them when it starts."""
+    """The files of a node whose paths start with one of `prefixes`. The component `reader` reads them when it starts.
+
+    With a `flag`, only the edits of a line that has it count.
+    """
 
     node: str
     prefixes: tuple[str, ...]
     reader: str = ""
+    flag: str = ""
 
 
 Input = Fields | Faults | Files

@@ -43,6 +43,8 @@ def file_changes(log: ChangeLog, source: Files) -> Iterator[tuple[Change, Weight
     for index, edit in enumerate(edits):
         if not edit.path.startswith(prefixes) or not since < edit.time <= until or _is_harmless(edit, edits[:index]):
             continue
+        if source.flag and not _changes_flag(edit, source.flag):
+            continue
         later = (each for each in edits[index + 1 :] if each.path == edit.path)
         undone = next((each.time for each in later if is_undone(edit, each)), inf)
         if undone == inf and _is_cited(edit, text):
@@ -75,6 +77,10 @@ def _is_harmless(edit: FileEdit, earlier: list[FileEdit]) -> bool:
     originals = [each.before for each in earlier if each.path == edit.path and each.before and each.has_content]
     is_repair = bool(originals) and is_same(originals[0], edit.after)
     return is_repair or changes_only_comments(edit)
+
+
+def _changes_flag(edit: FileEdit, flag: str) -> bool:
+    return any(flag in (line or "") for _, *lines in changed_lines(edit) for line in lines)
 
 
 def _is_cited(edit: FileEdit, text: str) -> bool:

@@ -3,6 +3,8 @@
 from enum import IntEnum, auto
 from typing import NamedTuple
 
+from core.analysis.gaps import Gap
+from core.analysis.gaps.availability import FailurePoint
 from core.analysis.incidents.deadlines import NOW
 
 
@@ -25,6 +27,7 @@ class Problem(NamedTuple):
     affected   the subjects that fail with it, such as a workload's Pods
     target     the name of a component as the target of a fault
     fault      the kind of the injected fault, if that is the symptom
+    gaps       the work that a part leaves undone while it has this problem
     """
 
     subject: str
@@ -35,6 +38,17 @@ class Problem(NamedTuple):
     affected: tuple[str, ...] = ()
     target: str = ""
     fault: str = ""
+    gaps: tuple[Gap, ...] = ()
+
+    @property
+    def is_about_part(self) -> bool:
+        """Whether the subject is a component or a node that does not work."""
+        return bool(self.target) and not self.fault
+
+    @property
+    def has_disabled_loops(self) -> bool:
+        """Whether the subject runs, but without the loops that would close its gaps."""
+        return any(gap.held_by and gap.held_by.failure_point == FailurePoint.LOOP for gap in self.gaps)
 
     @property
     def text(self) -> str:

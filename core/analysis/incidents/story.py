@@ -8,10 +8,10 @@ from core.analysis.incidents.changes import Change
 from core.analysis.incidents.commands import commands_for
 from core.analysis.incidents.grouping import CauseState, Incident
 from core.analysis.incidents.problem import Problem, Source
-from core.analysis.incidents.requests import incoming
 from core.analysis.incidents.step_times import step_times
-from core.analysis.incidents.still_working import still_working
 from core.analysis.incidents.story_steps import Section, about_workloads, explanations_of, sections_of, select_steps
+from core.analysis.incidents.undone_work import effects, undone_work
+from core.analysis.incidents.user_impact import harm_to_users, has_unknown_rules, requests_text, still_working
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
@@ -22,7 +22,6 @@ from core.analysis.why.mismatches import field_text
 from core.analysis.why.subjects import ETCD, address_of
 from core.analysis.why.symptoms import NOT_RESPONDING
 from core.journal.sentences import actor_name
-from core.journal.traffic import is_failing, is_troubled
 from core.kubernetes.kubelet.backoff import RESET_AFTER
 from core.lib.kube.objects import Key
 from core.lib.language import marked, tr
@@ -65,6 +64,9 @@ class Story:
     summary          the first step that names a field, or else the first step
     mismatches       the fields to look at, each with the value that it needs and the one that was found
     advice           what the user must do or decide
+    undone           what a part that is down leaves undone
+    would_not_happen  what stops without that part, if nothing is undone yet
+    user_impact      how that part affects users; if it does not, `still_works` says so
     failed_percent   of the current requests to the first subject; the title has the same figure
     focus            the subjects that the diagram shows
     commands         show the same on a real cluster
@@ -83,6 +85,9 @@ class Story:
     failed_requests: int = 0
     focus: tuple[str, ...] = ()
     commands: tuple[str, ...] = ()
+    undone: tuple[StoryStep, ...] = ()
+    would_not_happen: str = ""
+    user_impact: str = ""
 
     def as_chain(self, now: float) -> Chain:
         """Return the steps in the form of an explanation, at the cluster time `now`."""
@@ -99,7 +104,7 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
     explanations = explanations_of(view, incident)
     sections = sections_of(view, incident, explanations)
     percent = view.recent_traffic.failed_percent(first.subject.removeprefix("service/"))
-    title = _title(view, first, percent)
+    title = _title(view, first)
     clauses = select_steps(view, sections, title)
     times = step_times(view, incident, clauses)
     mismatches = {each.mismatch.field._replace(value=""): each.mismatch for each in clauses if each.mismatch}
@@ -109,6 +114,7 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
         *(each.evidence.subject for each in clauses),
         *(address_of(each.resource, Key(each.namespace, each.name)) for each in mismatches),
     ]
+    undone = undone_work(view, incident.problems)
     return Story(
         title=title,
         cause=cause_text(incident),
@@ -123,7 +129,17 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
         failed_requests=incident.failed_requests,
         focus=tuple(dict.fromkeys(subjects)),
         commands=tuple(commands_for(view, incident, explanations[0] if explanations else [])),
+        undone=tuple(StoryStep(*each[:3]) for each in undone),
+        would_not_happen="" if undone else _would_not_happen(view, incident),
+        user_impact=harm_to_users(view, incident),
     )
+
+
+def _would_not_happen(view: ClusterView, incident: Incident) -> str:
+    effect = next(effects(view, incident.problems), "")
+    if any(has_unknown_rules(view, problem) for problem in incident.problems):
+        return f"{effect} {tr('Past rules are not recorded.')}"
+    return effect
 
 
 def _upcoming(view: ClusterView, sections: list[Section]) -> tuple[Upcoming, ...]:
@@ -135,17 +151,11 @@ def _upcoming(view: ClusterView, sections: list[Section]) -> tuple[Upcoming, ...
     return tuple(sorted(found, key=lambda each: each.time or inf)[:NEXT_MAX])
 
 
-def _title(view: ClusterView, problem: Problem, percent: int) -> str:
+def _title(view: ClusterView, problem: Problem) -> str:
     """Say what users notice, in words that stay the same while a container restarts or a probe flaps."""
     name, etcd = problem.name.replace(" default/", " "), view.status["etcd"]
-    service = problem.subject.removeprefix("service/")
-    requests, target = incoming(view, service), service.removeprefix("default/")
-    if any(map(is_failing, requests)):
-        if percent == 100:
-            return tr("All requests to {name} fail", name=target)
-        return tr("{percent} % of the requests to {name} fail", percent=percent, name=target)
-    if any(map(is_troubled, requests)):
-        return tr("Requests to {name} are slow", name=target)
+    if text := requests_text(view, problem.subject.removeprefix("service/")):
+        return text
     if problem.subject == f"{ETCD}/" and not problem.fault:
         if not etcd["quorum"]:
             return tr("etcd has lost its quorum, and accepts no writes")
@@ -171,13 +181,18 @@ def _keeps_restarting(view: ClusterView, subject: str) -> bool:
 def story_fields(view: ClusterView, story: Story) -> dict[str, Any]:
     """Return a story as `why --json` and the control API have it."""
     return {each.name: getattr(story, each.name) for each in fields(story)} | {
-        "steps": [step._asdict() | {"evidence": step.evidence._asdict()} for step in story.steps],
+        "steps": list(map(_step_fields, story.steps)),
+        "undone": list(map(_step_fields, story.undone)),
         "mismatches": [
             {"field": field_text(view, each.field), "wanted": each.wanted, "found": each.found}
             for each in story.mismatches
         ],
         "next": [each._asdict() for each in story.next],
     }
+
+
+def _step_fields(step: StoryStep) -> dict[str, Any]:
+    return step._asdict() | {"evidence": step.evidence._asdict()}
 
 
 def cause_text(incident: Incident) -> str:

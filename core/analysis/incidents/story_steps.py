@@ -4,6 +4,7 @@ import re
 from typing import NamedTuple
 
 from core.analysis.incidents.changes import SLACK, Action
+from core.analysis.incidents.disabled_loops import flag_clause, remedy
 from core.analysis.incidents.explanations import Step, steps_of
 from core.analysis.incidents.grouping import Incident, Origin
 from core.analysis.incidents.overload import overload_clauses
@@ -51,6 +52,9 @@ def _explanation(view: ClusterView, problem: Problem) -> list[Step]:
 
 def sections_of(view: ClusterView, incident: Incident, explanations: list[list[Step]]) -> list[Section]:
     """Return the first explanation from its root on, with what the others add to it."""
+    for problem in incident.problems:
+        if problem.has_disabled_loops:  # the undone work says what its explanations would
+            return [Section("", [flag_clause(view, problem)], (remedy(problem),), is_root=True)]
     if found := _overload(view, incident, explanations):
         return found
     sections: dict[str, Section] = {}

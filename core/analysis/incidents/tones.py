@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from core.analysis.incidents.held_gaps import waiting_subjects
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
@@ -22,8 +23,9 @@ def edge_tone(edge: EdgeCount) -> str:
 
 @isolating
 def tones_of(view: ClusterView, failing: Sequence[Problem]) -> dict[str, str]:
-    """Return the tone of each subject that has one of these problems, or is affected by one."""
+    """Return the tone of each subject that has one of these problems, is affected by one, or waits for its part."""
     found = [pair for problem in failing for pair in _tones(view, problem)]
+    found += [(subject, WAIT) for subject in sorted(waiting_subjects(failing))]
     found += [(end, BAD) for ends in view.cuts for end in sorted(ends) if failing and end.startswith("node/")]
     return dict(sorted(found, key=lambda pair: pair[1] == BAD))
 

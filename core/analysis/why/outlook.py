@@ -15,15 +15,9 @@ from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of, label
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.kube.times import parse_timestamp
 from core.lib.kube.wellknown import ZONE
-from core.lib.language import marked, tr, trn
+from core.lib.language import tr, trn
 
 NODES_ASKED = 10  # each question about a node reads all Pods
-EFFECTS = {
-    "apiserver": marked("Pods keep running, but you cannot read or change any object."),
-    "controller-manager": marked("Pods keep running, but lost ones are not replaced."),
-    "scheduler": marked("Pods keep running, but new ones stay Pending."),
-    "kube-proxy": marked("The node's rules for Services are no longer updated."),
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,12 +53,12 @@ def of_subject(view: View, address: str, unless_caused_by: Collection[str] = ())
 
 
 def of_component(view: View, part: Part) -> Outlook | None:
-    """Describe a component that does not run and has no standby, and what stops working without it."""
+    """Describe a component that does not run and has no standby."""
     unavailability = unavailability_of(view, part.target)
     outlook = of_subject(view, panel_of(part.target)) if unavailability else None
-    if not unavailability or not outlook or part.kind not in EFFECTS:
+    if not unavailability or not outlook:
         return outlook
-    return replace(outlook, headline=_without_age(unavailability), detail=tr(EFFECTS[part.kind]))
+    return replace(outlook, headline=_without_age(unavailability))
 
 
 def _without_age(unavailability: Unavailability) -> str:

@@ -123,6 +123,13 @@ def _story_lines(view: ClusterView, incident: Incident) -> Iterator[str]:
     yield from (f"  Field: {field}" for field in fields if not any(field in step.text for step in story.steps))
     if story.advice:
         yield f"  What to do: {story.advice}"
+    if story.undone:
+        yield "  Left undone:"
+        yield from (f"    {step.text}" for step in story.undone)
+    if story.would_not_happen:
+        yield f"  Without it: {story.would_not_happen}"
+    if story.user_impact and story.user_impact != f"{story.title}.":
+        yield f"  Users: {story.user_impact}"
     if story.still_works:
         yield f"  {story.still_works}"
     yield from (f"  → {each.seen_from(view.now).said}" for each in story.next)

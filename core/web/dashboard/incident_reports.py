@@ -20,7 +20,7 @@ from core.analysis.incidents.grouping import CauseState, Incident, Origin, incid
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.repairs import protected_objects, removes_protected
 from core.analysis.incidents.requests import incoming
-from core.analysis.incidents.story import Story, cause_text, change_text, story_of
+from core.analysis.incidents.story import Story, StoryStep, cause_text, change_text, story_of
 from core.analysis.incidents.tones import pods_with_failures, tones_of
 from core.analysis.incidents.undo import can_undo, undo_actions
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -295,6 +295,9 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
         **incident_fields(view, incident, may_read_values=may_work),
         **_beginning(view, incident),
         **{name: getattr(story, name) for name in ("title", "summary", "advice", "still_works", "commands")},
+        "undone": [_undone(each) for each in story.undone],
+        "would_not_happen": story.would_not_happen,
+        "user_impact": "" if story.user_impact == f"{story.title}." else story.user_impact,
         "id": incident.id,
         "key": key,
         "trigger_text": story.trigger,
@@ -342,6 +345,10 @@ def _focus(view: ClusterView, incident: Incident, story: Story) -> dict[str, Any
 
 def _step(reason: Reason, at: float | None = None) -> dict[str, Any]:
     return {"text": reason.text, "verdict": reason.verdict, "link": reason.link, "at": at}
+
+
+def _undone(step: StoryStep) -> dict[str, Any]:
+    return {"text": step.text, "verdict": step.verdict, "link": f"#{step.evidence.subject}", "at": None}
 
 
 def _impact(view: ClusterView, ended: Ended, may_work: bool) -> dict[str, Any]:

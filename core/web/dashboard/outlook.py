@@ -5,17 +5,20 @@ from dataclasses import replace
 from typing import Any
 
 from core.analysis.incidents.detection import detect, with_cached_reads
+from core.analysis.incidents.disabled_loops import remedy
 from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.story import story_of
 from core.analysis.incidents.tones import tones_of
 from core.analysis.incidents.typed_call import last_failure
+from core.analysis.incidents.undone_work import effects, undone_work
+from core.analysis.incidents.user_impact import harm_to_users, is_harmless, is_machine_down
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.analysis.why.answer import Verdict
-from core.analysis.why.formatting import capitalized
+from core.analysis.why.formatting import capitalized, sentence
 from core.analysis.why.outlook import Outlook, of_component, of_members, of_nodes, of_subject
-from core.lib.impairments import IMPAIRMENTS, PARTITION
+from core.lib.impairments import ETCD, IMPAIRMENTS, PARTITION
 from core.lib.kube import unreadable
 from core.lib.language import tr
 from core.linux.network.objects import POLICIES
@@ -48,9 +51,28 @@ def outlook_of(view: ClusterView, found: Sequence[Incident] | None = None) -> Ou
     if any(each.source == Source.SILENT_NODE for each in problems):
         problems += [each for other in found[1:] for each in other.problems if each.source == Source.SILENT_NODE]
     outlook = next(filter(None, _by_urgency(view, problems)), None)
-    if outlook is None or problems[0].source != Source.REQUESTS:
-        return outlook
-    story = story_of(view, found[0])  # the Service's own explanation changes with each probe
+    if outlook is None:
+        return None
+    if problems[0].source == Source.REQUESTS:
+        outlook = _of_requests(view, found[0], outlook)
+    return _with_consequences(view, found[0], problems[0], outlook)
+
+
+def _with_consequences(view: ClusterView, incident: Incident, first: Problem, outlook: Outlook) -> Outlook:
+    """Add the first thing that a part leaves undone, or else what stops without it, and how that affects users."""
+    undone = [clause.text for clause in undone_work(view, incident.problems)[:1]]
+    has_own_detail = first.source not in (Source.CONTROL_PLANE, Source.COMPONENT) or first.target == ETCD
+    is_plain = first.target == ETCD or is_machine_down(view, first)  # their own detail says enough
+    consequences = undone or ([] if is_plain else list(effects(view, incident.problems))[:1])
+    harm = "" if first.source == Source.REQUESTS else harm_to_users(view, incident)
+    if consequences and not harm and is_harmless(view, incident):
+        harm = tr("Users are not affected.")
+    detail = outlook.detail if has_own_detail or not consequences else ""
+    return replace(outlook, detail=" ".join(filter(None, (detail, *consequences, harm))))
+
+
+def _of_requests(view: ClusterView, incident: Incident, outlook: Outlook) -> Outlook:
+    story = story_of(view, incident)  # the Service's own explanation changes with each probe
     if not story.steps:
         return replace(outlook, detail=story.cause)
     upcoming = story.next[0].seen_from(view.now) if story.next else None
@@ -71,6 +93,8 @@ def _by_urgency(view: ClusterView, problems: Sequence[Problem]) -> Iterator[Outl
             yield from of_members(view)
         elif problem.source == Source.FAULT:
             yield nodes or _of_fault(view, problem)
+        elif problem.has_disabled_loops:
+            yield Outlook(problem.subject, sentence(problem.symptom), next=remedy(problem))
         elif problem.target in view.parts:
             yield of_component(view, view.parts[problem.target]) or of_subject(view, problem.subject)
         else:

@@ -25,10 +25,11 @@ LEASES = "kubectl get leases -n kube-system"
     ],
 )
 def test_the_first_commands_examine_the_stopped_part_although_requests_fail(fault, expected):
-    inject(world := web_cluster(), "load service/default/web 20", fault)
+    inject(world := web_cluster(), fault)
     kubectl(world, "delete pods -l app=web --wait=false")
     world.run(8)
     view = view_of(world)
-    commands = story_of(view, incidents(view)[0]).commands
+    [incident] = (each for each in incidents(view) if any(problem.target for problem in each.problems))
+    commands = story_of(view, incident).commands
     assert commands[: len(expected)] == expected
     assert not any(command.startswith("kubectl top") for command in commands)

@@ -1,0 +1,164 @@
+"""Says how an incident affects users, and what still works. Each sentence needs evidence, or it would mislead."""
+
+from collections.abc import Iterable, Iterator
+
+from core.analysis.gaps import Gap, Reason
+from core.analysis.gaps.availability import FailurePoint
+from core.analysis.incidents.calls import call_problems
+from core.analysis.incidents.detection import failing
+from core.analysis.incidents.grouping import Incident, Origin
+from core.analysis.incidents.held_gaps import OF_SERVICES, stale_pods_run
+from core.analysis.incidents.problem import Problem, Source
+from core.analysis.incidents.requests import SERVICE, incoming
+from core.analysis.incidents.undone_work import effect_kind, short_name, unavailability_behind
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.calls import pods_in
+from core.analysis.references.model import Field
+from core.analysis.why.containers import reported
+from core.analysis.why.endpoints import served_services
+from core.analysis.why.formatting import short_list
+from core.analysis.why.request_paths import pods_of
+from core.journal.traffic import is_failing, is_troubled
+from core.lib.kube.controlplane import KUBE_PROXY
+from core.lib.kube.objects import Key, key_of
+from core.lib.kube.pods import is_ready
+from core.lib.language import tr, trn
+from core.linux.network.objects import SLICES
+
+CONTROL_PLANE = {Source.CONTROL_PLANE, Source.MEMBER}
+WITH_STALE_RULES = (KUBE_PROXY, FailurePoint.WIRE)
+
+
+def requests_text(view: ClusterView, service: str) -> str:
+    """Say that the requests to the Service `namespace/name` fail or are slow, if they do. It has no final period."""
+    requests, name = incoming(view, service), service.removeprefix("default/")
+    if not any(map(is_failing, requests)):
+        return tr("Requests to {name} are slow", name=name) if any(map(is_troubled, requests)) else ""
+    percent = view.recent_traffic.failed_percent(service)
+    if percent == 100:
+        return tr("All requests to {name} fail", name=name)
+    return tr("{percent} % of the requests to {name} fail", percent=percent, name=name)
+
+
+def harm_to_users(view: ClusterView, incident: Incident) -> str:
+    """Say in one sentence how a part that does no work affects users. Empty if it does not, and for other incidents."""
+    if not any(unavailability_behind(view, problem) for problem in incident.problems):
+        return ""
+    services = [each.subject.removeprefix("service/") for each in incident.problems if _is_about_service(each)]
+    for service in services:
+        if text := requests_text(view, service):
+            return f"{text}."
+    served = served_services(view.objects.all(SLICES))
+    if unserved := [short_name(key) for key in map(Key.parse, services) if key not in served]:
+        return tr("Requests to {services} would fail, because no endpoint is ready.", services=short_list(unserved))
+    if exposed := _exposed_services(view, incident.problems):
+        return tr(
+            "Requests to {services} can fail, because some do not reach a running Pod.", services=short_list(exposed)
+        )
+    return ""
+
+
+def _is_about_service(problem: Problem) -> bool:
+    return problem.subject.startswith("service/") and not problem.fault
+
+
+def _exposed_services(view: ClusterView, problems: Iterable[Problem]) -> list[str]:
+    """Return the Services that misroute requests, although none has been counted as failed yet."""
+    keys: set[Key] = set()
+    for problem in problems:
+        keys |= {Key.parse(gap.key) for gap in problem.gaps if _misroutes(view, gap)}
+        if is_machine_down(view, problem):
+            keys |= _services_on(view, problem.target.removeprefix("node/"))
+    return [short_name(key) for key in sorted(keys, key=lambda key: (key.namespace.startswith("kube-"), key))]
+
+
+def is_machine_down(view: ClusterView, problem: Problem) -> bool:
+    """Return whether a node is silent because its machine is off or paused."""
+    machine = view.parts.get(problem.target) if problem.source == Source.SILENT_NODE else None
+    return machine is not None and not machine.runs
+
+
+def _misroutes(view: ClusterView, gap: Gap) -> bool:
+    """A stale endpoint does no harm while its Pod runs, and a missing one does none while others serve."""
+    if gap.kind not in OF_SERVICES or gap.reason is Reason.OWNER_DELETED:
+        return False
+    if gap.stale:
+        return not stale_pods_run(view, gap)
+    return gap.reason is Reason.SETTINGS or (gap.desired > 0 and gap.actual == 0)
+
+
+def _services_on(view: ClusterView, node: str) -> set[Key]:
+    """Return the Services that have a ready endpoint on a node."""
+    slices = (
+        entry | {"endpoints": [each for each in entry.get("endpoints") or () if each.get("nodeName") == node]}
+        for entry in view.objects.all(SLICES)
+    )
+    return served_services(list(slices))
+
+
+def is_harmless(view: ClusterView, incident: Incident) -> bool:
+    """Return whether the application serves all requests, although a part of the cluster is down."""
+    parts = [problem for problem in incident.problems if problem.is_about_part]
+    if not any(each.source in CONTROL_PLANE or unavailability_behind(view, each) for each in parts):
+        return False
+    problems, own = failing(view), {problem.subject for problem in incident.problems}
+    others = (each for each in problems if each.subject not in own and not each.target.startswith("etcd"))
+    if any(map(_is_about_service, problems)) or not all(each.is_about_part for each in others):
+        return False
+    if _exposed_services(view, problems) or any(call_problems(view)):
+        return False
+    if any(has_unknown_rules(view, problem) for problem in problems):
+        return False
+    services = (each for each in view.objects.all("services") if not key_of(each).namespace.startswith("kube-"))
+    return any(is_ready(pod) for service in services for pod in pods_of(view, service))
+
+
+def has_unknown_rules(view: ClusterView, problem: Problem) -> bool:
+    """Return whether a part keeps a node's rules from changing in the past, for which no rules are recorded."""
+    found = unavailability_behind(view, problem) if view.is_past else None
+    return found is not None and effect_kind(found) in WITH_STALE_RULES
+
+
+def still_working(view: ClusterView, incident: Incident, fields: Iterable[Field]) -> Iterator[str]:
+    """Yield full sentences about etcd, the application and the failing workload. `fields` are the wrong ones."""
+    sources, etcd = {problem.source for problem in incident.problems}, view.status["etcd"]
+    if Source.MEMBER in sources and etcd["quorum"] and etcd["leader"] and not etcd.get("held"):
+        yield tr("etcd still has a quorum, and accepts writes.")
+    if is_harmless(view, incident):
+        if sources & CONTROL_PLANE:
+            yield tr("The application still serves requests, because running Pods do not need the control plane.")
+        else:
+            yield tr("The application still serves requests: each one reaches a running Pod.")
+    elif _exposed_services(view, incident.problems):
+        return  # requests that get no response count as failed only when they time out
+    elif any(_is_port_of_ready_pods(view, field) for field in fields):
+        yield tr("Kubernetes does not check this field, so the Pods are still ready.")
+    elif incident.origin != Origin.NEW and (names := _healthy_services(view, incident)):
+        yield tr("Requests to {services} still succeed.", services=short_list(names))
+    elif incident.origin != Origin.FAULT and (count := _ready_pods(view, incident)):
+        yield trn("{count} of its Pods is still ready.", "{count} of its Pods are still ready.", count)
+
+
+def _is_port_of_ready_pods(view: ClusterView, field: Field) -> bool:
+    pods = pods_in(view, f"{SERVICE}{field.namespace}/{field.name}") if "targetPort" in field.path else []
+    return bool(pods) and all(map(is_ready, pods))
+
+
+def _healthy_services(view: ClusterView, incident: Incident) -> list[str]:
+    """Return the Services that users call without trouble, in the namespaces of the incident."""
+    words = {word for problem in incident.problems for word in problem.subject.split("/")[1:-1]}
+    subjects = {problem.subject for problem in incident.problems}
+    called = {edge.target for edge in view.recent_traffic.edges if not edge.source.startswith(SERVICE)}
+    keys = sorted(
+        target.removeprefix(SERVICE) for target in called if target.startswith(SERVICE) and pods_in(view, target)
+    )
+    nearby = (key for key in keys if key.partition("/")[0] in words and f"service/{key}" not in subjects)
+    return [key.partition("/")[2] for key in nearby if not any(map(is_troubled, incoming(view, key)))]
+
+
+def _ready_pods(view: ClusterView, incident: Incident) -> int:
+    """Count the Pods of the first workload that have never failed, if others of its Pods fail."""
+    first = incident.problems[0]
+    pods = pods_in(view, first.name.replace(" ", "/")) if first.source == Source.OBJECT and first.affected else []
+    ready = (pod for pod in pods if is_ready(pod) and f"pod/{key_of(pod)}" not in first.affected)
+    return sum(not any(each.restarts for each in reported(pod)) for pod in ready)

@@ -1,0 +1,268 @@
+"""The incident of a part that does no work says what is left undone, and how users are affected."""
+
+import json
+from dataclasses import replace
+from unittest.mock import patch
+
+import pytest
+from django.utils.html import escape
+
+from core.analysis.gaps import survey
+from core.analysis.incidents.detection import detect, failing
+from core.analysis.incidents.grouping import incidents
+from core.analysis.incidents.story import story_of
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.users import USERS
+from core.lib.kubeadm.paths import manifest
+from core.web.dashboard.feed.compact import compact
+from core.web.dashboard.outlook import outlook_fields, report_of
+from core.web.dashboard.recording.redacted_view import redacted_view
+from tests.support.analysis.incidents.generator import running, ssh
+from tests.support.analysis.incidents.readers import agreed_incidents, why
+from tests.support.analysis.why.outlook import get, inject, web_cluster
+from tests.support.builders import make_pod
+from tests.support.traffic.clusters import kubectl, view_of
+from tests.support.world import World, played_once
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+WEB = "object/deployments.apps/default/web"
+MANAGER, SCHEDULER = "kill controller-manager", "pause scheduler"
+KUBELET, RUNTIME, PROXY = (f"kill {kind}/worker-1" for kind in ("kubelet", "runtime", "kube-proxy"))
+LINK, MACHINE = "partition node/worker-1 apiserver", "kill node/worker-1"
+OLD_TEMPLATE = "Deployment web has a new template, but 3 Pods still have the old one."
+PENDING = "1 Pod of Deployment web is still Pending on worker-1."
+TERMINATING = "1 deleted Pod of Deployment web is still Terminating on worker-1."
+RULES = "The rules on worker-1 still send requests for Service web to"
+
+
+@played_once
+def without_users() -> World:
+    kubectl(world := web_cluster(), f"annotate service web {USERS}-")
+    world.run(15)
+    return world
+
+
+def scale(world: World) -> None:
+    kubectl(world, "scale deployment web --replicas=7")
+
+
+def delete(world: World) -> None:
+    [pod] = (each for each in world.all("pods", "default") if each["spec"]["nodeName"] == "worker-1")
+    kubectl(world, f"delete pod {pod['metadata']['name']} --wait=false")
+
+
+def release(world: World) -> None:
+    kubectl(world, "set image deployment web *=nginx:1.28")
+
+
+def only_story(view: ClusterView):
+    [incident] = incidents(view)
+    return story_of(view, incident)
+
+
+def undone(view: ClusterView) -> list[str]:
+    return [step.text for step in only_story(view).undone]
+
+
+@pytest.mark.parametrize(
+    ("fault", "change", "expected", "fails"),
+    [
+        (MANAGER, scale, ["Deployment web wants 7 Pods and has 3."], False),
+        (
+            MANAGER,
+            delete,
+            ["Service web still has a deleted Pod as an endpoint.", "Deployment web wants 3 Pods and has 2."],
+            True,
+        ),
+        (MANAGER, release, [OLD_TEMPLATE], False),
+        (SCHEDULER, scale, ["4 Pods of Deployment web have no node."], False),
+        (SCHEDULER, delete, ["1 Pod of Deployment web has no node."], False),
+        (SCHEDULER, release, ["1 Pod of Deployment web has no node.", OLD_TEMPLATE], False),
+        (KUBELET, scale, [PENDING], False),
+        (KUBELET, delete, [PENDING, TERMINATING], False),
+        (KUBELET, release, [PENDING, OLD_TEMPLATE], False),
+        (RUNTIME, delete, [TERMINATING], False),
+        (RUNTIME, release, [TERMINATING], False),
+        (PROXY, scale, ["The rules on worker-1 leave out 4 new endpoints of Service web."], False),
+        (PROXY, delete, [f"{RULES} a deleted Pod."], True),
+        (PROXY, release, [f"{RULES} 3 deleted Pods."], True),
+        (LINK, scale, [PENDING, "The rules on worker-1 leave out 3 new endpoints of Service web."], False),
+        (LINK, delete, [PENDING, TERMINATING, f"{RULES} a deleted Pod, which keeps running."], False),
+        (LINK, release, [PENDING, OLD_TEMPLATE], False),
+    ],
+)
+def test_one_incident_names_the_part_its_undone_work_and_its_users(fault, change, expected, fails):
+    inject(world := web_cluster(), fault)
+    change(world)
+    world.run(25)
+    view = view_of(world)
+    [incident] = incidents(view)
+    story, line = story_of(view, incident), outlook_fields(view)
+    assert (incident.cause.action, incident.cause.related) == ("fault", ())
+    assert [step.text for step in story.undone] == expected
+    assert expected[0] in line["detail"]
+    assert (view.recent_traffic.failed_percent("default/web") > 0) == fails
+    assert story.user_impact.endswith("% of the requests to web fail.") == fails
+    assert story.still_works.startswith("The application still serves requests") != fails
+    assert ("Users are not affected." in line["detail"]) != fails
+
+
+@pytest.mark.parametrize(
+    ("fault", "effect"),
+    [
+        (MANAGER, "lost ones are not replaced"),
+        (SCHEDULER, "new ones stay Pending"),
+        (KUBELET, "none is started, restarted or stopped"),
+        (RUNTIME, "none is started, restarted or stopped"),
+        (PROXY, "rules for Services are no longer updated"),
+        (LINK, "learns of no new Pods or endpoints"),
+        ("kill apiserver", "you cannot read or change any object"),
+    ],
+)
+def test_without_undone_work_it_says_what_would_not_happen(fault, effect):
+    inject(world := web_cluster(), fault)
+    view = view_of(world)
+    story, report = only_story(view), report_of(view, may_work=True)
+    assert (story.undone, story.user_impact) == ((), "")
+    assert effect in story.would_not_happen
+    assert effect in report["pane"]
+    assert report["detail"].endswith(f"{story.would_not_happen} Users are not affected.")
+
+
+def test_every_view_has_the_same_sentences():
+    inject(world := web_cluster(), MANAGER)
+    scale(world)
+    delete(world)
+    world.run(25)
+    [incident] = agreed_incidents(world)
+    story, report = incident["story"], get(world).json()
+    sentences = [*(step["text"] for step in story["undone"]), story["user_impact"]]
+    assert "Deployment web wants 7 Pods and has 2." in sentences
+    for text in (why(world), report["pane"], get(world, "text/").text):
+        assert all(escape(sentence) in text for sentence in sentences)
+    assert report["tones"][WEB] == "wait"
+    assert json.loads(why(world, "deployment/web", "--json"))[0]["subject"] == "controllers/"
+
+    time = world.now - 1
+    inject(world, "restart controller-manager")
+    world.run(40)
+    assert incidents(view_of(world)) == []
+    past = ClusterView.at(view_of(world).cluster, time)
+    assert undone(past) == undone(redacted_view(past)) == sentences[:-1]
+
+
+def test_the_past_claims_nothing_about_rules():
+    inject(world := without_users(), PROXY)
+    delete(world)
+    world.run(10)
+    view = view_of(world)
+    assert only_story(view).user_impact == "Requests to web can fail, because some do not reach a running Pod."
+    story = only_story(ClusterView.at(view.cluster, world.now - 1))
+    assert story.undone == ()
+    assert "reaches a running Pod" not in story.still_works
+    assert story.would_not_happen.endswith("Past rules are not recorded.")
+
+
+def test_a_machine_that_is_off_affects_users_until_its_endpoints_are_removed():
+    inject(world := without_users(), MACHINE)
+    story = only_story(view_of(world))
+    assert (story.user_impact.startswith("Requests to web can fail"), story.still_works) == (True, "")
+    world.run(60)
+    story = only_story(view_of(world))
+    assert (story.user_impact, story.still_works.startswith("The application still serves")) == ("", True)
+
+
+def test_a_new_application_belongs_to_the_incident_of_the_stopped_part():
+    inject(world := web_cluster(), MANAGER)
+    kubectl(world, "create deployment api --image=nginx:1.27")
+    kubectl(world, "expose deployment api --port=80")
+    world.run(70)
+    story = only_story(view_of(world))
+    assert story.undone[0].text == "Deployment api wants 1 Pod and has 0."
+    assert story.user_impact == "Requests to api would fail, because no endpoint is ready."
+
+
+def test_a_mistake_beside_a_stopped_part_stays_its_own_incident():
+    inject(world := web_cluster(), PROXY)
+    kubectl(world, "set selector service web app=wbe")
+    world.run(25)
+    assert sorted(each.cause.action for each in incidents(view_of(world))) == ["fault", "update"]
+
+
+def test_a_long_list_is_folded():
+    inject(world := web_cluster(), SCHEDULER)
+    for number in range(12):
+        world.create("pods", make_pod(f"pod-{number:02}").obj())
+    assert undone(view_of(world)) == [
+        *(f"Pod pod-0{number} has no node." for number in range(3)),
+        "9 more objects are waiting.",
+    ]
+
+
+def test_an_exercise_that_hides_a_part_shows_no_undone_work():
+    inject(world := web_cluster(), SCHEDULER)
+    scale(world)
+    world.run(5)
+    report = report_of(replace(view_of(world), hidden={"controller-manager": ""}), may_work=True)
+    assert "have no node" not in str(report)
+    assert WEB not in report["tones"]
+
+
+def test_a_workload_is_judged_by_its_pods_while_its_status_is_stale():
+    inject(world := web_cluster(), MANAGER)
+    delete(world)
+    world.run(10)
+    assert world.get("deployments.apps", "default", "web")["status"]["readyReplicas"] == 3
+    assert [each.symptom for each in detect(view_of(world)) if each.subject == WEB] == ["2 of 3 Pods ready"]
+
+
+def test_the_feed_has_the_deadline_of_a_workload_without_pods():
+    inject(world := web_cluster(), MANAGER)
+    kubectl(world, "create deployment late --image=nginx:1.27")
+    [deadline] = (each.warn_at for each in detect(view_of(world)) if each.name == "Deployment default/late")
+    rows = {each["metadata"]["name"]: compact("deployments.apps", each) for each in world.all("deployments.apps")}
+    assert (rows["late"]["warn_at"], rows["web"]["warn_at"]) == (deadline, None)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "scale deployment web --replicas=7",
+        "set image deployment web *=nginx:1.28",
+        "drain worker-1 --ignore-daemonsets",
+    ],
+)
+def test_ordinary_work_raises_no_incident_and_computes_no_gaps(line):
+    kubectl(world := web_cluster(), line)
+    with patch.object(survey, "_survey", side_effect=AssertionError):
+        for _ in range(12):
+            assert failing(view_of(world)) == []
+            world.run(1)
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("replicaset", "Deployment frontend wants 7 Pods and has"),
+        ("deployment", "Deployment frontend wants 7 Pods and has"),
+        ("endpointslice", "ready Pods are not endpoints of Service frontend"),
+    ],
+)
+def test_a_disabled_controller_is_an_incident_once_it_has_work(name, expected):
+    world, path = running("guestbook", "kubeadm"), manifest("kube-controller-manager")
+    ssh(world, "control-plane-1", f"sed -i s/bootstrapsigner,tokencleaner/-{name}/ {path}")
+    world.run(40)
+    ssh(world, "control-plane-1", f"sed -i s/200m/210m/ {path}", "bob")
+    world.run(40)
+    assert incidents(view_of(world)) == []
+    kubectl(world, "scale deployment frontend --replicas=7")
+    world.run(70)
+    [incident] = agreed_incidents(world)
+    story, cause = incident["story"], incident["cause"]
+    assert story["title"].endswith("controller is disabled")
+    assert story["steps"][0]["text"].endswith(f"with the flag --controllers=*,-{name}.")
+    assert expected in story["undone"][0]["text"]
+    assert (cause["actor"], cause["name"]) == ("alice", f"control-plane-1:{path}")
+    assert [row["new"].strip() for row in cause["diff"]] == [f"- --controllers=*,-{name}"]
+    assert f"*,-{name}" not in str(report_of(view_of(world), may_work=False))
+    assert expected in undone(ClusterView.at(view_of(world).cluster, world.now - 5))[0]
