@@ -75,14 +75,16 @@ def describe_step(driven: Driven) -> str:
     if not driven.step_writes:
         return NOTHING
     first = driven.step_writes[0].loop
-    did = _join([_describe_result(one.request, one.answer) for one in driven.step_writes if one.loop == first])
+    results = (_describe_result(one.request, one.answer) for one in driven.step_writes if one.loop == first)
+    did = _join(list(dict.fromkeys(results)))
     return _actor(first).did.format(**first._asdict(), did=did)
 
 
 def written_objects(driven: Driven) -> tuple[str, ...]:
     """Return the objects that a step wrote, each in the form `pods/default/web-a`."""
     found = ((write.request, _name(write.request, write.answer)) for write in driven.step_writes)
-    return tuple("/".join(filter(None, (request.resource, request.namespace, name))) for request, name in found if name)
+    paths = ("/".join(filter(None, (request.resource, request.namespace, name))) for request, name in found if name)
+    return tuple(dict.fromkeys(paths))
 
 
 def describe_next_step(driver: Driver) -> str:
