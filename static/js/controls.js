@@ -36,6 +36,7 @@ export function bind(page, play, inspector, zoom, room) {
   /** Closes what is on top: the menu, what is played, the inspector, stage mode. */
   const escape = () => {
     const [menu] = openMenus();
+    if (!menu && play.player.isOpen) return play.player.close();
     if (!menu && play.guide.isOpen) return play.guide.end();
     if (!menu && inspector.isOpen) return inspector.close();
     if (!menu && openDetail()) return closeDetail();

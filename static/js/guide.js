@@ -1,6 +1,5 @@
 // The guide: leads through what can be played, one thing at a time: the diagram shows it, the words stand large below it, and the
 // panel marks its row. Arrow keys go on and back. It has the pace of the cluster's clock (see director.js).
-import { subjectsOfStep } from './lines.js';
 import { dim, light } from './spotlight.js';
 import { parse, seen, still } from './tour.js';
 
@@ -16,7 +15,7 @@ export class Guide {
     this.stop = null; // what is played
     this.row = null; // and where it stands
     this.plays = false; // whether it goes on by itself
-    this.step = undefined; // the last that was told
+    this.isPaused = false; // whether the cluster's clock is
     root.addEventListener('click', (event) => this.click(event));
     root.addEventListener('keydown', (event) => this.press(event));
   }
@@ -44,27 +43,13 @@ export class Guide {
     this.redraw();
   }
 
-  /** `say` is large; `more` says how it went, or what comes next. */
+  /** `say` is large; `more` says how it went. */
   say(say, more) {
     const [large, small] = this.box.querySelectorAll('p');
     large.textContent = say;
     small.textContent = more;
     this.box.hidden = false;
     this.box.dataset.plays = String(this.plays);
-    this.box.dataset.leads = String(this.stop !== null);
-  }
-
-  /** While the clock stands: what a step did, who acted, and what comes next. */
-  narrate({ paused, step }) {
-    const isNew = step !== this.step;
-    Object.assign(this, { step, isPaused: paused });
-    if (!paused) {
-      if (this.isOpen && !this.stop) this.end();
-    } else if (isNew && step) {
-      this.leave();
-      this.say(step.say, step.then);
-      light(subjectsOfStep(step), WHO);
-    }
   }
 
   /** To the next or the one before; answers whether there is one. */
@@ -157,6 +142,5 @@ const ACTIONS = {
   back: (guide) => guide.go(-1),
   end: (guide) => guide.end(),
   pause: (guide) => guide.pause(),
-  step: () => press('step'),
   play: (guide) => (guide.isOver ? guide.go(1, true) : guide.show(guide.row, true)),
 };

@@ -7,6 +7,7 @@ import { nodeNames } from './model/objects.js';
 import { layoutOpenParts } from './parts/layout.js';
 import { subjectsOfPart } from './parts/links.js';
 import { CONTROL_PARTS } from './parts/names.js';
+import { NODE_LANES, layoutReconciliation, pinnedBy } from './reconciliations/layout.js';
 import { clamp } from './words.js';
 import { layoutWorkloadRows } from './workloads/layout.js';
 import { cardSizes, layoutComponents, layoutControlPlane } from './layout/control-plane.js';
@@ -38,8 +39,10 @@ function layoutControl(state, level, open, { w, height, isRoomy }) {
 }
 
 /** The level, its layers and the open parts. Overview has no parts, so an open one shows Components. */
-function contentsOf({ level = 'internals', open = [], part, layers }) {
-  if (part) return { level: 'components', layers: WHOLE.layers, open: [], x: 0.5, y: 0.5, zoom: 1 };
+function contentsOf({ level = 'internals', open = [], part, layers, reconciliation }) {
+  const whole = { level: 'components', layers: WHOLE.layers, open: [], x: 0.5, y: 0.5, zoom: 1 };
+  if (reconciliation) return { ...whole, part: '' };
+  if (part) return whole;
   if (level === 'internals') return { level, layers, open: layers.components ? CONTROL_PARTS : [] };
   const components = level === 'components' || open.length > 0;
   return { level: components ? 'components' : 'overview', layers: { objects: true, components }, open };
@@ -49,7 +52,7 @@ const heightOf = (bottom, pane) => Math.max(pane, Math.ceil(bottom + BOTTOM - 0.
 
 /** The plan for a pane of width × height. For `asked`, see View in layout/types.js. */
 export function layout(state, width, height, asked = WHOLE) {
-  const view = { ...asked, ...contentsOf(asked), hasFocus: asked.hasFocus && height < LOW && !state.isDrill };
+  const view = { ...asked, ...contentsOf(asked), ...pinnedBy(asked), hasFocus: asked.hasFocus && height < LOW && !state.isDrill };
   const { level, layers, open, part } = view;
   const partSubjects = part ? subjectsOfPart(state, part) : new Set();
   const { stops, ...plan } = choosePlan(state, width, height, { ...view, partSubjects });
@@ -59,7 +62,7 @@ export function layout(state, width, height, asked = WHOLE) {
   return {
     ...plan, sizes, rows: layoutRows(state, plan, sizes, view), level, open, layers, partSubjects, width, height: high, seen: seenOf(view, width, high),
     tour: [...parts, ...stops].map((rooms) => rooms.filter(Boolean)),
-    selected: view.selected, isPinned: view.isPinned,
+    selected: view.selected, isPinned: view.isPinned, reconciliation: view.reconciliation,
   };
 }
 
@@ -88,11 +91,12 @@ function layoutCards(state, width, height, view) {
   const rest = height - reserved;
   const isRoomy = rest >= ROOMY + (open.length ? OPEN_HEIGHT : 0);
   const wide = width - 2 * GAP;
-  const control = layoutControl(state, level, open, { w: wide, height, isRoomy });
+  const control = view.reconciliation ? layoutReconciliation(GAP, wide, height) : layoutControl(state, level, open, { w: wide, height, isRoomy });
   const hasWaitingPods = control.scheduler && !open.includes('scheduler'); // they need no strip
   const contents = layers.objects ? stripsOf(state, view).filter(({ kind }) => kind !== 'Pod' || !hasWaitingPods) : [];
   const below = layoutStrips(contents, { x: GAP, y: 0, w: wide, isRoomy }, view);
-  const top = control.control.y + control.control.h + (open.length ? LINKS[0] : Math.round(clamp((rest - 320) / 6, ...LINKS)));
+  const links = open.length ? LINKS[0] : Math.round(clamp((rest - 320) / 6, ...LINKS));
+  const top = control.control.y + control.control.h + (view.reconciliation ? NODE_LANES : links);
   const gap = isRoomy && view.traffic?.calls.length ? FLOWS : NODE_GAP;
   const free = box(GAP, top, wide, rest - top - gap - below.steadyHeight - BOTTOM);
   const shown = layers.objects ? state : { ...state, placed: new Map() };

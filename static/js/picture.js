@@ -17,6 +17,7 @@ import { Overlay } from './overlay.js';
 import { openControlParts, openDetail } from './parts/open.js';
 import { leavesControlPlane } from './places.js';
 import { aimsAtDiagram, onLeavingDiagram } from './pointer.js';
+import { LEAST_WIDTH } from './reconciliations/layout.js';
 import { Bar } from './top-bar/overflow.js';
 import { offerFirstCommand } from './first-command.js';
 import { veil } from './fog.js';
@@ -49,6 +50,8 @@ export class Picture {
     this.size = null; // [width, height, pixels of the screen for each of the picture's]
     this.open = []; // the open parts of the control plane
     this.part = ''; // the open workload, node or Pod
+    this.reconciliation = null; // what replaces the level and the parts (reconciliations/player.js)
+    this.past = null; // the state to draw with it, if that is not the page's
     this.view = WHOLE; // how one looks at it (see view.js)
     this.traffic = undefined; // the recent requests (see model/traffic-summary.js)
     this.requestRedraw = () => {}; // play.js, which owns the frames, replaces it
@@ -69,8 +72,19 @@ export class Picture {
 
   /** Which messages the level draws (see director.js), or null for all of them. */
   get isDrawn() {
-    if (this.part) return () => false; // they would delay the cards, which must agree with the part
+    if (this.part || this.reconciliation) return () => false; // they would delay the cards, which must agree with the part
     return { overview: this.open.length ? null : leavesControlPlane, traffic: () => false, application: () => false }[level()] ?? null;
+  }
+
+  get fitsReconciliation() {
+    return this.room.offsetWidth >= LEAST_WIDTH;
+  }
+
+  /** Draw a reconciliation, on the state `past` if there is one. Null returns to the level and the open parts. */
+  showReconciliation(reconciliation, past) {
+    Object.assign(this, { reconciliation, past });
+    if (reconciliation) this.room.dataset.reconciliation = past ? 'past' : 'live';
+    else delete this.room.dataset.reconciliation;
   }
 
   /** Draw these regions anew the next time, because time went by; none named: everything. */
@@ -95,11 +109,14 @@ export class Picture {
     if (!regions || !isCrowd(state)) this.drawSurroundings(); // first: it measures, and would wait for all that was changed before
     if (this.isShown) {
       const isSecret = hidesOutlook(state);
-      const { open, isChanged } = this.lastingGaps.select(state, performance.now(), isSecret);
+      const { past, reconciliation } = this;
+      const { open, isChanged } = this.lastingGaps.select(past ?? state, performance.now(), isSecret);
       if (isChanged) for (const region of GAP_REGIONS) regions?.add(region);
-      const shown = { ...withTones(state), isSecret, gaps: { ...state.gaps, open } };
       const keptGrid = this.isKept ? this.stage.plan?.grid : undefined;
-      this.stage.draw(shown, this.size, now, regions, { ...this.view, ...this.focus.view, heldRows: this.heldRows.view, traffic: this.traffic, problems: report()?.problems, level: level(), open: this.open, part: this.part, keptGrid });
+      const shown = { ...(past ?? withTones(state)), isSecret, gaps: { ...(past ?? state).gaps, open } };
+      const live = past ? {} : { heldRows: this.heldRows.view, traffic: this.traffic, problems: report()?.problems };
+      const view = { ...this.view, ...this.focus.view, ...live, level: level(), open: this.open, part: this.part, keptGrid, reconciliation };
+      this.stage.draw(shown, this.size, past ? { ...now, time: past.now } : now, regions, view);
       this.focus.keepStep(this.stage.plan.bestStep);
       this.heldRows.keepOrder();
       this.cover();
@@ -133,6 +150,7 @@ export class Picture {
   /** Paint what moves. */
   move(dots, flows, isPlayback) {
     if (!this.stage.plan || !this.isShown) return;
+    if (this.reconciliation) return this.overlay.paint([], [], this.stage.plan); // its messages stand still
     const isTold = this.view.layers.messages || level() !== 'internals'; // only Internals has layers
     const hasRates = isTold && !this.stage.plan.isControlFolded; // their labels would cover the open part
     const hasDots = isTold && (!this.part || isPlayback);
@@ -156,11 +174,11 @@ export class Picture {
     this.grow = grow;
     const { offsetWidth: width, offsetHeight: height } = this.viewport; // a scroll bar lies in the drawing's margin
     this.isShown = width > 0 && height > 0; // not in a collapsed pane, nor at the level `objects`
-    const pane = String([width, height, pageWidth, pageHeight, isBig, level(), this.open, this.part]);
+    const pane = String([width, height, pageWidth, pageHeight, isBig, level(), this.open, this.part, Boolean(this.reconciliation)]);
     this.isKept = pane === this.pane && aimsAtDiagram();
     if (this.isKept && !this.overflows) return;
     if (pane === this.pane && state.tables === this.drawn?.tables) return;
-    const best = this.isShown ? scale(state, width, height, typeFor(pageHeight, isBig), level(), this.open, this.part) : 1;
+    const best = this.isShown ? scale(state, width, height, typeFor(pageHeight, isBig), level(), this.open, this.part || Boolean(this.reconciliation)) : 1;
     if (pane === this.pane && best >= this.scale) return;
     this.pane = pane;
     this.focus.forgetStep();

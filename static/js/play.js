@@ -23,6 +23,7 @@ export class Play {
     this.still = matchMedia('(prefers-reduced-motion: reduce)');
     this.state = null;
     this.guide = null; // who leads through what can be played
+    this.player = null; // shows a reconciliation
     this.frame = null;
     this.pace = new Pace();
     this.flows = [];
@@ -106,7 +107,7 @@ export class Play {
     if (isDue && this.isFlood) this.picture.topbar.tick(this.state, this.now(wall));
     if (!isDue) this.picture.drawSurroundings();
     if (isDue && this.picture.draw(this.state, this.now(wall))) requestAnimationFrame(() => this.pace.took(wall, performance.now(), this.isFlood));
-    this.guide?.narrate(this.state);
+    if (this.guide) this.guide.isPaused = this.state.paused;
     const [flying, led] = [this.director.flying(wall), this.guide?.frame(wall, (byHand) => this.director.paceOf(byHand))];
     if (isDue) this.flows = this.director.flows.shown(wall); // their numbers stand still as long as the picture
     this.picture.move(led ?? flying, led ? [] : this.flows, Boolean(led));

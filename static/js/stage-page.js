@@ -18,6 +18,7 @@ import { bindParts } from './parts/controls.js';
 import { Past } from './past.js';
 import { Picture } from './picture.js';
 import { Play } from './play.js';
+import { Player } from './reconciliations/player.js';
 import { Relations } from './relations.js';
 import { Feed } from './socket.js';
 import { TimeRoom } from './timeroom.js';
@@ -38,6 +39,7 @@ const told = () => {
 };
 const play = new Play(picture, { isLive, known }, told);
 play.guide = new Guide(document, () => play.go());
+play.player = new Player(play, () => inspector.at);
 document.addEventListener('scene:held', ({ detail: isHeld }) => {
   play.director.playsToEnd = isHeld;
   if (isHeld) play.director.allowAll(performance.now());

@@ -70,7 +70,6 @@ export class TopBar {
     for (const button of this.pace.querySelectorAll('[data-clock]')) {
       const { clock: action, speed } = button.dataset;
       if (action === 'pause' || action === 'resume') button.hidden = (action === 'pause') === state.paused;
-      if (action === 'step') button.disabled = !state.paused;
       if (speed) button.setAttribute('aria-pressed', String(Number(speed) === state.speed));
     }
     const other = this.pace.querySelector('[data-other]'); // a speed set from elsewhere

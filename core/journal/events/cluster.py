@@ -121,7 +121,8 @@ class EtcdChanged(JournalEvent):
 class ClockSet(JournalEvent):
     """The clock was paused, resumed or stepped, or its speed changed; or an idle cluster was suspended or woke up
     (`asleep`). For a step, `did` describes what `target` did, `wrote` lists the objects written, and `then` describes
-    the next step. A skip runs until the cluster time `skip_to`, and then returns to `speed_after` and `paused_after`."""
+    the next step. `revisions` are the first and the last one that the step stored. A skip runs until the cluster time
+    `skip_to`, and then returns to `speed_after` and `paused_after`."""
 
     kind = "clock"
     author = "by"
@@ -137,6 +138,7 @@ class ClockSet(JournalEvent):
     skip_to: float = 0.0
     speed_after: float = 0.0
     paused_after: bool = False
+    revisions: tuple[int, ...] = each(int)
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,12 +18,13 @@ class Compared(NamedTuple):
 class Reconciled(JournalEvent):
     """A control loop reconciled a key, and it wrote something, observed a change, or failed and retries in
     `retry_after` virtual seconds. `cause` is the newest revision that triggered it, and `user` the identity that it
-    wrote with. Each row of `found` holds what it counted, the observed number and the desired number."""
+    wrote with. Each row of `found` holds what it counted, the observed number and the desired number. `requeued` is
+    true if the loop had already handled `cause` for this key, so that a timer or the loop itself started this one."""
 
     kind = "reconcile"
     fine = True
     author = "target"
-    kept = frozenset({"user", "found"})
+    kept = frozenset({"user", "found", "requeued"})
     target: str
     loop: str
     key: str
@@ -33,6 +34,7 @@ class Reconciled(JournalEvent):
     retry_after: float | None = None
     user: str = ""
     found: tuple[Compared, ...] = each(Compared._make)
+    requeued: bool | None = None
 
 
 class Depth(NamedTuple):

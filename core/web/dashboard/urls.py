@@ -39,6 +39,7 @@ from core.web.dashboard.views.kubectl import kubeconfig
 from core.web.dashboard.views.matrix import matrix
 from core.web.dashboard.views.outlook import outlook, try_cause, undo_cause
 from core.web.dashboard.views.parts import part
+from core.web.dashboard.views.reconciliation import reconciliation
 from core.web.dashboard.views.sharing import share
 from core.web.dashboard.views.text import text
 
@@ -95,6 +96,7 @@ urlpatterns = [
     route(f"{CLUSTER}/history.json", history.data, "history-data", LOOK_UNLESS_DRILL),
     route(f"{CLUSTER}/find", find, "find", PANEL),
     route(f"{CLUSTER}/part", part, "part", PANEL),
+    route(f"{CLUSTER}/reconciliation.json", reconciliation, "reconciliation", replace(PANEL, closed_in_drill=True)),
     route(f"{CLUSTER}/application.json", application, "application", PANEL),
     route(f"{CLUSTER}/matrix.json", matrix, "matrix", PANEL),
     route(f"{CLUSTER}/text/", text, "text", LOOK, "dashboard/#find-out-what-happened"),

@@ -38,9 +38,9 @@ export function drawNodeCard(pen, state, plan, node, now) {
   drawNodeBox(pen, state, node, belief, (/** @type {Pen} */ inside) => drawHead(inside, node, belief, now));
   drawPowerButton(pen, state, state.components.get(subject), { x: x + w - 17, y: y + node.head.middle, r: 10 });
   const gaps = gapsOnNode(state, name);
-  const parts = belief.machine === 'absent' ? [] : node.parts;
+  const parts = belief.machine === 'absent' ? [] : drawnParts(state, node);
   const isInParts = gaps.length > 0 && !node.usage && parts.length > 0;
-  for (const part of isInParts ? widened(parts, gaps) : parts) {
+  for (const part of parts) {
     const status = belief.machine === STATES.RUNNING ? partState(state, part.kind, name) : belief.machine;
     const own = gaps.filter((gap) => partOfGap(gap) === part.kind);
     drawPart(pen, name, part, status, own);
@@ -54,6 +54,12 @@ export function drawNodeCard(pen, state, plan, node, now) {
   for (const card of node.pods) drawPodCard(inside, subject, card, now);
   if (!node.pods.length && plan.layers.objects)
     pen.text('empty', x + w / 2, (node.top + y + h) / 2 + 2, tr('no Pods'), 'small mute middle');
+}
+
+/** @type {(state: import('../layout/types.js').State, node: NodeBox) => Part[]} Without a gauge, the components have the text of the gaps. */
+export function drawnParts(state, { name, parts, usage }) {
+  const gaps = gapsOnNode(state, name);
+  return gaps.length > 0 && !usage && parts.length > 0 ? widened(parts, gaps) : parts;
 }
 
 /**

@@ -8,6 +8,7 @@ import { moveBoundPods } from '../nodes/arrivals.js';
 import { drawPodButton, drawSmallTiles, drawTile } from '../nodes/tiles.js';
 import { drawToggle } from '../parts/buttons.js';
 import { drawPartLinks } from '../parts/links.js';
+import { drawReconciliation } from '../reconciliations/draw.js';
 import { drawWorkloadRows } from '../workloads/draw.js';
 import { drawControlPlane, drawProcesses } from './control-plane.js';
 import { drawApiserver, drawControllers, drawScheduler } from './control.js';
@@ -28,7 +29,7 @@ const PLACED_BY = ['etcd', ...STRIPS];
 /** A part of the control plane has one region, whether it is open or closed. The two stack their shapes differently, so they share none. */
 function part(name, drawOpen, drawClosed = () => {}) {
   const draw = (pen, state, plan, now) => {
-    if (!plan[name]) return;
+    if (!plan[name] || plan.reconciliation) return;
     if (!plan.open.includes(name)) return plan.isControlFolded || pen.group('closed', {}, (inside) => drawClosed(inside, state, plan, now));
     drawOpen(pen, state, plan, now);
     drawToggle(pen, name, plan[name], true);
@@ -43,7 +44,7 @@ export const REGIONS = [
   ['control-plane', drawFrame, CONTROL_PLANE], ['wires', drawWires, ['nodes']], part('etcd', drawEtcd, drawEtcdCard),
   part('apiserver', drawApiserver), part('scheduler', drawScheduler), part('controllers', drawControllers), ['workloads', drawWorkloadRows, ['workloads', 'nodes']],
   ['nodes', drawNodes, ['nodes']], ['services', drawStrips, STRIPS], ['endpoints', drawEndpointLinks, STRIPS], ['requests', drawRequests, STRIPS],
-  ['folded', drawGroups, PLACED_BY], ['part', drawPartLinks, PLACED_BY],
+  ['folded', drawGroups, PLACED_BY], ['part', drawPartLinks, PLACED_BY], ['reconciliation', drawReconciliation, PLACED_BY],
 ];
 
 export class Stage {

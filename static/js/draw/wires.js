@@ -8,7 +8,7 @@ import { related } from '../model/relations.js';
 import { pathData, route } from '../ways.js';
 
 export function drawWires(pen, state, plan) {
-  if (!plan.apiserver) return; // the components are hidden
+  if (!plan.apiserver || plan.reconciliation) return; // the components are hidden, or a reconciliation draws its own links
   const wire = (place, tone) => {
     const curve = route(plan, 'apiserver', place);
     if (!curve) return;

@@ -9,7 +9,7 @@
  * @typedef {{at: number, caption: import('../outlook.js').Outlook, health: Health, answers: Record<string, Answer>, documents: Documents}} Explanation
  */
 
-/** @type {{snapshot: any, batches: any[], timeline: any, history: import('../history/types.js').History, explanations: Explanation[], parts: {at: number, html: Record<string, string>}[]}} */
+/** @type {{snapshot: any, batches: any[], timeline: any, history: import('../history/types.js').History, explanations: Explanation[], parts: {at: number, html: Record<string, string>}[], traces: Record<string, import('../reconciliations/types.js').Reconciliation[]>}} */
 export const recording = Reflect.get(globalThis, 'recording');
 
 /** @param {number} seconds on the cluster's clock */

@@ -117,6 +117,9 @@ class Readers(logging.Handler):
         self._get("matrix", reverse("matrix", args=[cluster.name]), query | {"name": "permissions"})
         for part in part_names(view, 3):
             self._get("part", reverse("part", args=[cluster.name]), query | {"name": part})
+        for index in ("0", "2", "50"):
+            followed = {"follow": "latest", "index": index, "snapshot": "yes"}
+            self._get("reconciliation", reverse("reconciliation", args=[cluster.name]), query | followed)
         new = [subject for group, subject in groups.items() if group not in self.opened_groups]
         self.opened_groups.update(groups)
         self._open_panels(cluster, new or subjects[:1], query)

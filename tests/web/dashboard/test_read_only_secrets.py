@@ -160,6 +160,7 @@ def addresses(view):
     paths = [*(f"events/{key_of(each)}" for each in warnings), *(f"pods/default/{name}" for name in PODS)]
     for path in (*paths, "secrets/default/login", "configmaps/default/copy"):
         yield from (f"inspect/{kind}/{path}?" for kind in ("object", "versions", "keys", "follow"))
+        yield from (f"reconciliation.json?follow={path}&index={index}&snapshot" for index in (0, 2, 50))
 
 
 @pytest.mark.parametrize("time", ["", "&at=34"])

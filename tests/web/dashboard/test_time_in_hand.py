@@ -47,11 +47,9 @@ def test_clock_is_paused_and_stepped_by_keys(page: Page) -> None:
     page.keyboard.press("Space")
     expect(page.locator("#timeline")).to_contain_text("PAUSED")
     page.keyboard.press(".")
-    expect(page.locator("#guide")).to_contain_text(
-        re.compile(r"The .+ (created|changed|updated|deleted|bound).+\s+Next, ")
-    )
+    expect(page.locator("#reconciliation-status")).to_contain_text(re.compile(r"Woken by: .+ Wrote: .+ Next, "))
     page.keyboard.press("Space")
-    expect(page.locator("#guide")).to_be_hidden()
+    expect(page.locator("#reconciliation")).to_be_hidden()
     expect(page.locator("#timeline")).to_contain_text("LIVE")
 
 
@@ -64,14 +62,14 @@ def test_a_write_is_followed_and_plays_on_the_diagram(machine: Machine, page: Pa
     expect(page.locator("#inspector h2")).to_contain_text("created Deployment followed")
     expect(page.locator(".waterfall summary", has_text="StartContainer")).not_to_have_count(0)
     page.get_by_role("button", name="Play on the diagram").click()
-    expect(page.locator("#spotlight")).to_have_attribute("data-on", "true")
+    expect(page.locator(".stored-object.is-written")).to_contain_text("followed")
     page.keyboard.press("ArrowRight")
-    expect(page.locator("#guide")).to_contain_text("The deployment controller created ReplicaSet followed-")
-    expect(page.locator('#inspector [aria-current="step"]')).to_contain_text("created ReplicaSet followed-")
+    expect(page.locator("#reconciliation")).to_contain_text("Created ReplicaSet followed-")
+    expect(page.locator('#inspector [aria-current="step"]').first).to_contain_text("created ReplicaSet followed-")
     page.keyboard.press("ArrowLeft")
-    expect(page.locator("#guide")).to_contain_text("created Deployment followed")
+    expect(page.locator("#reconciliation")).to_contain_text("Created Deployment followed")
     page.keyboard.press("Escape")
-    expect(page.locator("#guide")).to_be_hidden()
+    expect(page.locator("#reconciliation")).to_be_hidden()
     expect(page.locator("#inspector h2")).to_be_visible()
     demo.session.delete(f"{demo.url}{path}/followed", timeout=30).raise_for_status()
 

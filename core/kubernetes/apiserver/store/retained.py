@@ -33,6 +33,14 @@ class RetainedObjects(WatchCache):
             resource, key = place_of(path)
             self.objects.setdefault(resource, {})[key] = Stored(value, revision)
 
+    def restore(self, path: str, revision: int) -> None:
+        """Replace the object at an etcd key with its version at `revision`. Remove it if there is none."""
+        resource, key = place_of(path)
+        table = self.objects.setdefault(resource, {})
+        table.pop(key, None)
+        for _, _, value in values_of(self.cluster_id, [revision] if revision else []):
+            table[key] = Stored(value, revision)
+
     def catch_up(self, newest: int | None = None) -> None:
         """Do nothing, because a cache of a past revision must not follow new commits."""
 

@@ -58,7 +58,9 @@ def step(cluster: Cluster, *, by: str = "") -> str:
     cluster.refresh_from_db()
     if not cluster.paused:
         raise ValueError(noted("cluster {cluster} is running; pause it before you step", cluster=cluster.name))
+    before = cluster.revision
     driven, driver = _one_step(cluster)
+    after = Cluster.read(cluster.pk).revision
     now = driver.host.now()
     passed = now - cluster.clock_base
     target = driven.step_writes[0].loop.target if driven.step_writes else ""
@@ -71,6 +73,7 @@ def step(cluster: Cluster, *, by: str = "") -> str:
         did=stepping.describe_step(driven),
         then=stepping.describe_next_step(driver),
         wrote=stepping.written_objects(driven),
+        revisions=(before + 1, after) if after > before else (),
     )
     driver.host.queues.record()
     _set_clock(cluster, lambda row: row.anchor(WallClock().wall(), now=now), event, driver.host.notes)

@@ -18,7 +18,7 @@ from core.simulator.engine.loop.units import Units
 from core.simulator.engine.notes import Notes
 
 STORE_RETRY = 1.0  # virtual seconds
-REMEMBERED = 1000  # keys whose last observed and desired counts are kept
+REMEMBERED = 1000  # keys whose last cause and counts are kept
 
 
 @dataclass(slots=True)
@@ -54,6 +54,7 @@ class Reconciles:
         self.notes = notes
         self.pending: list[Reconcile] = []
         self._found: dict[tuple[LoopId, str], tuple[Compared, ...]] = {}
+        self._causes: dict[tuple[LoopId, str], int] = {}
 
     def begin(self, loop: Reconciler, key: str, cause: int) -> None:
         """Start to reconcile a key from the work queue of `loop`, and run up to the first API request."""
@@ -123,10 +124,23 @@ class Reconciles:
         found = reconcile.loop.found.pop(reconcile.key, ())
         if not self.notes.is_watched():
             return
+        requeued = self._is_requeued(reconcile) or None
         if self._has_new_counts(reconcile, found) or note or retry_after is not None or reconcile.writes:
             target, loop = reconcile.loop.id.target, reconcile.loop.id.loop
             user, key, cause = reconcile.loop.user.name, reconcile.key, reconcile.cause
-            self.notes.record(Reconciled(target, loop, key, reconcile.writes, note, cause, retry_after, user, found))
+            writes = reconcile.writes
+            self.notes.record(Reconciled(target, loop, key, writes, note, cause, retry_after, user, found, requeued))
+
+    def _is_requeued(self, reconcile: Reconcile) -> bool:
+        """Return whether an earlier reconciliation of the key has handled this cause or a newer one, and remember it."""
+        if not reconcile.cause:
+            return False
+        key = reconcile.loop.id, reconcile.key
+        handled = self._causes.pop(key, 0)
+        self._causes[key] = max(handled, reconcile.cause)
+        if len(self._causes) > REMEMBERED:
+            del self._causes[next(iter(self._causes))]
+        return reconcile.cause <= handled
 
     def _has_new_counts(self, reconcile: Reconcile, found: tuple[Compared, ...]) -> bool:
         """Return whether the observed and desired counts differ from the key's last reconciliation, and remember them."""

@@ -35,7 +35,7 @@ from core.lib.kube.resources import CHATTER
 from core.lib.kube.times import parse_timestamp
 from core.models import Cluster, Revision
 from core.simulator.engine.clock import WallClock
-from core.simulator.engine.history.past import cluster_then, earliest, position_at, status_then
+from core.simulator.engine.history.past import Then, cluster_then, earliest, position_at, status_then
 from core.web.dashboard.feed.compact import COMPACT, Compact, columns, compact
 from core.web.dashboard.feed.gaps import feed_view, gaps_part
 from core.web.dashboard.feed.lineage import OF_NO_PERSON, Lineage
@@ -69,14 +69,19 @@ def snapshot_then(server: ApiServer, time: float) -> Picture:
     core.simulator.engine.history.past.Forgotten."""
     present = Cluster.objects.get(pk=server.cluster_id)
     then = position_at(present, time)
-    cluster, objects = cluster_then(present, then), RetainedObjects(server.cache, then.revision)
-    hidden = hidden_in(cluster.pk)
+    cluster = cluster_then(present, then)
+    made = snapshot_at(present, then, RetainedObjects(server.cache, then.revision))
+    return made | {"steps": steps(cluster, time), "noted": was_watched(cluster)}
+
+
+def snapshot_at(present: Cluster, then: Then, objects: RetainedObjects) -> Picture:
+    """Return the snapshot of past `objects`, with the status at the position `then`."""
+    cluster, hidden = cluster_then(present, then), hidden_in(present.pk)
 
     def past_status(_: Cluster) -> dict[str, Any]:
         return parts_of(as_shown(status_then(present, then), hidden))
 
-    made = picture(cluster, time, objects, lambda: lineage_then(cluster), past_status)
-    return made | {"steps": steps(cluster, time), "noted": was_watched(cluster)}
+    return picture(cluster, then.time, objects, lambda: lineage_then(cluster), past_status)
 
 
 def was_watched(cluster: Cluster) -> bool:

@@ -74,8 +74,10 @@ def fault(request: HtmxHttpRequest, name: str) -> HttpResponse:
 
 @command
 def clock(request: HtmxHttpRequest, name: str, action: str) -> HttpResponse:
-    """Pause, resume or step the clock, set its speed, or skip ahead."""
+    """Pause, resume or step the clock, set its speed, or skip ahead. With `pause`, a step first pauses a running clock."""
     cluster = cluster_named(name)
+    if action == STEP and "pause" in request.POST and not cluster.paused:
+        turn_clock(cluster, "pause", {}, by=person(request))
     message = turn_clock(cluster, action, SpeedForm.read(request.POST), by=person(request))
     response = changed(request, cluster)
     return response if action in (STEP, SKIP) else said(response, message)  # the page shows these itself

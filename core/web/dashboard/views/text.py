@@ -7,8 +7,9 @@ from django.shortcuts import render
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET
 
-from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.lib.kube import unreadable
+from core.lib.language import retold
 from core.models import Cluster
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.access.rights import Permission
@@ -19,6 +20,7 @@ from core.web.dashboard.feed.scribe import mark_watched
 from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.inspect.text_view import log
 from core.web.dashboard.views.inspector import requested_view
+from core.web.dashboard.views.reconciliation import requested_reconciliation
 
 PARTS_LISTED = 100  # of each kind
 ENDED_SECONDS = 900  # of cluster time, in which the page looks for incidents that have ended
@@ -36,7 +38,18 @@ def text(request: HtmxHttpRequest, name: str) -> HttpResponse:
         view = requested_view(request, cluster)
     except Forgotten as gone:
         view = as_seen(ClusterView.at(cluster, gone.earliest), visitor_of(request).rights(name))
-    return render(request, "dashboard/text.html", told(request, cluster, view) | parts_in(request, view))
+    context = told(request, cluster, view) | parts_in(request, view) | followed_in(request, view)
+    return render(request, "dashboard/text.html", context)
+
+
+def followed_in(request: HttpRequest, view: ClusterView) -> dict[str, Any]:
+    """Return the reconciliation that `?follow=` selects, or why there is none."""
+    if "follow" not in request.GET:
+        return {"may_follow": not view.hidden}
+    try:
+        return {"followed": requested_reconciliation(request, view, has_snapshot=False)}
+    except (Forgotten, NothingThere) as error:
+        return {"not_followed": retold(str(error))}
 
 
 def parts_in(request: HttpRequest, view: ClusterView) -> dict[str, Any]:
@@ -72,6 +85,7 @@ def _context(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[
     )
     from core.web.dashboard.marks.text_rows import mark_rows
     from core.web.dashboard.outlook import outlook_fields
+    from core.web.dashboard.reconciliations.playback import of_newest_step
     from core.web.dashboard.search import search
 
     visitor, age = visitor_of(request), log.age(view)
@@ -84,4 +98,5 @@ def _context(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[
     found |= pane_context(view, current, may_work=Permission.WORK in visitor.rights(cluster.name), seen=seen)
     found["marks"] = mark_rows(view, problems, only)
     found["cluster"] = view.cluster
+    found["stepped"] = of_newest_step(view) if view.cluster.paused else None
     return {"results": results, "warnings": problems, "outlook": outlook_fields(view, current), **more, **found}

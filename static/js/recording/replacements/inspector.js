@@ -6,6 +6,8 @@ import { barsOf } from '../../history/model.js';
 import { tr } from '../../language.js';
 import { explanationAt, recording } from '../content.js';
 
+const FOLLOW = 'follow/'; // a recording has no such panel, and plays the write at once
+
 /** @param {string} type */
 const send = (type) =>
   document.dispatchEvent(new CustomEvent(type, { detail: { name: 'inspector', temporary: true } }));
@@ -55,6 +57,10 @@ export class Inspector {
 
   /** @type {(subject: string, opener: HTMLElement | null) => void} */
   open(subject, opener) {
+    if (subject.startsWith(FOLLOW)) {
+      document.dispatchEvent(new CustomEvent('reconciliation:follow', { detail: subject.slice(FOLLOW.length) }));
+      return;
+    }
     Object.assign(this, { subject, opener, shown: null });
     const title = html('h2', { tabindex: '-1' }, subject.replace(/^object\/|\/$/g, ''));
     const close = html(

@@ -1,6 +1,5 @@
 """A write is followed from the hand that made it to the rules on each node."""
 
-import json
 import re
 from html import unescape
 
@@ -154,8 +153,6 @@ def test_what_nobody_looked_at_is_said_to_be_unknown() -> None:
     panel = follow(moment_of(world), SHOP)
     assert any("happened while the dashboard was closed" in note for note in panel.notes)
     assert panel.facts.unseen > 5
-    (act,) = words.acts(panel.facts.root)
-    assert act.say == "no details were recorded because the dashboard was closed"
 
 
 def test_a_write_that_waited_for_a_quorum_says_how_long() -> None:
@@ -183,9 +180,10 @@ def test_what_is_forgotten_is_said_to_be() -> None:
 def test_each_row_can_be_played_and_opens_its_proof(client: Client) -> None:
     shop()
     page = client.get(f"/clusters/test/inspect/follow/{SHOP}").content.decode()
-    plays = [json.loads(unescape(text)) for text in re.findall(r'data-play="([^"]+)"', page)]
-    assert len(plays) > 15
-    assert all(say for say, _ in plays)
+    rows = re.findall(r'data-follow="(\d+)" data-span="(\w+)"', page)
+    assert len(rows) > 15
+    for write, span in rows:
+        assert span in client.get(f"/clusters/test/reconciliation.json?follow={write}&span={span}").json()["spans"]
     assert page.count("<details") == page.count("</details>")
     for subject in set(re.findall(r'data-inspect="([^"]+)"', page)):
         opened = client.get(f"/clusters/test/inspect/{unescape(subject)}")

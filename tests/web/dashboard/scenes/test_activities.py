@@ -43,7 +43,7 @@ def test_dashboard_has_at_most_20_controls_also_during_a_failure(browser: Browse
         page.get_by_role("button", name="Pause the clock").click()
         expect(page.locator("[data-clock=step]")).to_be_visible()
         expect_controls(page, 20)
-        expect(page.locator("#guide")).to_be_hidden()
+        expect(page.locator("#reconciliation")).to_be_hidden()
         page.locator("#timeline-toggle").click()
         expect(page.locator("#plots")).to_be_visible()
         expect(page.locator("#timeline .marks")).not_to_contain_text(re.compile(r"term|\+\d"))

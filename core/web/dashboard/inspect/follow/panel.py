@@ -12,7 +12,6 @@ from core.lib.language import marked, tr, trn
 from core.web.dashboard.inspect.follow import facts, words
 from core.web.dashboard.inspect.follow.facts import Followed
 from core.web.dashboard.inspect.panel import Panel, well
-from core.web.dashboard.inspect.widgets.animation import animation_data
 from core.web.dashboard.templatetags.formatting import lasting
 
 OVER = 60.0  # virtual seconds after the last deed: from then on the panel is not asked for anew
@@ -46,7 +45,6 @@ class Row(NamedTuple):
     who, did   the deed in words
     wait       how long it waited, if that can be seen
     took       how long it took, if it did
-    play       what plays on the diagram (`playing.py`)
     proof      the panel that shows it
     version    of a change: its key in etcd as it was then
     how        how a write went, in sentences
@@ -62,7 +60,6 @@ class Row(NamedTuple):
     wait: str
     took: str
     bar: Bar
-    play: str
     proof: str
     version: str
     how: tuple[str, ...]
@@ -166,7 +163,6 @@ def row(found: Followed, span: Span, scale: float, is_open: bool, closes: int) -
         wait=lasting(span.begun - span.since),
         took=lasting(span.end - span.begun),
         bar=Bar(min((span.since - begun) * scale, begins), begins, max(LEAST, (span.end - span.begun) * scale)),
-        play=animation_data(words.sentence(span, state), words.acts(span)),
         proof=words.subject(what),
         version=version(what) if isinstance(what, Change) else "",
         how=tuple(words.how(steps)),

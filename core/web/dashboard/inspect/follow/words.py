@@ -1,4 +1,4 @@
-"""Who did what, in a few words, and what of it can be seen on the diagram."""
+"""Who did what, in a few words."""
 
 from collections.abc import Iterator
 from functools import cache
@@ -13,19 +13,15 @@ from core.journal.terms import term
 from core.kubernetes.client import LoopId
 from core.lib.kube.requests import APISERVER, NODE
 from core.lib.kube.resources import REGISTRY
-from core.lib.language import marked, retold, tr, trc, trn
+from core.lib.language import marked, retold, tr, trn
 from core.simulator.engine.components import CONTROL_LOOPS, NODE_LOCAL
 from core.web.dashboard.inspect.controller.words import note
 from core.web.dashboard.inspect.follow.facts import State
-from core.web.dashboard.inspect.widgets.animation import Dot, Keyframe
 
 SCHEDULER, CLIENT = "scheduler", "client"
 TITLES = (marked("API server"), marked("scheduler"), marked("controller manager"))
 NAMED_MAX = 4  # watchers
 SUBJECTS = {"pods": "pod", "services": "service", "nodes": "node"}
-
-
-NOT_NOTED = marked("no details were recorded because the dashboard was closed")
 
 
 class Author(NamedTuple):
@@ -229,41 +225,3 @@ def decided(decision: Decided) -> str:
     if not decision.equals:
         return chose
     return tr("{chose}; {count} were tied, so it chose round-robin", chose=chose, count=decision.equals)
-
-
-# -- on the diagram -------------------------------------------------------------------------------------------------------
-
-
-def acts(span: Span) -> Iterator[Keyframe]:
-    """What is seen of it, one after the other."""
-    who, on = author(span.what, span.steps), subject(span.what)
-    if not isinstance(span.what, Change):
-        yield Keyframe("", (who.room, on))
-        return
-    steps, asks = span.steps, Dot("ask", who.place, "apiserver")
-    if steps.request is None:
-        stores = Dot("store", "apiserver", "etcd")
-        yield Keyframe(tr(NOT_NOTED), (who.room, "apiserver/", "etcd/"), ((asks,), (stores,)))
-        return
-    if steps.decision is not None:
-        yield Keyframe(decided(steps.decision), (who.room,))
-    yield Keyframe(passed(steps.request), (who.room, "apiserver/"), ((asks,),) if who.place != asks.end else ())
-    yield Keyframe(stored(steps), ("etcd/",), tuple(_round(steps)))
-    if steps.told is not None:
-        yield Keyframe(told(steps.told), ("apiserver/", on), (tuple(_deliveries(steps.told)),))
-
-
-def _round(steps: Steps) -> Iterator[tuple[Dot, ...]]:
-    if steps.round is None:
-        yield (Dot("store", "apiserver", "etcd"),)
-        return
-    leader, followers = steps.round.leader, steps.round.followers
-    yield (Dot("store", "apiserver", leader),)
-    yield tuple(Dot("raft", leader, name, tr("entry")) for name in followers)
-    yield tuple(Dot("raft", name, leader, trc("a member, an entry", "ack")) for name in followers)
-
-
-def _deliveries(watch: WatchDelivered) -> Iterator[Dot]:
-    places = dict.fromkeys(component(name, "").place for name in watch.watchers)
-    for place in (*places, *([CLIENT] if watch.clients else []), *(["nodes"] if watch.on_nodes else [])):
-        yield Dot("watch", "apiserver", place)
