@@ -18,6 +18,7 @@ from tests.support.analysis.gaps import (
     pod_of,
     set_image,
     varied_world,
+    workload,
 )
 from tests.support.builders import make_pod
 from tests.support.kubernetes.controllers.stage import deployment, service
@@ -206,6 +207,31 @@ def test_a_settled_cluster_has_no_gap(layout):
     assert gaps_now(world) == []
     world.run(120)
     assert gaps_now(world) == []
+
+
+def test_unusual_services_and_workloads_settle_without_a_gap():
+    world = varied_world()
+    ports = [{"name": "dns", "port": 53, "protocol": "UDP"}, {"name": "web", "port": 80, "targetPort": "http"}]
+    for each in (
+        service("ports", ports=ports, type="LoadBalancer", externalTrafficPolicy="Local"),
+        service("unnamed", ports=[{"port": 80, "targetPort": "missing", "appProtocol": "http"}]),
+        service("portless", ports=[], clusterIP="None"),
+        service("early", {"app": "unready"}, publishNotReadyAddresses=True, externalIPs=["192.0.2.1"]),
+    ):
+        world.create("services", each)
+    unready = workload("DaemonSet", "unready")
+    unready["spec"]["template"]["spec"]["containers"][0]["readinessProbe"] = {"tcpSocket": {"port": 9}}
+    world.create("daemonsets.apps", unready)
+    world.create("deployments.apps", deployment("paused", labels={"app": "paused"}, paused=True))
+    world.create("deployments.apps", deployment("none", 0, labels={"app": "none"}))
+    world.create("jobs.batch", job("queue", 1, parallelism=2))
+    world.create("jobs.batch", job("late", 60, activeDeadlineSeconds=2))
+    world.create("jobs.batch", job("indexed", 1, completionMode="Indexed", completions=2))
+    world.patch("nodes", "", "worker-1", {"spec": {"taints": [{"key": "team", "effect": "NoSchedule"}]}})
+    delete(*WEB, propagationPolicy="Orphan")(world)
+    delete(*DB, propagationPolicy="Orphan")(world)
+    world.run(30)
+    assert list(map(line_of, gaps_now(world))) == []
 
 
 @pytest.mark.parametrize("name", CASES)

@@ -15,16 +15,16 @@ class RetainedObjects(WatchCache):
     """A watch cache that is fixed at a past revision. It shares unchanged objects with the `present` cache."""
 
     def __init__(self, present: WatchCache, revision: int) -> None:
-        self._present, self._at = present, revision
+        self.present, self._at = present, revision
         super().__init__(present.cluster_id)
 
     def _load(self) -> None:
         self.revision = self.loaded_at = self.window_start = self._at
         others = []
-        with self._present.lock:
+        with self.present.lock:
             for path, revision in newest_versions(self.cluster_id, self._at):
                 resource, key = place_of(path)
-                known = self._present.objects.get(resource, {}).get(key)
+                known = self.present.objects.get(resource, {}).get(key)
                 if known is not None and known.revision == revision:
                     self.objects.setdefault(resource, {})[key] = known
                 else:

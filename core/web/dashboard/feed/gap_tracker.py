@@ -15,6 +15,7 @@ from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
 from core.lib.kube.controlplane import CONTROLLER_MANAGER
 from core.lib.kube.holders import leader_of
+from core.lib.kube.resources import LEASES
 from core.models import Cluster
 from core.simulator.engine.lifecycle.status import Status
 from core.web.dashboard.feed.gaps import GapsPart, feed_view, gaps_part
@@ -32,6 +33,7 @@ class GapTracker:
         self._versions: list[int | None] = []
         self._conditions: object = None
         self._heartbeats = Heartbeats(next_due=-inf)
+        self._leases: int | None = None  # their version when the heartbeats were checked
         self._built_at = -inf
         self._awaits_rules = False
 
@@ -66,6 +68,9 @@ class GapTracker:
         """Return whether the set of overdue nodes has changed."""
         before = self._heartbeats
         has_new_deadline = have_objects_changed and before.next_due > now + GRACE
-        if before.overdue or now > before.next_due or has_new_deadline:
+        has_renewals = self._objects.versions.get(LEASES) != self._leases
+        can_have_recovered = before.overdue and (has_renewals or have_objects_changed)
+        if now > before.next_due or has_new_deadline or can_have_recovered:
+            self._leases = self._objects.versions.get(LEASES)
             self._heartbeats = heartbeats(self._objects, now)
         return self._heartbeats.overdue != before.overdue

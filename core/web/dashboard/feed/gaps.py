@@ -14,14 +14,16 @@ from core.analysis.gaps.inventory import WORKLOADS, workload_address
 from core.analysis.gaps.survey import Survey, survey_of
 from core.analysis.readmodel.cluster_view import ClusterView, no_disk
 from core.analysis.readmodel.history import Objects
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS, INTERNALS
+from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube import unreadable
 from core.lib.kube.controlplane import kind_of
 from core.lib.kube.objects import Obj, key_of
 from core.models import Cluster
 from core.simulator.engine.lifecycle.status import Status
 from core.simulator.engine.nodes.disks import load_proxy_notes
-from core.web.dashboard.feed.spec_times import created_at, spec_times
+from core.web.dashboard.feed.spec_times import created_at, spec_changed_at
 
 GapsPart = dict[str, Any]
 WORKLOADS_MAX, OPEN_MAX, NAMES_MAX = 100, 60, 3
@@ -47,10 +49,15 @@ def feed_view(
 def gaps_part(view: ClusterView) -> GapsPart:
     """Return the part for a view. If a list is too long, `omitted` counts the entries that matter least."""
     try:
-        survey = survey_of(view)
+        return _part(view)
     except Exception as error:  # the rest of the feed does not depend on this part
         unreadable.report(error, "the desired state")
-        survey = Survey([], [])
+        return {"workloads": [], "open": []}
+
+
+@isolating
+def _part(view: ClusterView) -> GapsPart:
+    survey = survey_of(view)
     gaps = [gap for gap in survey.gaps if not _points_at_hidden(gap, view.hidden)]
     shown = _most_important(gaps)
     rows = _workload_rows(view, survey, {gap.workload for gap in shown})
@@ -81,16 +88,21 @@ def _most_important(gaps: list[Gap]) -> list[Gap]:
 
 
 def _workload_rows(view: ClusterView, survey: Survey, unfinished: set[str]) -> list[dict[str, Any]]:
-    """In an exercise, the time of the last change would point at the workload that it has broken."""
+    """Of too many workloads, keep those with a gap first, and then those that lack Pods."""
     workloads = survey.workloads
     if len(workloads) > WORKLOADS_MAX:
         by_need = sorted(
             workloads, key=lambda pair: (workload_address(pair[0]) not in unfinished, _is_settled(pair[1]))
         )
         workloads = by_need[:WORKLOADS_MAX]
-    objects = [workload for workload, _ in workloads]
-    times = list(map(created_at, objects)) if view.hidden else spec_times(view, objects)
-    return [_row(workload, counts, time) for (workload, counts), time in zip(workloads, times, strict=True)]
+    return [_row(workload, counts, _changed_at(view, workload)) for workload, counts in workloads]
+
+
+def _changed_at(view: ClusterView, workload: Obj) -> float:
+    """In an exercise, the time of the last change would point at the workload that it has broken."""
+    if view.hidden or not isinstance(view.objects, WatchCache):
+        return created_at(workload)
+    return spec_changed_at(view.objects, workload)
 
 
 def _is_settled(counts: ReplicaCounts) -> bool:

@@ -4,7 +4,7 @@ So a replay is played by the same director, and drawn by the same reducer, as wh
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import groupby
+from itertools import groupby, zip_longest
 from typing import Any
 
 from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
@@ -33,6 +33,7 @@ from core.web.dashboard.feed.store import drawn
 BATCHES = 25  # in one answer
 AHEAD = 4000  # changes, and entries of the journal, that are looked at for them
 STEPS = (0.02, 10.0)  # virtual seconds in one batch, the least and the most
+GAPS_LAG_MAX = 1.0  # virtual seconds for which a large cluster's gaps may wait for the next batch
 
 Happened = Event | Entry[Any]
 
@@ -89,7 +90,7 @@ def _batches(
     objects = RetainedObjects(cache, then.revision)
     tracker = GapTracker(objects, is_past=True)
     gaps = None  # the first batch has them, because the page may have others
-    for happened in slices:
+    for happened, following in zip_longest(slices, slices[1:]):
         entries = [one for one in happened if isinstance(one, Entry)]
         changes = [one for one in happened if not isinstance(one, Entry)]
         lineage.follow(map(link_of, changes))
@@ -107,7 +108,8 @@ def _batches(
             status = status | {"etcd": drawn(etcd_then(present, then))}
         changed = {part: value for part, value in status.items() if value != before[part]}
         objects.follow_events(changes)
-        pace = None if happened is slices[-1] else then.time
+        is_followed_soon = following is not None and following[-1].time - then.time < GAPS_LAG_MAX
+        pace = then.time if is_followed_soon else None
         if (found := tracker.read(present, then.time, status, hidden, pace)) != gaps:
             gaps = changed["gaps"] = found
         if changed:

@@ -5,24 +5,32 @@ from weakref import WeakKeyDictionary
 from django.db.models import Q
 
 from core.analysis.gaps.inventory import WORKLOADS
-from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.readmodel.history import ROOT, Objects, path_of
+from core.analysis.readmodel.history import ROOT, path_of
+from core.kubernetes.apiserver.store.retained import RetainedObjects
+from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.times import parse_timestamp
 from core.models import Revision
 
-_known: WeakKeyDictionary[Objects, dict[tuple[str, int], float]] = WeakKeyDictionary()
-"""The times of the current generations, by UID and generation. They are freed with the cluster's watch cache."""
+KNOWN_MAX = 1000  # generations of one cluster
+
+_known: WeakKeyDictionary[WatchCache, dict[tuple[int, str, int], float]] = WeakKeyDictionary()
+"""The times that have been read, which the past shares with the present. They are freed with the watch cache."""
 
 
-def spec_times(view: ClusterView, workloads: list[Obj]) -> list[float]:
-    """Return the cluster time at which each workload got its generation, or the oldest time that is still recorded."""
-    before, times = _known.get(view.objects, {}), {}
-    for workload in workloads:
-        version = workload["metadata"]["uid"], workload["metadata"].get("generation", 1)
-        times[version] = before.get(version) or _written_at(view.cluster.pk, workload, *version)
-    _known[view.objects] = times
-    return [times[each["metadata"]["uid"], each["metadata"].get("generation", 1)] for each in workloads]
+def spec_changed_at(objects: WatchCache, workload: Obj) -> float:
+    """Return the cluster time at which a workload got its generation, or the oldest time that is still recorded."""
+    uid, generation = workload["metadata"]["uid"], workload["metadata"].get("generation", 1)
+    if generation <= 1:
+        return created_at(workload)
+    present = objects.present if isinstance(objects, RetainedObjects) else objects
+    known = _known.setdefault(present, {})
+    version = present.loaded_at, uid, generation  # after a reset, the same generation can have another time
+    time = known.get(version) or _written_at(present.cluster_id, workload, uid, generation)
+    if len(known) >= KNOWN_MAX:
+        known.clear()
+    known[version] = time
+    return time
 
 
 def created_at(workload: Obj) -> float:
@@ -31,8 +39,6 @@ def created_at(workload: Obj) -> float:
 
 
 def _written_at(cluster_id: int, workload: Obj, uid: str, generation: int) -> float:
-    if generation <= 1:
-        return created_at(workload)
     path = ROOT + path_of(WORKLOADS[workload["kind"]], *key_of(workload))
     field = f'"generation":{generation}'
     has_generation = Q(value__contains=field + ",") | Q(value__contains=field + "}")
