@@ -63,8 +63,10 @@ OUTSIDE = frozenset({FailurePoint.WIRE, FailurePoint.APISERVER, FailurePoint.STO
 
 @dataclass(frozen=True, slots=True)
 class Unavailability:
-    """`name` has been `state` for `age` seconds, and so somebody is not heard. The age is None when nobody remembers it.
-    `target` is what a fault would name it; of the group of members there is none."""
+    """`name` has been `state` for `age` seconds, so a component cannot work. The age is None if it is unknown.
+
+    `target` is its fault target, which is empty for the etcd cluster as a whole.
+    """
 
     failure_point: FailurePoint
     name: str
