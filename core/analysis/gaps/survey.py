@@ -18,6 +18,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube.objects import Obj, key_of
+from core.lib.language import language
 
 ORDER = {kind: index for index, kind in enumerate(GapKind)}
 COUNTED = frozenset({GapKind.REPLICA_SETS, GapKind.PODS, GapKind.BINDING, GapKind.START, GapKind.STOP})
@@ -41,12 +42,15 @@ def gaps_of(view: ClusterView) -> list[Gap]:
 
 
 def survey_of(view: ClusterView) -> Survey:
-    """Return the survey of a view, which is computed once. It holds only names, so it needs no Secret filter."""
+    """Return the survey of a view. It holds only names, so it needs no Secret filter.
+
+    It is computed once for each language, because `held_by` has a translated name.
+    """
     original = view.unfiltered or view
-    if Survey not in original.derived:
-        original.derived[Survey] = _survey(original)
-    survey: Survey = original.derived[Survey]
-    return survey
+    surveys: dict[str, Survey] = original.derived.setdefault(Survey, {})
+    if language() not in surveys:
+        surveys[language()] = _survey(original)
+    return surveys[language()]
 
 
 @isolating
