@@ -101,7 +101,6 @@ RENAMED = {
         "unscheduled": "without_scheduler",
         "decided": "unschedulable",
     },
-    "analysis.why.rollout": {"Numbers": "ReplicaCounts", "numbers_of": "replica_counts"},
     "analysis.why.subjects": {"Thing": "Subject", "thing_at": "subject_at"},
     "analysis.why.symptoms": {
         "SILENT": "NOT_RESPONDING",

@@ -7,8 +7,9 @@ from itertools import pairwise
 
 from core.analysis.references.model import Field, Kind
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
-from core.analysis.why.availability import explained_by, unavailability_of
+from core.analysis.why.availability import explained_by
 from core.analysis.why.formatting import ago, capitalized, quoted, short_list
+from core.analysis.why.held_work import controller_unavailability
 from core.analysis.why.mismatches import broken_references, with_field, with_reference
 from core.analysis.why.rollout import LOOPS
 from core.analysis.why.subjects import Subject, address_of
@@ -73,7 +74,7 @@ def _override(view: View, scaler: Subject) -> Clause | None:
 
 def _from_conditions(view: View, scaler: Subject) -> Answer | None:
     """Explain the autoscaler's conditions."""
-    if unavailability := unavailability_of(view, "controller-manager"):
+    if unavailability := controller_unavailability(view, "horizontalpodautoscaler"):
         text = marked("The desired number of replicas is not being calculated: {silence}")
         return explained_by(unavailability, NOT_SCALING, text)
     look = next_check(view)

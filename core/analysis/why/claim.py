@@ -7,6 +7,7 @@ from core.analysis.references.model import Field, Kind, Reference
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, holds, waits
 from core.analysis.why.availability import explained_by, panel_of, unavailability_of
 from core.analysis.why.formatting import quoted
+from core.analysis.why.held_work import controller_unavailability
 from core.analysis.why.mismatches import (
     ADVICE,
     broken_references,
@@ -62,8 +63,11 @@ def why(view: View, claim: Subject) -> Answer | None:
         )
         return answer(VOLUME_LOST, fails(text, claim.address, PHASE), then=nothing)
     if is_bound(obj):
-        return attached_elsewhere(view, claim)
+        return attached_elsewhere(view, claim) or not_attached(view, claim)
     broken = next(iter(broken_references(view, claim.source, Kind.VOLUME)), None)
+    binder = controller_unavailability(view, "persistentvolume")
+    if binder and not _lacks_consumer(view, obj):
+        return explained_by(binder, UNBOUND, marked("It is not being bound: {silence}"))
     if name := obj["spec"].get("volumeName"):
         text = tr(
             "{subject} requests the PersistentVolume {volume} by name, and binding is in progress",
@@ -81,6 +85,11 @@ def why(view: View, claim: Subject) -> Answer | None:
     if broken and found.clauses[0].verdict == Verdict.FAILS:
         return replace(found, clauses=tuple(_with_volumes(view, claim, found.clauses[0], broken)))
     return found
+
+
+def _lacks_consumer(view: View, claim: Obj) -> bool:
+    storage_class = view.objects.get(CLASSES, "", class_of(claim)) or {}
+    return storage_class.get("volumeBindingMode") == WAITS_FOR_CONSUMER and SELECTED_NODE not in annotations_of(claim)
 
 
 def _with_volumes(view: View, claim: Subject, failure: Clause, reference: Reference) -> Iterator[Clause]:
@@ -130,9 +139,9 @@ def without_class(view: View, claim: Subject) -> Answer | None:
 
 def without_consumer(view: View, claim: Subject) -> Answer | None:
     """Explain a claim that waits for its first consumer."""
-    found = view.find(CLASSES, "", class_of(claim.obj))
-    if found.get("volumeBindingMode") != WAITS_FOR_CONSUMER or SELECTED_NODE in annotations_of(claim.obj):
+    if not _lacks_consumer(view, claim.obj):
         return None
+    found = view.find(CLASSES, "", class_of(claim.obj))
     shown = address_of(CLASSES, key_of(found)), "volumeBindingMode"
     rule = holds(
         tr(
@@ -203,6 +212,19 @@ def attached_elsewhere(view: View, claim: Subject) -> Answer | None:
         span=span(UNMOUNT_WAIT),
     )
     return answer(NOT_FREE, fails(text, *shown), then=Next(taken, None, "controller/attachdetach"), because=address)
+
+
+def not_attached(view: View, claim: Subject) -> Answer | None:
+    """Explain a disk that a Pod waits for, while one of the two loops that attach it cannot work."""
+    cause = controller_unavailability(view, "attachdetach") or controller_unavailability(view, "csi-attacher")
+    name = claim.obj["spec"].get("volumeName", "")
+    if cause is None or "csi" not in (view.objects.get(VOLUMES, "", name) or {}).get("spec", {}):
+        return None
+    waiting = {node_of(pod) for pod in users(view, claim.obj) if node_of(pod) and phase_of(pod) == PENDING}
+    own = (each for each in view.objects.all(ATTACHMENTS) if each["spec"]["source"].get("persistentVolumeName") == name)
+    attached = {each["spec"]["nodeName"] for each in own if (each.get("status") or {}).get("attached")}
+    text = marked("Its volume is not being attached: {silence}")
+    return explained_by(cause, NOT_FREE, text) if waiting - attached else None
 
 
 def blocking_attachment(view: View, claim: Obj) -> Obj | None:

@@ -8,9 +8,10 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from core.analysis.why.answer import Answer, Next, answer, fails, waits
-from core.analysis.why.availability import explained_by, unavailability_of
+from core.analysis.why.availability import explained_by
 from core.analysis.why.claim import users
-from core.analysis.why.formatting import short_list
+from core.analysis.why.formatting import ago, short_list
+from core.analysis.why.held_work import controller_unavailability
 from core.analysis.why.kubelets import after_wait, sync_context_of, waits_of
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_DELETED
@@ -25,12 +26,12 @@ from core.lib.kube.wellknown import FOREGROUND, KUBERNETES, ORPHAN
 from core.lib.language import marked, tr
 
 WHERE = "metadata.finalizers"
+JUST_NOW = 2  # seconds; timestamps have whole seconds
 
 
 class FinalizerOwner(NamedTuple):
-    """Who takes a finalizer off: the process, its loop, and what that waits for; `among` finds who is in the way."""
+    """The loop that removes a finalizer, and what it waits for. `among` finds the objects that are in the way."""
 
-    process: str
     loop: str
     until: str
     among: Callable[[View, Obj], Iterator[str]] = lambda view, obj: iter(())
@@ -58,24 +59,17 @@ def dependents(view: View, owner: Obj) -> Iterator[str]:
                     yield address_of(resource.name, key_of(obj))
 
 
-MANAGER, CLOUD = "controller-manager", "cloud-controller-manager"
 FINALIZERS = {
-    CLAIM_PROTECTION: FinalizerOwner(
-        MANAGER, "pvc-protection", marked("the claim is protected while a Pod uses it"), using
-    ),
+    CLAIM_PROTECTION: FinalizerOwner("pvc-protection", marked("the claim is protected while a Pod uses it"), using),
     VOLUME_PROTECTION: FinalizerOwner(
-        MANAGER, "pv-protection", marked("the volume is protected while it is bound to a claim"), bound
+        "pv-protection", marked("the volume is protected while it is bound to a claim"), bound
     ),
-    FOREGROUND: FinalizerOwner(MANAGER, "garbagecollector", marked("its dependents must be deleted first"), dependents),
-    ORPHAN: FinalizerOwner(
-        MANAGER, "garbagecollector", marked("its dependents must be orphaned first, so that they are kept")
-    ),
-    TRACKING: FinalizerOwner(MANAGER, "job", marked("its Job must count it first")),
-    LOAD_BALANCER: FinalizerOwner(CLOUD, "service", marked("the cloud provider must delete its load balancer first")),
-    provisioner.FINALIZER: FinalizerOwner(
-        CLOUD, "csi-provisioner", marked("the cloud provider must delete its disk first")
-    ),
-    attacher.FINALIZER: FinalizerOwner(CLOUD, "csi-attacher", marked("the cloud provider must detach the disk first")),
+    FOREGROUND: FinalizerOwner("garbagecollector", marked("its dependents must be deleted first"), dependents),
+    ORPHAN: FinalizerOwner("garbagecollector", marked("its dependents must be orphaned first, so that they are kept")),
+    TRACKING: FinalizerOwner("job", marked("its Job must count it first")),
+    LOAD_BALANCER: FinalizerOwner("service", marked("the cloud provider must delete its load balancer first")),
+    provisioner.FINALIZER: FinalizerOwner("csi-provisioner", marked("the cloud provider must delete its disk first")),
+    attacher.FINALIZER: FinalizerOwner("csi-attacher", marked("the cloud provider must detach the disk first")),
 }
 
 
@@ -98,13 +92,25 @@ def terminating(view: View, subject: Subject) -> Answer | None:
     return answer(NOT_DELETED, waits(text, subject.address, "metadata.deletionGracePeriodSeconds"), then=after)
 
 
+def requested_deletion(view: View, subject: Subject) -> Answer:
+    """Say when an object was deleted. Its `deletionTimestamp` is the end of its grace period."""
+    meta = subject.obj["metadata"]
+    age = (view.age(meta["deletionTimestamp"]) or 0.0) + meta.get("deletionGracePeriodSeconds", 0)
+    is_new = age < JUST_NOW
+    text = tr("Its deletion was requested just now") if is_new else tr("Its deletion was requested {ago}", ago=ago(age))
+    requested = waits(text, subject.address, "metadata.deletionTimestamp")
+    node = node_of(subject.obj) if subject.kind == "pods" else ""
+    if node and not view.objects.get("nodes", "", node) and (collector := controller_unavailability(view, "podgc")):
+        text = marked("Its node is gone, so the Pod garbage collector must remove it, but {silence}")
+        return explained_by(collector, NOT_DELETED, text, requested)
+    return answer(NOT_DELETED, requested)
+
+
 def blocked_by_finalizer(view: View, subject: Subject) -> Answer:
     """By the first finalizer that it has."""
     found = finalizers_of(subject.obj)
     if not found:
-        return answer(
-            NOT_DELETED, waits(tr("Its deletion was requested just now"), subject.address, "metadata.deletionTimestamp")
-        )
+        return requested_deletion(view, subject)
     finalizer_owner = FINALIZERS.get(found[0])
     if finalizer_owner is None:
         text = tr(
@@ -116,7 +122,7 @@ def blocked_by_finalizer(view: View, subject: Subject) -> Answer:
         )
         return answer(NOT_DELETED, fails(text, subject.address, WHERE), then=later)
     loop = finalizer_owner.loop
-    if unavailability := unavailability_of(view, finalizer_owner.process):
+    if unavailability := controller_unavailability(view, loop):
         text = marked("The {loop} controller must remove its finalizer, but {silence}")
         return explained_by(unavailability, NOT_DELETED, text, loop=loop)
     until = tr(finalizer_owner.until)

@@ -7,8 +7,9 @@ from difflib import SequenceMatcher
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, Mismatch, Next, answer, fails, waits
-from core.analysis.why.availability import unavailability_of
+from core.analysis.why.availability import explained_by
 from core.analysis.why.formatting import short_list
+from core.analysis.why.held_work import controller_unavailability
 from core.analysis.why.ingress import with_shadowed_rule
 from core.analysis.why.mismatches import editable_field, reference_clause
 from core.analysis.why.subjects import Subject, address_of
@@ -57,9 +58,8 @@ def why(view: View, service: Subject) -> Answer | None:
         references = references_of(view, Kind.TARGET_PORT, sources=[("services", *service.key)], reads_nodes=False)
         if found := closed_port(view, service, (each._replace(is_optional=False) for each in references)):
             return replace(found, symptom=NO_ENDPOINT)
-    if unavailability := unavailability_of(view, "controller-manager"):
-        text = tr("Its EndpointSlices are not being updated: {silence}", silence=unavailability)
-        return answer(NO_ENDPOINT, fails(text, unavailability.subject), because=unavailability.subject)
+    if unavailability := controller_unavailability(view, "endpoint-slice"):
+        return explained_by(unavailability, NO_ENDPOINT, marked("Its EndpointSlices are not being updated: {silence}"))
     text = tr("Its Pods are ready, and the EndpointSlice controller is adding their endpoints")
     return answer(NO_ENDPOINT, waits(text, CONTROLLER, trc("a proof", "its recent activity")))
 

@@ -2,12 +2,14 @@
 
 from collections.abc import Iterator
 
+from core.analysis.gaps import loop_unavailability
 from core.analysis.references.inputs import template_of
 from core.analysis.why.admission import rejection
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds, waits
-from core.analysis.why.availability import NOT_RECONCILED, explained_by, unavailability_of
+from core.analysis.why.availability import NOT_RECONCILED, explained_by
 from core.analysis.why.containers import reported
 from core.analysis.why.formatting import quoted
+from core.analysis.why.held_work import controller_unavailability, held_deletion
 from core.analysis.why.mismatches import with_field
 from core.analysis.why.ownership import controlled_by
 from core.analysis.why.subjects import Subject, address_of
@@ -17,15 +19,16 @@ from core.analysis.why.webhooks import rejected_creation
 from core.kubernetes.controllers.batch.job.conditions import BACKOFF_EXCEEDED, deadline_in, finished_at, is_finished
 from core.kubernetes.controllers.batch.job.controller import MANAGED_BY
 from core.kubernetes.controllers.batch.job.jobpods import JobPods
-from core.lib.kube.objects import condition, is_true, key_of
-from core.lib.kube.pods import is_ready
+from core.kubernetes.kubelet.pod_workers import PodWorkers
+from core.lib.kube.objects import Obj, condition, is_true, key_of
+from core.lib.kube.pods import is_ready, node_of
 from core.lib.kube.times import LAST
 from core.lib.language import marked, tr, trc, trn
 
 NOT_FINISHED = Symptom(marked("Why has it not finished?"), marked("{subject} has not finished"))
 NOT_STARTED = Symptom(marked("Why has it not started?"), marked("{subject} has not started"))
 FAILED = Symptom(marked("Why did it fail?"), marked("{subject} has failed"))
-CONTROLLER = "controller/job"
+LOOP, CONTROLLER = "job", "controller/job"
 
 
 def why(view: View, job: Subject) -> Answer | None:
@@ -38,12 +41,27 @@ def why(view: View, job: Subject) -> Answer | None:
     if (manager := job.obj["spec"].get("managedBy", "")) not in MANAGED_BY:
         text = tr("The Job controller ignores it, because {manager} manages it", manager=manager)
         return answer(NOT_FINISHED, waits(text, job.address, "spec.managedBy"))
-    if job.obj["spec"].get("suspend"):
-        resumed = Next(tr("its Pods are created once you resume it"), None, job.address)
-        return answer(NOT_STARTED, waits(tr("It is suspended"), job.address, "spec.suspend"), then=resumed)
-    if unavailability := unavailability_of(view, "controller-manager"):
-        return explained_by(unavailability, NOT_FINISHED, NOT_RECONCILED)
+    unavailability = controller_unavailability(view, LOOP)
+    if job.obj["spec"].get("suspend") and not (unavailability and job_pods.active):
+        resumed = Next(tr("its Pods are created once you resume it"), None, CONTROLLER)
+        suspended = waits(tr("It is suspended"), job.address, "spec.suspend")
+        return answer(NOT_STARTED, suspended, then=resumed, because=held_deletion(view, job_pods.terminating))
+    if unavailability:
+        return explained_by(unavailability, NOT_FINISHED, NOT_RECONCILED, *outdated_status(job, job_pods))
     return active_job(view, job, job_pods)
+
+
+def outdated_status(job: Subject, job_pods: JobPods) -> Iterator[Clause]:
+    """Yield a clause if the status reports another number of active Pods than there are."""
+    reported_active = job_pods.status.get("active", 0)
+    if reported_active != len(job_pods.active):
+        text = trn(
+            "It has {count} active Pod, but its status still reports {reported}",
+            "It has {count} active Pods, but its status still reports {reported}",
+            len(job_pods.active),
+            reported=reported_active,
+        )
+        yield holds(text, job.address, "status.active")
 
 
 def failed_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
@@ -86,9 +104,13 @@ def ttl_deletion(view: View, job: Subject) -> Iterator[Next]:
 def active_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
     """Explain a Job whose Pods are running, pending or in back-off."""
     steps, clauses = list(deadline(view, job)), list(failures(job, job_pods))
+    terminating = held_deletion(view, job_pods.terminating)
     if not job_pods.active and job.obj["spec"].get("parallelism") == 0:
         text = tr("Its parallelism is 0, so the Job controller creates no Pods")
-        return answer(NOT_FINISHED, *clauses, waits(text, job.address, "spec.parallelism"), then=steps)
+        idle = waits(text, job.address, "spec.parallelism")
+        return answer(NOT_FINISHED, *clauses, idle, then=steps, because=terminating)
+    if terminating:  # a Job ends only after its Pods have
+        return answer(NOT_FINISHED, *clauses, then=steps, because=terminating)
     if not job_pods.active and (message := rejected_creation(view, job.obj)):
         rejected, service = rejection(view, job, message, "status")
         return answer(NOT_FINISHED, *clauses, *rejected, then=steps, because=service)
@@ -102,13 +124,18 @@ def active_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
         return answer(
             NOT_FINISHED, *clauses, then=steps, because=address_of("pods", key_of(failed[-1])) if failed else ""
         )
-    waiting = next((pod for pod in job_pods.active if not is_ready(pod)), None)
+    waiting = next((pod for pod in job_pods.active if not is_ready(pod) or _is_unattended(view, pod)), None)
     if waiting is not None:
         return answer(NOT_FINISHED, *clauses, then=steps, because=address_of("pods", key_of(waiting)))
     pod = job_pods.active[0]
     text = trn("{count} of its Pods is still running", "{count} of its Pods are still running", len(job_pods.active))
     clauses.append(waits(text, address_of("pods", key_of(pod)), "status.phase"))
     return answer(NOT_FINISHED, *clauses, then=steps)
+
+
+def _is_unattended(view: View, pod: Obj) -> bool:
+    """Such a Pod can have ended without a report."""
+    return loop_unavailability(view, f"kubelet/{node_of(pod)}", PodWorkers.name) is not None
 
 
 def failures(job: Subject, job_pods: JobPods) -> Iterator[Clause]:

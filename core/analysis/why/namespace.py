@@ -3,8 +3,9 @@
 from collections import Counter
 
 from core.analysis.why.answer import Answer, Next, answer, fails, waits
-from core.analysis.why.availability import explained_by, unavailability_of
+from core.analysis.why.availability import explained_by
 from core.analysis.why.formatting import short_list
+from core.analysis.why.held_work import controller_unavailability
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_DELETED
 from core.analysis.why.view import View
@@ -21,7 +22,7 @@ def why(view: View, namespace: Subject) -> Answer | None:
     """What is left in it, pods first: while one is there, nothing else is touched."""
     if not is_deleting(namespace.obj):
         return None
-    if unavailability := unavailability_of(view, "controller-manager"):
+    if unavailability := controller_unavailability(view, "namespace"):
         return explained_by(unavailability, NOT_DELETED, marked("Its contents are not being deleted: {silence}"))
     name = namespace.key.name
     left = [

@@ -4,11 +4,21 @@ Pods."""
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from core.analysis.why import impairments
+from core.analysis.gaps import GapKind
+from core.analysis.why import impairments, unresponsive
 from core.analysis.why.addresses import without_range
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds, waits
-from core.analysis.why.availability import OUTSIDE, FailurePoint, Unavailability, unavailability_of
+from core.analysis.why.availability import (
+    OUTSIDE,
+    FailurePoint,
+    Unavailability,
+    enabling,
+    explained_by,
+    unavailability_of,
+)
+from core.analysis.why.dead_runtime import runtime_unavailability
 from core.analysis.why.formatting import ago
+from core.analysis.why.held_work import controller_unavailability, held_gaps
 from core.analysis.why.last_fault import last_fault
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import NOT_READY, NOT_RESPONDING, STALE_STATUS, Symptom
@@ -32,6 +42,7 @@ from core.models import SHORTAGE
 NO_MACHINE = Symptom(marked("Why does it have no machine?"), marked("{subject} has no machine"))
 UNDER_PRESSURE = Symptom(marked("Why is it under pressure?"), marked("{subject} is under pressure"))
 CORDONED = Symptom(marked("Why are no new Pods scheduled here?"), marked("{subject} is cordoned"))
+TAINTED = CORDONED._replace(statement=marked("{subject} is still tainted"))
 CONTROLLER = "controller/node"
 OVERDUE = 15.0  # seconds after the grace period; the node controller checks every five
 SHORT = {
@@ -62,7 +73,8 @@ def why(view: View, node: Subject) -> Answer | None:
         refused_kubelet(view, name, symptom)
         or impaired(view, node)
         or without_range(view, node)
-        or with_eviction(view, node, reported_conditions(view, node))
+        or with_runtime(view, node, with_eviction(view, node, reported_conditions(view, node)))
+        or outdated_taints(view, node)
     )
 
 
@@ -83,14 +95,15 @@ def not_reporting(view: View, node: Subject, unavailability: Unavailability) -> 
     failing = failing_unit(view, unavailability.target)
     clauses = [fails(unavailability.sentence, unavailability.subject, trc("a proof", "its state"))]
     clauses += failing.clauses if failing else last_fault(view, unavailability.target)
-    is_noticed, manager = readiness(node.obj) != "True", unavailability_of(view, "controller-manager")
+    is_noticed = readiness(node.obj) != "True"
+    manager = controller_unavailability(view, "taint-eviction" if is_noticed else "node")
     if manager is not None:
         if is_noticed:
             idle = tr("Its Pods are not being evicted: that takes a controller, and {silence}", silence=manager)
         else:
             idle = tr("The node controller cannot detect this: {silence}", silence=manager)
         clauses.append(fails(idle, manager.subject))
-        return answer(NOT_READY if is_noticed else NOT_RESPONDING, *clauses)
+        return answer(NOT_READY if is_noticed else NOT_RESPONDING, *clauses, then=enabling(manager))
     if leaderless := without_lease(view, "controller-manager"):
         return answer(NOT_READY if is_noticed else NOT_RESPONDING, *clauses, *leaderless.clauses)
     if is_noticed:
@@ -147,9 +160,27 @@ def next_eviction(view: View, node: Subject) -> Iterator[Next]:
 
 def with_eviction(view: View, node: Subject, found: Answer | None) -> Answer | None:
     """Add the eviction timer, which also runs when the kubelet itself reports that the node is not ready."""
-    if found is None or found.next or unavailability_of(view, "controller-manager"):
+    if found is None or found.next:
         return found
     return replace(found, next=tuple(step for step in next_eviction(view, node) if step.after is not None))
+
+
+def with_runtime(view: View, node: Subject, found: Answer | None) -> Answer | None:
+    """Begin with why the container runtime of a node that is not ready is down."""
+    runtime = runtime_unavailability(view, node.key.name) if readiness(node.obj) != "True" else None
+    cause = runtime and unresponsive.why(view, Subject(runtime.subject, "component"))
+    if found is None or cause is None:
+        return found
+    return replace(found, clauses=(*cause.clauses, *found.clauses), next=(*found.next, *cause.next))
+
+
+def outdated_taints(view: View, node: Subject) -> Answer | None:
+    """Explain a healthy node that still has the taints of an earlier condition."""
+    for gap, cause in held_gaps(view, GapKind.NODE_CONDITION):
+        if gap.node == node.key.name and gap.stale:
+            text = marked("It is ready again, but its taints are not being removed: {silence}")
+            return explained_by(cause, TAINTED, text)
+    return None
 
 
 def reported_conditions(view: View, node: Subject) -> Answer | None:

@@ -4,10 +4,12 @@ import re
 from collections.abc import Iterator
 from itertools import islice
 
+from core.analysis.gaps.workloads import LOOPS
 from core.analysis.why import exits, probes, slow_start
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, clause, fails, holds
 from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.formatting import ago, capitalized, quoted
+from core.analysis.why.held_work import controller_unavailability
 from core.analysis.why.kubelets import after_wait, sync_context_of, wait_for
 from core.analysis.why.log_lines import last_line
 from core.analysis.why.mismatches import CORRECT_COMMAND, with_field
@@ -27,7 +29,7 @@ from core.kubernetes.kubelet.pod.rules.stop import KILLING
 from core.kubernetes.runtime.records import Container
 from core.kubernetes.runtime.tasks import START_ERROR
 from core.lib.kube.events import COMBINED, about, happened_at, newest_about
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Obj, controller_of
 from core.lib.kube.pods import is_finished, is_mirror, is_ready, serving_containers
 from core.lib.kube.podsummary import RUNNING, summary
 from core.lib.language import marked, tr, trc
@@ -56,6 +58,9 @@ def why(view: View, pod: Subject) -> Answer | None:
     """Explain a failed Pod, or else the first container that is failing or was restarted recently."""
     if is_finished(pod.obj) and (failed := _failure(view, pod)):
         later = tr("this Pod will not run again; its controller, if it has one, creates a replacement")
+        loop = LOOPS.get((controller_of(pod.obj) or {}).get("kind", ""))
+        if loop and controller_unavailability(view, loop):
+            later = tr("this Pod will not run again, and its controller cannot replace it now")
         return answer(
             in_status(summary(pod.obj).word),
             _with_eviction_limit(view, pod, failed),

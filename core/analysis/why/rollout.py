@@ -1,80 +1,140 @@
-"""Rollout stuck: fewer Pods are ready than desired, or some still use the old template."""
+"""Rollout stuck: a workload has too few ready Pods or too many Pods, or some still use the old template.
+
+The counts come from the Pods that exist. A workload's status stays as it is while its controller cannot work.
+"""
 
 from collections.abc import Iterator
-from typing import NamedTuple
+from dataclasses import replace
 
+from core.analysis.gaps import Gap, ReplicaCounts, gaps_of, replica_counts
 from core.analysis.why.admission import rejection
-from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
-from core.analysis.why.availability import NOT_RECONCILED, unavailability_of
+from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, holds, waits
+from core.analysis.why.availability import NOT_RECONCILED, Unavailability, explained_by
 from core.analysis.why.containers import reported
+from core.analysis.why.held_work import controller_unavailability, held_controller
 from core.analysis.why.ownership import controlled_by
 from core.analysis.why.restarting import is_in_crash_loop
 from core.analysis.why.retries import retry
 from core.analysis.why.subjects import Subject, address_of
-from core.analysis.why.symptoms import Symptom
+from core.analysis.why.symptoms import STALE_STATUS, Symptom
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import rejected_creation
 from core.kubernetes.controllers.pods.podstate import available_in, is_active
-from core.kubernetes.controllers.workloads.deployment.progress import DEADLINE_REASON, has_deadline, overdue_in
+from core.kubernetes.controllers.workloads.deployment.progress import (
+    COMPLETE_REASON,
+    DEADLINE_REASON,
+    has_deadline,
+    overdue_in,
+)
 from core.kubernetes.controllers.workloads.deployment.revisions import revision_number
-from core.kubernetes.controllers.workloads.replicas import replicas_of
+from core.kubernetes.controllers.workloads.deployment.rollout import strategy_of
 from core.lib.kube.objects import Obj, condition, is_deleting, is_true, key_of
 from core.lib.kube.pods import is_finished, is_ready
-from core.lib.language import marked, tr, trc
+from core.lib.language import marked, tr, trc, trn
 
 OLD = Symptom(marked("Why is the rollout not complete?"), marked("{subject} has not finished rolling out"))
+SURPLUS = Symptom(marked("Why does it have too many Pods?"), marked("{subject} has too many Pods"))
 RESTARTS = Symptom(marked("Why do its Pods restart?"), marked("{subject} keeps restarting"))
-DEPLOYMENTS, SETS = "deployments.apps", "replicasets.apps"
+DEPLOYMENTS, SETS, STATEFUL_SETS = "deployments.apps", "replicasets.apps", "statefulsets.apps"
 LOOPS = {
     # resource → the control loop that manages it
     DEPLOYMENTS: "deployment",
     SETS: "replicaset",
-    "statefulsets.apps": "statefulset",
+    STATEFUL_SETS: "statefulset",
     "daemonsets.apps": "daemonset",
     "replicationcontrollers": "replication",
 }
-REPLACE_IN_PLACE = ("statefulsets.apps", "daemonsets.apps")  # a Pod's successor needs its name or its node
+REPLACE_IN_PLACE = (STATEFUL_SETS, "daemonsets.apps")  # a Pod's successor needs its name or its node
 
 Reason = tuple[tuple[Clause, ...], str, tuple[Next, ...]]
 
 
-class ReplicaCounts(NamedTuple):
-    """Pods: how many are wanted, ready, and have the newest template."""
-
-    want: int
-    ready: int
-    updated: int
-
-
 def why(view: View, subject: Subject) -> Answer | None:
     """Explain what blocks the controller, or the first Pod that is not ready or keeps restarting."""
-    numbers = replica_counts(subject.obj)
-    is_short, is_old = numbers.ready < numbers.want, numbers.updated < numbers.want
-    if subject.kind == DEPLOYMENTS:  # with maxSurge, all new Pods can exist while only the old ones are ready
-        is_old |= (subject.obj.get("status") or {}).get("replicas", 0) > numbers.updated
-    if not is_short and not is_old:
-        pods = (pod for pod in pods_of(view, subject) if any(is_in_crash_loop(view, each) for each in reported(pod)))
-        return next((answer(RESTARTS, because=address_of("pods", key_of(pod))) for pod in pods), None)
-    symptom = shortage(numbers) if is_short else OLD
-    clauses, because, steps = reason(view, subject)
-    return answer(symptom, *clauses, then=(*steps, *deadline(view, subject)), because=because)
+    counts = replica_counts(view, subject.obj)
+    symptom = symptom_of(view, subject, counts)
+    status_holder = _status_holder(view, subject)
+    status = [*outdated_status(subject, counts)] if status_holder else []
+    if held := held_controller(view, subject.kind, subject.obj):
+        found = not_reconciled(subject, symptom or OLD, *held, *differences(subject, counts), *status)
+        return replace(found, next=(*found.next, *deadline(view, subject)))
+    if symptom:
+        clauses, because, steps = reason(view, subject, counts)
+        return answer(symptom, *status, *clauses, then=(*steps, *deadline(view, subject)), because=because)
+    for pod in pods_of(view, subject):
+        if any(is_in_crash_loop(view, each) for each in reported(pod)):
+            return answer(RESTARTS, because=address_of("pods", key_of(pod)))
+    return explained_by(status_holder, STALE_STATUS, NOT_RECONCILED, *status) if status_holder and status else None
 
 
-def shortage(numbers: ReplicaCounts) -> Symptom:
+def symptom_of(view: View, subject: Subject, counts: ReplicaCounts) -> Symptom | None:
+    """Return how a workload's Pods differ from its spec, if they do."""
+    if counts.ready < counts.desired:
+        return shortage(counts)
+    is_old = counts.updated < counts.existing
+    if is_old and subject.kind == STATEFUL_SETS:  # a partition or OnDelete keeps old Pods on purpose, without a gap
+        is_old = any((gap.resource, gap.key) == (subject.kind, str(subject.key)) for gap in gaps_of(view))
+    if is_old:
+        return OLD
+    return SURPLUS if counts.existing > counts.desired else None
+
+
+def shortage(counts: ReplicaCounts) -> Symptom:
     """Return the symptom of too few ready Pods."""
     few, none = marked("Why are only {ready} of {want} Pods ready?"), marked("Why are 0 of {want} Pods ready?")
-    return Symptom(
-        few if numbers.ready else none, marked("{subject} has {ready} of {want} Pods ready"), numbers._asdict()
-    )
+    values = {"ready": counts.ready, "want": counts.desired}
+    return Symptom(few if counts.ready else none, marked("{subject} has {ready} of {want} Pods ready"), values)
 
 
-def reason(view: View, subject: Subject) -> Reason:
+def differences(subject: Subject, counts: ReplicaCounts) -> Iterator[Clause]:
+    """Yield what the controller has left undone. The extra Pods of a rollout are no surplus."""
+    old = counts.existing - counts.updated
+    if counts.existing < counts.desired or (counts.existing > counts.desired and not old):
+        text = trn(
+            "It should have {count} Pod, but has {existing}",
+            "It should have {count} Pods, but has {existing}",
+            counts.desired,
+            existing=counts.existing,
+        )
+        yield holds(text, subject.address, trc("a proof", "its Pods"))
+    if old:
+        text = trn(
+            "{count} of its Pods does not have the current template",
+            "{count} of its Pods do not have the current template",
+            old,
+        )
+        yield holds(text, subject.address, "spec.template")
+
+
+def outdated_status(subject: Subject, counts: ReplicaCounts) -> Iterator[Clause]:
+    """Yield a clause if the status reports another number of ready Pods than there are."""
+    field = "numberReady" if subject.kind == "daemonsets.apps" else "readyReplicas"
+    ready = (subject.obj.get("status") or {}).get(field, 0)
+    if ready != counts.ready:
+        text = trn("Its status still reports {count} ready Pod", "Its status still reports {count} ready Pods", ready)
+        yield holds(text, subject.address, f"status.{field}")
+
+
+def _status_holder(view: View, subject: Subject) -> Unavailability | None:
+    """A Deployment's status adds up those of its ReplicaSets, so it needs both controllers."""
+    resources = (DEPLOYMENTS, SETS) if subject.kind == DEPLOYMENTS else (subject.kind,)
+    return next(filter(None, (controller_unavailability(view, LOOPS[each]) for each in resources)), None)
+
+
+def not_reconciled(subject: Subject, symptom: Symptom, gap: Gap, cause: Unavailability, *facts: Clause) -> Answer:
+    """Explain a gap of the workload, or of one of its ReplicaSets, that a controller cannot close."""
+    if gap.resource == subject.kind:
+        return explained_by(cause, symptom, NOT_RECONCILED, *facts)
+    text = marked("Its ReplicaSet {name} is not being reconciled: {silence}")
+    return explained_by(cause, symptom, text, *facts, name=gap.key.partition("/")[2])
+
+
+def reason(view: View, subject: Subject, counts: ReplicaCounts) -> Reason:
     """Return the clauses, the subject that causes them, and what happens next."""
     obj, loop = subject.obj, LOOPS[subject.kind]
-    if unavailability := unavailability_of(view, "controller-manager"):
-        return (fails(tr(NOT_RECONCILED, silence=unavailability), unavailability.subject),), unavailability.subject, ()
-    meta, seen = obj["metadata"], (obj.get("status") or {}).get("observedGeneration", 0)
-    if seen < meta.get("generation", 0):
+    controller = f"controller/{loop}"
+    is_unseen = (obj.get("status") or {}).get("observedGeneration", 0) < obj["metadata"].get("generation", 0)
+    if is_unseen and not view.hidden and not controller_unavailability(view, loop):
         unseen = waits(
             tr("Its controller has not observed the new desired state yet"),
             subject.address,
@@ -84,7 +144,7 @@ def reason(view: View, subject: Subject) -> Reason:
     pods = [pod for pod in pods_of(view, subject) if not is_finished(pod)]
     unready = next((address_of("pods", key_of(pod)) for pod in pods if not is_ready(pod)), "")
     if obj["spec"].get("paused"):
-        resumed = Next(tr("the rollout continues once you resume it"), None, subject.address)
+        resumed = Next(tr("the rollout continues once you resume it"), None, controller)
         return (waits(tr("Its rollout is paused"), subject.address, "spec.paused"),), unready, (resumed,)
     if is_true(obj, "ReplicaFailure"):
         message = (condition(obj, "ReplicaFailure") or {}).get("message", "")
@@ -99,18 +159,32 @@ def reason(view: View, subject: Subject) -> Reason:
         return *rejection(view, subject, message, "status"), tuple(retry(view, loop, str(subject.key)))
     if waiting is not None:
         return waiting
-    if has_outdated_pods_on_delete(obj):
+    if has_outdated_pods_on_delete(obj, counts):
         text = tr("Its update strategy is OnDelete, so it does not replace running Pods")
-        deleted = Next(tr("each Pod gets the new template once you delete it"), None, subject.address)
+        deleted = Next(tr("each Pod gets the new template once you delete it"), None, controller)
         return (waits(text, subject.address, "spec.updateStrategy.type"),), "", (deleted,)
-    if subject.kind in REPLACE_IN_PLACE and (terminating := next(filter(is_deleting, pods), None)):
+    if waits_for_terminating_pods(subject) and (terminating := next(filter(is_deleting, pods), None)):
         return (), address_of("pods", key_of(terminating)), ()
-    text = (
-        tr("The existing Pods are ready, and the next ones are being created")
-        if pods
-        else tr("Its Pods are being created")
-    )
-    return (waits(text, f"controller/{loop}", trc("a proof", "its recent activity")),), "", ()
+    return tuple(controller_at_work(view, subject, counts)), "", ()
+
+
+def waits_for_terminating_pods(subject: Subject) -> bool:
+    """Return whether a workload replaces a Pod only after that Pod is gone."""
+    return subject.kind in REPLACE_IN_PLACE or (subject.kind == DEPLOYMENTS and strategy_of(subject.obj) == "Recreate")
+
+
+def controller_at_work(view: View, subject: Subject, counts: ReplicaCounts) -> Iterator[Clause]:
+    """Yield the controller's next step. An exercise may hide that it is stopped, so there only the counts are known."""
+    if view.hidden:
+        yield from (each._replace(verdict=Verdict.WAITS) for each in differences(subject, counts))
+        return
+    if counts.updated >= counts.desired and counts.existing > counts.desired:
+        text = tr("Its surplus Pods are being deleted")
+    elif counts.existing:
+        text = tr("The existing Pods are ready, and the next ones are being created")
+    else:
+        text = tr("Its Pods are being created")
+    yield waits(text, f"controller/{LOOPS[subject.kind]}", trc("a proof", "its recent activity"))
 
 
 def awaited_availability(view: View, subject: Subject, pods: list[Obj]) -> Reason | None:
@@ -129,11 +203,10 @@ def awaited_availability(view: View, subject: Subject, pods: list[Obj]) -> Reaso
     return (waits(text, subject.address, "spec.minReadySeconds"),), "", (available,)
 
 
-def has_outdated_pods_on_delete(obj: Obj) -> bool:
+def has_outdated_pods_on_delete(obj: Obj, counts: ReplicaCounts) -> bool:
     """Return whether a workload has all its Pods, and leaves it to the user to delete the outdated ones."""
-    numbers = replica_counts(obj)
     is_on_delete = (obj["spec"].get("updateStrategy") or {}).get("type") == "OnDelete"
-    return is_on_delete and numbers.updated < numbers.want <= numbers.ready
+    return is_on_delete and counts.updated < counts.desired <= counts.ready
 
 
 def pods_of(view: View, subject: Subject) -> Iterator[Obj]:
@@ -143,17 +216,6 @@ def pods_of(view: View, subject: Subject) -> Iterator[Obj]:
         return
     for each in sorted(controlled_by(view, SETS, subject.obj), key=revision_number, reverse=True):
         yield from controlled_by(view, "pods", each)
-
-
-def replica_counts(obj: Obj) -> ReplicaCounts:
-    """Return the counts in a workload's status."""
-    status = obj.get("status") or {}
-    if obj["kind"] == "DaemonSet":
-        want = status.get("desiredNumberScheduled", 0)
-        return ReplicaCounts(want, status.get("numberReady", 0), status.get("updatedNumberScheduled", 0))
-    want, ready = replicas_of(obj), status.get("readyReplicas", 0)
-    is_rolled = obj["kind"] == "Deployment"
-    return ReplicaCounts(want, ready, status.get("updatedReplicas", 0) if is_rolled else want)
 
 
 def deadline(view: View, subject: Subject) -> Iterator[Next]:
@@ -172,7 +234,10 @@ def deadline(view: View, subject: Subject) -> Iterator[Next]:
             None,
             subject.address,
         )
-    elif (left := overdue_in(subject.obj, known, view.now)) > 0:
+        return
+    is_counting = known.get("reason") != COMPLETE_REASON  # scaling starts no new deadline
+    left = overdue_in(subject.obj, known, view.now)
+    if is_counting and left > 0 and not controller_unavailability(view, LOOPS[DEPLOYMENTS]):
         yield Next(
             tr("unless the rollout progresses, the Deployment reports ProgressDeadlineExceeded"), left, subject.address
         )

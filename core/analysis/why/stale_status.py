@@ -2,11 +2,12 @@
 
 from core.analysis.why.answer import Answer, Next, answer, waits
 from core.analysis.why.availability import FailurePoint, unavailability_of
+from core.analysis.why.containers import reported
 from core.analysis.why.subjects import Subject
-from core.analysis.why.symptoms import NOT_DELETED, STALE_STATUS
+from core.analysis.why.symptoms import NOT_DELETED, STALE_STATUS, in_status
 from core.analysis.why.view import View
 from core.lib.kube.objects import is_deleting
-from core.lib.kube.pods import is_finished, node_of
+from core.lib.kube.pods import container_statuses, is_finished, node_of, phase_of
 from core.lib.kube.podsummary import summary
 from core.lib.language import marked, tr
 
@@ -40,10 +41,18 @@ def why(view: View, pod: Subject) -> Answer | None:
         return answer(
             NOT_DELETED, waits(unavailable, pod.address, "metadata.deletionTimestamp"), then=stays, because=because
         )
-    last = tr(
-        "The kubelet last reported {object} as {status}; {meanwhile}",
-        status=summary(pod.obj).word,
-        object=pod.it,
-        meanwhile=tr(MEANWHILE[unavailability.failure_point]),
-    )
+    if phase_of(pod.obj) == "Pending" and not container_statuses(pod.obj):
+        text = marked("{subject} is assigned to {node}, but the kubelet there has never reported it")
+        assigned = waits(tr(text, subject=pod.first, node=node), pod.address, "spec.nodeName")
+        return answer(in_status("Pending"), assigned, because=because)
+    last = _last_report(pod, unavailability.failure_point)
     return answer(STALE_STATUS, waits(last, pod.address, "status"), because=because)
+
+
+def _last_report(pod: Subject, failure_point: FailurePoint) -> str:
+    names = {"status": summary(pod.obj).word, "object": pod.it}
+    was_idle = container_statuses(pod.obj) and not any(each.started_at for each in reported(pod.obj))
+    if was_idle and failure_point in (FailurePoint.PROCESS, FailurePoint.WIRE):
+        return tr("The kubelet last reported {object} as {status}, without a running container", **names)
+    meanwhile = tr(MEANWHILE[failure_point])
+    return tr("The kubelet last reported {object} as {status}; {meanwhile}", meanwhile=meanwhile, **names)

@@ -166,9 +166,9 @@ def test_claim_says_what_it_waits_for(objects: list[Obj], around: dict[str, Any]
     assert bool(says) == bool(text)
 
 
-def deleted(obj: Obj, *finalizers: str) -> Obj:
+def deleted(obj: Obj, *finalizers: str, age: float = 5) -> Obj:
     return obj | {
-        "metadata": obj["metadata"] | {"uid": "u", "deletionTimestamp": stamp(5), "finalizers": list(finalizers)}
+        "metadata": obj["metadata"] | {"uid": "u", "deletionTimestamp": stamp(age), "finalizers": list(finalizers)}
     }
 
 
@@ -248,7 +248,8 @@ KEPT: dict[str, tuple[list[Obj], dict[str, Any], str, str]] = {
             "for 1 min."
         ),
     ),
-    "for a moment": ([deleted(CONFIG)], {}, MAP, "[waits] Its deletion was requested just now."),
+    "for a moment": ([deleted(CONFIG, age=0)], {}, MAP, "[waits] Its deletion was requested just now."),
+    "for longer": ([deleted(CONFIG)], {}, MAP, "[waits] Its deletion was requested 5 s ago."),
 }
 
 

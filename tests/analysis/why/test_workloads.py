@@ -8,6 +8,7 @@ import pytest
 from core.analysis.why.chains import answer_of
 from core.analysis.why.subjects import subject_at
 from core.journal.events import Reconciled
+from core.kubernetes.controllers.workloads.history import revision_data
 from core.lib.kube.objects import Obj
 from tests.support.analysis.why.asked import asked
 from tests.support.builders import Builder, make_node, make_pod
@@ -18,28 +19,48 @@ WEB = "object/deployments.apps/default/web"
 NO_MANAGER = {"states": {"controller-manager": "stopped"}}
 
 
-def workload(kind: str = "Deployment", name: str = "web", conditions: list[Obj] | None = None, **status: Any) -> Obj:
-    """Three are wanted, and ready but for what `status` says."""
-    usual = {"replicas": 3, "readyReplicas": 3, "updatedReplicas": 3, "observedGeneration": 2}
+LABELS = {"app": "web"}
+TEMPLATE = {"metadata": {"labels": LABELS}, "spec": make_pod().obj()["spec"]}
+
+
+def workload(kind: str = "Deployment", name: str = "web", conditions: list[Obj] | None = None, **spec: Any) -> Obj:
+    """Return a workload that asks for three Pods. Its status reports no Pod, because only the Pods count."""
+    usual = {"replicas": 3, "progressDeadlineSeconds": 600, "selector": {"matchLabels": LABELS}, "template": TEMPLATE}
     return {
         "apiVersion": "apps/v1",
         "kind": kind,
-        "metadata": {"name": name, "namespace": "default", "uid": f"uid-{name}", "generation": 2},
-        "spec": {"replicas": 3, "progressDeadlineSeconds": 600},
-        "status": usual | status | {"conditions": conditions or []},
+        "metadata": {
+            "name": name,
+            "namespace": "default",
+            "uid": f"uid-{name}",
+            "generation": 2,
+            "creationTimestamp": stamp(200),
+        },
+        "spec": usual | spec,
+        "status": {"observedGeneration": 2, "conditions": conditions or []},
     }
+
+
+def ready_pod(name: str, owner: Obj, since: float = 100) -> Obj:
+    ready = {"type": "Ready", "status": "True", "lastTransitionTime": stamp(since)}
+    pod = make_pod(name).labels(LABELS).on("worker-1").created(stamp(since)).owned_by(owner).obj()
+    return pod | {"status": {"phase": "Running", "conditions": [ready]}}
 
 
 def progressing(reason: str = "ReplicaSetUpdated") -> Obj:
     return {"type": "Progressing", "status": "True", "reason": reason, "lastUpdateTime": stamp(100)}
 
 
-SHORT = workload(readyReplicas=2, conditions=[progressing()])
-SET = Builder(workload("ReplicaSet", "web-1")).owned_by(SHORT).obj()
-POD = make_pod("web-1-x").owned_by(SET).obj()
+SHORT = workload(conditions=[progressing()])
+SET = Builder(workload("ReplicaSet", "web-1")).labels(LABELS).owned_by(SHORT).obj()
+OLD_TEMPLATE = TEMPLATE | {"spec": make_pod().image("nginx:1.26").obj()["spec"]}
+OLD_SET = Builder(workload("ReplicaSet", "web-0", template=OLD_TEMPLATE)).labels(LABELS).owned_by(SHORT).obj()
+POD = make_pod("web-1-x").labels(LABELS).owned_by(SET).obj()
+TWO_READY = [ready_pod(f"web-1-{letter}", SET) for letter in "ab"]
+THREE_OLD = [OLD_SET, *(ready_pod(f"web-0-{letter}", OLD_SET) for letter in "abc")]
 ROLLOUTS: dict[str, tuple[list[Obj], dict[str, Any], tuple[str, ...]]] = {
     "a pod is Pending": (
-        [SHORT, SET, POD],
+        [SHORT, SET, POD, *TWO_READY],
         {},
         (
             (
@@ -50,37 +71,35 @@ ROLLOUTS: dict[str, tuple[list[Obj], dict[str, Any], tuple[str, ...]]] = {
         ),
     ),
     "none is made yet": (
-        [workload(readyReplicas=0), SET],
+        [workload(), SET],
         {},
         ("Why are 0 of 3 Pods ready? [waits] Its Pods are being created.",),
     ),
     "late": (
-        [workload(readyReplicas=0, conditions=[progressing("ProgressDeadlineExceeded")])],
+        [workload(conditions=[progressing("ProgressDeadlineExceeded")])],
         {},
         ("→ The Deployment has exceeded its progress deadline; Kubernetes does not roll it back automatically.",),
     ),
     "refused": (
         [
-            workload(
-                readyReplicas=0, conditions=[{"type": "ReplicaFailure", "status": "True", "message": "exceeded quota"}]
-            ),
+            workload(conditions=[{"type": "ReplicaFailure", "status": "True", "message": "exceeded quota"}]),
             SET,
         ],
         {"journal": [past(Reconciled("controller-manager", "replicaset", "default/web-1", retry_after=10), age=4)]},
         ("The API server rejects its Pods: exceeded quota.", "→ In 6 s: the replicaset controller retries."),
     ),
     "of the old template": (
-        [workload(updatedReplicas=1), SET, POD],
+        [workload(), SET, POD, *THREE_OLD],
         {},
         ("Why is the rollout not complete? [waits] web-1-x is Pending.",),
     ),
     "unseen": (
-        [workload(readyReplicas=1, observedGeneration=1)],
+        [workload() | {"status": {"observedGeneration": 1}}],
         {},
         ("Its controller has not observed the new desired state yet.",),
     ),
     "paused": (
-        [workload(updatedReplicas=1) | {"spec": {"replicas": 3, "paused": True}}],
+        [workload(paused=True), *THREE_OLD],
         {},
         ("Its rollout is paused. → The rollout continues once you resume it.",),
     ),
@@ -99,60 +118,68 @@ def test_workload_says_what_it_lacks(objects: list[Obj], around: dict[str, Any],
 
 
 def test_next_pods_are_made_when_those_there_are_ready() -> None:
-    ready = make_pod("web-1-x").owned_by(SET).obj() | {"status": {"conditions": [{"type": "Ready", "status": "True"}]}}
-    assert (
-        "The existing Pods are ready, and the next ones are being created." in asked(scene(SHORT, SET, ready), WEB)[0]
-    )
+    text, _ = asked(scene(SHORT, SET, *TWO_READY), WEB)
+    assert "The existing Pods are ready, and the next ones are being created." in text
 
 
-def ready_pod(name: str, owner: Obj, since: float) -> Obj:
-    ready = {"type": "Ready", "status": "True", "lastTransitionTime": stamp(since)}
-    return make_pod(name).owned_by(owner).obj() | {"status": {"conditions": [ready]}}
-
-
-def outdated_daemon_set(**spec: Any) -> Obj:
-    status = {"desiredNumberScheduled": 1, "numberReady": 1, "observedGeneration": 2}
-    return workload("DaemonSet") | {"spec": spec, "status": status}
+NODE = make_node("worker-1").obj()
+NODE["metadata"]["creationTimestamp"] = stamp(0)
 
 
 @pytest.mark.parametrize(
-    ("resource", "obj"),
-    [
-        ("daemonsets.apps", outdated_daemon_set()),
-        ("statefulsets.apps", workload("StatefulSet", readyReplicas=2)),
-        ("deployments.apps", workload(replicas=4)),
-    ],
+    ("resource", "kind"),
+    [("daemonsets.apps", "DaemonSet"), ("statefulsets.apps", "StatefulSet"), ("deployments.apps", "Deployment")],
 )
-def test_rollout_waits_for_min_ready_seconds(resource: str, obj: Obj) -> None:
-    obj = obj | {"spec": obj["spec"] | {"minReadySeconds": 10}}
-    owner = SET if obj["kind"] == "Deployment" else obj
-    pods = ready_pod("old", owner, 100), ready_pod("new", owner, 4)
-    text, _ = asked(scene(obj, SET, *pods), f"object/{resource}/default/web")
-    assert "new is ready, but counts as available only after 10 s (minReadySeconds)." in text
-    assert "→ In 6 s: new becomes available if it stays ready." in text
+def test_rollout_waits_for_min_ready_seconds(resource: str, kind: str) -> None:
+    obj = workload(kind, minReadySeconds=10)
+    owned = [SET] if kind == "Deployment" else []
+    pods = (ready_pod(name, [obj, *owned][-1], since) for name, since in (("web-0", 100), ("web-1", 4)))
+    text, _ = asked(scene(NODE, obj, *owned, *pods), f"object/{resource}/default/web")
+    assert "web-1 is ready, but counts as available only after 10 s (minReadySeconds)." in text
+    assert "→ In 6 s: web-1 becomes available if it stays ready." in text
+
+
+def outdated_daemon(daemons: Obj) -> Obj:
+    pod = ready_pod("old", daemons)
+    pod["metadata"]["labels"] = LABELS | {"controller-revision-hash": "old"}
+    return pod
+
+
+def revision_of(owner: Obj) -> Obj:
+    meta = {"name": "web-new", "namespace": "default", "labels": {"controller-revision-hash": "new"}}
+    revision = {"apiVersion": "apps/v1", "kind": "ControllerRevision", "metadata": meta, "revision": 1}
+    return Builder(revision | {"data": revision_data(owner)}).owned_by(owner).obj()
 
 
 def test_on_delete_waits_for_the_user() -> None:
-    daemons = outdated_daemon_set(updateStrategy={"type": "OnDelete"})
-    text, _ = asked(scene(daemons, ready_pod("old", daemons, 100)), "object/daemonsets.apps/default/web")
+    daemons = workload("DaemonSet", updateStrategy={"type": "OnDelete"})
+    view = scene(NODE, daemons, revision_of(daemons), outdated_daemon(daemons))
+    text, _ = asked(view, "object/daemonsets.apps/default/web")
     assert "Its update strategy is OnDelete" in text
     assert "each Pod gets the new template once you delete it" in text.replace("Each", "each")
 
 
 def test_daemon_set_waits_for_a_terminating_pod() -> None:
-    daemons = outdated_daemon_set()
-    pod = ready_pod("old", daemons, 100)
+    daemons = workload("DaemonSet")
+    pod = outdated_daemon(daemons)
     pod["metadata"] |= {"deletionTimestamp": stamp(-20), "deletionGracePeriodSeconds": 30}
-    text, _ = asked(scene(daemons, pod), "object/daemonsets.apps/default/web")
+    text, _ = asked(scene(NODE, daemons, pod), "object/daemonsets.apps/default/web")
     assert "old has not been deleted yet" in text
 
 
 def test_workload_that_has_what_it_wants_raises_no_question() -> None:
-    daemons = workload("DaemonSet", "d") | {
-        "status": {"desiredNumberScheduled": 2, "numberReady": 2, "updatedNumberScheduled": 2}
-    }
-    moment = scene(workload(), daemons)
+    daemons = workload("DaemonSet", "d")
+    daemon = ready_pod("d-x", daemons)
+    daemon["metadata"]["labels"] = LABELS | {"controller-revision-hash": "new"}
+    moment = scene(NODE, workload(replicas=2), SET, *TWO_READY, daemons, revision_of(daemons), daemon)
     assert [asked(moment, each) for each in (WEB, "object/daemonsets.apps/default/d")] == [("", "")] * 2
+
+
+def test_a_partition_keeps_old_pods_without_a_question() -> None:
+    strategy = {"type": "RollingUpdate", "rollingUpdate": {"partition": 1}}
+    stateful = workload("StatefulSet", replicas=1, updateStrategy=strategy)
+    view = scene(NODE, stateful, revision_of(stateful), ready_pod("web-0", stateful))
+    assert asked(view, "object/statefulsets.apps/default/web") == ("", "")
 
 
 def job(status: Obj | None = None, conditions: list[Obj] | None = None, **spec: Any) -> Obj:
@@ -320,13 +347,13 @@ def test_autoscaler_says_what_keeps_it(hpa: Obj, around: dict[str, Any], says: s
 
 
 def test_unfinished_rollout_is_named_as_a_cause() -> None:
-    view = scene(workload(updatedReplicas=1), SET, POD)
+    view = scene(workload(), SET, POD, *THREE_OLD)
     assert answer_of(view, subject_at(view, WEB)).symptom.statement_about("web") == "web has not finished rolling out"
 
 
 @pytest.mark.usefixtures("lenient_guard")
 def test_a_workload_that_cannot_be_read_has_no_explanation() -> None:
-    odd = workload(replicas=4) | {"spec": {"replicas": "many"}}
+    odd = workload(replicas="many")
     view = scene(odd)
     answer = answer_of(view, subject_at(view, "object/deployments.apps/default/web"))
     assert answer.symptom.question == "Why is there no explanation?"

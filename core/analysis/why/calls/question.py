@@ -11,6 +11,7 @@ from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, hol
 from core.analysis.why.calls import connections, logins, lookups, permissions
 from core.analysis.why.containers import reported
 from core.analysis.why.floods import API
+from core.analysis.why.held_work import without_empty_promises
 from core.analysis.why.request_paths import dead_endpoints, injected_faults, pods_of
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
@@ -62,7 +63,7 @@ def explain_call(view: View, call: FailedCall) -> Answer:
     subject = Subject(f"service/{call.target}", "services", obj=service or {})
     if service and not found and not call.status and call.cause != Cause.NO_RESPONSE:
         found = target_port.why(view, subject) if call.pod else endpoints.why(view, subject)
-    found = replace(found or _at_server(view, call), call=call)
+    found = without_empty_promises(view, replace(found or _at_server(view, call), call=call))
     return ingress.with_shadowed_rule(view, call.target, found) if call.via else found
 
 
