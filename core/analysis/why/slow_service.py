@@ -5,12 +5,13 @@ from math import ceil
 
 from core.analysis.references.calls import LOOKUP_REASONS, pods_in
 from core.analysis.references.model import Field
-from core.analysis.why import kept_connections, request_examples, request_paths, saturation
+from core.analysis.why import kept_connections, request_examples, request_paths, routing, saturation
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
 from core.analysis.why.autoscaler import next_check
 from core.analysis.why.calls import logins
 from core.analysis.why.calls.lookups import with_obstacle
 from core.analysis.why.calls.question import calls_from, calls_to, explain_first, results
+from core.analysis.why.held_work import can_happen
 from core.analysis.why.saturation import Server
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
@@ -48,7 +49,8 @@ def why(view: View, service: Subject) -> Answer | None:
     lookups = [*request_examples.failed_lookup(view, service), *request_paths.dns_faults(view, pods)]
     lookups, failures = (lookups, calls_to(view, service, pods)) if total.failed else ([], [])
     own = calls_from(view, pods, LOOKUP_REASONS if lookups else logins.REASONS)
-    recorded = explain_first(view, [*(call for call in failures if not call.policy), *own]) or answer(symptom)
+    recorded = explain_first(view, [*(call for call in failures if not call.policy), *own])
+    recorded = recorded or routing.misrouted_requests(view, service) or answer(symptom)
     causes += [*kept_connections.unreachable(connections), *uneven, *lookups]
     is_explained = total.policy or lookups or (uneven and server is not None and server.lacks_cpu)
     further = [] if is_explained else _further_cause(view, service, pods, server, total)
@@ -58,7 +60,9 @@ def why(view: View, service: Subject) -> Answer | None:
         further = [] if causes else [*_unready(pods)]
     because = further[0].evidence.subject if further else recorded.because
     steps = [*causes, *further] or results(view, failures[:1])
-    found = answer(symptom, _figures(view, service, total), *steps, because=because)
+    found = answer(
+        symptom, _figures(view, service, total), *steps, then=() if further else recorded.next, because=because
+    )
     is_waiting = not further and server is not None and server.lacks_workers
     return with_obstacle(view, pods[0], found) if pods and (lookups or is_waiting) and not recorded.clauses else found
 
@@ -176,7 +180,7 @@ def autoscaler_at_maximum(view: View, server: Server) -> Iterator[Clause]:
 def autoscaler_check(view: View, service: Subject) -> Iterator[Next]:
     """Yield the next decision of the autoscaler behind a Service, if it has one."""
     if any(_autoscalers(view, workload_of(pod)) for pod in request_paths.pods_of(view, service.obj)[:1]):
-        yield next_check(view)
+        yield from (step for step in [next_check(view)] if can_happen(view, step))
 
 
 def _autoscalers(view: View, workload: str) -> list[Obj]:

@@ -216,7 +216,10 @@ def test_one_typed_error_is_no_incident(command):
 
 @pytest.mark.parametrize(
     ("target", "expected"),
-    [("kube-proxy/worker-1", "the caller's node are out of date"), ("node/worker-2", "its node worker-2 is down")],
+    [
+        ("kube-proxy/worker-1", "The rules on worker-1 are not being updated"),
+        ("node/worker-2", "its node worker-2 is down"),
+    ],
 )
 def test_a_fault_on_the_path_is_named(target, expected):
     world = cluster("k cordon worker-2", CLIENT, "sleep 1; k uncordon worker-2; k cordon worker-1", WEB)

@@ -5,7 +5,7 @@ from http import HTTPStatus
 from core.analysis.references.model import Field
 from core.analysis.why import ingress
 from core.analysis.why.answer import Answer, Clause, answer, fails
-from core.analysis.why.availability import unavailability_of
+from core.analysis.why.calls import stale_routes
 from core.analysis.why.calls.lookups import unanswered
 from core.analysis.why.endpoints import written
 from core.analysis.why.formatting import short_list
@@ -18,7 +18,7 @@ from core.analysis.why.view import View
 from core.kubernetes.proxy.services import service_ports
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj, key_of
-from core.lib.kube.pods import is_ready, node_of, workload_of
+from core.lib.kube.pods import is_ready, workload_of
 from core.lib.kube.services import selector_of, selects
 from core.lib.language import marked, tr
 from core.linux.kernel.task import ANY_ADDRESS
@@ -41,6 +41,8 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
         return ingress.unrouted(view, call, caller)
     service = view.objects.get("services", *call.target.partition("/")[::2])
     server = view.objects.get("pods", *call.pod.partition("/")[::2])
+    if service and not call.policy and (stale := stale_routes.explain(view, call, caller, service, UNCONNECTED)):
+        return stale
     if call.policy:
         clause = policy_clause(view, call)
     elif call.via and (not call.pod or call.status == HTTPStatus.NOT_FOUND):
@@ -62,19 +64,13 @@ def _at_service(view: View, call: FailedCall, caller: Obj, service: Obj) -> Clau
             continue
         name = "internalTrafficPolicy" if call.address == port.cluster_ip else "externalTrafficPolicy"
         if call.cause != Cause.DROPPED or service["spec"].get(name) != "Local" or not port.usable():
-            return _stale_rules(view, caller) if port.usable() else None
+            return None
         text, advice = tr(LOCAL_ONLY, field=name, **values), tr("Use a node that has a Pod, or the policy Cluster.")
         return wrong_field(view, text, advice, Field.of("services", service, ("spec", name), "Local"))
     listed = short_list([f"{each.port}/{each.protocol.upper()}" for each in ports])
     advice = tr("Change either the Service's port or the port that {caller} calls.", **values)
     field = Field.of("services", service, ("spec", "ports"), listed)
     return wrong_field(view, tr(NO_PORT, ports=listed, **values), advice, field, found=asked)
-
-
-def _stale_rules(view: View, caller: Obj) -> Clause | None:
-    if reason := unavailability_of(view, f"kube-proxy/{node_of(caller)}"):
-        return fails(tr("The Service rules on the caller's node are out of date: {why}", why=reason), reason.subject)
-    return None
 
 
 def _at_pod(view: View, call: FailedCall, caller: Obj, server: Obj, service: Obj | None) -> Clause | None:
