@@ -18,6 +18,7 @@ from core.analysis.readmodel.fault_records import FaultRecords
 from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
 from core.analysis.readmodel.history import NO_HISTORY, History, Version, path_of
 from core.analysis.readmodel.history import Objects as Objects
+from core.analysis.readmodel.last_writes import StoredWrite, last_writes
 from core.analysis.readmodel.newest_counts import NewestCounts
 from core.analysis.readmodel.secret_filter import SecretFilter
 from core.journal.events import FailuresCounted, NodeStarved, RequestsCounted, UsageSampled
@@ -183,6 +184,7 @@ class ClusterView:
     secret_filter: SecretFilter | None = None
     unfiltered: "ClusterView | None" = None
     read_proxy_notes: Callable[[Sequence[str]], Mapping[str, Disk]] | None = None
+    read_last_writes: Callable[[], Mapping[str, StoredWrite]] = dict
 
     @property
     def shows_commands(self) -> bool:
@@ -213,6 +215,7 @@ class ClusterView:
             usage=lambda since, node: usage_between(cluster.pk, since, then.time, node),
             clock_offset=WallClock().offset(cluster),
             hidden=hidden,
+            read_last_writes=partial(last_writes, cluster.pk, server.cache, then.revision),
         )
 
     @classmethod
@@ -260,6 +263,7 @@ class ClusterView:
             read_proxy_notes=partial(load_proxy_notes, cluster.pk),
             clock_offset=WallClock().offset(cluster),
             hidden=hidden,
+            read_last_writes=partial(last_writes, cluster.pk, server.cache, server.cache.revision),
         )
 
     @cached_property
@@ -270,6 +274,11 @@ class ClusterView:
     def proxy_notes(self, nodes: Sequence[str]) -> Mapping[str, Disk]:
         """Return these nodes' disks with at least what kube-proxy wrote, which is much cheaper than the whole disks."""
         return self.read_proxy_notes(nodes) if self.read_proxy_notes else {node: self.disk(node) for node in nodes}
+
+    @cached_property
+    def last_writes(self) -> Mapping[str, StoredWrite]:
+        """The last stored write of each API user. An exercise that hides anything has none."""
+        return {} if self.hidden else self.read_last_writes()
 
     @cached_property
     def registry(self) -> Registry:

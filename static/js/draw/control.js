@@ -5,13 +5,14 @@ import { gapLine, gapsAt } from '../gaps/words.js';
 import { decimal, tr, trc, trn } from '../language.js';
 import { actingState, componentState, failureOf, leaderOf, processes } from '../model/components.js';
 import { isLeaderStale } from '../model/etcd.js';
+import { reconcileText } from '../model/last-work.js';
 import { unplaced } from '../model/objects.js';
 import { isWaiting, requestRate } from '../model/requests.js';
 import { CLOUD, queues, refusal } from '../model/work.js';
 import { CORNER, MARGIN, box } from '../layout/rhythm.js';
 import { drawGauge } from '../marks/gauge.js';
 import { PART_NAMES, TOGGLE } from '../parts/buttons.js';
-import { drawLoops } from '../parts/controllers.js';
+import { drawLastWork, drawLoops } from '../parts/controllers.js';
 import { podName, span, who, worded } from '../words.js';
 import { drawProcessIcon, stateOf, writeProblem } from './control-plane.js';
 import { fit, width } from './letters.js';
@@ -21,7 +22,7 @@ const LABELS = { ...PART_NAMES, controllers: tr('Controllers') };
 const TURNS = { leads: tr('leader'), waits: tr('waiting') }; // of processes that stand in for one another
 const LIT = 2; // hops a stage or a loop stays lit after it worked
 const CHIP = 56; // how wide a chip is
-const FOOT = 44; // what one line for all loops takes
+const FOOT = 44; // the least height of the lines below the controllers
 
 /** The box of an open part, with its icon and its name. Returns where the name ends. */
 function drawHead(pen, state, { kind, place, up, says }, { x, y, w, h }, time) {
@@ -111,12 +112,14 @@ export function drawControllers(pen, state, plan, now) {
   if (status) pen.text('state', right, room.y + 26, status, 'mute end tone-bad');
   drawCloud(pen, state, room, right - (status ? width(status) + 8 : 0), now);
   drawReplicas(pen, state, 'controller-manager', 'controllers/', { x: left, y: room.y + 13, w: right - CHIP - left });
-  drawLoops(pen, state, box(room.x + 10, room.y + 36, room.w - 20, room.h - 38 - FOOT), plan, (loop) => now.hops - loop.lit < LIT);
+  const loops = box(room.x + 10, room.y + 36, room.w - 20, room.h - 38 - FOOT);
+  const end = drawLoops(pen, state, loops, plan, { time: now.time, isLit: (loop) => now.hops - loop.lit < LIT });
   const gaps = gapsAt(state, 'controller-manager');
-  const foot = box(room.x + MARGIN, room.y + room.h - FOOT, room.w - 2 * MARGIN, FOOT);
+  const top = Math.min(end, room.y + room.h - FOOT);
+  const foot = box(room.x + MARGIN, top, room.w - 2 * MARGIN, room.y + room.h - top);
   pen.path('rule', `M${foot.x} ${foot.y}h${foot.w}`, 'rule');
   if (gaps.length) drawGapLines(pen, gaps, ({ loop }) => loop, { ...foot, y: foot.y + 6, h: 2 * GAP_LINE });
-  else drawLastDeed(pen, [...state.loops], room);
+  else drawLastWork(pen, state, foot, now.time);
 }
 
 const COUNT = 34; // the width of the chip that counts replicas
@@ -159,26 +162,15 @@ function drawCloud(pen, state, room, right, now) {
   const how = componentState(state, CLOUD) === STATES.RUNNING && failureOf(state, CLOUD) ? 'failed' : componentState(state, CLOUD);
   const { cloud } = state;
   const word = state.without.includes('cloud') ? tr('add-ons') : tr('cloud');
-  const deed = cloud ? `, ${deedOf(cloud)} · ${cloud.key}` : '';
+  const deed = cloud ? `, ${reconcileText(cloud)} · ${cloud.key}` : '';
   pen.button('cloud', `controllers/${CLOUD}`, tr('controller manager, {state}', { state: worded(how) }) + deed, `cloud ${how}${cloud && now.hops - cloud.lit < LIT ? ' lit' : ''}`, (inside) => {
     inside.rect('chip', right - CHIP, room.y + 13, CHIP, 19, 9.5, 'chip');
     inside.text('word', right - CHIP / 2, room.y + 26.5, how === STATES.RUNNING ? word : fit([`${word} ✕`, '✕'], CHIP - 4, 'small'), `small middle${how === STATES.RUNNING ? '' : ' tone-bad'}`);
   });
 }
 
-/** What a control loop did: it says so, or else it wrote something. */
-const deedOf = (loop) => loop.note || (loop.writes ? trn('wrote {count} change', 'wrote {count} changes', loop.writes) : tr('reconciled, no changes'));
-
 /** A sentence, and its first clause for where the whole does not fit. */
 const clauses = (sentence) => [sentence, sentence.split(/[:;,] /)[0]];
-
-/** What the loop that worked last did. */
-function drawLastDeed(pen, loops, room) {
-  const last = loops.filter(([, loop]) => loop.key).sort((a, b) => b[1].at - a[1].at)[0];
-  const y = room.y + room.h - FOOT + 17;
-  pen.text('last-key', room.x + MARGIN, y, last ? fit([`${last[0]} · ${last[1].key}`, `${last[0]} · ${last[1].key.split('/').at(-1)}`, last[0]], room.w - 2 * MARGIN, 'small') : tr('no activity recorded yet'), 'small');
-  pen.text('last-note', room.x + MARGIN, y + 15, last ? fit([...clauses(deedOf(last[1])), last[1].writes ? deedOf({ writes: last[1].writes }) : '', ''], room.w - 2 * MARGIN, 'small') : '', `small mute${last?.[1].retry ? ' tone-wait' : ''}`);
-}
 
 export function drawScheduler(pen, state, plan, now) {
   const room = plan.scheduler;

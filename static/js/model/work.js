@@ -4,7 +4,8 @@ import { tr, trc } from '../language.js';
 import { actingState } from './components.js';
 import { unplaced } from './objects.js';
 
-export const begin = ({ loops }) => ({
+export const begin = ({ loops, last_writes: lastWrites = {} }) => ({
+  lastWrites,
   loops: new Map(Object.entries(loops).flatMap(([family, names]) => names.map((name) => [name, { family, key: '', note: '', writes: 0, at: 0 }]))), cloud: null, decision: null, rests: new Map(),
 });
 

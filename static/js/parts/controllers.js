@@ -1,5 +1,6 @@
 // @ts-check
-// The controllers in the open controller manager, each with its name and a dot that lights up while it works.
+// The controllers in the open controller manager, each with its name and a dot that lights up while it works. Below
+// them is the last work of as many as fit.
 /** @import {Box, Pen, Plan, State} from '../layout/types.js' */
 import { fit, width } from '../draw/letters.js';
 import { STATES } from '../events.gen.js';
@@ -7,8 +8,11 @@ import { gapTone, gapsAt } from '../gaps/words.js';
 import { tr } from '../language.js';
 import { CORNER, inLines } from '../layout/rhythm.js';
 import { actingState, failureOf } from '../model/components.js';
+import { lastWorkOf, recentWork } from '../model/last-work.js';
+import { span } from '../words.js';
 
 const [ROW, DENSE_ROW, INDENT, GAP, MORE] = [24, 17, 16, 6, 30];
+const [LINE, FOOT, INSET] = [17, 44, 4]; // a line of the last work, the least room for those lines, and their margin
 
 /**
  * Returns those that fail first, then the pinned ones, those with a gap, and then those that worked last.
@@ -22,17 +26,51 @@ function rankedLoops(state, { isPinned }, room) {
     const rank =
       4 * Number(Boolean(failure)) + 2 * Number(Boolean(isPinned?.(`controller/${name}`))) + Math.sign(gaps.length);
     const label = fit(failure ? [tr('{loop} failed', { loop: name }), name] : name, room, 'small');
-    const time = loop.at || Number(loop.family === 'workloads');
-    return { ...loop, name, index, failure, gaps, rank, time, label, w: INDENT + width(label, 'small') + GAP };
+    const work = lastWorkOf(state, name);
+    const isWorkload = loop.family === 'workloads';
+    const time = loop.at || (isWorkload ? work?.at ?? 1 : 0);
+    return { ...loop, work, name, index, failure, gaps, rank, time, label, w: INDENT + width(label, 'small') + GAP };
   });
   return loops.sort((a, b) => b.rank - a.rank || b.time - a.time);
 }
 
+/** @type {(work: import('../model/last-work.js').LastWork, time: number) => string} */
+const ageOf = (work, time) => tr('{span} ago', { span: span(time - work.at) });
+
+/** @type {(loop: any, time: number) => string} */
+function actionOf({ failure, gaps, work }, time) {
+  if (failure) return tr('failed: {error}', { error: failure.error });
+  if (gaps.length) return gaps[0].text;
+  if (!work) return tr('idle');
+  const text = work.account ? tr('shared account {account}: {text}', work) : work.text;
+  return `${text} · ${ageOf(work, time)}`;
+}
+
 /**
- * A count stands for the controllers that do not fit.
- * @type {(pen: Pen, state: State, area: Box, plan: Plan, isLit: (loop: any) => boolean) => void}
+ * Draws a line for each controller that has worked, the newest first.
+ * @type {(pen: Pen, state: State, area: Box, time: number) => void}
  */
-export function drawLoops(pen, state, area, plan, isLit) {
+function drawLastWork(pen, state, { x, y, w, h }, time) {
+  const rows = recentWork(state).slice(0, Math.floor((h - GAP) / LINE));
+  pen.path('rule', `M${x} ${y}h${w}`, 'rule');
+  if (!rows.length) pen.text('no-work', x, y + LINE, tr('no activity recorded yet'), 'small');
+  const names = Math.min(0.3 * w, Math.max(0, ...rows.map(({ name }) => width(name, 'small strong'))));
+  for (const [i, work] of rows.entries()) {
+    const baseline = y + (i + 1) * LINE;
+    const age = ageOf(work, time);
+    const room = w - names - width(age, 'small') - 4 * GAP;
+    const texts = work.key ? [`${work.key}: ${work.text}`, work.text] : [work.text];
+    pen.text(`work-name-${i}`, x, baseline, fit(work.name, names, 'small strong'), 'small strong');
+    pen.text(`work-${i}`, x + names + 2 * GAP, baseline, fit(texts, room, 'small'), work.isRetried ? 'small tone-wait' : 'small');
+    pen.text(`work-age-${i}`, x + w, baseline, age, 'small mute end');
+  }
+}
+
+/**
+ * A count stands for the controllers that do not fit. Returns where their last line ends.
+ * @type {(pen: Pen, state: State, area: Box, plan: Plan, now: {time: number, isLit: (loop: any) => boolean}) => number}
+ */
+export function drawLoops(pen, state, area, plan, { time, isLit }) {
   const pitch = area.h >= 3 * ROW ? ROW : DENSE_ROW;
   const kept = rankedLoops(state, plan, area.w - INDENT - GAP - MORE);
   const ordered = () => kept.toSorted((a, b) => a.index - b.index);
@@ -44,8 +82,7 @@ export function drawLoops(pen, state, area, plan, isLit) {
     const { name, failure, gaps } = loop;
     const working = gaps.length ? `small tone-${gapTone(gaps)}` : 'small';
     const [x, y] = places[i];
-    const action = failure ? tr('failed: {error}', { error: failure.error }) : gaps[0]?.text || loop.note || tr('idle');
-    const says = tr('{name} controller, {action}', { name, action });
+    const says = tr('{name} controller, {action}', { name, action: actionOf(loop, time) });
     const classes = `loop${isLit(loop) ? ' lit' : ''}${failure ? ' failed' : ''}${down}`;
     pen.button(`loop-${name}`, `controller/${name}`, says, classes, (/** @type {Pen} */ inside) => {
       inside.rect('area', x, y - pitch / 2, loop.w, pitch, CORNER.chip, 'area');
@@ -53,8 +90,10 @@ export function drawLoops(pen, state, area, plan, isLit) {
       inside.text('name', x + INDENT, y + 4, loop.label, failure ? 'small tone-bad' : working);
     });
   }
-  if (kept.length === state.loops.size) return;
   const [x, y] = places[kept.length];
+  const end = y + pitch / 2 + GAP;
+  if (kept.length === state.loops.size) return end;
   pen.rect('more-area', x, y - pitch / 2, MORE, pitch, CORNER.chip, 'area', { 'data-opens': 'controllers/' });
   pen.text('more', x + 3, y + 4, `+${state.loops.size - kept.length}`, 'small mute');
+  return end;
 }

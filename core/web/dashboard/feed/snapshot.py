@@ -10,9 +10,11 @@ from django.db.models import Q
 
 from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
 from core.analysis.readmodel.history import written
+from core.analysis.readmodel.last_writes import last_writes
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.journal.events import (
     Bound,
+    Decided,
     Dropped,
     Elected,
     Reconciled,
@@ -38,6 +40,7 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.past import Then, cluster_then, earliest, position_at, status_then
 from core.web.dashboard.feed.compact import COMPACT, Compact, columns, compact
 from core.web.dashboard.feed.gaps import feed_view, gaps_part
+from core.web.dashboard.feed.last_work import controller_writes
 from core.web.dashboard.feed.lineage import OF_NO_PERSON, Lineage
 from core.web.dashboard.feed.reading import BEHIND_MAX, lineage_of, lineage_then, parts_of, status_at, status_of
 from core.web.dashboard.feed.story import reported
@@ -120,10 +123,18 @@ def picture(
         "status": status | {"gaps": gaps_part(view)},
         "status_at": list(status_at(cluster)),
         "loops": families(),
+        "last_writes": _last_writes(cluster, cache, revision),
         "objects": objects,
         "journal": [told(entry, lineage) for entry in (*journal, *story)],
         "traffic": recent_paths(cluster),
     }
+
+
+def _last_writes(cluster: Cluster, cache: WatchCache, revision: int) -> dict[str, dict[str, Any]]:
+    """While an exercise hides anything, earlier writes would reveal its set-up."""
+    if hidden_in(cluster.pk):
+        return {}
+    return controller_writes(last_writes(cluster.pk, cache, revision))
 
 
 def table(resource: str, found: list[Obj], known: Known) -> dict[str, list[Any]]:
@@ -137,11 +148,12 @@ def table(resource: str, found: list[Obj], known: Known) -> dict[str, list[Any]]
 
 
 def recent(cluster: Cluster) -> list[Entry[Any]]:
-    """The story so far, the last election, requests and reconciles: each once, in order."""
+    """The story so far, the last election and scheduling decision, requests and reconciles: each once, in order."""
     last = cluster.journal_seq
     found: list[Entry[Any]] = [
         *newest(cluster.pk, SENTENCES, STORY, until=last),
         *newest(cluster.pk, [Elected], 1, until=last),
+        *newest(cluster.pk, [Decided], 1, until=last),
         *newest(cluster.pk, [RequestAnswered], REQUESTS, until=last),
         *newest(cluster.pk, [Reconciled], RECONCILES, until=last),
     ]

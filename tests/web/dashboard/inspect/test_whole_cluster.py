@@ -93,8 +93,8 @@ BROKEN: dict[str, tuple[list[tuple[str, ...]], str, str, str]] = {
         "What is it",
     ),
     "what was stored last": ([(KILL, "apiserver")], "workloads/", "This is the last stored state", "lack something"),
-    "a loop nobody looked at": ([], "controller/replicaset", "No activity yet", "what is wanted is there"),
-    "requests nobody looked at": ([], "apiserver/", "No requests yet", "no request"),
+    "a loop nobody looked at": ([], "controller/replicaset", "Last stored action", "what is wanted is there"),
+    "requests nobody looked at": ([], "apiserver/", "Last stored action", "no request"),
 }
 
 

@@ -6,6 +6,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.terms import term
 from core.lib.language import tr
 from core.simulator.engine.lifecycle.status import Status
+from core.web.dashboard.inspect import last_work
 from core.web.dashboard.inspect.apiserver import facts, words
 from core.web.dashboard.inspect.panel import Panel
 from core.web.dashboard.inspect.replicas import replicas
@@ -27,7 +28,10 @@ def apiserver(view: ClusterView, subject: str) -> Panel:
         acts=servers.acts,
         commands=("kubectl get --raw /readyz?verbose", "kubectl get --raw /metrics"),
         facts=found,
-        rows={"requests": [row(one, view.status["clock"]) for one in found.requests]},
+        rows={
+            "requests": [row(one, view.status["clock"]) for one in found.requests],
+            "last_work": last_work.of_store(view),
+        },
     )
 
 

@@ -1,10 +1,13 @@
 """The panel of a kubelet, a container runtime, a kube-proxy or the cluster autoscaler."""
 
+from dataclasses import replace
+from functools import cache
 from typing import Any
 
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere, Part
 from core.lib.language import tr
 from core.models import ProxyMode
+from core.web.dashboard.inspect import last_work
 from core.web.dashboard.inspect.component import facts, words
 from core.web.dashboard.inspect.panel import Act, Panel, lifecycle
 from core.web.dashboard.inspect.silence import FailurePoint
@@ -14,6 +17,7 @@ from core.web.dashboard.templatetags.formatting import ago
 
 def component(view: ClusterView, target: str) -> Panel:
     """`target`: kubelet/worker-1, runtime/worker-1, kube-proxy/worker-1."""
+    view = replace(view, disk=cache(view.disk))
     found = facts.read(view, target)
     part, silence = found.part, found.silence
     about = words.ABOUT.get(part.kind)
@@ -38,8 +42,19 @@ def component(view: ClusterView, target: str) -> Panel:
         else acts(part) + watch_acts(found.watcher),
         commands=about.commands,
         facts=found,
-        rows={"autoscaler_status": report},
+        rows={
+            "autoscaler_status": report,
+            "last_work": last_work.of_component(view, part),
+            "stored_actions": stored_actions(view, found),
+        },
     )
+
+
+def stored_actions(view: ClusterView, found: facts.Component) -> list[last_work.LastWork]:
+    """Return what the runtime has done while the journal recorded no calls, which is before a first visit."""
+    if found.calls is None or found.calls:
+        return []
+    return last_work.runtime_actions(view, found.part.node, facts.CALLS_SHOWN)
 
 
 def acts(part: Part) -> tuple[Act, ...]:

@@ -12,6 +12,7 @@ from core.kubernetes.controllers import REGISTRY as CONTROLLERS
 from core.lib.language import tr
 from core.web.dashboard.inspect.controller.queue import Queue, noted, queue_of
 from core.web.dashboard.inspect.failing import Failure, failures_of
+from core.web.dashboard.inspect.last_work import LastWork, of_controller
 from core.web.dashboard.inspect.replicas import ALONE, Replicas, replicas
 from core.web.dashboard.inspect.silence import Unavailability, active_instance, unavailability_of
 from core.web.dashboard.inspect.watching import Watcher, Woken, watcher, woken
@@ -24,6 +25,7 @@ MANAGERS = {
 LOOPS = {name: loop for loops in MANAGERS.values() for name, loop in loops.items()}
 LOOKED_AT, SHOWN = 40, 16  # entries of one loop, and rows they become
 LOOKED_AT_OF_ALL = 60
+SIMULTANEOUS = 0.001  # seconds
 DEPTH = len(("core", "kubernetes", "controllers", "workloads", "replicaset"))
 
 
@@ -60,12 +62,16 @@ class Controller:
 
 @dataclass(frozen=True, slots=True)
 class Loop:
-    """A control loop in the list of all: what it did last, the error it fails with, if it does, and its queue."""
+    """A control loop in the list of all: what it did last, the error it fails with, if it does, and its queue.
+
+    `last` is its newest recorded reconcile, unless that is older than its `stored` write.
+    """
 
     name: str
     last: Deed | None = None
     error: str = ""
     queue: Queue | None = None
+    stored: LastWork | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,15 +114,25 @@ def loops(view: ClusterView, manager: str) -> tuple[Loop, ...]:
     latest: dict[str, Deed] = {}
     for deed in deeds_of(view, manager, LOOKED_AT_OF_ALL):
         latest.setdefault(deed.event.loop, deed)
-    errors = {name: next(iter(failures_of(view, manager, loop=name)), None) for name in _installed(view, manager)}
+    errors = {name: next(iter(failures_of(view, manager, loop=name)), None) for name in installed(view, manager)}
     queues = noted(view, manager)
+    stored = {name: of_controller(view, name) for name in errors}
+    latest = {name: deed for name, deed in latest.items() if not _is_superseded(deed, stored.get(name))}
     return tuple(
-        Loop(name, latest.get(name), error.error if error else "", queue_of(queues, name))
+        Loop(name, latest.get(name), error.error if error else "", queue_of(queues, name), stored[name])
         for name, error in errors.items()
     )
 
 
-def _installed(view: ClusterView, manager: str) -> list[str]:
+def _is_superseded(deed: Deed, stored: LastWork | None) -> bool:
+    """Whether the controller has written since, while no dashboard was open. A shared account does not prove that."""
+    if stored is None or stored.age is None or stored.account:
+        return False
+    return stored.age + SIMULTANEOUS < deed.age
+
+
+def installed(view: ClusterView, manager: str) -> list[str]:
+    """Return the names of the controllers that a process runs in this cluster."""
     without = view.cluster.missing_addons
     return [
         name for name, loop in MANAGERS[manager].items() if loop not in CLOUD.values() or is_installed(loop, without)

@@ -4,6 +4,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.terms import term
 from core.lib.kube.addons import CLOUD
 from core.lib.language import tr
+from core.web.dashboard.inspect import last_work
 from core.web.dashboard.inspect.controller import facts, queue, words
 from core.web.dashboard.inspect.panel import Panel
 from core.web.dashboard.inspect.watching import acts
@@ -12,6 +13,7 @@ from core.web.dashboard.inspect.watching import acts
 def controller(view: ClusterView, name: str) -> Panel:
     """`name`: replicaset, deployment …"""
     found = facts.read(view, name)
+    is_installed = name in facts.installed(view, found.manager)
     last = found.runs[0].deed if found.runs else None
     return Panel(
         kick=tr("controller"),
@@ -24,6 +26,9 @@ def controller(view: ClusterView, name: str) -> Panel:
         rows={
             "queue": found.queue and queue.rows(found.queue, view.now),
             "last": last,
+            "last_work": last_work.of_controller(view, name)
+            if is_installed
+            else last_work.LastWork(tr("This controller does not run in this cluster.")),
             "did": last and words.did(last),
             "then": last and words.then(last, found.queue, view.now),
             "counted": [words.counted_of(one) for one in last.event.found] if last else [],

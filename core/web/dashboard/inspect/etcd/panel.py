@@ -5,6 +5,7 @@ from core.lib.impairments import ETCD
 from core.lib.language import marked, tr, trc
 from core.simulator.engine.lifecycle.etcd_status import SIZES, readers_of
 from core.simulator.engine.lifecycle.status import NOSPACE
+from core.web.dashboard.inspect import last_work
 from core.web.dashboard.inspect.etcd import facts, words
 from core.web.dashboard.inspect.impairments import degradable
 from core.web.dashboard.inspect.panel import Act, Panel, wrong
@@ -50,6 +51,7 @@ def etcd(view: ClusterView, subject: str) -> Panel:
         facts=found,
         degradable=degradable(view, ETCD),
         rows={
+            "last_work": last_work.of_store(view),
             "sizes": SIZES,
             "readers": () if view.is_past else readers_of(view.cluster),
             "about_readers": tr(READERS),

@@ -4,6 +4,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.terms import term
 from core.lib.language import tr
 from core.models import State
+from core.web.dashboard.inspect import last_work
 from core.web.dashboard.inspect.attempt.board import board
 from core.web.dashboard.inspect.attempt.words import decided
 from core.web.dashboard.inspect.panel import Panel
@@ -36,6 +37,7 @@ def scheduler(view: ClusterView, subject: str) -> Panel:
             "lanes": words.lanes(found) if found.state == State.RUNNING else [],
             "more": len(found.waiting) - len(found.queues),
             "last": last,
+            "last_work": None if last else last_work.of_component(view, view.part(facts.SCHEDULER)),
             "board": last and board(last.event),
             "says": last and decided(last.event, board(last.event)).text,
             "decisions": found.decisions[1:],

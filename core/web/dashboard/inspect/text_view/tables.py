@@ -1,11 +1,15 @@
 """The rows of the text view's tables. Each row summarizes what a panel shows in detail."""
 
 from collections import Counter
+from collections.abc import Callable
+from dataclasses import replace
+from functools import cache
 from typing import Any, NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.analysis.why.availability import panel_of
 from core.analysis.why.node import heartbeat
 from core.journal.terms import term
 from core.lib.kube.nodes import pressures
@@ -14,7 +18,7 @@ from core.lib.kube.taints import taints_of
 from core.lib.language import marked, tr
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.status import failure_text
-from core.web.dashboard.inspect import traffic, unmet_references
+from core.web.dashboard.inspect import last_work, traffic, unmet_references
 from core.web.dashboard.inspect.controller import facts as controllers
 from core.web.dashboard.inspect.controller.words import did
 from core.web.dashboard.inspect.impairments import active_faults
@@ -37,6 +41,8 @@ from core.web.dashboard.inspect.workload import words as workload_words
 
 REQUESTS_SHOWN = 8
 PODS_SHOWN = 300
+DISKS_READ = 6  # for the last work of node components, each time the tables reload
+ON_NODES = ("kubelet", "runtime", "kube-proxy")
 SIMULATED = marked(
     "Container processes are simulated: no real program runs, and their output and resource usage are generated."
 )
@@ -92,9 +98,28 @@ def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, A
             for manager in controllers.MANAGERS
             for loop in controllers.loops(view, manager)
         ],
+        **last_actions(view, is_shown),
         "workers": workers(view),
         "requests": [(one, subject(one), took(one, status["clock"])) for one in requests.newest(view, REQUESTS_SHOWN)],
     }
+
+
+def last_actions(view: ClusterView, is_shown: Callable[[str], bool]) -> dict[str, Any]:
+    """Return the last work of each component, and the number of nodes that are left out."""
+    if view.hidden:
+        return {"last_actions": []}
+    view = replace(view, disk=cache(view.disk))
+    processes = [part for part in view.parts.values() if part.kind != "node"]
+    rows = [("etcd", "etcd/", last_work.of_store(view))]
+    for kind, part in {part.kind: part for part in processes if part.kind not in ON_NODES}.items():
+        rows.append((kind, panel_of(kind), last_work.of_component(view, part)))
+    on_nodes = [part for part in processes if part.kind in ON_NODES]
+    on_nodes = [part for part in on_nodes if is_shown(panel_of(part.target)) or is_shown(f"node/{part.node}")]
+    names = list(dict.fromkeys(part.node for part in on_nodes))
+    for part in on_nodes:
+        if part.node in names[:DISKS_READ]:
+            rows.append((part.target, panel_of(part.target), last_work.of_component(view, part)))
+    return {"last_actions": rows, "more_nodes": len(names[DISKS_READ:])}
 
 
 def member(view: ClusterView, name: str) -> tuple[members.Member, str, tuple[Act, ...]]:
