@@ -19,7 +19,7 @@ from core.web.dashboard.feed.last_work import USERS
 from core.web.dashboard.inspect import last_work
 from core.web.dashboard.inspect.controller.facts import loops
 from core.web.dashboard.inspect.text_view.tables import tables
-from tests.support.analysis.why.outlook import get
+from tests.support.analysis.why.outlook import get, inject
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
@@ -169,3 +169,20 @@ def test_an_exercise_shows_no_stored_work(world: World, key: str, monkeypatch: p
     assert last_work.runtime_actions(view, "worker-1", 5) == tables(view)["last_actions"] == []
     monkeypatch.setattr(snapshot, "hidden_in", lambda _: view.hidden)
     assert snapshot.snapshot(world.host.server)["last_writes"] == {}
+
+
+def test_the_cloud_controller_manager_is_one_click_from_the_controller_manager(world: World):
+    link = 'data-inspect="controllers/cloud-controller-manager"'
+    assert link in get(world, "inspect/controllers/").text
+    cloud = text_of(world, "inspect/controllers/cloud-controller-manager")
+    assert "The service controller provisions a load balancer" in cloud
+    assert "deletes a Node when its machine no longer exists" in cloud
+    inject(world, "kill cloud-controller-manager")
+    assert link in get(world, "inspect/controllers/").text
+
+
+def test_a_cluster_without_a_cloud_says_that_it_has_no_cloud_controller_manager():
+    world = World(without=("cloud",))
+    assert "This cluster has no cloud controller manager" in text_of(world, "inspect/controllers/")
+    assert "The service controller" not in text_of(world, "inspect/controllers/cloud-controller-manager")
+    assert "does not run in this cluster" in text_of(world, "inspect/controller/service")

@@ -2,7 +2,6 @@
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.terms import term
-from core.lib.kube.addons import CLOUD
 from core.lib.language import tr
 from core.web.dashboard.inspect import last_work
 from core.web.dashboard.inspect.controller import facts, queue, words
@@ -40,8 +39,8 @@ def controller(view: ClusterView, name: str) -> Panel:
 def controllers(view: ClusterView, subject: str) -> Panel:
     """`subject`: cloud-controller-manager, or nothing for Kubernetes' own."""
     found = facts.manager(view, subject or "controller-manager")
-    lacks_cloud = found.name == "cloud-controller-manager" and CLOUD in view.cluster.missing_addons
-    about = words.ADDONS_ONLY if lacks_cloud else words.ABOUT[found.name]
+    about = words.about_manager(view, found.name)
+    (other,) = facts.MANAGERS.keys() - {found.name}
     return Panel(
         kick=tr("controller manager"),
         title=about.title,
@@ -58,8 +57,10 @@ def controllers(view: ClusterView, subject: str) -> Panel:
         commands=about.commands,
         facts=found,
         rows={
+            "manager": words.manager_link(view, other),
+            "duties": about.duties,
             "loops": [
                 (loop, words.did(loop.last) if loop.last else "", words.depth(loop.queue)) for loop in found.loops
-            ]
+            ],
         },
     )

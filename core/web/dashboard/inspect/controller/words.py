@@ -3,8 +3,11 @@
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.availability import panel_of
 from core.analysis.why.formatting import quoted
 from core.journal.events import Compared
+from core.lib.kube.addons import CLOUD
 from core.lib.language import marked, retold, tr, trc, trn
 from core.web.dashboard.inspect.controller.facts import Controller, Deed, Manager, Run, purpose
 from core.web.dashboard.inspect.controller.queue import Queue
@@ -25,12 +28,16 @@ class About:
     what       what it does
     gone       what does not happen while it does not run
     commands   what shows it on a real cluster
+    summary    what it runs, beside a link to its panel
+    duties     the controllers that its panel names first, each with its job
     """
 
     title: str
     what: str
     gone: str
     commands: tuple[str, ...]
+    summary: str
+    duties: tuple[tuple[str, str], ...] = ()
 
 
 ABOUT = {
@@ -46,6 +53,7 @@ ABOUT = {
             "Why is nothing being reconciled? {silence}. Deployments get no new Pods, and lost Pods are not replaced."
         ),
         ("kubectl -n kube-system get lease kube-controller-manager", "kubectl get events -A"),
+        marked("runs the controllers that every cluster has"),
     ),
     "cloud-controller-manager": About(
         "cloud-controller-manager",
@@ -63,6 +71,14 @@ ABOUT = {
             "kubectl get services -A",
             "kubectl get events -A --field-selector reason=Synced",
         ),
+        marked("runs the service controller for load balancers, and removes Nodes whose machines are gone"),
+        (
+            ("service", marked("The service controller provisions a load balancer for each LoadBalancer Service.")),
+            (
+                "cloud-node-lifecycle",
+                marked("The cloud node lifecycle controller deletes a Node when its machine no longer exists."),
+            ),
+        ),
     ),
 }
 
@@ -75,7 +91,33 @@ ADDONS_ONLY = About(
     ),
     marked("What is the impact? {silence}. New claims get no volume, and new Ingresses get no address."),
     ("kubectl get storageclasses,ingressclasses",),
+    marked(
+        "This cluster has no cloud controller manager, so no controller provisions load balancers or removes Nodes "
+        "whose machines are gone."
+    ),
 )
+
+
+class ManagerLink(NamedTuple):
+    """A link to the panel of a process that runs controllers."""
+
+    subject: str
+    title: str
+    summary: str
+
+
+def about_manager(view: ClusterView, name: str) -> About:
+    """Return the description of a process. Without a cloud provider, the cloud's process runs only add-ons."""
+    lacks_cloud = name == "cloud-controller-manager" and CLOUD in view.cluster.missing_addons
+    return ADDONS_ONLY if lacks_cloud else ABOUT[name]
+
+
+def manager_link(view: ClusterView, name: str) -> ManagerLink | None:
+    """Return the link to a process, or None if the cluster lacks it or an exercise hides it."""
+    if name not in view.parts or view.parts[name].hidden_reason:
+        return None
+    about = about_manager(view, name)
+    return ManagerLink(panel_of(name), about.title, tr(about.summary))
 
 
 def why(controller: Controller) -> Why:
