@@ -11,6 +11,7 @@ from core.analysis.why.availability import panel_of
 from core.journal.actors import SENT_FROM_OUTSIDE
 from core.journal.events import RequestAnswered
 from core.lib.kube.objects import controller_of, key_of, labels_of
+from core.lib.kube.pods import node_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.selectors import matches
 from core.simulator.engine.history.checkpoints import PAST
@@ -26,6 +27,7 @@ from core.terminal.kubectl.cli.invocation import Failed, kinds_of
 SUBJECTS_MAX = 20
 REPLACED_MAX = 2  # deleted Pods, and new ones, that get their own cards
 NODE_VERBS = ("drain", "cordon", "uncordon")
+EVICTING_VERBS = ("drain", "taint", "delete")
 POD_VERBS = ("exec", "logs", "attach", "debug", "port-forward")
 
 
@@ -43,6 +45,8 @@ def touched_by_line(view: ClusterView, since: Mark, line: str, commands: Sequenc
     is_wide = any(command.value("output") == "wide" for command in commands)
     if "delete" in verbs:
         subjects += list(_after_deletion(view, since, subjects))
+    if verbs.intersection(EVICTING_VERBS):
+        subjects += list(_stateful_sets_on_nodes(view, since, subjects))
     if "drain" in verbs and (budgets := list(_blocking_budgets(view, since))):
         subjects = budgets
     elif verbs.intersection(NODE_VERBS) or (is_wide and any(each.startswith("object/pods/") for each in named)):
@@ -52,13 +56,26 @@ def touched_by_line(view: ClusterView, since: Mark, line: str, commands: Sequenc
 
 def _after_deletion(view: ClusterView, since: Mark, deleted: Sequence[str]) -> Iterator[str]:
     """Yield replaced Pods and their replacements. Dependents are patterns, which match only those that survive."""
-    before = ClusterView.at(view.cluster, max(since.time - INSTANT, earliest(view.cluster)))
+    before = _view_before(view, since)
     objects = {f"object/{kind}/{key_of(obj)}": obj for kind in ("pods", *WORKLOADS) for obj in before.objects.all(kind)}
     owners = {objects[each]["metadata"]["uid"] for each in deleted if each in objects}
     yield from (f"{each}*" for each, obj in objects.items() if (controller_of(obj) or {}).get("uid") in owners)
     pods = {f"object/pods/{key_of(pod)}" for pod in view.objects.all("pods")}
     for changed in (objects.keys() - pods, pods - objects.keys()):
         yield from sorted(each for each in changed if GENERATED.sub("-*", each) in deleted)[:REPLACED_MAX]
+
+
+def _stateful_sets_on_nodes(view: ClusterView, since: Mark, subjects: Sequence[str]) -> Iterator[str]:
+    """Yield the StatefulSets that had a Pod on a node among `subjects`. Their cards show where each Pod runs next."""
+    nodes = {each.removeprefix("object/nodes/") for each in subjects if each.startswith("object/nodes/")}
+    for pod in _view_before(view, since).objects.all("pods") if nodes else ():
+        owner = controller_of(pod) or {}
+        if node_of(pod) in nodes and owner.get("kind") == "StatefulSet":
+            yield f"object/statefulsets.apps/{key_of(pod).namespace}/{owner['name']}"
+
+
+def _view_before(view: ClusterView, since: Mark) -> ClusterView:
+    return ClusterView.at(view.cluster, max(since.time - INSTANT, earliest(view.cluster)))
 
 
 def _blocking_budgets(view: ClusterView, since: Mark) -> Iterator[str]:

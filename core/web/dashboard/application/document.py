@@ -24,6 +24,7 @@ from core.web.dashboard.application.model import Card, Document
 from core.web.dashboard.application.objects import is_in_feed, is_system, matching, objects_of, path_patterns
 from core.web.dashboard.application.registry import REGISTRY, add_registry
 from core.web.dashboard.application.request_path import request_document
+from core.web.dashboard.application.stateful_pods import name_nodes
 from core.web.dashboard.application.traffic import add_traffic, flows_of
 from core.web.dashboard.application.unreadable_cards import mark_unreadable
 from core.web.dashboard.application.workloads import RUNNING, Workloads
@@ -73,6 +74,8 @@ def _document(view: ClusterView, query: Query) -> Document:
     cards.stack_pods(references, patterns, failing=() if query.hides_fields else failed - served)
     cards.fold_owners(references, subjects)
     cards.name_fields(query.focus)
+    if subjects and not query.hides_fields and EXPLANATIONS not in view.hidden:
+        name_nodes(cards)
     graph = _graph(cards, [*own, *subjects, *members], references, query)
     for card in graph.cards.values():
         card.rows += served_rows(cards, card, served, failed)

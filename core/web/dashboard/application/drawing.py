@@ -13,6 +13,7 @@ from core.web.dashboard.application.containers import pod_rows, with_headings
 from core.web.dashboard.application.fields import field_row, field_rows, is_named, values_at
 from core.web.dashboard.application.links import Link
 from core.web.dashboard.application.model import Card, Document, Edge, Group, Row
+from core.web.dashboard.application.stateful_pods import stateful_pod_rows
 
 ROWS_MAX, OPEN_ROWS_MAX = 6, 60
 NOTES_MAX = 2  # about broken references that lead to no other card
@@ -59,6 +60,8 @@ class Graph:
         document = Document(cards, _merged(edges, cards), notes=notes)
         for card in cards:
             card.is_subject = card.id in subjects
+            if card.is_subject and self.has_fields:
+                card.rows += stateful_pod_rows(self.source, card, shown)
             document.is_changing |= self.marks.add_to(card)
         return grouped(document)
 
