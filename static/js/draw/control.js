@@ -5,7 +5,7 @@ import { gapLine, gapsAt } from '../gaps/words.js';
 import { decimal, tr, trc, trn } from '../language.js';
 import { actingState, componentState, failureOf, leaderOf, processes } from '../model/components.js';
 import { isLeaderStale } from '../model/etcd.js';
-import { reconcileText } from '../model/last-work.js';
+import { ageOf, reconcileText } from '../model/last-work.js';
 import { unplaced } from '../model/objects.js';
 import { isWaiting, requestRate } from '../model/requests.js';
 import { CLOUD, queues, refusal } from '../model/work.js';
@@ -63,7 +63,17 @@ export function drawApiserver(pen, state, plan, now) {
   const lines = Math.max(0, Math.floor((room.h - 84) / 18));
   const recent = toldRequests(state, now.time, lines);
   recent.forEach((entry, i) => drawRequest(pen, state, entry, plan, i, now.time));
-  if (lines && !recent.length) pen.text('quiet', room.x + MARGIN, room.y + 92, tr('no requests recorded yet'), 'mute');
+  if (lines && !recent.length) drawLastWrite(pen, state.lastWrites?.apiserver, room, now.time);
+}
+
+/** Until the journal has a request, the last stored write stands for it. */
+function drawLastWrite(pen, write, room, time) {
+  const y = room.y + 92;
+  if (!write) return pen.text('quiet', room.x + MARGIN, y, tr('no requests recorded yet'), 'mute');
+  const age = ageOf(write, time);
+  const withoutAuthor = write.text.slice(write.text.indexOf(': ') + 2);
+  pen.text('last-write', room.x + MARGIN, y, fit([write.text, withoutAuthor], room.w - 3 * MARGIN - width(age, 'small'), 'small'), 'small');
+  return pen.text('last-write-age', room.x + room.w - MARGIN, y, age, 'small mute end');
 }
 
 const REFUSAL = 20; // seconds for which a refusal stays marked

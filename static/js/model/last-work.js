@@ -2,11 +2,13 @@
 // What a controller did last: its newest recorded reconcile, or else the last stored write of its API user. Pure.
 /** @import {State} from '../layout/types.js' */
 import { tr, trn } from '../language.js';
+import { span } from '../words.js';
 
 /**
  * @typedef {object} LastWork
  * @property {string} text
  * @property {number} at
+ * @property {number} [revision] Of a write.
  * @property {string} [key] The object of a reconcile.
  * @property {string} [account] The ServiceAccount that made a write, if several controllers share it.
  * @property {boolean} [isRetried]
@@ -37,5 +39,8 @@ export function recentWork(state) {
     const work = lastWorkOf(state, name);
     return work && !work.account ? [{ ...work, name }] : [];
   });
-  return all.sort((a, b) => b.at - a.at);
+  return all.sort((a, b) => b.at - a.at || (b.revision ?? 0) - (a.revision ?? 0));
 }
+
+/** @type {(work: LastWork, time: number) => string} */
+export const ageOf = (work, time) => tr('{span} ago', { span: span(time - work.at) });

@@ -8,7 +8,7 @@ const SHOWN_IN = {
   members: ['etcd', 'apiserver', 'top'], election: ['etcd'], leader: ['etcd', 'apiserver', 'top'], quorum: ['etcd', 'apiserver', 'top'], verdict: ['etcd', 'top'], revision: ['etcd'],
   components: ['apiserver', 'controllers', 'scheduler', 'nodes', 'top'], faults: ['etcd', 'nodes', 'top'], failures: ['controllers', 'scheduler', 'nodes', 'top'], uses: ['nodes'],
   requests: ['apiserver'], rate: ['apiserver'], stages: ['apiserver'],
-  loops: ['controllers'], lastWrites: ['controllers'], cloud: ['controllers'], decision: ['scheduler'], rests: ['scheduler'], proxies: ['nodes'],
+  loops: ['controllers'], lastWrites: ['apiserver', 'controllers'], cloud: ['controllers'], decision: ['scheduler'], rests: ['scheduler'], proxies: ['nodes'],
   gaps: GAP_REGIONS,
   story: ['story'], programme: ['health'], isDrill: ['health', 'etcd', 'services'],
 };

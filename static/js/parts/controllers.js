@@ -8,11 +8,11 @@ import { gapTone, gapsAt } from '../gaps/words.js';
 import { tr } from '../language.js';
 import { CORNER, inLines } from '../layout/rhythm.js';
 import { actingState, failureOf } from '../model/components.js';
-import { lastWorkOf, recentWork } from '../model/last-work.js';
-import { span } from '../words.js';
+import { ageOf, lastWorkOf, recentWork } from '../model/last-work.js';
 
 const [ROW, DENSE_ROW, INDENT, GAP, MORE] = [24, 17, 16, 6, 30];
 const [LINE, FOOT, INSET] = [17, 44, 4]; // a line of the last work, the least room for those lines, and their margin
+const ONE_LINE_MIN = 620; // the width from which a name, an action and an age fit on one line
 
 /**
  * Returns those that fail first, then the pinned ones, those with a gap, and then those that worked last.
@@ -34,9 +34,6 @@ function rankedLoops(state, { isPinned }, room) {
   return loops.sort((a, b) => b.rank - a.rank || b.time - a.time);
 }
 
-/** @type {(work: import('../model/last-work.js').LastWork, time: number) => string} */
-const ageOf = (work, time) => tr('{span} ago', { span: span(time - work.at) });
-
 /** @type {(loop: any, time: number) => string} */
 function actionOf({ failure, gaps, work }, time) {
   if (failure) return tr('failed: {error}', { error: failure.error });
@@ -47,21 +44,24 @@ function actionOf({ failure, gaps, work }, time) {
 }
 
 /**
- * Draws a line for each controller that has worked, the newest first.
+ * Draws the work of each controller that has done any, the newest first. In a narrow part, each takes two lines.
  * @type {(pen: Pen, state: State, area: Box, time: number) => void}
  */
 function drawLastWork(pen, state, { x, y, w, h }, time) {
-  const rows = recentWork(state).slice(0, Math.floor((h - GAP) / LINE));
+  const isNarrow = w < ONE_LINE_MIN;
+  const pitch = isNarrow ? 2 * LINE : LINE;
+  const rows = recentWork(state).slice(0, Math.floor((h - GAP) / pitch));
   pen.path('rule', `M${x} ${y}h${w}`, 'rule');
   if (!rows.length) pen.text('no-work', x, y + LINE, tr('no activity recorded yet'), 'small');
-  const names = Math.min(0.3 * w, Math.max(0, ...rows.map(({ name }) => width(name, 'small strong'))));
+  const nameColumn = Math.max(0, ...rows.map(({ name }) => width(name, 'small strong'))) + 2 * GAP;
   for (const [i, work] of rows.entries()) {
-    const baseline = y + (i + 1) * LINE;
+    const baseline = y + i * pitch + LINE;
     const age = ageOf(work, time);
-    const room = w - names - width(age, 'small') - 4 * GAP;
+    const beforeAge = w - width(age, 'small') - 2 * GAP;
+    const [left, below, room] = isNarrow ? [0, LINE - 2, w] : [nameColumn, 0, beforeAge - nameColumn];
     const texts = work.key ? [`${work.key}: ${work.text}`, work.text] : [work.text];
-    pen.text(`work-name-${i}`, x, baseline, fit(work.name, names, 'small strong'), 'small strong');
-    pen.text(`work-${i}`, x + names + 2 * GAP, baseline, fit(texts, room, 'small'), work.isRetried ? 'small tone-wait' : 'small');
+    pen.text(`work-name-${i}`, x, baseline, fit(work.name, beforeAge, 'small strong'), 'small strong');
+    pen.text(`work-${i}`, x + left, baseline + below, fit(texts, room, 'small'), work.isRetried ? 'small tone-wait' : 'small');
     pen.text(`work-age-${i}`, x + w, baseline, age, 'small mute end');
   }
 }

@@ -1,10 +1,14 @@
-"""The last stored write of each controller. A snapshot carries it, because a first visit finds no recorded reconciles."""
+"""The last stored write of each controller and of the API server.
+
+A snapshot carries them, because a first visit finds no recorded reconciles or requests.
+"""
 
 from collections.abc import Mapping
 from typing import Any
 
-from core.analysis.readmodel.last_writes import StoredWrite
+from core.analysis.readmodel.last_writes import IMPERSONATED, StoredWrite
 from core.journal.actors import OWN_CLIENTS
+from core.lib.language import tr
 from core.simulator.engine.components import CONTROL_LOOPS
 
 MANAGERS = ("controller-manager", "cloud-controller-manager")
@@ -23,10 +27,33 @@ def shared_account(name: str) -> str:
     return USERS[name].removeprefix(OWN_CLIENTS) if controllers_with_same_user(name) else ""
 
 
-def controller_writes(writes: Mapping[str, StoredWrite]) -> dict[str, dict[str, Any]]:
-    """Return the snapshot's `last_writes`, by the name of the controller. Leader election only renews its Lease."""
-    return {
-        name: {"text": write.text, "at": write.time, "account": shared_account(name)}
+def author_of(write: StoredWrite) -> str:
+    """Return the API user that made a write, or the name of a controller's ServiceAccount."""
+    return write.actor.removeprefix(OWN_CLIENTS) or tr("an unknown client")
+
+
+def newest_write(writes: Mapping[str, StoredWrite]) -> tuple[StoredWrite, str] | None:
+    """Return the last write of any user, and its description with that user. An Event does not count."""
+    users = [user for user, write in writes.items() if write.resource != "events"]
+    if not users:
+        return None
+    user = max(users, key=lambda user: writes[user].revision)
+    write = writes[user]
+    author = tr("a client as {user}", user=write.actor) if user == IMPERSONATED else author_of(write)
+    return write, f"{author}: {write.text}"
+
+
+def snapshot_writes(writes: Mapping[str, StoredWrite]) -> dict[str, dict[str, Any]]:
+    """Return the snapshot's `last_writes`: by the name of a controller, and the newest of all as `apiserver`."""
+    found = {
+        name: _entry(write, write.text, shared_account(name))
         for name, user in USERS.items()
-        if name != LEADER_ELECTION and (write := writes.get(user))
+        if name != LEADER_ELECTION and (write := writes.get(user))  # it only renews its Lease
     }
+    if newest := newest_write(writes):
+        found["apiserver"] = _entry(*newest)
+    return found
+
+
+def _entry(write: StoredWrite, text: str, account: str = "") -> dict[str, Any]:
+    return {"text": text, "at": write.time, "revision": write.revision, "account": account}

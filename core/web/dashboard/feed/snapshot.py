@@ -40,7 +40,7 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.past import Then, cluster_then, earliest, position_at, status_then
 from core.web.dashboard.feed.compact import COMPACT, Compact, columns, compact
 from core.web.dashboard.feed.gaps import feed_view, gaps_part
-from core.web.dashboard.feed.last_work import controller_writes
+from core.web.dashboard.feed.last_work import snapshot_writes
 from core.web.dashboard.feed.lineage import OF_NO_PERSON, Lineage
 from core.web.dashboard.feed.reading import BEHIND_MAX, lineage_of, lineage_then, parts_of, status_at, status_of
 from core.web.dashboard.feed.story import reported
@@ -134,7 +134,7 @@ def _last_writes(cluster: Cluster, cache: WatchCache, revision: int) -> dict[str
     """While an exercise hides anything, earlier writes would reveal its set-up."""
     if hidden_in(cluster.pk):
         return {}
-    return controller_writes(last_writes(cluster.pk, cache, revision))
+    return snapshot_writes(last_writes(cluster.pk, cache, revision))
 
 
 def table(resource: str, found: list[Obj], known: Known) -> dict[str, list[Any]]:

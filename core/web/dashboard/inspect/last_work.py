@@ -9,8 +9,7 @@ from dataclasses import dataclass, replace
 from heapq import nlargest
 
 from core.analysis.readmodel.cluster_view import ClusterView, Part
-from core.analysis.readmodel.last_writes import IMPERSONATED, StoredWrite
-from core.journal.actors import OWN_CLIENTS
+from core.analysis.readmodel.last_writes import StoredWrite
 from core.kubernetes.client.leaderelection import NAMESPACE
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Rules
@@ -22,7 +21,9 @@ from core.web.dashboard.feed.last_work import (
     LEADER_ELECTION,
     MANAGERS,
     USERS,
+    author_of,
     controllers_with_same_user,
+    newest_write,
     shared_account,
 )
 
@@ -64,12 +65,11 @@ def of_controller(view: ClusterView, name: str) -> LastWork:
 
 def of_store(view: ClusterView) -> LastWork:
     """Return the last write that the API server has stored in etcd, with its author."""
-    writes = {actor: write for actor, write in view.last_writes.items() if write.resource != "events"}
-    if not writes:
+    newest = newest_write(view.last_writes)
+    if newest is None:
         return _no_write(view)
-    actor = max(writes, key=lambda actor: writes[actor].revision)
-    work = _work(view, writes[actor])
-    return replace(work, text=f"{_author(writes[actor], is_impersonated=actor == IMPERSONATED)}: {work.text}")
+    write, text = newest
+    return replace(_work(view, write), text=text)
 
 
 def of_component(view: ClusterView, part: Part) -> LastWork:
@@ -104,8 +104,8 @@ def _of_control_loops(view: ClusterView, kind: str) -> LastWork:
     write = max(writes, key=lambda each: (each.actor not in others, each.resource != "events", each.revision))
     work = _work(view, write)
     if write.actor in others:
-        return replace(work, account=_author(write))
-    return replace(work, text=f"{_author(write)}: {work.text}") if len(users) > 1 else work
+        return replace(work, account=author_of(write))
+    return replace(work, text=f"{author_of(write)}: {work.text}") if len(users) > 1 else work
 
 
 def _of_leader_election(view: ClusterView) -> LastWork:
@@ -134,12 +134,6 @@ def _no_write(view: ClusterView) -> LastWork:
     if view.cluster.forgotten:
         return LastWork(tr("no write in the stored history"))
     return LastWork(tr("has not written anything"))
-
-
-def _author(write: StoredWrite, *, is_impersonated: bool = False) -> str:
-    if is_impersonated:
-        return tr("a client as {user}", user=write.actor)
-    return write.actor.removeprefix(OWN_CLIENTS) or tr("an unknown client")
 
 
 def _of_disk(view: ClusterView, part: Part) -> LastWork:
