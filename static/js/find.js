@@ -44,7 +44,7 @@ function show(html) {
   if (html === shown) return;
   const focused = links().find((link) => link === document.activeElement);
   results.innerHTML = shown = html;
-  if (focused) (links().find((link) => link.hash === focused.hash) ?? input).focus();
+  if (focused) (links().find((link) => link.href === focused.href && link.text === focused.text) ?? input).focus();
   const subjects = results.querySelector('ul')?.dataset.subjects?.split(' ').filter(Boolean) ?? null;
   button.classList.toggle('first', subjects !== null);
   button.dataset.controls = subjects ? '' : 'find'; // an active filter stays in sight
@@ -83,7 +83,13 @@ form.addEventListener('reset', () => {
   form.hidePopover();
   update();
 });
-results.addEventListener('click', (event) => /** @type {Element} */ (event.target).closest('a') && form.hidePopover());
+results.addEventListener('click', (event) => {
+  const link = /** @type {Element} */ (event.target).closest('a');
+  if (!link) return;
+  form.hidePopover();
+  // A concept is no filter. A link that has left the page cannot be followed, so the list is cleared after the click.
+  if (link.matches('[data-opens-section]')) setTimeout(() => form.reset());
+});
 listenEverywhere({
   '/': () => {
     form.showPopover();

@@ -2,8 +2,10 @@
 // when the cluster changes, at most once a second, and less often while the server is slow. An address that names a manifest opens the
 // editor pane instead.
 
+import { asked, keepAsked } from './address.js';
 import { isManifest, ManifestEditor } from './editor/pane.js';
 import { tr } from './language.js';
+import { showSection } from './panel-sections.js';
 import { reveal } from './proof.js';
 import { showFailuresIn } from './server-error.js';
 
@@ -27,6 +29,8 @@ export class Inspector {
     this.due = null;
     this.pause = EVERY;
     this.proof = ''; // what is to be shown of the next panel
+    this.section = asked('section') ?? ''; // the section to show in the next panel
+    if (this.section) keepAsked('section', null);
     this.at = null; // the moment of the past that is looked at, as addresses name it
     this.editor = new ManifestEditor((subject) => this.addressOf(subject), () => this.editorClosed());
     addEventListener('hashchange', ({ oldURL }) => {
@@ -48,6 +52,8 @@ export class Inspector {
   prove() {
     reveal(this.panel, this.proof);
     this.proof = '';
+    showSection(this.panel, this.section);
+    this.section = '';
   }
 
   /** Take the answers to commands: each is the panel it was given from, unless somebody opened another meanwhile. */
@@ -55,8 +61,9 @@ export class Inspector {
     document.addEventListener('click', (event) => {
       const link = event.target.closest?.('a[href^="#"]');
       if (link?.hash && link.hash === location.hash) this.follow(); // no hashchange comes, but the pane may be collapsed
-      if (!link?.matches('.proof')) return;
-      this.proof = link.dataset.shows;
+      if (!link?.matches('.proof, [data-opens-section]')) return;
+      this.proof = link.dataset.shows ?? '';
+      this.section = link.dataset.opensSection ?? '';
       if (decodeURIComponent(link.hash.slice(1)) === this.subject) this.prove();
     });
     document.addEventListener('htmx:before:swap', (event) => {

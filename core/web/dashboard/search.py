@@ -1,4 +1,7 @@
-"""Finds objects and components by name, kind, namespace, label or health. docs/dashboard.md has the syntax."""
+"""Finds objects and components by name, kind, namespace, label or health, and concepts by name.
+
+docs/dashboard.md has the syntax.
+"""
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
@@ -15,10 +18,14 @@ from core.lib.kube.errors import BadRequest
 from core.lib.kube.objects import key_of, labels_of
 from core.lib.kube.resources import CHATTER, WORKLOADS
 from core.lib.language import tr, trc
+from core.web.dashboard.concepts.matching import Rank, matching_concepts
+from core.web.dashboard.concepts.places import Place, place_of
 
 QUERY_MAX = 400  # characters
 WORDS_MAX = 8
 LISTED_MAX = 30
+CONCEPTS_MAX, LEADING_MAX = 6, 3  # in all, and before the objects that only contain the words
+FILTER_SIGNS = ("=", ":")
 FIRST = ("nodes", "services", *WORKLOADS, "pods")
 
 
@@ -37,17 +44,39 @@ class Entry(NamedTuple):
     kind_names: tuple[str, ...] = ()
 
 
+class ConceptEntry(NamedTuple):
+    """A concept and its place. If `is_leading`, the query names it, and is not merely a part of its name."""
+
+    name: str
+    place: Place
+    is_leading: bool
+
+
 @dataclass(frozen=True, slots=True)
 class Results:
-    """The matches of a query, best first, or its error."""
+    """The matches of a query, best first, or its error. The first `named` matches have a word as their whole name."""
 
     matches: list[Entry] = field(default_factory=list)
     error: str = ""
+    concepts: list[ConceptEntry] = field(default_factory=list)
+    named: int = 0
 
     @property
     def listed(self) -> list[Entry]:
         """The matches that a page lists."""
         return self.matches[:LISTED_MAX]
+
+    @property
+    def rows(self) -> list[Entry | ConceptEntry]:
+        """The listed matches and the concepts. An object comes first for its own name."""
+        leading = [concept for concept in self.concepts if concept.is_leading]
+        others = [concept for concept in self.concepts if not concept.is_leading]
+        return [*self.listed[: self.named], *leading, *self.listed[self.named :], *others]
+
+    @property
+    def is_filter(self) -> bool:
+        """Whether the page shows only the matches. A query that finds nothing but concepts hides no object."""
+        return not self.error and bool(self.matches or not self.concepts)
 
     @property
     def subjects(self) -> list[str]:
@@ -68,7 +97,27 @@ def search(view: ClusterView, query: str) -> Results | None:
     except BadQuery as error:
         return Results(error=str(error))
     matches = [entry for entry in _entries(view) if all(test(entry) for test in tests)]
-    return Results(sorted(matches, key=lambda entry: entry.name not in words))
+    names = {word.lower() for word in words}
+    matches.sort(key=lambda entry: entry.name not in names)
+    named = [entry for entry in matches if entry.name in names]
+    return Results(matches, concepts=_concepts(view, words, named), named=len(named))
+
+
+def _concepts(view: ClusterView, words: list[str], named: list[Entry]) -> list[ConceptEntry]:
+    """Leave out a concept whose place is the panel of a `named` entry. A query with a filter asks for objects only."""
+    if any(_is_failing(word) or sign in word for word in words for sign in FILTER_SIGNS):
+        return []
+    panels = {Place(entry.subject) for entry in named}
+    found = []
+    for position, (rank, concept) in enumerate(matching_concepts(" ".join(words))[:CONCEPTS_MAX]):
+        place = place_of(view, concept)
+        if place not in panels:
+            found.append(ConceptEntry(concept.local_name, place, rank <= Rank.FIRST_WORDS and position < LEADING_MAX))
+    return found
+
+
+def _is_failing(word: str) -> bool:
+    return word.lower() in ("failing", trc("a search word", "failing"))
 
 
 def _test(view: ClusterView, word: str) -> Callable[[Entry], bool]:
@@ -79,7 +128,7 @@ def _test(view: ClusterView, word: str) -> Callable[[Entry], bool]:
             raise BadQuery(tr("{text} is not a label selector such as app=web.", text=word)) from None
         return lambda entry: entry.labels is not None and selects(entry.labels)
     word = word.lower()
-    if word in ("failing", trc("a search word", "failing")):
+    if _is_failing(word):
         failing = set(_failing(view))
         return lambda entry: entry.subject in failing
     prefix, _, value = word.partition(":")

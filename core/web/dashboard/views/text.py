@@ -90,7 +90,7 @@ def _context(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[
 
     visitor, age = visitor_of(request), log.age(view)
     results = search(view, request.GET.get("q") or request.POST.get("q", ""))
-    only = frozenset(results.subjects) if results and not results.error else None
+    only = frozenset(results.subjects) if results and results.is_filter else None
     found = tables(view, only) | ({} if Permission.WORK in visitor.rights(cluster.name) else {"workers": None})
     more = {"age": age, "was": view.is_past, "log": log.lines(view, age), "may": visitor.offered(cluster.name)}
     problems = failing(view)

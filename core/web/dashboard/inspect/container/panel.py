@@ -6,7 +6,9 @@ from itertools import groupby
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.terms import term
 from core.kubernetes.runtime.cgroups import Limits
+from core.kubernetes.runtime.oci import SECCOMP_DEFAULT
 from core.kubernetes.runtime.syscalls import ABOUT
+from core.lib.kube.objects import Obj
 from core.lib.language import decimal, retold, tr
 from core.web.dashboard.inspect.container import facts, words
 from core.web.dashboard.inspect.panel import Panel
@@ -63,6 +65,7 @@ def container(view: ClusterView, subject: str) -> Panel:
                 )
                 for one in found.layers
             ],
+            "profiles": security_profiles(inside.config),
             "config": highlighted(inside.config),
             "steps": [
                 (who, retold(ABOUT[who]), list(calls))
@@ -70,3 +73,10 @@ def container(view: ClusterView, subject: str) -> Panel:
             ],
         },
     )
+
+
+def security_profiles(config: Obj) -> list[tuple[str, str]]:
+    """Return the seccomp and AppArmor profiles of an OCI configuration. Seccomp has the name of its type in a Pod."""
+    rules = config["linux"].get("seccomp")
+    seccomp = "Unconfined" if rules is None else "RuntimeDefault" if rules == SECCOMP_DEFAULT else "Localhost"
+    return [("seccomp", seccomp), ("AppArmor", config["process"].get("apparmorProfile", "unconfined"))]
