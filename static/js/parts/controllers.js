@@ -11,7 +11,7 @@ import { actingState, failureOf } from '../model/components.js';
 import { ageOf, lastWorkOf, recentWork } from '../model/last-work.js';
 
 const [ROW, DENSE_ROW, INDENT, GAP, MORE] = [24, 17, 16, 6, 30];
-const [LINE, FOOT, INSET] = [17, 44, 4]; // a line of the last work, the least room for those lines, and their margin
+const LINE = 17; // of the last work
 const ONE_LINE_MIN = 620; // the width from which a name, an action and an age fit on one line
 
 /**
@@ -28,7 +28,7 @@ function rankedLoops(state, { isPinned }, room) {
     const label = fit(failure ? [tr('{loop} failed', { loop: name }), name] : name, room, 'small');
     const work = lastWorkOf(state, name);
     const isWorkload = loop.family === 'workloads';
-    const time = loop.at || (isWorkload ? work?.at ?? 1 : 0);
+    const time = loop.at || (isWorkload ? (work?.at ?? 1) : 0);
     return { ...loop, work, name, index, failure, gaps, rank, time, label, w: INDENT + width(label, 'small') + GAP };
   });
   return loops.sort((a, b) => b.rank - a.rank || b.time - a.time);
@@ -47,11 +47,10 @@ function actionOf({ failure, gaps, work }, time) {
  * Draws the work of each controller that has done any, the newest first. In a narrow part, each takes two lines.
  * @type {(pen: Pen, state: State, area: Box, time: number) => void}
  */
-function drawLastWork(pen, state, { x, y, w, h }, time) {
+export function drawLastWork(pen, state, { x, y, w, h }, time) {
   const isNarrow = w < ONE_LINE_MIN;
   const pitch = isNarrow ? 2 * LINE : LINE;
   const rows = recentWork(state).slice(0, Math.floor((h - GAP) / pitch));
-  pen.path('rule', `M${x} ${y}h${w}`, 'rule');
   if (!rows.length) pen.text('no-work', x, y + LINE, tr('no activity recorded yet'), 'small');
   const nameColumn = Math.max(0, ...rows.map(({ name }) => width(name, 'small strong'))) + 2 * GAP;
   for (const [i, work] of rows.entries()) {
@@ -61,7 +60,13 @@ function drawLastWork(pen, state, { x, y, w, h }, time) {
     const [left, below, room] = isNarrow ? [0, LINE - 2, w] : [nameColumn, 0, beforeAge - nameColumn];
     const texts = work.key ? [`${work.key}: ${work.text}`, work.text] : [work.text];
     pen.text(`work-name-${i}`, x, baseline, fit(work.name, beforeAge, 'small strong'), 'small strong');
-    pen.text(`work-${i}`, x + left, baseline + below, fit(texts, room, 'small'), work.isRetried ? 'small tone-wait' : 'small');
+    pen.text(
+      `work-${i}`,
+      x + left,
+      baseline + below,
+      fit(texts, room, 'small'),
+      work.isRetried ? 'small tone-wait' : 'small',
+    );
     pen.text(`work-age-${i}`, x + w, baseline, age, 'small mute end');
   }
 }

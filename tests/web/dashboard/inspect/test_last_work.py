@@ -166,7 +166,7 @@ def test_an_exercise_shows_no_stored_work(world: World, key: str, monkeypatch: p
     works = [last_work.of_component(view, part) for part in view.parts.values() if part.kind != "node"]
     works += [last_work.of_store(view), *(last_work.of_controller(view, name) for name in USERS)]
     assert set(works) == {last_work.LastWork(last_work.NOT_SHOWN)}
-    assert last_work.runtime_actions(view, "worker-1", 5) == tables(view)["last_actions"] == []
+    assert last_work.runtime_actions(view, "worker-1", 5) == tables(view)["last_actions"].rows == []
     monkeypatch.setattr(snapshot, "hidden_in", lambda _: view.hidden)
     assert snapshot.snapshot(world.host.server)["last_writes"] == {}
 

@@ -98,16 +98,23 @@ def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, A
             for manager in controllers.MANAGERS
             for loop in controllers.loops(view, manager)
         ],
-        **last_actions(view, is_shown),
+        "last_actions": last_actions(view, is_shown),
         "workers": workers(view),
         "requests": [(one, subject(one), took(one, status["clock"])) for one in requests.newest(view, REQUESTS_SHOWN)],
     }
 
 
-def last_actions(view: ClusterView, is_shown: Callable[[str], bool]) -> dict[str, Any]:
-    """Return the last work of each component, and the number of nodes that are left out."""
+class LastActions(NamedTuple):
+    """The name, the panel and the last work of each component, and the number of nodes that are left out."""
+
+    rows: list[tuple[str, str, last_work.LastWork]]
+    omitted: int = 0
+
+
+def last_actions(view: ClusterView, is_shown: Callable[[str], bool]) -> LastActions:
+    """Return the rows of the control plane, and those of the first nodes that Find has matched."""
     if view.hidden:
-        return {"last_actions": []}
+        return LastActions([])
     view = replace(view, disk=cache(view.disk))
     processes = [part for part in view.parts.values() if part.kind != "node"]
     rows = [("etcd", "etcd/", last_work.of_store(view))]
@@ -119,7 +126,7 @@ def last_actions(view: ClusterView, is_shown: Callable[[str], bool]) -> dict[str
     for part in on_nodes:
         if part.node in names[:DISKS_READ]:
             rows.append((part.target, panel_of(part.target), last_work.of_component(view, part)))
-    return {"last_actions": rows, "more_nodes": len(names[DISKS_READ:])}
+    return LastActions(rows, len(names[DISKS_READ:]))
 
 
 def member(view: ClusterView, name: str) -> tuple[members.Member, str, tuple[Act, ...]]:
