@@ -19,6 +19,7 @@ from django.db.models import QuerySet
 
 from core.analysis.readmodel.history import name_of
 from core.journal.sentences import wrote
+from core.kubernetes.apiserver.store.retained import RetainedObjects
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj, is_deleting
@@ -68,8 +69,9 @@ class StoredWrite:
 
 
 def last_writes(cluster_id: int, cache: WatchCache, revision: int) -> dict[str, StoredWrite]:
-    """Return each user's last write up to `revision`."""
-    index = _indexes.get(cache) or _indexes.setdefault(cache, _WriteIndex(cluster_id))
+    """Return each user's last write up to `revision`. All times of a cluster share one index."""
+    present = cache.present if isinstance(cache, RetainedObjects) else cache
+    index = _indexes.get(present) or _indexes.setdefault(present, _WriteIndex(cluster_id))
     with index.lock:
         index.read_up_to(revision)
         return index.last_writes(revision)

@@ -147,6 +147,7 @@ def test_a_later_view_reads_only_the_new_revisions(world: World, monkeypatch: py
     monkeypatch.setattr(last_writes, "_authors", counting)
     scale(world, 5)
     assert get(world, "snapshot.json").json()["last_writes"] == get(world, "snapshot.json").json()["last_writes"]
+    assert get(world, "snapshot.json?at=30").json()["last_writes"]
     new = Revision.objects.filter(cluster=world.cluster, revision__gt=known).exclude(resource__startswith="leases")
     assert read == sorted(new.values_list("revision", flat=True))
 

@@ -117,18 +117,18 @@ def loops(view: ClusterView, manager: str) -> tuple[Loop, ...]:
     errors = {name: next(iter(failures_of(view, manager, loop=name)), None) for name in installed(view, manager)}
     queues = noted(view, manager)
     stored = {name: of_controller(view, name) for name in errors}
-    latest = {name: deed for name, deed in latest.items() if not _is_superseded(deed, stored.get(name))}
+    latest = {name: last for name, last in latest.items() if not _is_superseded(last, stored.get(name))}
     return tuple(
         Loop(name, latest.get(name), error.error if error else "", queue_of(queues, name), stored[name])
         for name, error in errors.items()
     )
 
 
-def _is_superseded(deed: Deed, stored: LastWork | None) -> bool:
+def _is_superseded(reconcile: Past[Reconciled], stored: LastWork | None) -> bool:
     """Whether the controller has written since, while no dashboard was open. A shared account does not prove that."""
     if stored is None or stored.age is None or stored.account:
         return False
-    return stored.age + SIMULTANEOUS < deed.age
+    return stored.age + SIMULTANEOUS < reconcile.age
 
 
 def installed(view: ClusterView, manager: str) -> list[str]:
