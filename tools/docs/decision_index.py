@@ -9,7 +9,7 @@ SUBJECTS = {
     "Processes and the engine": (1, 3, 5, 6, 7, 8, 11, 19, 32, 58),
     "The API server and etcd": (2, 4, 9, 10, 15, 48, 49, 50, 51, 52),
     "Nodes, containers and load": (13, 14, 23, 46, 47, 54, 55, 61, 63, 64, 98, 101),
-    "History and explanations": (16, 17, 18, 24, 57, 59, 73, 77, 90, 94, 97, 103),
+    "History and explanations": (16, 17, 18, 24, 57, 59, 73, 77, 90, 94, 97, 103, 104),
     "The dashboard": (12, 20, 21, 25, 28, 38, 39, 42, 56, 86, 88, 96),
     "The terminal": (22, 40, 41, 62, 65, 66),
     "Exercises and classes": (26, 27, 31, 43, 44, 45, 60, 67, 68, 70, 71, 75, 78, 87, 93, 95),

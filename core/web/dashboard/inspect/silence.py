@@ -1,4 +1,4 @@
-"""The panels' text for an unreachable component. `core/analysis/why/availability.py` finds the reason."""
+"""The panels' text for an unreachable component. `core/analysis/gaps/availability.py` finds the reason."""
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.availability import (
