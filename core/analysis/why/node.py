@@ -30,6 +30,7 @@ from core.kubernetes.controllers.cluster.leaderelection import ControllerManager
 from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
 from core.kubernetes.controllers.nodes.tainteviction import no_execute, seconds_until_eviction
 from core.kubernetes.runtime.systemd.records import DEFAULT_SETTINGS
+from core.lib.kube.conditions import is_disrupted
 from core.lib.kube.nodes import pressures, readiness, status_of
 from core.lib.kube.objects import Obj, condition, is_deleting, is_true, key_of
 from core.lib.kube.pods import is_finished, node_of
@@ -139,13 +140,18 @@ def marked_not_ready(view: View, node: Subject) -> Iterator[Clause]:
     """The node controller has spoken, and some pods may be on their way."""
     said = tr("After {grace:g} s without a heartbeat, the node controller marked it as not ready", grace=GRACE)
     yield holds(said, node.address, "status.conditions[Ready]")
-    if leaving := sum(map(is_deleting, pods_on(view, node))):
+    if leaving := sum(map(is_evicted, pods_on(view, node))):
         gone = trn(
             "{count} of its Pods was evicted, and stays Terminating until the kubelet confirms that it has stopped",
             "{count} of its Pods were evicted, and stay Terminating until the kubelet confirms that they have stopped",
             leaving,
         )
         yield waits(gone, node.address, trc("a proof", "its Pods"))
+
+
+def is_evicted(pod: Obj) -> bool:
+    """Return whether a Pod is terminating because of an eviction, and not because a user or its controller deleted it."""
+    return is_deleting(pod) and is_disrupted(pod)
 
 
 def next_eviction(view: View, node: Subject) -> Iterator[Next]:

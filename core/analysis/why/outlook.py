@@ -8,10 +8,11 @@ from core.analysis.why.answer import Chain, Next, Verdict, worst
 from core.analysis.why.availability import Unavailability, panel_of, unavailability_of
 from core.analysis.why.chains import answer_of, ask
 from core.analysis.why.formatting import sentence, short_list
+from core.analysis.why.node import is_evicted
 from core.analysis.why.subjects import UnknownSubject, subject_at
 from core.analysis.why.view import Part, View
 from core.lib.kube.nodes import readiness
-from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of, labels_of
+from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.kube.times import parse_timestamp
 from core.lib.kube.wellknown import ZONE
@@ -115,7 +116,7 @@ def _node_state(view: View, nodes: list[Obj]) -> str:
     if ready := [key_of(node).name for node in nodes if readiness(node) == "True"]:
         return tr("Kubernetes still reports {nodes} as Ready.", nodes=short_list(ready))
     names = {key_of(node).name for node in nodes}
-    evicted = [pod for pod in view.objects.all("pods") if node_of(pod) in names and is_deleting(pod)]
+    evicted = [pod for pod in view.objects.all("pods") if node_of(pod) in names and is_evicted(pod)]
     if not evicted:
         return trn(
             "The node is NotReady, and so are its Pods.",

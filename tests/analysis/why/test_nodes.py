@@ -37,6 +37,7 @@ def on_it(name: str) -> Obj:
 
 
 LEAVING = make_pod("b").on("worker-1").terminating().obj()
+LEAVING["status"] = {"conditions": [{"type": "DisruptionTarget", "status": "True"}]}
 ROWS: dict[str, tuple[list[Obj], dict[str, Any], tuple[str, ...]]] = {
     "nobody has noticed": (
         [node(), lease(15)],
