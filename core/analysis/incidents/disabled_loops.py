@@ -7,10 +7,10 @@ from core.analysis.gaps.availability import FailurePoint, panel_of
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Clause, Next, fails
+from core.analysis.why.availability import enabling
 from core.analysis.why.formatting import short_list
 from core.lib.kube.controlplane import CONTROLLER_MANAGER, STATIC_PODS, node_of
 from core.lib.kube.pods import containers_of
-from core.lib.kubeadm.paths import manifest
 from core.lib.language import tr, trn
 
 FLAG = "--controllers"
@@ -40,11 +40,5 @@ def flag_clause(view: ClusterView, problem: Problem) -> Clause:
 
 
 def remedy(problem: Problem) -> Next:
-    """Return what makes the controllers run again."""
-    text = tr(
-        "this does not resolve on its own: correct {flag} in {path} on {node}",
-        flag=FLAG,
-        path=manifest(STATIC_POD),
-        node=node_of(problem.target),
-    )
-    return Next(text, None, problem.subject)
+    """Return what makes the first of the disabled controllers run again."""
+    return next(step for gap in problem.gaps if gap.held_by for step in enabling(gap.held_by))

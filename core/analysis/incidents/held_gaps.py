@@ -86,6 +86,8 @@ def _still_runs(view: ClusterView, key: str) -> bool:
 
 def explains_failure(view: ClusterView, part: Problem, subject: str, failing_pods: Sequence[str]) -> bool:
     """Return whether the gaps of a part account for all that is wrong with a subject, which has these failing Pods."""
+    if subject.startswith("node/"):  # a missing condition or taint is never why a node fails
+        return False
     if subject.startswith("service/"):
         service = view.objects.get("services", *Key.parse(subject.removeprefix("service/")))
         return service is not None and _explains_service(view, part, service, subject.removeprefix("service/"))

@@ -1,12 +1,14 @@
 """Turns the explanations of an incident's problems into a few steps that lead from the cause to the symptom."""
 
 import re
+from itertools import islice
 from typing import NamedTuple
 
 from core.analysis.incidents.changes import SLACK, Action
 from core.analysis.incidents.disabled_loops import flag_clause, remedy
 from core.analysis.incidents.explanations import Step, steps_of
 from core.analysis.incidents.grouping import Incident, Origin
+from core.analysis.incidents.held_gaps import explains_failure
 from core.analysis.incidents.overload import overload_clauses
 from core.analysis.incidents.problem import Problem
 from core.analysis.incidents.requests import incoming
@@ -40,8 +42,14 @@ class Section(NamedTuple):
 
 
 def explanations_of(view: ClusterView, incident: Incident) -> list[list[Step]]:
-    """Return the explanations of the first problems that have one."""
-    return list(filter(None, (_explanation(view, problem) for problem in incident.problems[:PROBLEMS_MAX])))
+    """Return the explanations of the first problems that have one, except those that the undone work explains."""
+    holders = [problem for problem in incident.problems if problem.gaps]
+    problems = (each for each in incident.problems if not any(_is_held(view, each, part) for part in holders))
+    return list(filter(None, (_explanation(view, problem) for problem in islice(problems, PROBLEMS_MAX))))
+
+
+def _is_held(view: ClusterView, problem: Problem, part: Problem) -> bool:
+    return not problem.target and explains_failure(view, part, problem.subject, problem.affected)
 
 
 def _explanation(view: ClusterView, problem: Problem) -> list[Step]:

@@ -72,6 +72,8 @@ def _sentence(view: ClusterView, gaps: list[Gap]) -> str:
         text = _of_endpoints(gap, name)
     elif gap.kind is GapKind.RULES:
         text = _of_rules(view, gap, name)
+    elif gap.reason is Reason.HEARTBEAT:
+        text = tr("{name} sends no heartbeats, but is not marked as unreachable", name=name)
     else:
         text = ""
     place = f" ({gap.node})" if gap.kind is GapKind.RULES else ""
@@ -87,8 +89,16 @@ def _of_workload(view: ClusterView, gap: Gap, name: str) -> str:
     """Compare the top-level workload with its Pods, whichever controller in between has stopped."""
     resource, key = owner_of(gap)
     workload = view.objects.get(resource, *key)
-    if workload is None or workload["kind"] == "Job":
+    if workload is None or gap.reason is Reason.UNFINISHED:
         return ""
+    if workload["kind"] == "Job":
+        return trn(
+            "{name} wants {count} running Pod and has {existing}",
+            "{name} wants {count} running Pods and has {existing}",
+            gap.desired,
+            name=name,
+            existing=gap.actual,
+        )
     counts = replica_counts(view, workload)
     outdated = counts.existing - counts.updated
     if outdated and counts.existing >= counts.desired > counts.updated:

@@ -105,7 +105,8 @@ def is_harmless(view: ClusterView, incident: Incident) -> bool:
     others = (each for each in problems if each.subject not in own and not each.target.startswith("etcd"))
     if any(map(_is_about_service, problems)) or not all(each.is_about_part for each in others):
         return False
-    if _exposed_services(view, problems) or any(call_problems(view)):
+    has_troubled_requests = any(map(is_troubled, view.recent_traffic.edges))
+    if has_troubled_requests or _exposed_services(view, problems) or any(call_problems(view)):
         return False
     if any(has_unknown_rules(view, problem) for problem in problems):
         return False

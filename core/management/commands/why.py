@@ -124,10 +124,10 @@ def _story_lines(view: ClusterView, incident: Incident) -> Iterator[str]:
     if story.advice:
         yield f"  What to do: {story.advice}"
     if story.undone:
-        yield "  Left undone:"
+        yield "  What is left undone:"
         yield from (f"    {step.text}" for step in story.undone)
     if story.would_not_happen:
-        yield f"  Without it: {story.would_not_happen}"
+        yield f"  What stops working: {story.would_not_happen}"
     if story.user_impact and story.user_impact != f"{story.title}.":
         yield f"  Users: {story.user_impact}"
     if story.still_works:

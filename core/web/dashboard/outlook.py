@@ -7,6 +7,7 @@ from typing import Any
 from core.analysis.incidents.detection import detect, with_cached_reads
 from core.analysis.incidents.disabled_loops import remedy
 from core.analysis.incidents.grouping import Incident, incidents
+from core.analysis.incidents.held_gaps import subjects_of
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.story import story_of
 from core.analysis.incidents.tones import tones_of
@@ -59,11 +60,13 @@ def outlook_of(view: ClusterView, found: Sequence[Incident] | None = None) -> Ou
 
 
 def _with_consequences(view: ClusterView, incident: Incident, first: Problem, outlook: Outlook) -> Outlook:
-    """Add the first thing that a part leaves undone, or else what stops without it, and how that affects users."""
-    undone = [clause.text for clause in undone_work(view, incident.problems)[:1]]
+    """Add what a part leaves undone, or else what stops without it, and how that affects users."""
     has_own_detail = first.source not in (Source.CONTROL_PLANE, Source.COMPONENT) or first.target == ETCD
-    is_plain = first.target == ETCD or is_machine_down(view, first)  # their own detail says enough
-    consequences = undone or ([] if is_plain else list(effects(view, incident.problems))[:1])
+    room = 1 if has_own_detail else 2  # sentences
+    consequences = [clause.text for clause in undone_work(view, incident.problems)[:room]]
+    is_effect_obvious = first.target == ETCD or is_machine_down(view, first)
+    if not consequences and not is_effect_obvious:
+        consequences = list(effects(view, incident.problems))[:1]
     harm = "" if first.source == Source.REQUESTS else harm_to_users(view, incident)
     if consequences and not harm and is_harmless(view, incident):
         harm = tr("Users are not affected.")
@@ -94,7 +97,8 @@ def _by_urgency(view: ClusterView, problems: Sequence[Problem]) -> Iterator[Outl
         elif problem.source == Source.FAULT:
             yield nodes or _of_fault(view, problem)
         elif problem.has_disabled_loops:
-            yield Outlook(problem.subject, sentence(problem.symptom), next=remedy(problem))
+            waiting = next(subjects_of(problem.gaps[0]))  # the process runs, so its own panel has nothing to explain
+            yield Outlook(waiting, sentence(problem.symptom), next=remedy(problem))
         elif problem.target in view.parts:
             yield of_component(view, view.parts[problem.target]) or of_subject(view, problem.subject)
         else:

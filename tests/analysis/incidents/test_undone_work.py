@@ -189,6 +189,51 @@ def test_a_mistake_beside_a_stopped_part_stays_its_own_incident():
     assert sorted(each.cause.action for each in incidents(view_of(world))) == ["fault", "update"]
 
 
+def test_a_statefulset_waits_for_its_pod_on_a_dead_node():
+    world, labels = without_users(), {"app": "db"}
+    template = {"metadata": {"labels": labels}, "spec": make_pod("db").spec | {"nodeName": "worker-1"}}
+    spec = {"selector": {"matchLabels": labels}, "template": template}
+    world.create("statefulsets.apps", {"metadata": {"name": "db", "namespace": "default"}, "spec": spec})
+    world.run(15)
+    inject(world, MACHINE)
+    kubectl(world, "delete pod db-0 --wait=false")
+    world.run(5)
+    assert undone(view_of(world)) == [
+        "1 deleted Pod of StatefulSet db is still Terminating on worker-1.",
+        "StatefulSet db wants 1 Pod and has 0.",
+    ]
+
+
+def test_a_stopped_controller_manager_leaves_jobs_deletions_and_nodes_undone():
+    inject(world := web_cluster(), MANAGER, KUBELET)
+    kubectl(world, "delete deployment web")
+    kubectl(world, "create job report --image=busybox -- true")
+    world.run(60)
+    view = view_of(world)
+    assert [step.text for step in story_of(view, incidents(view)[0]).undone] == [
+        "Deployment web: deleted, but 1 ReplicaSet remains.",
+        "Job report wants 1 running Pod and has 0.",
+        "Node worker-1 sends no heartbeats, but is not marked as unreachable.",
+    ]
+
+
+def test_the_requests_that_a_short_outage_has_lost_count_as_an_effect_on_users():
+    inject(world := web_cluster(), RUNTIME)
+    kubectl(world, "delete pods -l app=web --wait=false")
+    world.run(8)
+    view = view_of(world)
+    assert view.recent_traffic.failed_percent("default/web") > 0
+    assert "not affected" not in outlook_fields(view)["detail"]
+
+
+def test_a_pod_that_a_user_deleted_on_a_silent_node_is_not_called_evicted():
+    inject(world := web_cluster(), KUBELET)
+    delete(world)
+    world.run(60)
+    assert TERMINATING in (text := why(world))
+    assert "was evicted" not in f"{text} {outlook_fields(view_of(world))['detail']}"
+
+
 def test_a_long_list_is_folded():
     inject(world := web_cluster(), SCHEDULER)
     for number in range(12):
@@ -264,5 +309,6 @@ def test_a_disabled_controller_is_an_incident_once_it_has_work(name, expected):
     assert expected in story["undone"][0]["text"]
     assert (cause["actor"], cause["name"]) == ("alice", f"control-plane-1:{path}")
     assert [row["new"].strip() for row in cause["diff"]] == [f"- --controllers=*,-{name}"]
+    assert "flag --controllers" in why(world, outlook_fields(view_of(world))["subject"])
     assert f"*,-{name}" not in str(report_of(view_of(world), may_work=False))
     assert expected in undone(ClusterView.at(view_of(world).cluster, world.now - 5))[0]
