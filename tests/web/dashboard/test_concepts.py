@@ -9,7 +9,7 @@ import pytest
 from django.utils.html import strip_tags
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
 from core.lib.glossary import all_terms
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
 from core.lib.kube.resources import REGISTRY
@@ -151,6 +151,9 @@ def test_a_panel_that_is_closed_or_absent_gives_way_to_the_manual():
     assert first_place(view, "checkpoint").subject == "moments/"
     assert first_place(read_only_view(view), "checkpoint").url
     assert first_place(ClusterView.at(view.cluster, world.now - 1), "seccomp").url
+    world.patch("nodes", "", "worker-2", {"spec": {"taints": [{"key": "slow", "effect": "NoSchedule"}]}})
+    assert first_place(moment_of(world), "taint") == Place("node/worker-2", "taints")
+    assert first_place(replace(moment_of(world), hidden={CAUSES: ""}), "taint") == Place("controller/node")
     bare = moment_of(World("bare", without=("cloud",)))
     assert first_place(bare, "cloud provider").url
     assert first_place(bare, "service controller").url

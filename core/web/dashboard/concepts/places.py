@@ -104,6 +104,11 @@ def _nodes(view: ClusterView) -> Iterator[str]:
     return iter(sorted((name for name in names if view.objects.get("nodes", "", name)), key=is_control_plane))
 
 
+def _tainted_nodes(view: ClusterView) -> Iterator[str]:
+    """While an exercise hides anything, a taint can be its cause."""
+    return (name for name in _nodes(view) if not view.hidden and taints_of(view.find("nodes", "", name)))
+
+
 def _ready_pods(view: ClusterView) -> Iterator[Obj]:
     return (pod for pod in _objects(view, "pods") if is_ready(pod) and f"node/{node_of(pod)}" in view.parts)
 
@@ -139,7 +144,7 @@ def _members(view: ClusterView, *roles: str) -> Iterator[str]:
 
 CANDIDATES: dict[str, Callable[[ClusterView], Iterator[str]]] = {
     "node": _nodes,
-    "tainted-node": lambda view: (name for name in _nodes(view) if taints_of(view.find("nodes", "", name))),
+    "tainted-node": _tainted_nodes,
     "node-pool": lambda view: _addresses(view, NODE_POOLS),
     "pod": lambda view: (str(key_of(pod)) for pod in _ready_pods(view)),
     "pod-with-readiness-probe": partial(_pods_with, "containers.*.readinessProbe"),

@@ -10,10 +10,12 @@ from typing import Any, NamedTuple
 import yaml
 
 from core.journal.actors import OWN_CLIENTS
+from core.kubernetes.cloud import REGISTRY as CLOUD
+from core.kubernetes.controllers import REGISTRY as CONTROLLERS
 from core.lib.glossary import Term, find_term
 from core.lib.language import ENGLISH, LANGUAGES, language, retold, speaking, tr
 from core.web.dashboard.feed.last_work import USERS, shared_account
-from core.web.dashboard.inspect.controller.facts import CLOUD, CONTROLLERS, purpose
+from core.web.dashboard.inspect.controller.facts import purpose
 from core.web.dashboard.manual.pages import page_at
 
 SOURCE = Path(__file__).with_name("concepts.yaml")
