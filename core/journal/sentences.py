@@ -302,6 +302,7 @@ def dropped(event: Dropped) -> str:
 
 
 DID = {0: "deleted", 1: "created"}
+UPDATED_STATUS = marked("updated the status of {subject}")
 WROTE = {
     "created": marked("created {kind} {name}"),
     "changed": marked("changed {kind} {name}"),

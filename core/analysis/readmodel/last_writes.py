@@ -18,7 +18,7 @@ import orjson
 from django.db.models import QuerySet
 
 from core.analysis.readmodel.history import name_of
-from core.journal.sentences import wrote
+from core.journal.sentences import UPDATED_STATUS, wrote
 from core.kubernetes.apiserver.store.retained import RetainedObjects
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube import unreadable
@@ -64,7 +64,7 @@ class StoredWrite:
         if self.node:
             return tr("bound {subject} to {node}", subject=subject, node=self.node)
         if self.is_status_only:
-            return tr("updated the status of {subject}", subject=subject)
+            return tr(UPDATED_STATUS, subject=subject)
         return wrote(self.kind, name, self.version)
 
 

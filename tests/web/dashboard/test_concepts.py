@@ -21,9 +21,9 @@ from core.web.dashboard.inspect.controller.facts import LOOPS
 from core.web.dashboard.inspect.read_only_view import read_only_view
 from core.web.dashboard.manual.pages import page_at
 from core.web.dashboard.search import ConceptEntry, search
-from tests.structure.docs.test_concepts import DOCS, NUMBERS
 from tests.support.analysis.why.outlook import get
 from tests.support.builders import make_pod
+from tests.support.machine import ROOT
 from tests.support.web.dashboard.demo import moment_of, working_world
 from tests.support.world import World
 
@@ -80,7 +80,8 @@ def test_every_term_and_controller_is_found_first_by_its_name(code: str):
 
 
 def test_every_row_of_the_manual_has_a_concept_that_its_sentence_finds():
-    assert list(manual_rows()) == [str(number) for number in NUMBERS]
+    page = (ROOT / "docs/reference/concepts.md").read_text()
+    assert list(manual_rows()) == re.findall(r"^\| (\d\w*) \|", page, re.MULTILINE)
     assert sorted(number for concept in all_concepts() for number in concept.rows) == sorted(manual_rows())
     for number, row in manual_rows().items():
         assert any(number in match.concept.rows for match in matching_concepts(row.sentence)), row
@@ -101,7 +102,7 @@ def test_every_concept_has_a_section_of_the_manual_and_known_placeholders():
 def test_every_place_opens_and_shows_its_concept(layout: str):
     world = working_world(has_users=False, layout=layout)
     if layout == "managed":
-        world.apply(DOCS / "examples" / "concepts.yaml")
+        world.apply(ROOT / "docs/examples/concepts.yaml")
         world.run(10)
     view, problems = moment_of(world), []
     panel = cache(lambda subject: get(world, f"inspect/{subject}").text)

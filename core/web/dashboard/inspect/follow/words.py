@@ -8,7 +8,7 @@ from core.analysis.why.availability import panel_of
 from core.analysis.why.formatting import short_list
 from core.journal.consequences import UNSEEN, Activity, Change, Span, Steps
 from core.journal.events import Decided, Reconciled, RequestAnswered, RuntimeCalled, WatchDelivered
-from core.journal.sentences import wrote
+from core.journal.sentences import UPDATED_STATUS, wrote
 from core.journal.terms import term
 from core.kubernetes.client import LoopId
 from core.lib.kube.requests import APISERVER, NODE
@@ -98,7 +98,7 @@ def did(what: Activity, state: State | None = None, steps: Steps = UNSEEN) -> st
     if is_bound and components().get(what.actor, Author("", "")).place == SCHEDULER:
         return tr("bound {subject} to {node}", subject=subject, node=state.seen["node"])
     if steps.request is not None and steps.request.subresource == "status":
-        return tr("updated the status of {subject}", subject=subject) + now(state)
+        return tr(UPDATED_STATUS, subject=subject) + now(state)
     return wrote(kind_of(what), short(what.name), what.version) + now(state)
 
 
