@@ -68,6 +68,7 @@ export class Player {
     on('feed:snapshot', () => this.restart());
     on('reconciliation:follow', (follow) => this.follow({ follow }));
     on('step:changed', () => this.close());
+    on('pane:layout', () => this.close()); // a demo's next scene
     on('time:moved', () => this.leaveTime());
     for (const type of ['levelchange', 'partschange']) on(type, () => this.mode && this.draw(false));
     document.addEventListener('click', (event) => this.click(event));
@@ -240,7 +241,8 @@ export class Player {
   /** @param {KeyboardEvent} event */
   pressKey(event) {
     const isTaken = event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey;
-    if (this.mode !== 'follow' || !KEYS[event.key] || isTaken) return;
+    const turnsScenes = document.body.matches('.showing');
+    if (this.mode !== 'follow' || !KEYS[event.key] || isTaken || turnsScenes) return;
     if (event.target instanceof Element && event.target.closest(USES_ARROWS)) return;
     event.preventDefault();
     this.act(KEYS[event.key]);

@@ -1,11 +1,11 @@
-"""The stored objects that a reconciliation is about, as a tree of their `ownerReferences`."""
+"""The stored objects that a reconciliation is about, as a tree of each object's controlling owner."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube import unreadable
-from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of
 from core.lib.kube.pods import node_of
 from core.lib.language import tr
 from core.web.dashboard.inspect.follow.words import SUBJECTS
@@ -91,7 +91,7 @@ def _top(view: ClusterView, obj: Obj) -> _Member | None:
         return None
     top = _Member(row.name, obj)
     for _ in range(DEPTH_MAX):
-        reference = _owner_reference(top.obj)
+        reference = controller_of(top.obj) or {}
         row = view.registry.find_by_kind(reference.get("apiVersion", ""), reference.get("kind", ""))
         if row is None or row.name == SECRETS:
             break
@@ -102,17 +102,12 @@ def _top(view: ClusterView, obj: Obj) -> _Member | None:
     return top
 
 
-def _owner_reference(obj: Obj) -> Obj:
-    references = obj["metadata"].get("ownerReferences") or [{}]
-    return next((each for each in references if each.get("controller")), references[0])
-
-
 def _members(view: ClusterView, roots: Sequence[_Member], writes: Sequence[Write]) -> Iterator[_Member]:
     """Yield the roots that exist and their dependents, each owner first."""
     dependents: dict[str, list[_Member]] = {}
     for resource in dict.fromkeys((*DEPENDENTS, *(each.change.resource for each in writes))):
         for obj in view.objects.all(resource, key_of(roots[0].obj).namespace):
-            dependents.setdefault(_owner_reference(obj).get("uid", ""), []).append(_Member(resource, obj))
+            dependents.setdefault((controller_of(obj) or {}).get("uid", ""), []).append(_Member(resource, obj))
 
     def below(obj: Obj, owners: tuple[str, ...]) -> Iterator[_Member]:
         for each in dependents.pop(obj["metadata"]["uid"], []):

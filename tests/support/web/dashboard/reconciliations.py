@@ -12,6 +12,8 @@ from playwright.sync_api import Browser, Page, Route
 from core.lib.language import speaking
 from core.models import Cluster
 from core.simulator.engine.loop import control
+from core.web.dashboard.lanes import Period
+from core.web.dashboard.recording.page import recording_of
 from core.web.dashboard.recording.present import FeedCursor
 from tests.support.kubernetes.apiserver.objects import deployment
 from tests.support.web.dashboard.recorded_site import Feed, Responses, in_virtual_time, recorded_site, responses_of
@@ -22,11 +24,14 @@ from tests.support.world import World
 
 @dataclass(frozen=True, slots=True)
 class Stepped:
-    """The page before the write, the feed's batches of the write and of each step, and the descriptions by query."""
+    """The page before the write, the feed's batches of the write and of each step, the descriptions by query, and
+    a recording of it all.
+    """
 
     responses: Responses
     batches: list[dict[str, Any]]
     descriptions: dict[str, bytes]
+    recording: bytes
 
 
 def record(steps: int, *faults: str, language: str = "en", layout: str = "managed") -> Stepped:
@@ -60,8 +65,10 @@ def record(steps: int, *faults: str, language: str = "en", layout: str = "manage
         describe(f"step={next(entry['s'] for entry in batches[-1]['journal'] if entry.get('stepped'))}")
     for index in range(describe(f"follow={write}&snapshot=yes")["count"] + 1):
         describe(f"follow={write}&index={index}&snapshot=yes")
+    cluster = Cluster.read(world.cluster.pk)
+    recording = recording_of(Period(cluster, world.now - 0.5, cluster.clock_base))
     world.cluster.delete()
-    return Stepped(responses, [each | {"n": number} for number, each in enumerate(batches)], descriptions)
+    return Stepped(responses, [each | {"n": number} for number, each in enumerate(batches)], descriptions, recording)
 
 
 @contextmanager

@@ -1,6 +1,7 @@
 """The diagram draws a step, and replays a write."""
 
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -11,7 +12,7 @@ from tests.support.axe import violations
 from tests.support.chromium import chromium
 from tests.support.web.dashboard.geometry import crossed_labels, cut_off_labels, scrolling_views
 from tests.support.web.dashboard.reconciliations import Stepped, opened, record
-from tests.support.web.dashboard.scenes.sheet import REDRAWN
+from tests.support.web.dashboard.scenes.sheet import REDRAWN, WINDOWS
 
 pytestmark = pytest.mark.slow
 
@@ -92,3 +93,16 @@ def test_a_chosen_view_stays_and_a_write_is_replayed_by_keyboard(stepped: Steppe
         page.get_by_role("button", name="Close").click()
         expect(pods).to_have_count(2)
         assert posts == []
+
+
+def test_a_recording_replays_a_write(stepped: Stepped, browser: Browser, tmp_path: Path) -> None:
+    file = tmp_path / "recording.html"
+    file.write_bytes(stepped.recording)
+    with browser.new_page(viewport=WINDOWS["low"], reduced_motion="reduce") as page:
+        page.goto(f"{file.as_uri()}?at=21.1")
+        chapter = page.locator("#story-list > li", has_text="created Deployment hello")
+        chapter.get_by_role("button", name="follow", exact=True).click()
+        expect_messages(page, "create Deployment", "stored")
+        for _ in range(2):
+            page.get_by_role("button", name="Next").click()
+        expect_messages(page, "watch: ReplicaSet added", "create 2 Pods", "stored")
