@@ -71,6 +71,7 @@ export class Player {
     on('pane:layout', () => this.close()); // a demo's next scene
     on('time:moved', () => this.leaveTime());
     for (const type of ['levelchange', 'partschange']) on(type, () => this.mode && this.draw(false));
+    new ResizeObserver(() => this.followWidth()).observe(play.picture.room);
     document.addEventListener('click', (event) => this.click(event));
     document.addEventListener('keydown', (event) => this.pressKey(event));
   }
@@ -87,6 +88,12 @@ export class Player {
     if (linked) this.follow({ follow: linked });
   }
 
+  followWidth() {
+    const { reconciliation, fitsReconciliation } = this.play.picture;
+    if (this.isDrawn && this.shown && Boolean(reconciliation) !== fitsReconciliation) this.draw(true);
+  }
+
+  /** What is shown belongs to the time that the page showed then. */
   leaveTime() {
     if (this.time() !== this.shownTime) this.close();
   }

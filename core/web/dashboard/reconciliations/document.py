@@ -105,6 +105,8 @@ def _messages(one: Reconciliation, who: Author, cause: Write | None, writes: lis
         messages.append(Message("watch", words.watch_label(cause)))
     if writes and is_outside:
         messages.append(Message("write", words.write_label(writes)))
+    elif one.work and one.work.writes and not writes:
+        messages.append(Message("write", tr("write, not stored")))
     if writes:
         messages.append(Message("stored", tr("stored")))
     return tuple(messages)

@@ -132,11 +132,18 @@ def reconciliation_of(view: ClusterView, step: Entry[ClockSet]) -> Reconciliatio
     work = _work_of(view, step)
     time = changes[-1].time if changes else step.time
     if work is not None:
-        found = _of_work(work.event, time)
+        found = replace(_of_work(work.event, time), is_requeued=_is_requeued(view, work))
         return replace(found, changes=changes, decision=_decision_of(view, work), calls=_calls_of(view, work))
     if not changes:
         raise NothingThere(tr("This step is no longer recorded."))
     return Reconciliation(changes[0].actor, max(changes[0].cause, 0), time, changes)
+
+
+def _is_requeued(view: ClusterView, work: Entry[Reconciled]) -> bool:
+    """The process that steps a cluster has taken it over, and does not know which causes the worker had handled."""
+    loop, key, cause = work.event.loop, work.event.key, work.event.cause
+    earlier = newest(view.cluster.pk, [Reconciled], 1, until=work.seq - 1, loop=loop, key=key, cause__gte=cause)
+    return bool(work.event.requeued or earlier)
 
 
 def _decision_of(view: ClusterView, work: Entry[Reconciled]) -> Decided | None:

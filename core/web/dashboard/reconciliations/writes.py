@@ -22,20 +22,21 @@ from core.web.dashboard.inspect.veil import SECRETS
 
 VALUE_MAX = 40
 CONDITION = re.compile(r"status\.conditions\[(.+)\]\.status")
-BY_INTEREST = tuple(
-    map(
-        re.compile,
-        (
-            r"spec\.|data\.",
-            r"status\.phase|status\.conditions\[(Ready|Complete|Failed)\]\.status|endpoints.*\.ready",
-            r"status\.(replicas|(ready|available|updated)Replicas|active|ready|succeeded|failed|number\w+)$",
-            r"status\.podIP$|.*\.(waiting|terminated)\.reason|.*\.restartCount|.*\.addresses\[0\]$",
-            CONDITION.pattern,
-            r"(?!.*([gG]eneration|\.type|\.message|\.name|\]\.reason|LabeledReplicas|IPs\[.*|Time|Timestamp|At)$)",
-        ),
-    )
+BY_INTEREST = (
+    re.compile(r"spec\.|data\."),
+    re.compile(r"status\.phase|status\.conditions\[(Ready|Complete|Failed)\]\.status|endpoints.*\.ready"),
+    re.compile(r"status\.(replicas|(ready|available|updated)Replicas|active|ready|succeeded|failed|number\w+)$"),
+    re.compile(r"status\.podIP$|.*\.(waiting\.reason|terminated\.reason|started|restartCount|addresses\[0\])$"),
+    CONDITION,
+    re.compile(""),
 )
-"""The paths of fields, from those that say most. What matches none only accompanies another change."""
+"""The paths of fields, from those that say most."""
+BOOKKEEPING = re.compile(
+    r"([gG]eneration|LabeledReplicas|Time|Timestamp|At|-time|ID)$|IPs\[|\.targetRef\."
+    r"|^status\..*\]\.(type|message|reason|name|image)$"
+)
+"""The fields that accompany another change. They are shown only if nothing else changed."""
+AMBIGUOUS = frozenset({"reason", "name", "value", "key", "effect", "ip"})  # without the field that they are in
 
 
 class Action(Enum):
@@ -64,7 +65,7 @@ class ChangedField(NamedTuple):
         steps = re.sub(r"\[[^]]*\]", "", self.path).split(".")
         if steps[0] in ("metadata", "data"):  # a label or a file name can contain dots
             return self.path.removeprefix("metadata.").rpartition("/")[2]
-        is_ambiguous = steps[-1] in ("reason", "name", "value") or self.path == "status.replicas"
+        is_ambiguous = steps[-1] in AMBIGUOUS or self.path == "status.replicas"
         return ".".join(steps[-2:]) if is_ambiguous else steps[-1]
 
     @property
@@ -135,9 +136,9 @@ def _by_interest(fields: Sequence[ChangedField]) -> tuple[ChangedField, ...]:
     """Sort the fields, and keep one of those that read the same."""
 
     def rank(field: ChangedField) -> int:
-        return next((index for index, pattern in enumerate(BY_INTEREST) if pattern.match(field.path)), len(BY_INTEREST))
+        return next(index for index, pattern in enumerate(BY_INTEREST) if pattern.match(field.path))
 
-    telling = [each for each in fields if rank(each) < len(BY_INTEREST)]
+    telling = [each for each in fields if each.path.startswith("spec.") or not BOOKKEEPING.search(each.path)]
     return tuple({each.text: each for each in sorted(telling or fields, key=rank)}.values())
 
 

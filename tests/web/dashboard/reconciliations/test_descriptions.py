@@ -114,6 +114,7 @@ def test_a_kubelet_is_woken_by_the_binding_only_once(watched: bool) -> None:
     assert labels(first)[0] == "watch: Pod modified"
     assert {caption(each)[1] for each in later} == {"A timer, or the container runtime"}
     assert not any("watch" in label for each in later for label in labels(each))
+    assert any("started: false → true" in each["wrote"]["detail"] for each in later)
     assert "Ready: False → True" in later[-1]["wrote"]["detail"]
     assert any(each["compared"] for each in trace) == watched
 
@@ -143,6 +144,19 @@ def test_a_step_and_its_replay_agree_and_name_the_changed_fields(client: Client)
     for index, step in enumerate(steps[:3], 1):
         replay = client.get(f"{URL}?follow={SHOP}&index={index}").json()
         assert {name: replay[name] for name in step.keys() - {"did"}} | {"did": step["did"]} == step
+
+
+def test_a_retry_is_woken_by_a_timer_and_its_rejected_write_is_not_stored(client: Client) -> None:
+    world = started()
+    world.create("resourcequotas", {"metadata": {"name": "q", "namespace": "default"}, "spec": {"hard": {"pods": "0"}}})
+    world.run(1)
+    world.create("deployments.apps", deployment("shop"))
+    world.run(1)
+    pause(world)
+    retry = stepped(client, world)
+    assert caption(retry) == ["ReplicaSet controller", "A timer", "Pods: wants 1, has 0", "No object"]
+    assert "exceeded quota" in retry["wrote"]["detail"]
+    assert labels(retry) == ["write, not stored"]
 
 
 def test_a_step_of_a_running_clock_pauses_it_and_appears_in_the_text_view(client: Client) -> None:
