@@ -42,10 +42,10 @@ def held_controller(view: View, resource: str, workload: Obj) -> tuple[Gap, Unav
     return None
 
 
-def held_deletion(view: View, pods: list[Obj]) -> str:
-    """Return the address of the first of these Pods that its kubelet cannot remove, or an empty string."""
+def held_pod(view: View, pods: list[Obj], *kinds: GapKind) -> str:
+    """Return the address of the first of these Pods that waits in a held gap of these kinds, or an empty string."""
     keys = {str(key_of(pod)) for pod in pods}
-    return next((f"pod/{key}" for gap, _ in held_gaps(view, GapKind.STOP) for key in gap.missing if key in keys), "")
+    return next((f"pod/{key}" for gap, _ in held_gaps(view, *kinds) for key in gap.missing if key in keys), "")
 
 
 def without_empty_promises(view: View, found: Answer) -> Answer:

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator
 
-from core.analysis.gaps import loop_unavailability
+from core.analysis.gaps import GapKind, loop_unavailability
 from core.analysis.references.inputs import template_of
 from core.analysis.why.admission import rejection
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds, waits
 from core.analysis.why.availability import NOT_RECONCILED, explained_by
 from core.analysis.why.containers import reported
 from core.analysis.why.formatting import quoted
-from core.analysis.why.held_work import controller_unavailability, held_deletion
+from core.analysis.why.held_work import controller_unavailability, held_pod
 from core.analysis.why.mismatches import with_field
 from core.analysis.why.ownership import controlled_by
 from core.analysis.why.subjects import Subject, address_of
@@ -45,7 +45,7 @@ def why(view: View, job: Subject) -> Answer | None:
     if job.obj["spec"].get("suspend") and not (unavailability and job_pods.active):
         resumed = Next(tr("its Pods are created once you resume it"), None, CONTROLLER)
         suspended = waits(tr("It is suspended"), job.address, "spec.suspend")
-        return answer(NOT_STARTED, suspended, then=resumed, because=held_deletion(view, job_pods.terminating))
+        return answer(NOT_STARTED, suspended, then=resumed, because=held_pod(view, job_pods.terminating, GapKind.STOP))
     if unavailability:
         return explained_by(unavailability, NOT_FINISHED, NOT_RECONCILED, *outdated_status(job, job_pods))
     return active_job(view, job, job_pods)
@@ -104,7 +104,7 @@ def ttl_deletion(view: View, job: Subject) -> Iterator[Next]:
 def active_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
     """Explain a Job whose Pods are running, pending or in back-off."""
     steps, clauses = list(deadline(view, job)), list(failures(job, job_pods))
-    terminating = held_deletion(view, job_pods.terminating)
+    terminating = held_pod(view, job_pods.terminating, GapKind.STOP)
     if not job_pods.active and job.obj["spec"].get("parallelism") == 0:
         text = tr("Its parallelism is 0, so the Job controller creates no Pods")
         idle = waits(text, job.address, "spec.parallelism")

@@ -174,7 +174,7 @@ def with_eviction(view: View, node: Subject, found: Answer | None) -> Answer | N
 def with_runtime(view: View, node: Subject, found: Answer | None) -> Answer | None:
     """Begin with why the container runtime of a node that is not ready is down."""
     runtime = runtime_unavailability(view, node.key.name) if readiness(node.obj) != "True" else None
-    cause = runtime and unresponsive.why(view, Subject(runtime.subject, "component"))
+    cause = unresponsive.why(view, Subject(runtime.subject, "component")) if runtime else None
     if found is None or cause is None:
         return found
     return replace(found, clauses=(*cause.clauses, *found.clauses), next=(*found.next, *cause.next))

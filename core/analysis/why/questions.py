@@ -87,7 +87,7 @@ QUESTIONS = (
     Question("requests slow or failing", ("services",), slow_service.why),
     Question("calls failing", ("services",), calls.why),
     Question("load balancer pending", ("services",), balancer.why),
-    Question("pods not removed", ("pods", *rollout.LOOPS), leftovers.why),
+    Question("pods left over", ("pods", *rollout.LOOPS), leftovers.why),
     Question("routing out of date", ("services", "pods", *rollout.LOOPS), routing.why),
     Question("route broken", ingress.ROUTES, ingress.why),
     Question("webhook unavailable", tuple(WEBHOOK_CONFIGURATIONS), webhooks.why),
