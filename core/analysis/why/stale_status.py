@@ -3,11 +3,14 @@
 from core.analysis.why.answer import Answer, Next, answer, waits
 from core.analysis.why.availability import FailurePoint, unavailability_of
 from core.analysis.why.containers import reported
+from core.analysis.why.node import heartbeat
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import NOT_DELETED, STALE_STATUS, in_status
+from core.analysis.why.units import refused_kubelet
 from core.analysis.why.view import View
+from core.kubernetes.kubelet.heartbeat import LEASE_EVERY
 from core.lib.kube.objects import is_deleting
-from core.lib.kube.pods import container_statuses, is_finished, node_of, phase_of
+from core.lib.kube.pods import container_statuses, is_finished, is_ready, node_of, phase_of
 from core.lib.kube.podsummary import summary
 from core.lib.language import marked, tr
 
@@ -26,8 +29,10 @@ def why(view: View, pod: Subject) -> Answer | None:
     """Who is silent, and what the pod does meanwhile."""
     node = node_of(pod.obj)
     unavailability = unavailability_of(view, f"kubelet/{node}")
-    if unavailability is None or is_finished(pod.obj):
+    if is_finished(pod.obj):
         return None
+    if unavailability is None:
+        return _without_api_access(view, pod, node)
     because = f"node/{node}" if unavailability.failure_point in AT_THE_NODE else unavailability.subject
     if is_deleting(pod.obj):
         unavailable = tr(
@@ -47,6 +52,15 @@ def why(view: View, pod: Subject) -> Answer | None:
         return answer(in_status("Pending"), assigned, because=because)
     last = _last_report(pod, unavailability.failure_point)
     return answer(STALE_STATUS, waits(last, pod.address, "status"), because=because)
+
+
+def _without_api_access(view: View, pod: Subject, node: str) -> Answer | None:
+    """Explain a Pod that waits for a kubelet with a broken kubeconfig. Read the disk only if a heartbeat is late."""
+    is_waiting = is_deleting(pod.obj) or not is_ready(pod.obj)
+    if not is_waiting or view.hidden or (heartbeat(view, node) or 0.0) <= LEASE_EVERY:
+        return None
+    symptom = NOT_DELETED if is_deleting(pod.obj) else STALE_STATUS
+    return answer(symptom, because=f"node/{node}") if refused_kubelet(view, node, symptom) else None
 
 
 def _last_report(pod: Subject, failure_point: FailurePoint) -> str:

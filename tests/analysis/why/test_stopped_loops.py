@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.outlook import of_subject
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.requests import PatchType
 from tests.support.analysis.why.asked import asked
@@ -26,6 +27,7 @@ from tests.support.gaps.cases import (
     workload,
 )
 from tests.support.kubernetes.controllers.workloads.autoscalers import make_hpa
+from tests.support.linux.programs.node.shell import on_node
 from tests.support.volumes import CLAIMS, make_claim, make_volume
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World, played_once
@@ -341,6 +343,26 @@ def test_a_workload_leads_to_the_kubelet_that_keeps_its_deleted_pod(resource):
 def test_a_deployment_that_has_its_pods_asks_about_the_deleted_one():
     text = why_changed("managed", "kill-kubelet", DEPLOYMENTS, "scale-down")
     assert text.startswith("Why is a deleted Pod still there?")
+
+
+def test_a_daemon_set_leads_to_its_pod_on_a_node_that_it_no_longer_counts():
+    world = play(case_of("managed", "cut-link", DAEMONS, "create", seconds=70))
+    address = "object/daemonsets.apps/default/new"
+    text = why(world, address)
+    assert text.startswith("Why has one of its Pods not started?")
+    assert "the kubelet there has never reported it" in text
+    assert of_subject(moment_of(world), address).headline == "A Pod of DaemonSet new has not started."
+
+
+def test_a_kubelet_with_a_wrong_kubeconfig_starts_no_pod():
+    world = running_cluster("kubeadm")
+    on_node(world, "worker-1", "sed -i s/6443/6444/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet")
+    world.run(1)
+    address = pinned_pod(world)
+    world.run(24)
+    text = why(world, address)
+    assert "The kubelet on worker-1 is running, but cannot use the API server" in text
+    assert "is starting" not in text
 
 
 def test_the_strategy_recreate_waits_for_the_kubelet():
