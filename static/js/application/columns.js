@@ -1,23 +1,23 @@
 // @ts-check
 // Lays out connected cards. dagre gives each a column and an order. It knows nothing of rows, so this module aligns them.
 // A line has a slot in each column that it passes, and bends only between columns, so it crosses no card or label. Pure.
+/** @import {Grid} from './components.js' */
 /** @import {Box, Card, Edge, Graph, Layout, Line, Point} from './types.js' */
 import { Graph as DagreGraph, layout } from '../../vendor/dagre.js';
 import { width as textWidth } from '../draw/letters.js';
+import { compareNames, componentsOf, groupBy, sharedGrid, spansGroups } from './components.js';
 import { FRAME, cardSize, portOffset, wrap } from './measure.js';
 
 /**
  * @typedef {Box & {column: number, group: string, links: [Port, Port][], card?: Card, lines?: string[]}} Slot
  * @typedef {{slot: Slot, offset: number}} Port
  * @typedef {{edge: Edge, ports: Port[]}} Route
- * @typedef {Map<string, Point>} Grid The column (x) and the order (y) of each card. Odd columns are for labels.
  */
 
-const GAP = { cards: 16, workloads: 10, lines: 5, columns: 44, label: 14, steep: 36, tight: 22 };
+const GAP = { cards: 16, workloads: 10, lines: 5, columns: 44, label: 14, steep: 36, tight: 22, empty: 64 };
 const [LABEL_MAX, LOOP, SWEEPS, CELL] = [150, 16, 8, 100];
 const CALL_LABEL = 64; // has room for the share of failures, so that a failure moves nothing
 
-export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 const GRIDS_MAX = 200;
 /** @type {Map<string, Grid>} dagre is slow, and most documents differ from the last one only in their text. */
 const grids = new Map();
@@ -71,13 +71,6 @@ const mean = (numbers) => numbers.reduce((sum, each) => sum + each, 0) / numbers
 /** @type {(port: Port) => number} */
 const yOf = ({ slot, offset }) => slot.y + offset;
 
-/** @type {<Item>(items: Item[], keyOf: (item: Item) => unknown) => Item[][]} */
-export function groupBy(items, keyOf) {
-  const groups = new Map();
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
-  return [...groups.values()];
-}
-
 /** @type {(boxes: Box[]) => Box} */
 export function boundsOf(boxes) {
   const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))];
@@ -92,9 +85,14 @@ export function frameAround(boxes) {
   return { x: x - side, y: y - top, width: width + 2 * side, height: height + top + side };
 }
 
-/** @type {(graph: Graph) => Layout & Point} */
-export function layOutConnected({ cards, edges, groups }) {
-  const grid = gridOf({ cards, edges, groups });
+/**
+ * Lines or shared groups must connect the cards.
+ * @type {(graph: Graph) => Layout & Point}
+ */
+export function layOutConnected({ cards, edges, groups, splitsFrames }) {
+  const components = componentsOf({ cards, edges, groups });
+  components.sort((one, other) => Number(spansGroups(other)) - Number(spansGroups(one)));
+  const grid = sharedGrid(components, gridOf);
   const titles = new Map(groups.map(({ id, label }) => [id, label]));
   const cardSlots = cards.map((card) => {
     const { x: column, y } = /** @type {Point} */ (grid.get(card.id));
@@ -102,11 +100,13 @@ export function layOutConnected({ cards, edges, groups }) {
     const width = Math.max(size.width, textWidth(titles.get(card.group) ?? '', 'strong'));
     return { ...size, width, x: 0, y, column, card, group: titles.has(card.group) ? card.group : '', links: [] };
   });
-  splitGroups(cardSlots, titles);
+  if (splitsFrames) splitGroups(cardSlots, titles);
   const routes = routesOf(edges, cardSlots);
   const slots = [...new Set([...cardSlots, ...routes.flatMap(({ ports }) => ports.map(({ slot }) => slot))])];
   slots.sort((one, other) => one.column - other.column || one.y - other.y);
-  placeVertically(slots);
+  const parts = components.map((component) => slotsOf(component, slots, routes));
+  for (const part of parts) placeVertically(part);
+  if (parts.length > 1) stack(parts, slots);
   placeHorizontally(slots);
   const lines = routes.map(lineOf);
   const boxOf = (/** @type {Box} */ { x, y, width, height }) => ({ x, y, width, height });
@@ -118,6 +118,40 @@ export function layOutConnected({ cards, edges, groups }) {
   const bounds = boundsOf([...slots, ...frames, ...lines.map(({ mark }) => ({ ...mark, width: 0, height: 0 }))]);
   return { ...bounds, cards: cardSlots.map((slot) => ({ ...boxOf(slot), card: slot.card })), lines, labels, frames };
 }
+
+/** @type {(component: Graph, slots: Slot[], routes: Route[]) => Slot[]} Those of its cards and of its lines. */
+function slotsOf({ cards, edges }, slots, routes) {
+  const passed = new Set(
+    routes.flatMap(({ edge, ports }) => (edges.includes(edge) ? ports : [])).map(({ slot }) => slot),
+  );
+  return slots.filter((slot) => passed.has(slot) || (slot.card && cards.includes(slot.card)));
+}
+
+/**
+ * Moves the slots of each component below those of earlier ones in the same group and column, and the groups apart.
+ * @type {(parts: Slot[][], slots: Slot[]) => void}
+ */
+function stack(parts, slots) {
+  /** @type {Slot[]} */
+  const placed = [];
+  for (const part of parts) {
+    for (const block of blocksOf(part)) {
+      const isSameFrame = (/** @type {Slot} */ { group }) => group === block[0].group;
+      const [first, last] = [block[0].column, block[block.length - 1].column];
+      const above = placed.filter((slot) => isSameFrame(slot) && slot.column >= first && slot.column <= last);
+      const beside = placed.filter((slot) => slot.group && isSameFrame(slot));
+      const top = boundsOf(block).y;
+      const free = Math.max(...above.map(({ y, height }) => y + height + GAP.cards));
+      const y = above.length ? free : beside.length ? boundsOf(beside).y : top;
+      for (const slot of block) slot.y += y - top;
+    }
+    placed.push(...part);
+  }
+  separate(blocksOf(slots));
+}
+
+/** @type {(slots: Slot[]) => Slot[][]} The slots that move together: those of a frame, and the others of a column. */
+const blocksOf = (slots) => groupBy(slots, ({ column, group }) => group || column);
 
 /**
  * Starts another frame for a group after each column that has none of its cards, so that a chain through several groups stays level.
@@ -180,7 +214,7 @@ function routesOf(edges, cardSlots) {
  */
 function placeVertically(slots) {
   const columns = groupBy(slots, ({ column, group }) => `${column}/${group}`);
-  const blocks = groupBy(slots, ({ column, group }) => group || column);
+  const blocks = blocksOf(slots);
   for (let sweep = 0; sweep < SWEEPS; sweep += 1) {
     const direction = sweep % 2 ? -1 : 1;
     for (const column of direction > 0 ? columns : columns.toReversed()) {
@@ -248,6 +282,20 @@ function spread(column) {
 }
 
 /**
+ * Limits the empty height inside a block. Lines to a block above or below it would stretch it with each sweep.
+ * @param {Slot[]} block
+ */
+function closeGaps(block) {
+  const slots = block.toSorted((one, other) => one.y - other.y);
+  let [bottom, removed] = [slots[0].y, 0];
+  for (const slot of slots) {
+    removed += Math.max(0, slot.y - removed - bottom - GAP.empty);
+    slot.y -= removed;
+    bottom = Math.max(bottom, slot.y + slot.height);
+  }
+}
+
+/**
  * Moves each group below those with which it shares a column, so that a frame contains only its own cards.
  * @type {(blocks: Slot[][]) => void}
  */
@@ -260,6 +308,7 @@ function separate(blocks) {
     blocks.filter((other) => !isLeftOf(block, other) && !isLeftOf(other, block));
   const stacked = blocks.filter((block) => rivalsOf(block).length > 1);
   if (!stacked.length) return;
+  for (const block of stacked) closeGaps(block);
   const [[anchor]] = stacked.toSorted((one, other) => other.length - one.length); // the largest group stays
   const before = anchor.y;
   for (const [index, block] of stacked.entries()) {

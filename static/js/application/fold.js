@@ -1,7 +1,7 @@
 // @ts-check
 // Leaves out healthy details, so that a graph fits its pane. Pure.
 /** @import {Card, Edge, Graph, Row} from './types.js' */
-import { groupBy } from './columns.js';
+import { groupBy } from './components.js';
 
 /** What each step leaves out, in addition to the steps before it. The subjects of a focus keep their rows and marks the longest. */
 export const FOLD = {

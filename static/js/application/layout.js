@@ -3,7 +3,8 @@
 /** @import {Box, Card, Fitted, Graph, Layout, Point, Size} from './types.js' */
 import { width as textWidth } from '../draw/letters.js';
 import { clamp } from '../words.js';
-import { boundsOf, compareNames, frameAround, groupBy, layOutConnected } from './columns.js';
+import { boundsOf, frameAround, layOutConnected } from './columns.js';
+import { componentsOf, groupBy } from './components.js';
 import { FOLD, fold } from './fold.js';
 import { layOutGrid } from './grid.js';
 import { FRAME, wrap } from './measure.js';
@@ -72,25 +73,46 @@ function farLayout(graph, pane, before) {
 
 /** @type {(graph: Graph, pane: Pane) => Fitted} */
 function leastFolded(graph, pane) {
-  const inSight = (/** @type {Size} */ { width, height }) =>
-    Math.min(1, pane.width / width) * Math.min(1, pane.height / height);
   const hasSubjects = graph.cards.some((card) => card.is_subject);
   let best = fitted(graph, pane, FOLD.nothing);
   for (const folding of Object.values(FOLD).slice(1)) {
-    if (best.fits || (folding > FOLD.statuses && (!hasSubjects || inSight(best) >= KEEPS_SUBJECTS))) break;
+    if (best.fits || (folding > FOLD.statuses && (!hasSubjects || inSight(best, pane) >= KEEPS_SUBJECTS))) break;
     const next = fitted(graph, pane, folding);
-    if (next.fits || inSight(next) > inSight(best) * WORTH_FOLDING) best = next;
+    if (next.fits || inSight(next, pane) > inSight(best, pane) * WORTH_FOLDING) best = next;
   }
   if (best.width <= pane.width || !hasSubjects) return best;
   const column = inPane(withMessages(layOutColumn(graph)), pane, FOLD.nothing);
   return column.fits ? column : best;
 }
 
-/** @type {(graph: Graph, pane: Pane, folding: number, before?: Fitted) => Fitted} */
+/**
+ * Each group has one frame. Only if that is too large for the pane, a chain that returns to a group gets a second one.
+ * @type {(graph: Graph, pane: Pane, folding: number, before?: Fitted) => Fitted}
+ */
 function fitted(graph, pane, folding, before) {
+  const whole = inPane(packed(graph, pane, folding), pane, folding, before);
+  if (whole.fits || !whole.frames.length) return whole;
+  const level = inPane(packed({ ...graph, splitsFrames: true }, pane, folding), pane, folding, before);
+  return level.fits || inSight(level, pane) > inSight(whole, pane) * WORTH_FOLDING ? level : whole;
+}
+
+/** @type {(size: Size, pane: Size) => number} The part of a layout that a pane shows without scrolling. */
+const inSight = ({ width, height }, pane) => Math.min(1, pane.width / width) * Math.min(1, pane.height / height);
+
+/**
+ * The groups that a line leaves. All cards of such a group are laid out with that line, so that they share a frame.
+ * @type {(graph: Graph) => Set<string>}
+ */
+function linkedGroups(graph) {
+  const cards = componentsOf(graph).flatMap((component) => (soleGroup(component) ? [] : component.cards));
+  return new Set(graph.groups.map(({ id }) => id).filter((id) => cards.some(({ group }) => group === id)));
+}
+
+/** @type {(graph: Graph, pane: Pane, folding: number) => Layout} */
+function packed(graph, pane, folding) {
   const space = { width: pane.width - 2 * MARGIN, height: pane.height - 2 * MARGIN };
   const groups = soleGroup(graph) ? [] : graph.groups;
-  const parts = componentsOf(graph).map((component) => {
+  const parts = componentsOf(graph, linkedGroups({ ...graph, groups })).map((component) => {
     const group = soleGroup({ ...component, groups });
     const folded = fold({ ...component, groups: group ? [] : groups }, folding);
     if (isFar(graph)) return { group, layout: layOutWithin(folded, Infinity) };
@@ -100,7 +122,7 @@ function fitted(graph, pane, folding, before) {
     const layouts = members.map(({ layout }) => layout);
     return members[0].group ? [framed(layouts, members[0].group.label, space)] : layouts;
   });
-  return inPane(pack(blocks, space), pane, folding, before);
+  return pack(blocks, space);
 }
 
 /** @type {(layout: Layout, pane: Pane, folding: number, before?: Fitted) => Fitted} */
@@ -145,29 +167,6 @@ export function firstProblem({ cards, lines }) {
 
 /** @type {(size: Size, space: Size, most?: number) => number} */
 const scaleOf = (size, space, most = SCALE_MAX) => Math.min(most, space.width / size.width, space.height / size.height);
-
-/**
- * The connected components, with single cards last. Neither a state nor the order in the document affects their order.
- * @type {(graph: Graph) => Graph[]}
- */
-function componentsOf(graph) {
-  const cards = graph.cards.toSorted((one, other) => compareNames(one.id, other.id));
-  const roots = new Map(cards.map(({ id }) => [id, id]));
-  const keyOf = (/** @type {Graph['edges'][0]} */ edge) =>
-    String([edge.source, edge.target, edge.source_row, edge.target_row, edge.label, edge.message]);
-  const edges = graph.edges.filter(({ source, target }) => roots.has(source) && roots.has(target));
-  edges.sort((one, other) => compareNames(keyOf(one), keyOf(other)));
-  /** @type {(id: string) => string} */
-  const rootOf = (id) => (roots.get(id) === id ? id : rootOf(roots.get(id) ?? id));
-  for (const { source, target } of edges) roots.set(rootOf(target), rootOf(source));
-  return groupBy(cards, ({ id }) => rootOf(id))
-    .sort((one, other) => Number(one.length === 1) - Number(other.length === 1))
-    .map((own) => ({
-      ...graph,
-      cards: own,
-      edges: edges.filter(({ source }) => rootOf(source) === rootOf(own[0].id)),
-    }));
-}
 
 /**
  * Adds the messages of the first broken lines below a component, each as near to its line as possible.

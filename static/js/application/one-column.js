@@ -1,7 +1,8 @@
 // @ts-check
 // Puts a few cards below one another, for a narrow pane. Their lines are arcs on the right. Pure.
 /** @import {Graph, Layout} from './types.js' */
-import { boundsOf, frameAround, groupBy } from './columns.js';
+import { boundsOf, frameAround } from './columns.js';
+import { groupBy } from './components.js';
 import { FRAME, cardSize, portOffset, wrap } from './measure.js';
 
 const [GAP, ARC, LANE, LABEL, LABEL_GAP] = [18, 30, 12, 90, 4];

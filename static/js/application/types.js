@@ -14,7 +14,8 @@
  * @typedef {{kind: string, title: string, subject: string, tone: string, node_ports: number[]}} Badge
  * @typedef {{source: string, target: string, source_row: string, target_row: string, state: string, label: string,
  *   message: string, rate?: number | null, subject?: string, failed?: number}} Edge
- * @typedef {{cards: Card[], edges: Edge[], groups: {id: string, label: string}[], prefersRows?: boolean}} Graph
+ * @typedef {{cards: Card[], edges: Edge[], groups: {id: string, label: string}[], prefersRows?: boolean,
+ *   splitsFrames?: boolean}} Graph
  * @typedef {Graph & {notes: string[], omitted: number, namespaces: string[], is_changing?: boolean, workloads?: number}} Document
  *
  * @typedef {{x: number, y: number}} Point

@@ -10,7 +10,7 @@ import { blockSize, drawBlock } from '../marks/block.js';
 import { colorClass } from '../marks/pod.js';
 import { drawSlots, slotCount } from '../marks/slots.js';
 import { clamp } from '../words.js';
-import { groupBy } from './columns.js';
+import { groupBy } from './components.js';
 import { LINE, TITLE, marksHeight, wrap } from './measure.js';
 
 const [PORT, LEFT, RIGHT, ICON, SLOT] = [12, 31, 8, 17, 19]; // the port's radius, the margins, and two steps

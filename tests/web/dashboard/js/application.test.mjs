@@ -160,10 +160,32 @@ test('a subject keeps its rows while folding its neighbors is enough', () => {
   assert.deepEqual([fits, ...cards.map(({ card }) => card.rows.length)], [true, 5, 1]);
 });
 
-test('a chain that leaves a namespace and returns to it stays level', () => {
+test('each namespace has one frame, with all of its cards', () => {
+  for (let seed = 1; seed <= 120; seed += 1) {
+    const near = randomGraph(seed);
+    const far = { ...near, cards: near.cards.map((each) => ({ ...each, rows: [], badges: [], subjects: [] })) };
+    for (const given of [near, far]) {
+      const { cards, frames, height } = layOut(given, HUGE);
+      assert.ok(height < 250 * cards.length + 50 * given.edges.length, `seed ${seed}: ${height} pixels high`);
+      assert.equal(new Set(frames.map(({ label }) => label)).size, frames.length, `seed ${seed}`);
+      for (const frame of frames)
+        for (const box of cards) assert.equal(overlaps(box, frame), box.card.group === frame.label, `seed ${seed}`);
+    }
+  }
+});
+
+test('unconnected cards join the frame of their namespace in several columns', () => {
+  const groups = ['clients', 'default'].map((id) => ({ id, label: id }));
+  const others = times(11, (index) => card(`hello${index}`, 0, { group: 'default' }));
+  const cards = [card('client', 0, { group: 'clients' }), card('web', 0, { group: 'default' }), ...others];
+  const { frames, fits } = layOut(graph(cards, [edge('client', 'web')], groups), { width: 1010, height: 480 });
+  assert.deepEqual([frames.length, fits], [2, true]);
+});
+
+test('a chain that leaves a namespace and returns to it stays level if the pane is too low for one frame', () => {
   const cards = times(3, (index) => card(`c${index}`, 1, { group: `g${index % 2}` }));
   const groups = times(2, (index) => ({ id: `g${index}`, label: `g${index}` }));
-  const layout = layOut(graph(cards, [edge('c0', 'c1'), edge('c1', 'c2')], groups), HUGE);
+  const layout = layOut(graph(cards, [edge('c0', 'c1'), edge('c1', 'c2')], groups), { ...LAB, height: 180 });
   assert.equal(new Set(layout.cards.map(({ y }) => y)).size, 1);
 });
 
