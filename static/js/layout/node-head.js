@@ -134,7 +134,9 @@ export function layoutHead({ name, belief, stopped, timer }, w, height) {
     const style = statusStyle(status.tone);
     const sign = status.icon || status.timer ? SIGN : 0;
     const texts = status.texts.map((each) => each.replace('{time}', longest));
-    const text = fit(texts, w - 2 * MARGIN - sign, style);
+    const roomBeside = beside.right - beside.left - sign;
+    const hasShortCountdown = Boolean(status.expired) && width(texts[1], style) <= roomBeside;
+    const text = fit(texts, hasShortCountdown ? roomBeside : w - 2 * MARGIN - sign, style);
     const wide = width(text, style) + sign;
     return { label: { ...status, text: status.texts[texts.indexOf(text)] ?? text, style }, sign, wide };
   });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PATIENCE, PowerPresses } from '../../../../static/js/cards/power-presses.js';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
+import { layoutHead } from '../../../../static/js/layout/node-head.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { arrange, freeSide } from '../../../../static/js/panes/layout.js';
 import { look } from './looking.mjs';
@@ -56,6 +57,15 @@ test('a kept grid stays in place when a node fails and recovers, and no word cov
     }
   }
   assert.ok(movesOtherwise > 20);
+});
+
+test('a node that is powered off counts down beside its name, also without a kept grid', () => {
+  const belief = { node: node(), labels: [], machine: 'stopped', cut: [], tone: 'ok', isBroken: true };
+  const failed = { name: 'worker-2', belief, stopped: [], timer: { tone: 'wait' } };
+  for (const width of [260, 285, 322]) {
+    const { height, labels } = layoutHead(failed, width, 32);
+    assert.deepEqual([height, labels[0].text.includes('{time}'), labels[1].text], [32, true, 'powered off']);
+  }
 });
 
 test('a control plane node that fails comes into sight, and stays in its place when it recovers', () => {
