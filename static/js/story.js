@@ -33,11 +33,13 @@ export class Story {
     this.state = state;
     const all = withStartFolded(chapters(state.story.slice(-SHOWN)), state.started);
     const newest = all.find((line) => line.kind === WRITE)?.id;
+    this.earlier ??= new Set(all.map(({ id }) => id)); // what happened before the page opened starts folded
+    const isNews = this.showsAll || !this.earlier.has(newest) || document.body.dataset.big === 'true';
     const told = this.showsAll ? all : all.map((line) => brief(line, line.id === newest));
     const items = this.update(this.list, told, (line) => (FOLDED[line.kind] ? this.chapter(line, state) : this.item(line, state)));
     for (const line of told.filter(({ kind, after }) => FOLDED[kind] && after.length)) {
       this.update(items.get(line.id).querySelector('ul'), line.after, (one) => this.item(one, state));
-      this.unfold(items.get(line.id), line.id, line.id === newest);
+      this.unfold(items.get(line.id), line.id, isNews && line.id === newest);
     }
     for (const id of this.turned.keys()) if (!items.has(id)) this.turned.delete(id);
   }

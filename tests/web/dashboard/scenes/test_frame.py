@@ -61,6 +61,7 @@ def test_an_incident_replaces_the_log_and_the_timeline_starts_closed():
         election = page.locator("#story-list").get_by_text("won the election")
         expect(election).to_be_hidden()
         expect(page.locator("#story-list > .story-fault").first).to_contain_text("worker-2")
+        expect(page.locator("#story-list .fold[aria-expanded=true]")).to_have_count(0)
         page.get_by_role("button", name="startup events").press("Enter")
         expect(election).to_be_visible()
         page.get_by_role("button", name="Collapse the inspector").press("Enter")
