@@ -195,7 +195,10 @@ def kubeadm_lost_control_plane_node() -> World:
 
 
 def game_day() -> World:
-    world = lost_node()
+    return with_game_day(lost_node())
+
+
+def with_game_day(world: World) -> World:
     lab = read_lab(GAME_DAY)
     LabSession(LabRun.objects.create(cluster=world.cluster, lab=lab.name), lab)
     return world
