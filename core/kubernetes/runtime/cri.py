@@ -10,6 +10,7 @@ from collections.abc import Callable, Collection, Iterable
 from dataclasses import replace
 from math import inf
 
+from core.kubernetes.runtime.base_layers import base_of_size
 from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.cpu_totals import keep_cpu_time
 from core.kubernetes.runtime.disk import Disk
@@ -201,18 +202,23 @@ class Runtime:
         return self.store_image(self.disk.registry.pull(image, description, logins), now)
 
     def store_image(self, wanted: Image, now: float) -> StoredImage:
-        """Add an image to the node. One that had its tag stays there under its digest."""
+        """Add an image to the node. One that had its tag stays there under its digest.
+
+        A base layer adds no time if the node has another release of that base: released exercises rely on this timing.
+        """
         manifest = wanted.manifest.text if wanted.manifest else ""
         if (known := self.disk.images.get(wanted.name)) is not None:
             if known.manifest == manifest:
                 return known
             self.disk.images.put(replace(known, name=known.id))
         present = {layer.digest: layer for stored in self.disk.images for layer in stored.layers}
+        bases = {layer.size: layer for stored in self.disk.images for layer in stored.layers[:1]}
         done, layers = now + self.latencies.resolve, []
         for layer in wanted.layers:
             there = present.get(layer.digest)
-            if there is not None:
-                done = max(done, there.done_at)
+            is_base = not layers and base_of_size(layer.size)
+            if similar := there or (bases.get(layer.size) if is_base else None):
+                done = max(done, similar.done_at)
             elif self.latencies.bandwidth:
                 done += layer.size / self.latencies.bandwidth
             layers.append(there or StoredLayer(layer.digest, layer.size, done))

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import NamedTuple
 
+from core.kubernetes.runtime.base_layers import MB, base_digest, base_size
 from core.kubernetes.runtime.built.manifest import SCRATCH, Manifest, digest_of
 from core.kubernetes.runtime.catalog import Entry, catalog_entry, entry_named, read_catalog, repository_of
 from core.kubernetes.runtime.descriptions.configmaps import (
@@ -34,7 +35,6 @@ from core.linux.kernel.errors import Signal
 from core.linux.kernel.processes import DEFAULT_PATH
 from core.linux.programs.assumptions import is_misspelled
 
-MB = 1_000_000
 VERSION = re.compile(r"v?([0-9]+(?:\.[0-9]+)*)")
 OS_RELEASE = re.compile(
     r"(?:(?<=alpine)3\.(?:1?\d|2[0-3])|-(?:stretch|buster|bullseye|bookworm|trixie|bionic|focal|jammy|noble))(?=-|$)"
@@ -327,11 +327,10 @@ def _tag_pattern(repository: str) -> re.Pattern[str]:
     return re.compile(f"(?:{'|'.join(heads)})" + (f"(?:-(?:{variants}))?" if variants else ""))
 
 
-def _layers(entry: Entry, of_version: str) -> tuple[Layer, ...]:
-    layers = []
-    base_size = read_catalog()["bases"][entry["base"]]
-    if base_size:
-        layers.append(Layer(digest_of(f"base:{entry['base']}"), int(base_size * MB)))
+def _layers(entry: Entry, of_version: str, tag: str) -> tuple[Layer, ...]:
+    layers, base = [], entry["base"]
+    if size := base_size(base):
+        layers.append(Layer(base_digest(base, _release(entry, base, tag)), size))
     # Most of an image's bytes are in one layer (the program), the others add little.
     count = entry["layers"]
     weights = [8 if number == 0 else 1 for number in range(count)]
@@ -366,7 +365,7 @@ def _build(reference: Reference, entry: Entry, *, known: bool) -> Image:
         release=_release(entry, base, reference.tag),
         family=description_of(base)["family"],
         digest=reference.digest or digest_of(of_version),
-        layers=_layers(entry, of_version),
+        layers=_layers(entry, of_version, reference.tag),
         entrypoint=tuple(entry.get("entrypoint", ())),
         cmd=tuple(entry.get("cmd", ())),
         env=tuple((name, filled(value, words)) for name, value in entry.get("env", {}).items()),
