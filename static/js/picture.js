@@ -63,7 +63,7 @@ export class Picture {
     this.isKept = false; // the scale and the nodes' boxes stay as they are, because the user aims at them
     onLeavingDiagram(() => this.requestRedraw());
     const sender = document.getElementById('send-fault'); // absent for a read-only visitor
-    if (sender) bindPowerButtons(sender, this.stage.svg, () => this.requestRedraw('etcd'));
+    if (sender) bindPowerButtons(sender, this.viewport, () => this.requestRedraw('etcd'));
   }
 
   get scale() {

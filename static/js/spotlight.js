@@ -69,7 +69,8 @@ export function elementsFor(patterns) {
 
 /** The rows of a card for fields such as `image+env`. If it shows none of them, the card stands for them. */
 function rowsOf(outline, fields) {
-  const rows = fields ? [...outline.parentNode.querySelectorAll(':scope > [data-row]')] : [];
+  if (!fields) return [outline];
+  const rows = [...(outline.closest('[data-has-rows]')?.querySelectorAll('[data-row]') ?? outline.parentNode.querySelectorAll(':scope > [data-row]'))];
   const named = rows.filter((row) => fields.split('+').some((name) => `.${row.dataset.row}.`.includes(`.${name}.`)));
   return named.length ? named : [outline];
 }

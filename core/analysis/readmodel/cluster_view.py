@@ -52,7 +52,13 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.past import Then, cluster_then, position_at, revision_at, status_then
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.status import Status, cluster_status
-from core.simulator.engine.nodes.disks import load_container_rows, load_disk, load_listeners, load_proxy_notes
+from core.simulator.engine.nodes.disks import (
+    load_boot,
+    load_container_rows,
+    load_disk,
+    load_listeners,
+    load_proxy_notes,
+)
 from core.simulator.engine.nodes.image_store import ImageStore
 from core.simulator.engine.nodes.volume_contents import volumes_beside
 
@@ -176,6 +182,7 @@ class ClusterView:
     hidden: Mapping[str, str] = field(default_factory=dict)
     usage: Callable[[float, str], Sequence[Entry[UsageSampled]]] = lambda since, node: ()
     container_rows: Callable[[str], Mapping[str, str]] = lambda node: {}  # much cheaper than the whole disk
+    boot: Callable[[str], int] = lambda node: 1  # how often a node has booted; its older records describe nothing live
     listener_rows: Callable[[], Mapping[str, str | None]] = dict
     is_shared: bool = False
     failed_at: Callable[[], float] = lambda: inf  # no call has failed since
@@ -259,6 +266,7 @@ class ClusterView:
             pushed_manifest=ImageStore(cluster.pk).manifest,
             usage=lambda since, node: usage_between(cluster.pk, since, now, node),
             listener_rows=lambda: dict(load_listeners(cluster.pk)),
+            boot=partial(load_boot, cluster.pk),
             container_rows=partial(load_container_rows, cluster.pk),
             read_proxy_notes=partial(load_proxy_notes, cluster.pk),
             clock_offset=WallClock().offset(cluster),

@@ -213,7 +213,7 @@ class Runtime:
             self.disk.images.put(replace(known, name=known.id))
         present = {layer.digest: layer for stored in self.disk.images for layer in stored.layers}
         bases = {layer.size: layer for stored in self.disk.images for layer in stored.layers[:1]}
-        done, layers = now + self.latencies.resolve, []
+        done, layers = now + self.latencies.resolve, list[StoredLayer]()
         for layer in wanted.layers:
             there = present.get(layer.digest)
             is_base = not layers and base_of_size(layer.size)

@@ -58,22 +58,22 @@ function post(sender, verb, target) {
 
 /**
  * Calls `listener` once for each target whose verb a drawing has changed. A card and its button both have the verb.
- * @type {(svg: SVGElement, listener: (target: string, verb: string) => void) => void}
+ * @type {(diagram: HTMLElement, listener: (target: string, verb: string) => void) => void}
  */
-function onVerbChange(svg, listener) {
+function onVerbChange(diagram, listener) {
   const observer = new MutationObserver((changes) => {
     const changed = changes.map(({ target }) => /** @type {SVGElement} */ (target).dataset);
     const verbs = new Map(changed.map(({ faultTarget = '', faultVerb = '' }) => [faultTarget, faultVerb]));
     for (const [target, verb] of verbs) listener(target, verb);
   });
-  observer.observe(svg, { subtree: true, attributeFilter: ['data-fault-verb'] });
+  observer.observe(diagram, { subtree: true, attributeFilter: ['data-fault-verb'] });
 }
 
 /**
- * `sender` is the hidden element through which htmx posts the fault.
- * @type {(sender: HTMLElement, svg: SVGElement, redraw: () => void) => void}
+ * `sender` is the hidden element through which htmx posts the fault. `diagram` contains the drawing and the open part.
+ * @type {(sender: HTMLElement, diagram: HTMLElement, redraw: () => void) => void}
  */
-export function bindPowerButtons(sender, svg, redraw) {
+export function bindPowerButtons(sender, diagram, redraw) {
   const presses = new PowerPresses();
   let sent = Promise.resolve(); // the server must get the presses in their order
   const send = (/** @type {SVGElement | null} */ source) => {
@@ -84,8 +84,8 @@ export function bindPowerButtons(sender, svg, redraw) {
       if (!(await post(sender, verb, target))) presses.forget(target);
     });
   };
-  onVerbChange(svg, (target, verb) => presses.drawn(target, verb));
-  svg.addEventListener('click', ({ target }) => send(/** @type {Element} */ (target).closest('.power')));
-  listenEverywhere({ x: () => send(svg.querySelector('[data-fault-verb]:focus')) });
+  onVerbChange(diagram, (target, verb) => presses.drawn(target, verb));
+  diagram.addEventListener('click', ({ target }) => send(/** @type {Element} */ (target).closest('.power')));
+  listenEverywhere({ x: () => send(diagram.querySelector('[data-fault-verb]:focus')) });
   new MutationObserver(redraw).observe(document.body, { attributeFilter: ['data-was', 'data-hidden-controls'] });
 }

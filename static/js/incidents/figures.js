@@ -3,6 +3,7 @@
 import { setText } from '../dom.js';
 import { tr } from '../language.js';
 import { advanceTimers } from '../marks/timer.js';
+import { advancePulls } from '../parts/node.js';
 import { span } from '../words.js';
 import { report } from './report.js';
 
@@ -33,6 +34,7 @@ export function drawFigures(time = now) {
     setText(element, text.replace('{time}', span(due ? Number(due) - now : now - Number(since))));
   }
   for (const view of all('#application, #part')) advanceTimers(view, now);
+  for (const part of all('#part')) advancePulls(part, now);
   for (const card of all('#part .part-summary > .part-card')) {
     const failures = failuresOf(card.dataset.contains ?? '');
     if (failures) setText(card.querySelector('p'), tr('{percent} % of requests fail', failures));

@@ -8,6 +8,7 @@ import { called } from '../words.js';
 import { PART_NAMES } from './buttons.js';
 import { isDetail, workloadParts } from './names.js';
 import { closePart, openDetail, openPart } from './open.js';
+import { trackSelection } from './selection.js';
 
 const LISTED = 30; // of each kind; the inspector opens the others
 const REPLAY = { speed: 0.25, lead: 0.3 };
@@ -34,6 +35,7 @@ export function bindParts(play, room, time) {
     detail?.then((loaded) => loaded.show(part));
     play.redraw();
   };
+  trackSelection();
   document.addEventListener('partschange', show);
   document.addEventListener('click', ({ target }) => {
     if (!(target instanceof Element)) return;

@@ -1,14 +1,19 @@
 // @ts-check
 // Shows the part that the server renders: a workload, a node, or the scheduling of a Pod.
+import { on } from '../dom.js';
+import { FAULT, RUNTIME } from '../events.gen.js';
 import { drawFigures } from '../incidents/figures.js';
+import { report } from '../incidents/report.js';
 import { follow } from '../spotlight.js';
 import { showPart } from './marks.js';
+import { shownSubjects } from './selection.js';
 import { loadPart } from './source.js';
 import { failureText } from '../server-error.js';
 
 // The milliseconds between two requests are `backoff` times the duration of the last one, within these bounds.
 const PAUSE = { least: 700, most: 4000, backoff: 6 };
 const LAB_PAUSE = { least: 2000, most: 8000, backoff: 30 }; // a lab's step opens its part for a whole class
+const PROMPT = 100; // milliseconds until a request that cannot wait
 
 /** @param {number} duration The milliseconds that the last request took. */
 export function pauseAfter(duration) {
@@ -21,17 +26,52 @@ export class Detail {
   shown = '';
   timer = 0;
   requests = 0;
+  isHurried = false;
+  tones = '';
   content = /** @type {HTMLElement} */ (document.getElementById('part-content'));
 
   /** @param {() => string | null} time The time in the past that the page shows, or null. */
   constructor(time) {
     this.time = time;
+    on('diagram:select', () => this.refreshNode());
+    on('diagram:highlight', () => this.refreshNode());
+    on('feed:batch', ({ journal = [] }) => journal.some(this.isUrgent) && this.refreshNode());
+  }
+
+  /**
+   * A power button must show its effect at once, and a pull can be over before the next request.
+   * @param {import('../model/feed-types.js').JournalEvent} event
+   */
+  isUrgent = ({ k, call, node }) =>
+    k === FAULT || (k === RUNTIME && call === 'PullImage' && this.part === `node/${node}`);
+
+  /** Moves the next request of an open node forward. Many calls in a row cause one request. */
+  refreshNode() {
+    if (!this.part.startsWith('node/') || !this.shown || this.isHurried) return;
+    this.isHurried = true;
+    this.requests += 1;
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => this.refresh(), PROMPT);
+  }
+
+  /**
+   * Returns what a node unfolds, and the version of its HTML, for which the server sends nothing.
+   * The version does not cover the colors of incidents, so it counts only while they stay the same.
+   */
+  nextQuery() {
+    if (!this.part.startsWith('node/')) return [];
+    const [before, tones] = [this.tones, JSON.stringify(report()?.tones) ?? ''];
+    this.tones = tones;
+    const shown = this.content.querySelector('[data-version]')?.getAttribute('data-version');
+    const version = (tones === before && shown) || '';
+    return [['version', version], ...shownSubjects().map((subject) => ['show', subject])];
   }
 
   /** @param {string} part An empty name closes the detail, which then sends no requests. */
   show(part) {
     if (part === this.part) return;
     this.part = part;
+    this.isHurried = false;
     this.requests += 1;
     clearTimeout(this.timer);
     this.replace('');
@@ -44,10 +84,11 @@ export class Detail {
     const began = performance.now();
     const at = this.time();
     const isNeeded = !this.shown || (!document.hidden && (at === null || at !== shownAt));
-    const result = isNeeded ? await loadPart(this.part, at).catch((error) => error) : null;
+    const result = isNeeded ? await loadPart(this.part, at, this.nextQuery()).catch((error) => error) : null;
     const text = typeof result === 'string' ? result : null;
     if (request !== this.requests) return;
-    if (text !== null) this.replace(text);
+    this.isHurried = false;
+    if (text) this.replace(text);
     else if (!this.shown) this.content.textContent = failureText(result);
     const pause = pauseAfter(performance.now() - began);
     this.timer = setTimeout(() => this.refresh(text === null ? shownAt : at), pause);

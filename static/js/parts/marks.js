@@ -9,6 +9,7 @@ import { labelsWidth } from '../marks/bounds.js';
 import { drawPod } from '../marks/pod.js';
 import { painted } from '../scene.js';
 import { updateHtml } from '../update-dom.js';
+import { advancePulls, fitNode, unfoldNode } from './node.js';
 
 const content = /** @type {HTMLElement} */ (document.getElementById('part-content'));
 
@@ -19,11 +20,14 @@ export function showPart(html) {
 }
 
 function draw() {
+  unfoldNode(content); // a folded mark has no width
   const places = [...content.querySelectorAll('svg')].map((svg) => ({ svg, w: svg.clientWidth }));
   for (const { svg, w } of places) {
     if (svg.dataset.icon) svg.replaceChildren(painted((/** @type {Pen} */ pen) => paintIcon(pen, svg)));
     if (svg.dataset.mark) svg.replaceChildren(painted((/** @type {Pen} */ pen) => paintMark(pen, svg, w)));
   }
+  fitNode(content);
+  advancePulls(content, shownTime());
 }
 
 /** @type {(pen: Pen, svg: SVGElement) => void} */

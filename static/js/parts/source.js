@@ -5,10 +5,12 @@ import { statusError } from '../server-error.js';
 /**
  * @param {string} part
  * @param {string | null} at A time in the past, or null for the present.
+ * @param {string[][]} query More parameters, for a node.
  */
-export async function loadPart(part, at) {
+export async function loadPart(part, at, query) {
   const address = document.getElementById('part')?.dataset.address;
-  const response = await fetch(`${address}?name=${encodeURIComponent(part)}${at === null ? '' : `&at=${at}`}`);
+  const time = at === null ? [] : [['at', at]];
+  const response = await fetch(`${address}?${new URLSearchParams([['name', part], ...time, ...query])}`);
   if (!response.ok || response.redirected) throw statusError(response);
   return response.text();
 }

@@ -16,7 +16,7 @@ from django.db.models.functions import Cast
 from core.kubernetes.runtime import Disk, records
 from core.kubernetes.runtime.disk import LOGS
 from core.lib.kube.leniencies import Allows
-from core.models import Container, Image, KernelTable, LogChunk, Sandbox, write_buffer
+from core.models import Component, Container, Image, KernelTable, LogChunk, Sandbox, write_buffer
 from core.models.fields import dump_json, load_json
 from core.models.prepared import prepared, prepared_cursor
 from core.models.store import store
@@ -107,6 +107,16 @@ def load_disk(cluster_id: int, node: str, *shelves: str) -> Disk:
             )
             getattr(disk, shelf).fill(table.record_of(key, load_json(data)) for key, data in cursor.fetchall())
     return disk
+
+
+def load_boot(cluster_id: int, node: str) -> int:
+    """Return the number of a node's current boot, which a loaded disk does not have."""
+    return next(iter(_starts(cluster_id, f"node/{node}")), (1,))[0]
+
+
+@prepared
+def _starts(cluster_id: int, target: str) -> QuerySet[Component, tuple[int]]:
+    return Component.objects.filter(cluster_id=cluster_id, target=target).values_list("starts")
 
 
 def load_container_rows(cluster_id: int, node: str) -> dict[str, str]:

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from core.web.dashboard.marks.model import Caption, Replica
 from core.web.dashboard.marks.words import caption_of, details_of
+from core.web.dashboard.parts.node_model import OpenNode, PodOnNode
 
 
 class Cell(NamedTuple):
@@ -31,6 +32,7 @@ class Card(NamedTuple):
     kind: str = ""
     pod: Replica | None = None
     suffix: str = ""
+    on_node: PodOnNode | None = None
 
 
 class Group(NamedTuple):
@@ -55,9 +57,10 @@ class Chart(NamedTuple):
 
 
 class Detail(NamedTuple):
-    """An open part: cards about the whole on the left, and rows and charts on the right."""
+    """An open part: cards about the whole on the left, and rows and charts on the right. A node has its own layout."""
 
     summary: Sequence[Card]
     groups: Sequence[Group]
     charts: Sequence[Chart] = ()
     note: str = ""
+    node: OpenNode | None = None

@@ -27,6 +27,7 @@ from core.web.dashboard.matrices.model import Filters
 from core.web.dashboard.matrices.selection import MATRICES, matrix_of
 from core.web.dashboard.outlook import report_of
 from core.web.dashboard.parts.names import DETAIL
+from core.web.dashboard.parts.node_model import Selection
 from core.web.dashboard.parts.rendering import detail_of, html_of
 from core.web.dashboard.recording.assets import with_inline_icons
 
@@ -64,7 +65,7 @@ def diagram_of(view: ClusterView, level: str, parts: Sequence[str], focus: Seque
     if level in MATRICES:
         diagram["matrix"] = orjson.loads(orjson.dumps(matrix_of(view, level, Filters())))
     elif part := next(filter(DETAIL.fullmatch, parts), ""):
-        diagram["part"] = with_inline_icons(html_of(detail_of(as_seen(view, READ_ONLY), part)))
+        diagram["part"] = with_inline_icons(html_of(detail_of(as_seen(view, READ_ONLY), part, Selection(focus))))
     elif level in ("application", "objects", "traffic"):
         document = document_json(view, Query(focus), is_traffic_map=level == "traffic")
         diagram["application"] = orjson.loads(document)

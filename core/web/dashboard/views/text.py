@@ -19,6 +19,7 @@ from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.feed.scribe import mark_watched
 from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.inspect.text_view import log
+from core.web.dashboard.parts.node_model import Selection
 from core.web.dashboard.views.inspector import requested_view
 from core.web.dashboard.views.reconciliation import requested_reconciliation
 
@@ -58,7 +59,7 @@ def parts_in(request: HttpRequest, view: ClusterView) -> dict[str, Any]:
 
     name = request.GET.get("parts", "")
     names = part_names(view, PARTS_LISTED)
-    return {"part_names": names, "detail": detail_of(view, name) if name else None}
+    return {"part_names": names, "detail": detail_of(view, name, Selection(is_everything=True)) if name else None}
 
 
 def text_tables(request: HttpRequest, cluster: Cluster) -> HttpResponse:

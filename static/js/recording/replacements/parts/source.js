@@ -8,7 +8,7 @@ import { recording } from '../../content.js';
 /** @param {string} text */
 const note = (text) => html('p', { class: 'part-note' }, text).outerHTML;
 
-/** @type {(part: string, at: string | null) => Promise<string>} */
+/** @type {(part: string, at: string | null, query: string[][]) => Promise<string>} */
 export async function loadPart(part, at) {
   const stored = recording.parts.findLast((each) => each.at <= Number(at)) ?? recording.parts[0];
   if (!stored.html[part]) return note(tr('The recording has no explanation for this item at this time.'));

@@ -103,6 +103,9 @@ SCENES = {
         is_dark=True,
     ),
     "open-node": Scene(clusters.failing_pods, {"pod/": "restart", "object/leases": "heartbeat"}, part="node/worker-1"),
+    "open-crowded-node": Scene(
+        clusters.many_objects, {"pod/": "CrashLoopBackOff", "service/": "rejects"}, part="node/worker-1", is_dark=True
+    ),
     "open-workload-and-lost-node": Scene(clusters.lost_node, {"object/": "desired"}, part="workload/default/api"),
     "open-etcd-and-lost-zone": Scene(clusters.lost_zone, {"service/default/front": "% fail"}, "?parts=etcd"),
     "open-apiserver-and-terminal": Scene(clusters.lost_node, POWERED_OFF, "?parts=apiserver", has_terminal=True),
