@@ -309,7 +309,7 @@ def test_a_stopped_scheduler_is_explained_without_repetition(capsys, monkeypatch
     world.create("pods", {"metadata": {"name": "web", "namespace": "default"}, "spec": spec})
     call_command("why", world.cluster.name)
     output = capsys.readouterr().out
-    assert "Why is it Pending?" in output
+    assert "What is left undone:\n    Pod web has no node." in output
     assert (output.count("was killed"), output.count("restart it")) == (1, 1)
 
 
