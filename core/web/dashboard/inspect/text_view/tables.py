@@ -32,6 +32,7 @@ from core.web.dashboard.inspect.request import facts as requests
 from core.web.dashboard.inspect.request.words import subject, took
 from core.web.dashboard.inspect.service import facts as services
 from core.web.dashboard.inspect.silence import APISERVER, stale, unreachable_nodes
+from core.web.dashboard.inspect.text_view.desired_state import undone_work
 from core.web.dashboard.inspect.volume import facts as volumes
 from core.web.dashboard.inspect.volume import words as volume_words
 from core.web.dashboard.inspect.workers.facts import drivers
@@ -61,6 +62,7 @@ def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, A
     status, pods, unheard = view.status, view.objects.all("pods"), unreachable_nodes(view)
     pods = [pod for pod in pods if is_shown(f"pod/{key_of(pod)}")]
     counted, paths = traffic.of_cluster(view)
+    undone, more_undone = undone_work(view, only)
     return {
         "status": status,
         "notes": (tr(IN_DRILL),) if EXPLANATIONS in view.hidden else stale(view),
@@ -80,6 +82,9 @@ def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, A
             for one in workloads.every(view)
             if is_shown(f"object/{one.resource}/{one.key}")
         ],
+        "offers_scaling": not (view.hidden or view.is_past),
+        "undone_work": None if view.hidden else undone,
+        "more_undone_work": more_undone,
         "pods": [brief(pod, unheard) for pod in pods[:PODS_SHOWN]],
         "more_pods": max(0, len(pods) - PODS_SHOWN),
         "unmet_references": unmet_references.of_cluster(view, only),

@@ -38,6 +38,11 @@ class Workload:
     manager: Unavailability | None = None
 
     @property
+    def is_scalable(self) -> bool:
+        """Whether you can set its number of replicas."""
+        return "scale" in REGISTRY[self.resource].subresources
+
+    @property
     def is_job(self) -> bool:
         """Whether it is to end, not to last."""
         return self.resource == "jobs.batch"
