@@ -3,7 +3,7 @@ import { POWER, drawPowerButton } from '../cards/power.js';
 import { statusStyle } from '../cards/status.js';
 import { STATES } from '../events.gen.js';
 import { drawGapText } from '../gaps/draw.js';
-import { controlPlaneGaps, controllerName, gapLine, gapsAt, heldFirst } from '../gaps/words.js';
+import { controlPlaneGaps, controllerName, gapLine, gapsAt, heldFirst, holdOf } from '../gaps/words.js';
 import { tr, trn } from '../language.js';
 import { CORNER, box } from '../layout/rhythm.js';
 import { drawTimer } from '../marks/timer.js';
@@ -119,6 +119,8 @@ export function processStatus(state, { kind, purpose }) {
   const blocked = writeProblem(state);
   if (blocked && kind === 'apiserver') return { notes: blocked, tone: 'bad' };
   if (!state.quorum || stateOf(state, 'apiserver') !== STATES.RUNNING) return { notes: [tr('cannot write'), tr('waiting')], tone: 'wait' };
+  const held = gapsAt(state, kind).find(holdOf);
+  if (held) return { notes: held.held_by.state === 'disabled' ? [`${held.loop} ${holdOf(held)}`, holdOf(held)] : [holdOf(held)], tone: 'bad' };
   if (leaseTimer(state, kind)?.tone) return { notes: [tr('standby waits for the Lease'), tr('no leader'), tr('waiting')], tone: 'wait' };
   const { length: total } = processes(state, kind);
   const { length: running } = processes(state, kind).filter((row) => row.state === STATES.RUNNING);
@@ -127,13 +129,15 @@ export function processStatus(state, { kind, purpose }) {
 }
 
 /** A sign replaces the icon of a process that does not run. The timer around the icon is that of its Lease. */
-export function drawProcessIcon(pen, state, kind, { x, y }, time) {
-  if (stateOf(state, kind) !== STATES.RUNNING) return drawHalted(pen, stateOf(state, kind), { x, y, r: 11 });
+export function drawProcessIcon(pen, state, kind, { x, y, r = 11 }, time) {
+  if (stateOf(state, kind) !== STATES.RUNNING) return drawHalted(pen, stateOf(state, kind), { x, y, r });
   const timer = leaseTimer(state, kind);
-  const size = timer ? 12 : 18;
-  if (timer) drawTimer(pen, timer, { x, y, r: 10.5 }, time);
+  const size = timer ? r + 1 : 18;
+  if (timer) drawTimer(pen, timer, { x, y, r: r - (r < 11 ? 1 : 0.5) }, time);
   return drawIcon(pen, kind, { x: x - size / 2, y, size }, 'etcd');
 }
+
+const MORE = 44; // the room for the count of the folded rows
 
 /** The process that a card's power button kills. Several have none. */
 const onlyProcess = (state, kind) => processes(state, kind).length === 1 && processes(state, kind)[0];
@@ -147,8 +151,8 @@ export function headOf(state, { kind, place, name, short = name }, plan) {
   const isApi = kind === 'apiserver';
   const h = isApi ? card.h : plan.sizes.head;
   const font = card.w < 260 && !isApi ? 'small strong' : 'strong';
-  const title = card.w < 260 ? short : name;
-  const needed = Math.max(132, (isApi ? 38 : 92) + width(title, font));
+  const title = card.w < 330 ? short : name;
+  const needed = isApi ? Math.max(132, 38 + width(title, font)) : 40 + width(title, font) + (kind === 'scheduler' ? 0 : MORE);
   const buttons = clamp(Math.floor((card.w - needed) / TOGGLE), 0, onlyProcess(state, kind) ? 2 : 1);
   const left = card.x + 32 + width(title, font) + 7;
   const right = card.x + card.w - 4 - buttons * TOGGLE;
@@ -170,10 +174,10 @@ function drawProcess(pen, state, process, plan, time) {
   const isNoteBelow = kind === 'scheduler' && !waiting.length && !gaps.length;
   const style = statusStyle(tone);
   const beside = fit([...(gaps.length && tone === 'mute' ? [] : notes), ''], Math.max(0, room), style);
-  const below = box(card.x + 4, card.y + head.box.h, card.w - 10, Math.min(plan.sizes.pitch, card.h - head.box.h) - 1);
+  const below = box(card.x + 6, card.y + head.box.h, card.w - 12, Math.min(plan.sizes.pitch, 22) - 2);
   pen.button(place, `${place}/`, worded(up), `process ${up}`, (inside) => {
     drawBox(inside, card, tone);
-    drawProcessIcon(inside, state, kind, { x: x - 15, y: y + (kind === 'apiserver' ? 0 : 1) }, time);
+    drawProcessIcon(inside, state, kind, kind === 'apiserver' ? { x: x - 15, y } : { x: x - 16, y: y + 1, r: 9 }, time);
     if (kind === 'apiserver') return drawCaption(inside, { x, y, room: head.rest.x + head.rest.w - x, font: head.font }, head.title, notes, tone);
     inside.text('name', x, y + 5.5, head.title, head.font);
     if (isNoteBelow) return inside.text('note', x, y + 21, fit([...notes, ''], card.w - 38, style), style);

@@ -57,7 +57,7 @@ function drawCard(pen, card, time) {
   drawBox(pen, card, trafficTone === 'bad' ? 'bad' : tone);
   if (icon) drawIcon(pen, 'Service', { x: x - ENTRY.icon, y, size: 20 }, colorClass(icon.workload));
   const status = warning && width(`${warning} ${errors}`, font) <= room ? warning : note;
-  const noteRoom = room - (errors ? width(` ${errors}`, font) : 0) + 1;
+  const noteRoom = room - (errors ? width(` ${errors}`, font) : 0);
   const alternatives = [status, ...(card.briefNotes ?? [])];
   const notes = [alternatives.find((each) => width(each, font) <= noteRoom) ?? alternatives[alternatives.length - 1]];
   drawCaption(pen, { x, y, room, font }, fit(name, room - (load ? width(load, 'small') + 5 : 0), font), notes, tone);

@@ -34,7 +34,8 @@ export function drawPodRow(pen, state, keys, { x, y, w, h }) {
   for (const [index, key] of shown.entries()) drawWaitingPod(pen, state, key, { x: x + index * h, y, w: h, h });
   const rest = keys.slice(shown.length).map((key) => `pod/${key}`);
   const more = { 'data-contains': rest.join(' ') };
-  if (rest.length) pen.text('more', x + shown.length * h + 2, y + h / 2 + 4, `+${rest.length}`, 'small strong', more);
+  if (rest.length)
+    pen.text('more', x + shown.length * h + 2, y + h / 2 + 4, `+${rest.length}`, 'small strong pod wait', more);
 }
 
 /** @type {(pen: Pen, state: State, plan: Plan, box: Box) => void} */

@@ -2,7 +2,8 @@
 // The tone and the words of the open gaps (model/gaps.js), for every card that draws them. Pure.
 /** @import {State} from '../layout/types.js' */
 import { SIGNS } from '../cards/status.js';
-import { tr } from '../language.js';
+import { tr, trc } from '../language.js';
+import { KINDS } from '../model/subjects.js';
 import { called } from '../words.js';
 
 /** @typedef {import('../model/feed-types.js').Gap} Gap */
@@ -35,7 +36,8 @@ export const gapAttributes = (gaps) => ({ 'data-gaps': gaps.map(gapId).join(' ')
 export function gapName({ kind, resource, key, workload }) {
   if (resource === 'services')
     return kind === 'rules' ? called(key) : tr('Service {service}', { service: called(key) });
-  return (workload || key).split('/').at(-1) ?? key;
+  const name = (workload || key).split('/').at(-1) ?? key;
+  return workload && workload !== `${resource}/${key}` && kind === 'pods' ? `${KINDS[resource]} ${name}-*` : name;
 }
 
 /** @type {Record<string, string>} */
@@ -52,6 +54,12 @@ const CONTROLLERS = {
 
 /** @type {(gap: Gap) => string} */
 export const controllerName = ({ loop }) => tr('{name} controller', { name: CONTROLLERS[loop] ?? loop });
+
+/** @type {Record<string, string>} The states that a running component's card does not show by itself. */
+const HOLDS = { cut: tr('cut off'), disabled: trc('state of a controller', 'disabled') };
+
+/** @type {(gap: Gap) => string} */
+export const holdOf = ({ held_by }) => HOLDS[held_by?.state ?? ''] ?? '';
 
 /** @type {(gaps: Gap[]) => string[]} The number of gaps, in fewer and fewer words. */
 export function gapCount(gaps) {

@@ -33,6 +33,7 @@ const THREE_CARDS = 480; // the least width for three cards in a row
 const PILL = { wide: 132, narrow: 58, h: 17 };
 const TITLE_WIDTH = 100;
 const BETWEEN = 3; // two cards above one another
+const COLUMN = { scheduler: 152, apiserver: 180, controllers: 256 }; // below etcd: the widths at which the cards have all their buttons
 const LANE = 14; // beside stacked cards, for their links
 
 /**
@@ -47,7 +48,7 @@ const SIZES = [
   { from: 300, head: 23, pitch: 18, lines: 2 },
   { from: -Infinity, head: 23, pitch: 18, lines: 1 },
 ];
-const MANY_NODES = { count: 10, height: 80 }; // from this count, the nodes need this much more of the pane
+const MANY_NODES = { count: 5, height: 80 }; // from this count, the nodes need this much more of the pane
 export const cardSizes = (height, nodes) => SIZES.find(({ from }) => height >= from + (nodes >= MANY_NODES.count ? MANY_NODES.height : 0));
 const schedulerHeight = ({ head, pitch }) => head + pitch;
 const controllersHeight = ({ head, pitch, lines }) => head + lines * pitch + 1;
@@ -98,9 +99,9 @@ function inRow({ x, y, w, h: least }, sizes, top) {
 function inColumn({ x, y, w }, sizes, members) {
   const etcd = box(x, y, w, membersHeight(members));
   const top = y + etcd.h + 10;
-  const [api] = WIDTHS.apiserver;
+  const [left, low] = [COLUMN.scheduler, schedulerHeight(sizes)];
+  const api = clamp(w - 2 * LINK - left - COLUMN.controllers, WIDTHS.apiserver[0], COLUMN.apiserver);
   const rest = w - api - 2 * LINK;
-  const [left, low] = [Math.max(156, 0.38 * rest), schedulerHeight(sizes)];
   const high = controllersHeight({ ...sizes, lines: Math.max(1, sizes.lines - 1) });
   return { etcd, scheduler: box(x, top, left, low), apiserver: box(x + left + LINK, top, api, low), controllers: box(x + w - rest + left, top, rest - left, high) };
 }

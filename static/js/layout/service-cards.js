@@ -68,7 +68,7 @@ function outdatedNote(gap, { total = 0 }) {
   const countOf = (/** @type {string[]} */ { length }) => (length < LISTED_MAX ? length : `${length}+`);
   let briefNote = tr('outdated');
   if (gap.stale.length) briefNote = tr('{count} stale', { count: countOf(gap.stale) });
-  else if (gap.missing.length) briefNote = tr('{count} missing', { count: countOf(gap.missing) });
+  else if (gap.missing.length) briefNote = tr('{count} not listed', { count: countOf(gap.missing) });
   return { note: `${endpointCount(total)}, ${briefNote}`, briefNotes: [briefNote], tone: gapTone([gap]) };
 }
 
@@ -155,6 +155,7 @@ export function serviceCards(state, view) {
   const flow = flowOf(state, keys, view);
   const own = keys.filter((key) => !isSystemService(key));
   const hasIcons = own.length <= ICONS_MAX;
+  const isRoomy = own.length <= ROOMY_MAX && view.level !== 'internals'; // there, the workloads share the line
   const gaps = new Map(openGaps(state).flatMap((gap) => (gap.kind === 'endpoints' ? [[gap.key, gap]] : [])));
   return keys.map((key) => {
     const figures = traffic?.services.get(key);
@@ -175,8 +176,7 @@ export function serviceCards(state, view) {
       name: called(key),
       says: tr('Service {service}', { service: key }),
       ...(gap ? outdatedNote(gap, counts) : listed),
-      sizedFor:
-        state.isDrill || isSystemService(key) ? [listed.note] : longestNotes(type, counts, own.length <= ROOMY_MAX),
+      sizedFor: state.isDrill || isSystemService(key) ? [listed.note] : longestNotes(type, counts, isRoomy),
       ...(figures && figuresText(figures)),
       trafficTone: ['bad', 'wait'].find((tone) => callers.some((caller) => caller.tone === tone)),
       callers,

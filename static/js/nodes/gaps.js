@@ -2,7 +2,7 @@
 // The open gaps of a node, each at its kubelet, its runtime or its kube-proxy. Pure.
 /** @import {State} from '../layout/types.js' */
 /** @import {Gap} from '../gaps/words.js' */
-import { gapLine, heldFirst, openGaps } from '../gaps/words.js';
+import { gapLine, heldFirst, holdOf, openGaps } from '../gaps/words.js';
 
 /** @type {WeakMap<Gap[], Map<string, Gap[]>>} */
 const groupings = new WeakMap(); // a thousand tiles ask in each frame
@@ -28,7 +28,8 @@ export const partOfGap = ({ component, held_by }) =>
   held_by?.target.startsWith('runtime/') ? 'runtime' : component.split('/')[0];
 
 /** @type {(gap: Gap) => string} */
-export const partNameOfGap = (gap) => (partOfGap(gap) === 'runtime' ? 'containerd' : partOfGap(gap));
+export const partNameOfGap = (gap) =>
+  `${partOfGap(gap) === 'runtime' ? 'containerd' : partOfGap(gap)} ${holdOf(gap)}`.trim();
 
 /** @type {(gaps: Gap[]) => string[]} One line for all gaps of a node, in fewer and fewer words. */
 export function nodeGapLine(gaps) {

@@ -61,7 +61,8 @@ function layoutProcesses(open, { x, y, w, h }, isCentered) {
   const isLowerOpen = hasQueues || hasLoops;
   const stages = isLowerOpen ? Math.max(102, Math.round(0.36 * h)) : h - LINK - CLIENT;
   const upper = hasStages ? stages : CLOSED;
-  const lower = isLowerOpen ? Math.max(116, h - upper - LINK) : CLIENT;
+  const closed = hasStages ? CLIENT : CLIENT + 16; // a second row of workloads
+  const lower = isLowerOpen ? Math.max(116, h - upper - LINK) : closed;
   const top = y + (isCentered ? Math.max(0, h - upper - LINK - lower) / 2 : 0);
   const low = top + upper + LINK;
   const left = Math.round((w - LINK) * (hasLoops ? 0.4 : 0.5));

@@ -15,7 +15,7 @@ import { workloads } from '../model/objects.js';
 import { drawMore } from './more.js';
 import { RANKS } from './rows.js';
 import { STEPPER, drawStepper, offersScaling } from './scaling.js';
-import { slotsOf } from './slots.js';
+import { hasDeadPods, slotsOf } from './slots.js';
 
 const CONTROLLER_MANAGER = PROCESSES[2];
 const NAME = 'small strong';
@@ -58,7 +58,9 @@ export function drawRow(pen, state, row, { x, y, w, h }, column = 0) {
   const nameStyle = isChild ? 'small' : NAME;
   const left = x + MARGIN + (isChild ? CHILD : 0);
   const inner = x + w - MARGIN - left;
-  const notes = [...row.notes, ...(gaps.length ? gapCount(gaps) : [])];
+  const slots = workload && (workload.desired || workload.existing) ? slotsOf(state, workload) : null;
+  const reported = workload && slots && hasDeadPods(workload, slots) ? [`API: ${row.notes[0]}`] : [];
+  const notes = [...reported, ...row.notes, ...(gaps.length ? gapCount(gaps) : [])];
   const names = (isChild && row.childNames) || row.names;
   const besideWords = inner - SPACE - width(row.notes.at(-1) ?? '', style);
   const besideCount = inner - SPACE - width(notes.at(-1) ?? '', style);
@@ -66,7 +68,6 @@ export function drawRow(pen, state, row, { x, y, w, h }, column = 0) {
   const name = fit(whole, Math.max(inner / 2, besideCount), nameStyle);
   const indent = Math.max(width(name, nameStyle), workload ? Math.min(column, NAMES_SHARE * inner) : 0) + SPACE;
   const free = Math.max(0, inner - indent);
-  const slots = workload && (workload.desired || workload.existing) ? slotsOf(state, workload) : null;
   const note = (slots && noteBeside(slotCount(slots), notes, free, style)) || fit([...notes, ''], free, style);
   const slotsRoom = free - width(note, style) - SPACE;
   const baseline = y + h / 2 + 4;

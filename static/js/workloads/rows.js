@@ -37,10 +37,9 @@ export const countedWorkloads = (state) => state.gaps?.workloads ?? [];
  * @type {(state: State, workload: Workload) => { notes: string[], isFinished: boolean }}
  */
 export function progressOf({ tables }, { resource, key, desired, existing, ready, updated }) {
-  const { schedule, phase } = tables[resource]?.get(key) ?? {};
+  const { phase } = tables[resource]?.get(key) ?? {};
   const has = tr('wants {desired}, has {existing}', { desired, existing });
   const brief = `${ready}/${desired}`;
-  if (schedule) return { notes: [schedule], isFinished: true };
   if (phase && phase !== 'Running') return { notes: [phase], isFinished: phase !== 'Failed' };
   if (phase)
     return { notes: [tr('{ready} of {desired} succeeded', { ready, desired }), brief], isFinished: existing > ready };
@@ -129,7 +128,8 @@ function workloadRow(state, workload, names, gaps, isWaiting) {
   const { notes, isFinished } = progressOf(state, workload);
   const scaler = autoscaler && tr('scaled by autoscaler {name}', { name: autoscaler });
   const says = [`${KINDS[resource]} ${key}`, notes[0], scaler].filter(Boolean).join(', ');
-  const row = { id: subject, subject, names, notes, says, gaps: [], workload };
+  const marked = autoscaler ? [tr('{state}, autoscaled', { state: notes[0] })] : [];
+  const row = { id: subject, subject, names, notes: [...marked, ...notes], says, gaps: [], workload };
   if (gaps.length) return { ...row, tone: gapTone(gaps), rank: rankOf(gaps) };
   if (isFinished)
     return { ...row, tone: 'mute', rank: isWaiting && isSystemObject(key) ? RANKS.unfinished : RANKS.quiet };

@@ -29,6 +29,7 @@ export function drawStepper(pen, { resource, key, desired, autoscaler }, { x, y,
   for (const [index, { step, label, sign }] of buttons.entries()) {
     const left = x + (index * w) / 2;
     const paint = (/** @type {Pen} */ inside) => {
+      inside.el('title', 'title', {}, label + note);
       inside.rect('target', left, y, w / 2, h, 0, 'rows-area');
       inside.rect('face', left + 2, y + h / 2 - 8, w / 2 - 4, 16, CORNER.mark + 1, 'step-face');
       inside.path('sign', `M${left + w / 4} ${y + h / 2}${sign}`, 'glyph');

@@ -57,3 +57,7 @@ export function slotsOf(state, workload) {
   pods.sort((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
   return { pods, count: desired, bounds: existing > desired && desired > 0 ? [{ at: desired }] : [] };
 }
+
+/** @type {(workload: Workload, slots: Slots) => boolean} Whether the API counts Pods as ready whose machine is off. */
+export const hasDeadPods = ({ existing, ready }, { pods }) =>
+  pods.filter(({ state }) => state === 'failed').length > existing - ready;

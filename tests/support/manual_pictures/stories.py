@@ -95,7 +95,7 @@ def node_failure() -> Recording:
     def ready_pods(*nodes: str) -> int:
         return sum(node_of(pod) in nodes and is_ready(pod) for pod in world.all("pods", "default"))
 
-    take.say("Users call the Service **web**, which has four Pods.", shows="4 of 4 ready")
+    take.say("Users call the Service **web**, which has four Pods.", shows="4 endpoints")
     take.run(2.4)
     take.break_("kill", "node/worker-2")
     take.run(0.1)

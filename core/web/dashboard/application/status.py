@@ -3,11 +3,12 @@
 from collections import Counter, defaultdict
 from functools import cached_property
 
-from core.analysis.gaps import replica_counts
+from core.analysis.gaps import GapKind, gaps_of, loop_unavailability, replica_counts
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.pod_states import tone_of
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.lib.kube import unreadable
+from core.lib.kube.controlplane import CONTROLLER_MANAGER
 from core.lib.kube.nodes import word_of
 from core.lib.kube.objects import Key, Obj, is_deleting, key_of, labels_of
 from core.lib.kube.pods import TEMPLATE_HASH, is_ready, node_of
@@ -75,11 +76,20 @@ class Statuses:
             return service["spec"].get("type", ""), ""
         counts = self._endpoints[key_of(service)]
         ready, total = counts["ready"], counts["total"]
+        if stale := self._stale_endpoints.get(str(key_of(service))):
+            return tr("{count} stale", count=stale), "bad"
         if not total:
             return tr("no endpoints"), "wait"
         if counts["dead"]:
             return tr("{dead} of {ready} down", dead=counts["dead"], ready=ready), "bad"
         return tr("{ready} of {total} ready", ready=ready, total=total), "" if ready == total else "wait"
+
+    @cached_property
+    def _stale_endpoints(self) -> dict[str, int]:
+        """By Service. They count only while the controller cannot remove them, which otherwise takes a moment."""
+        if self.view.hidden or not loop_unavailability(self.view, CONTROLLER_MANAGER, "endpoint-slice"):
+            return {}
+        return {str(gap.key): len(gap.stale) for gap in gaps_of(self.view) if gap.kind is GapKind.ENDPOINTS}
 
     @cached_property
     def _endpoints(self) -> dict[Key, Counter[str]]:

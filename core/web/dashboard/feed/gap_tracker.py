@@ -13,6 +13,7 @@ from core.analysis.gaps.inventory import RESOURCES
 from core.analysis.gaps.nodes import Heartbeats, heartbeats
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
+from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
 from core.lib.kube.controlplane import CONTROLLER_MANAGER
 from core.lib.kube.holders import leader_of
 from core.lib.kube.resources import LEASES
@@ -41,7 +42,7 @@ class GapTracker:
         self, cluster: Cluster, now: float, status: Status, hidden: Mapping[str, str], wall: float | None = None
     ) -> GapsPart:
         """Return the part. Given the `wall` time, a large cluster's part may lag until a later call."""
-        versions = [self._objects.versions.get(resource) for resource in RESOURCES]
+        versions = [self._objects.versions.get(resource) for resource in (*RESOURCES, AUTOSCALERS)]
         conditions = self._conditions_of(status, hidden)
         are_conditions_new = conditions != self._conditions
         if not are_conditions_new and wall is not None and wall - self._built_at < self._interval():

@@ -17,6 +17,7 @@ from core.analysis.readmodel.history import Objects
 from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS, INTERNALS
 from core.kubernetes.apiserver.store.watchcache import WatchCache
+from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
 from core.lib.kube import unreadable
 from core.lib.kube.controlplane import kind_of
 from core.lib.kube.objects import Obj, key_of
@@ -95,7 +96,12 @@ def _workload_rows(view: ClusterView, survey: Survey, unfinished: set[str]) -> l
             workloads, key=lambda pair: (workload_address(pair[0]) not in unfinished, _is_settled(pair[1]))
         )
         workloads = by_need[:WORKLOADS_MAX]
-    return [_row(workload, counts, _changed_at(view, workload)) for workload, counts in workloads]
+    rows = [_row(workload, counts, _changed_at(view, workload)) for workload, counts in workloads]
+    autoscalers = _autoscalers(view)
+    for row in rows:
+        if name := autoscalers.get((row["resource"], row["key"])):
+            row["autoscaler"] = name
+    return rows
 
 
 def _changed_at(view: ClusterView, workload: Obj) -> float:
@@ -103,6 +109,15 @@ def _changed_at(view: ClusterView, workload: Obj) -> float:
     if view.hidden or not isinstance(view.objects, WatchCache):
         return created_at(workload)
     return spec_changed_at(view.objects, workload)
+
+
+def _autoscalers(view: ClusterView) -> dict[tuple[str, str], str]:
+    """Return the name of each autoscaler, by the resource and the key of its workload."""
+    names = {}
+    for autoscaler in view.objects.all(AUTOSCALERS):
+        key, target = key_of(autoscaler), (autoscaler.get("spec") or {}).get("scaleTargetRef") or {}
+        names[WORKLOADS.get(target.get("kind", ""), ""), f"{key.namespace}/{target.get('name')}"] = key.name
+    return names
 
 
 def _is_settled(counts: ReplicaCounts) -> bool:

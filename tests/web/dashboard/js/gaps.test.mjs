@@ -227,3 +227,18 @@ test('a controller manager that an exercise covers has no rows', () => {
   state.components.get('controller-manager').fog = 'hidden';
   assert.deepEqual(drawn((pen) => drawWorkloadRows(pen, state, layout(state, ...LAPTOP, VIEW))).words, []);
 });
+
+test('a running controller manager says that it is cut off, or which controller is disabled', () => {
+  const heldBy = (state) => cluster([workload('web')], [{ ...gap('pods'), held_by: { target: '', state, text: '' } }]);
+  assert.ok(wordsOf(heldBy('cut'), 'controllers/').includes('cut off'));
+  assert.match(wordsOf(heldBy('disabled'), 'controllers/').join(' '), /disabled/);
+});
+
+test('a row crosses out a Pod whose machine is off, and attributes the count to the API', () => {
+  const owned = (node) => pod(node, { owner: 'Deployment/web' });
+  const pods = { 'default/web-1': owned('worker-1'), 'default/web-2': owned('worker-2') };
+  const state = cluster([workload('web')], [], { pods, broken: { 'node/worker-2': 'stopped' } });
+  const shapes = slotsOf(state, state.gaps.workloads[0]).pods.map((each) => each.state);
+  assert.deepEqual(shapes, ['ready', 'failed']);
+  assert.deepEqual(wordsOf(state, `object/${DEPLOYMENTS}/default/web`), ['web', 'API: 2 ready']);
+});
