@@ -37,6 +37,10 @@ export function fitNode(pane) {
   const services = [...kernel.querySelectorAll(':scope > .node-folded-service')].reverse();
   for (const row of rows) if (overflows(pods, pane)) row.setAttribute('data-fit', 'folded');
   for (const row of rows) if (overflows(pods, pane)) row.setAttribute('data-fit', 'listed');
+  for (const row of rows.filter((each) => each.getAttribute('data-fit') === 'folded').reverse()) {
+    row.removeAttribute('data-fit'); // a large Pod that had to fold can have left room for a small one
+    if (overflows(pods, pane)) row.setAttribute('data-fit', 'folded');
+  }
   for (const service of services) if (overflows(kernel, pane)) service.setAttribute('data-fit', 'listed');
 }
 

@@ -105,7 +105,7 @@ function crossedLabels(within) {
   });
   const isCrossed = (box) => points.some(({ x, y }) => x > box.left && x < box.right && y > box.top && y < box.bottom);
   return [...root.querySelectorAll('svg text')]
-    .filter((text) => text.textContent.trim() && [isCrossed, isPaintedOver].some((test) => test(inked(text.getBoundingClientRect()))))
+    .filter((text) => text.textContent.trim() && isVisible(text) && [isCrossed, isPaintedOver].some((test) => test(inked(text.getBoundingClientRect()))))
     .map((text) => `a line crosses ${quoted(text)}`);
 }
 

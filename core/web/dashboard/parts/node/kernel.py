@@ -108,7 +108,7 @@ class _RuleReader:
         count, pod = len(port.endpoints), self._pods.get(_ip(address))
         found = Endpoint(address, "", None, "1" if count == 1 else f"1/{count}", "")
         if pod is not None:
-            place = tr("runs on this node") if node_of(pod) == self.node else tr("runs on {node}", node=node_of(pod))
+            place = tr("Pod on this node") if node_of(pod) == self.node else tr("Pod on {node}", node=node_of(pod))
             found = found._replace(subject=f"pod/{key_of(pod)}", pod=replica_of(self.view, pod), note=place)
         if not self._is_stale(port, address):
             return found
