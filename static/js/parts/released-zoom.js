@@ -42,6 +42,15 @@ function visiblePart(area, seen) {
   return box(x, y, Math.max(0, right - x), Math.max(0, bottom - y));
 }
 
+/**
+ * A strip can be as wide as the diagram, which would undo the zoom. Returns the part of it that has its first cards.
+ * @type {(strip: Box & { cards?: Box[] }, most: number) => Box}
+ */
+function firstCards({ x, y, w, h, cards = [] }, most) {
+  if (w <= most) return box(x, y, w, h);
+  return box(Math.min(cards[0]?.x ?? x, x + w - most), y, most, h);
+}
+
 /** @param {Box} area */
 const sizeOf = ({ w, h }) => w * h;
 
@@ -58,7 +67,8 @@ export function releasedBoxes(view, plan) {
   const strips = plan.groups ?? plan.strips;
   const areas = Object.entries(releasedAreas(view.layers, plan.nodes.length)).map(([name, area]) => {
     const part = visiblePart(area, seenOf(view, 1, 1));
-    const target = plan[name] ?? strips.find(({ kind }) => kind === name) ?? strips.at(-1);
+    const strip = strips.find(({ kind }) => kind === name) ?? strips.at(-1);
+    const target = plan[name] ?? (strip && firstCards(strip, plan.width / 2));
     return { part, target, size: sizeOf(part) * sizeOf(area) };
   });
   const whole = areas.filter(({ part }) => sizeOf(part) >= TOLERANCE);
