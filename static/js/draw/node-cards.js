@@ -135,8 +135,8 @@ function drawPart(pen, node, { kind, name, gaps, x, y, w, h }, status, own) {
     drawBox(inside, { x, y, w, h }, tone);
     if (w === ICON_ONLY) drawIcon(inside, name, { x: x + 3, y: y + h / 2, size: 14 }, color);
     else if (gaps) {
-      const left = width(name, 'small strong') + 9;
-      inside.text('name', x + 4, y + h / 2 + 4, name, statusStyle(tone));
+      const left = width(`${name}:`, 'small strong') + 8;
+      inside.text('name', x + 4, y + h / 2 + 4, `${name}:`, statusStyle(tone));
       drawGapText(inside, gaps, gapLine(gaps).slice(1), { x: x + left, y: y + h / 2 + 4, w: w - left - 2 });
     } else {
       if (indent) drawIcon(inside, name, { x: x + (spare - indent) / 2, y: y + h / 2, size: 14 }, color);

@@ -51,6 +51,7 @@ function endpointsNote(type, { ready = 0, total = 0, dead = 0 }) {
   const briefNotes = [
     tr('{ready} of {total} endpoints', { ready, total }),
     tr('{ready}/{total} endpoints', { ready, total }),
+    tr('{count} not ready', { count: total - ready }),
   ];
   return { note: tr('{ready} of {total} endpoints ready', { ready, total }), briefNotes, tone: 'wait' };
 }
@@ -74,14 +75,15 @@ function outdatedNote(gap, { total = 0 }) {
 
 /**
  * Returns the notes for which a Service's card keeps room, so that a gap or an unready Pod does not change its width.
- * @type {(type: string, counts: { total?: number }, isRoomy: boolean) => string[]}
+ * @type {(type: string, counts: { total?: number }, room: { isRoomy: boolean, hasIcons: boolean }) => string[]}
  */
-function longestNotes(type, { total = 0 }, isRoomy) {
+function longestNotes(type, { total = 0 }, { isRoomy, hasIcons }) {
   if (type === 'ExternalName') return [type];
   const count = total < 10 ? 4 : 10 ** String(total).length - 1;
   const stale = isRoomy ? `${endpointCount(count)}, ${tr('{count} stale', { count: 4 })}` : '';
   return [
-    tr('{ready}/{total} endpoints', { ready: count, total: count }),
+    hasIcons ? tr('{ready}/{total} endpoints', { ready: count, total: count }) : endpointCount(count),
+    tr('{count} not ready', { count }),
     tr('no endpoints'),
     tr('{dead} of {ready} down', { dead: count, ready: count }),
     stale,
@@ -176,7 +178,8 @@ export function serviceCards(state, view) {
       name: called(key),
       says: tr('Service {service}', { service: key }),
       ...(gap ? outdatedNote(gap, counts) : listed),
-      sizedFor: state.isDrill || isSystemService(key) ? [listed.note] : longestNotes(type, counts, isRoomy),
+      sizedFor:
+        state.isDrill || isSystemService(key) ? [listed.note] : longestNotes(type, counts, { isRoomy, hasIcons }),
       ...(figures && figuresText(figures)),
       trafficTone: ['bad', 'wait'].find((tone) => callers.some((caller) => caller.tone === tone)),
       callers,

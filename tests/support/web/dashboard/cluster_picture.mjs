@@ -58,7 +58,9 @@ function* disagreements(state, { cards }) {
     const card = podCard(state, key, beliefOf(state, node, state.now), false);
     return { ...card, subject: `pod/${key}`, note: statusWord(card), tone: toneOf(card) };
   });
-  for (const card of [...pods, ...stripsOf(state, { level: 'internals' }).flatMap((strip) => strip.cards)]) {
+  const open = state.gaps.open.filter(({ held_by, stale }) => held_by && stale.length); // the Application view marks only these
+  const strips = stripsOf({ ...state, gaps: { ...state.gaps, open } }, { level: 'internals' });
+  for (const card of [...pods, ...strips.flatMap((strip) => strip.cards)]) {
     const other = cards[card.subject];
     if (!other) continue;
     const isBound = card.subject.startsWith('claim/') && /^(on |not attached)/.test(card.note); // the Cluster view says where
