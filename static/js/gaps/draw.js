@@ -24,7 +24,7 @@ export function drawGapText(pen, gaps, texts, { x, y, w }, anchor = '') {
 }
 
 /**
- * A line for each gap, after the name of whoever must close it. The last line counts the gaps that have no line.
+ * A line for each gap, after the name of the loop that must close it. The last line counts the gaps that have no line.
  * @type {(pen: Pen, gaps: Gap[], nameOf: (gap: Gap) => string, box: Box) => void}
  */
 export function drawGapLines(pen, gaps, nameOf, { x, y, w, h }) {

@@ -13,13 +13,13 @@ const WIDTH = 930;
 const COLORS = { bad: 'red', wait: 'amber', make: 'amber' };
 const isMatch = (pattern, subject) => (pattern.includes('*') ? matches(pattern, subject) : pattern === subject);
 
-function subjectsIn(state, plan) {
+function subjectsIn(state, plan, regions = REGIONS) {
   const found = [];
   const pen = Object.fromEntries(['el', 'rect', 'circle', 'path', 'text'].map((name) => [name, () => {}]));
   pen.group = (key, attributes, paint) => paint(pen);
   pen.inside = () => pen;
   pen.button = (key, subject, ...rest) => found.push(subject ?? '', ...(rest[3]?.['data-contains'] || '').split(' '));
-  for (const [, draw] of REGIONS) draw(pen, state, plan, { time: state.now, hops: 0 });
+  for (const [, draw] of regions) draw(pen, state, plan, { time: state.now, hops: 0 });
   return found;
 }
 
@@ -35,13 +35,15 @@ function* pictureProblems(state, { height, level, parts, subjects, focus }) {
   });
   if (plan.height > height) yield `the picture is ${plan.height} pixels high`;
   const drawn = subjectsIn(state, plan);
+  const withoutRows = REGIONS.filter(([name]) => name !== 'workloads');
+  const cards = new Set(subjectsIn(state, plan, withoutRows)); // as in spotlight.js, a row does not replace the Pods
   const objects = Object.entries(state.tables).flatMap(([resource, table]) =>
     [...table.keys()].map((key) => objectSubject(resource, key)),
   );
   for (const pattern of subjects) {
     const isAmong = (list) => list.some((subject) => isMatch(pattern, subject));
     const isAbsent = /^(pod|node|service|claim|volume|object\/\w+\.apps)\//.test(pattern) && !isAmong(objects);
-    const hasPods = drawnSubjects(state, [pattern], new Set(drawn)).some((subject) => subject.startsWith('pod/'));
+    const hasPods = drawnSubjects(state, [pattern], cards).some((subject) => subject.startsWith('pod/'));
     if (!isAbsent && !hasPods && !isAmong(drawn)) yield `${pattern} is not drawn`;
   }
 }
