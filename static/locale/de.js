@@ -396,6 +396,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "sendet an {count} tote Pods"
 ],
 "{count} not listed": "{count} fehlend",
+"{count} not ready": "{count} nicht bereit",
 "{ready} of {total} endpoints": "{ready} von {total} Endpoints",
 "{ready} of {total} endpoints ready": "{ready} von {total} Endpoints bereit",
 "{ready}/{total} endpoints": "{ready}/{total} Endpoints",
