@@ -6,10 +6,15 @@ from tests.support.wall_clock import stop_wall_clock
 from tests.support.world import World
 
 
-def open_gaps(world: World) -> list[Obj]:
-    """Return `status.gaps.open` of the feed's snapshot. The feed follows the wall clock, so set that to the world's time."""
+def snapshot_of(world: World) -> Obj:
+    """Return the feed's snapshot. The feed follows the wall clock, so set that to the world's time."""
     world.cluster.refresh_from_db()
     world.cluster.anchor(stop_wall_clock().time, now=world.now)
     world.cluster.save(update_fields=["clock_base", "clock_anchor"])
-    gaps: list[Obj] = snapshot(world.host.server)["status"]["gaps"]["open"]
+    return snapshot(world.host.server)
+
+
+def open_gaps(world: World) -> list[Obj]:
+    """Return `status.gaps.open` of the feed's snapshot."""
+    gaps: list[Obj] = snapshot_of(world)["status"]["gaps"]["open"]
     return gaps
