@@ -40,7 +40,7 @@ def endpoint_gaps(inventory: Inventory, memo: Memo) -> Iterator[Gap]:
             continue
         candidates = min((inventory.pods_labeled(key.namespace, *label) for label in selector.items()), key=len)
         gap, stale = memo.call(key, _compare, service, candidates, slices.get(str(key), []))
-        if gap is not None:
+        if gap is not None and (stale or not inventory.is_in_terminating_namespace(service)):
             are_deleted = stale and all(_is_deleted(inventory, backend) for backend in stale)
             yield replace(gap, reason=Reason.DELETED_POD) if are_deleted else gap
 

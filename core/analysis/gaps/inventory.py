@@ -6,7 +6,7 @@ from functools import cached_property
 from core.analysis.readmodel.history import Objects
 from core.kubernetes.controllers.workloads.history import RESOURCE as REVISIONS
 from core.lib.kube.grouping import group_by
-from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
+from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of, labels_of
 from core.lib.kube.pods import workload_of
 
 DEPLOYMENTS, REPLICA_SETS, JOBS = "deployments.apps", "replicasets.apps", "jobs.batch"
@@ -21,7 +21,7 @@ WORKLOADS = {
 }
 """The resource of each kind of workload."""
 
-RESOURCES = frozenset({*WORKLOADS.values(), REVISIONS, SLICES, "pods", "nodes", "services"})
+RESOURCES = frozenset({*WORKLOADS.values(), REVISIONS, SLICES, "pods", "nodes", "services", "namespaces"})
 """The resources whose changes can open or close a gap. Only the absence of a Lease's renewal can open one."""
 
 _API_VERSIONS = frozenset({"v1", "apps/v1", "batch/v1"})
@@ -82,6 +82,11 @@ class Inventory:
             return workload_address(owner)
         kind, _, key = workload_of(pod).partition("/")
         return f"{WORKLOADS[kind]}/{key}" if controller_resource(pod) and kind in WORKLOADS else ""
+
+    def is_in_terminating_namespace(self, obj: Obj) -> bool:
+        """Return whether an object's namespace is being deleted, so that nothing can be created in it."""
+        namespace = self.objects.get("namespaces", "", obj["metadata"]["namespace"])
+        return namespace is not None and is_deleting(namespace)
 
     def workloads(self) -> Iterable[Obj]:
         """Yield the workloads of all kinds, including the ReplicaSets of Deployments."""

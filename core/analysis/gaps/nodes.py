@@ -20,14 +20,20 @@ from core.lib.kube.nodes import readiness
 from core.lib.kube.objects import Obj, condition
 from core.lib.kube.resources import LEASES
 from core.lib.kube.taints import NO_EXECUTE
-from core.lib.kube.times import parse_timestamp
+from core.lib.kube.times import is_timestamp, parse_timestamp
 from core.lib.kube.wellknown import NODE_LEASES
 
 
 class Heartbeats(NamedTuple):
-    """The nodes whose grace period has ended unnoticed, and the first time at which another one can end."""
+    """The state of the nodes' grace periods.
+
+    overdue   the nodes whose grace period has ended unnoticed
+    outlived  those of them whose grace period ended before another node's heartbeat
+    next_due  the first time at which another grace period can end
+    """
 
     overdue: frozenset[str] = frozenset()
+    outlived: frozenset[str] = frozenset()
     next_due: float = inf
 
 
@@ -35,7 +41,14 @@ def heartbeats(objects: Objects, now: float) -> Heartbeats:
     """Check the heartbeat of every node whose condition is not Unknown yet."""
     ends = dict(unreadable.read_each(lambda node: _grace_end(objects, node), objects.all("nodes")))
     overdue = frozenset(name for name, end in ends.items() if end < now)
-    return Heartbeats(overdue, min((end for end in ends.values() if end >= now), default=inf))
+    newest = _newest_heartbeat(objects) if overdue else -inf
+    outlived = frozenset(name for name in overdue if ends[name] < newest)
+    return Heartbeats(overdue, outlived, min((end for end in ends.values() if end >= now), default=inf))
+
+
+def _newest_heartbeat(objects: Objects) -> float:
+    stamps = ((lease.get("spec") or {}).get("renewTime") or "" for lease in objects.all(LEASES, NODE_LEASES))
+    return max(map(parse_timestamp, filter(is_timestamp, stamps)), default=-inf)
 
 
 def _grace_end(objects: Objects, node: Obj) -> tuple[str, float]:

@@ -21,7 +21,8 @@ from core.lib.kube.controlplane import KUBE_PROXY
 from core.lib.kube.grouping import group_by
 from core.lib.kube.nodes import address_of
 from core.lib.kube.objects import Obj, is_deleting, key_of
-from core.lib.kube.services import selector_of
+from core.lib.kube.pods import is_finished
+from core.lib.kube.services import selector_of, selects
 from core.models import ProxyMode, State
 
 NODES_MAX = 12  # whose rules are read; a larger cluster has only the nodes whose kube-proxy cannot work
@@ -119,14 +120,14 @@ def split_by_service(text: str, portals: Mapping[str, list[str]]) -> Table:
 def _gap(
     inventory: Inventory, proxy: Part, key: str, slices: list[Obj], desired: ServiceRules, actual: ServiceRules
 ) -> Gap:
+    namespace, _, name = key.partition("/")
+    service = inventory.objects.get("services", namespace, name)
     missing, stale = desired.addresses - actual.addresses, actual.addresses - desired.addresses
-    holders = _pods_with(inventory, stale)
+    holders = _pods_with(inventory, stale, service) if stale else {}
     listed = (listed_backend(entry, each) for entry in slices for each in entry.get("endpoints") or ())
     names = {address: str(key_of(pod)) for address, pod in holders.items()} | {
         each.address: each.name for each in listed
     }
-    namespace, _, name = key.partition("/")
-    service = inventory.objects.get("services", namespace, name)
     if service is None:
         reason = Reason.OWNER_DELETED
     elif not actual.lines:
@@ -151,7 +152,11 @@ def _gap(
     )
 
 
-def _pods_with(inventory: Inventory, addresses: frozenset[str]) -> dict[str, Obj]:
-    """Return the Pods that have these addresses now."""
+def _pods_with(inventory: Inventory, addresses: frozenset[str], service: Obj | None) -> dict[str, Obj]:
+    """Return the Pods that have these addresses now.
+
+    A finished Pod still reports an address that another can have, and all Pods on a node's network report the node's.
+    """
     pods = (pod for pod in inventory.all("pods") if (pod.get("status") or {}).get("podIP") in addresses)
-    return {pod["status"]["podIP"]: pod for pod in pods} if addresses else {}
+    owners = (pod for pod in pods if not pod["spec"].get("hostNetwork") or (service and selects(service, pod)))
+    return {pod["status"]["podIP"]: pod for pod in sorted(owners, key=is_finished, reverse=True)}

@@ -4,7 +4,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 from weakref import WeakKeyDictionary
 
-from core.analysis.gaps.availability import loop_unavailability, outage
+from core.analysis.gaps.availability import loop_unavailability, outage, unreachable_nodes
 from core.analysis.gaps.endpoints import endpoint_gaps
 from core.analysis.gaps.garbage import garbage_gaps
 from core.analysis.gaps.inventory import WORKLOADS, Inventory, is_top_level
@@ -92,9 +92,14 @@ def _survey(view: ClusterView) -> Survey:
 
 
 def _overdue_nodes(view: ClusterView) -> frozenset[str]:
-    """During an outage of the API server or etcd, an old Lease says nothing about its node."""
-    overdue = heartbeats(view.objects, view.now).overdue
-    return frozenset() if overdue and outage(view) else overdue
+    """An old Lease says nothing about its node while no Lease is renewed.
+
+    That happens during an outage of the API server or etcd, and when a busy server's clock runs ahead of the components.
+    """
+    found = heartbeats(view.objects, view.now)
+    if not found.overdue or outage(view):
+        return frozenset()
+    return found.outlived | (found.overdue & unreachable_nodes(view))
 
 
 def _with_holders(view: ClusterView, gaps: list[Gap]) -> list[Gap]:

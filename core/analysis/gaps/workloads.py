@@ -50,9 +50,11 @@ class Comparison(NamedTuple):
 
 
 def compare(inventory: Inventory, workload: Obj, memo: Memo) -> Comparison:
-    """Compare a workload with what it owns. The controller does nothing for a workload that is being deleted."""
+    """Compare a workload with what it owns. One that is being deleted, alone or with its namespace, has no gap."""
     found = _compare_by_kind(inventory, workload, memo)
-    return found._replace(gap=None) if is_deleting(workload) else found
+    if found.gap and (is_deleting(workload) or inventory.is_in_terminating_namespace(workload)):
+        return found._replace(gap=None)
+    return found
 
 
 def _compare_by_kind(inventory: Inventory, workload: Obj, memo: Memo) -> Comparison:
@@ -169,8 +171,18 @@ def _job(job: Obj, owned: list[Obj]) -> Comparison:
         return Comparison(counts, None)
     if conditions.interim_condition(pods, pods.status, now=-inf):  # a deadline counts once the controller has seen it
         return Comparison(counts, _gap(job, 0, active, Reason.COUNT if active else Reason.UNFINISHED))
-    desired = 0 if pods.spec.get("suspend") else pods.desired_active()
+    desired = _desired_active(pods)
     return Comparison(counts, _gap(job, desired, active) if active != desired else None)
+
+
+def _desired_active(pods: JobPods) -> int:
+    """An index that has failed for good gets no further Pod."""
+    if pods.spec.get("suspend"):
+        return 0
+    if pods.completions is None:
+        return pods.desired_active()
+    open_completions = pods.completions - pods.succeeded - len(pods.failed_indexes)
+    return min(pods.desired_active(), max(0, open_completions))
 
 
 def _claim(owner: Obj, owned: Sequence[Obj], orphans: Iterable[Obj] = ()) -> ClaimResult:

@@ -66,7 +66,7 @@ class GapTracker:
         return size * SECONDS_PER_OBJECT if size > SMALL else 0.0
 
     def _check_heartbeats(self, now: float, have_objects_changed: bool) -> bool:
-        """Return whether the set of overdue nodes has changed."""
+        """Return whether the overdue nodes have changed."""
         before = self._heartbeats
         has_new_deadline = have_objects_changed and before.next_due > now + GRACE
         has_renewals = self._objects.versions.get(LEASES) != self._leases
@@ -74,4 +74,4 @@ class GapTracker:
         if now > before.next_due or has_new_deadline or can_have_recovered:
             self._leases = self._objects.versions.get(LEASES)
             self._heartbeats = heartbeats(self._objects, now)
-        return self._heartbeats.overdue != before.overdue
+        return (self._heartbeats.overdue, self._heartbeats.outlived) != (before.overdue, before.outlived)
