@@ -41,7 +41,8 @@ def add_aliases(module: ModuleType) -> None:
         owner, _, attribute = old.rpartition(".")
         if owner:
             with _skipping_stale_row(module, old):
-                setattr(getattr(module, owner), attribute, AttributeAlias(new))
+                alias = _resolve(module, names, None, old) if ":" in new else AttributeAlias(new)
+                setattr(getattr(module, owner), attribute, alias)
     vars(module)["__getattr__"] = partial(_resolve, module, names, vars(module).get("__getattr__"))
 
 

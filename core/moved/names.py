@@ -1,6 +1,7 @@
 """The functions, classes, constants and attributes that have a new name."""
 
 # Current module → old name → new name. An attribute is `Class.old`, and a name in another module is `module:new`.
+# A method that became a function has both forms.
 RENAMED = {
     "analysis.incidents.impact": {
         "Cost": "Impact",
@@ -64,6 +65,7 @@ RENAMED = {
         "unheard_nodes": "unreachable_nodes",
         "acting": "active_instance",
         "Unavailability.barrier": "failure_point",
+        "Unavailability.explains": "analysis.why.availability:explained_by",
     },
     "analysis.why.claim": {
         "BEREFT": "VOLUME_LOST",
@@ -100,6 +102,10 @@ RENAMED = {
         "untried": "not_considered",
         "unscheduled": "without_scheduler",
         "decided": "unschedulable",
+    },
+    "analysis.why.rollout": {
+        "Numbers": "moved.reported_replicas:Numbers",
+        "numbers_of": "moved.reported_replicas:numbers_of",
     },
     "analysis.why.subjects": {"Thing": "Subject", "thing_at": "subject_at"},
     "analysis.why.symptoms": {

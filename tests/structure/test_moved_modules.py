@@ -62,6 +62,17 @@ assert getattr(Informer, old.removeprefix("Informer.")) is Informer.by_index
 
 assert import_module("core.dashboard.inspect.moment").Moment.__name__ == "ClusterView"
 
+from core.why.rollout import Numbers, numbers_of
+from core.why.silence import Barrier, Silence
+from core.why.symptoms import Symptom
+from core.why.undeleted import Keeper
+
+deployment = {"kind": "Deployment", "spec": {"replicas": 3}, "status": {"readyReplicas": 2, "updatedReplicas": 1}}
+assert numbers_of(deployment) == Numbers(want=3, ready=2, updated=1)
+stopped = Silence(barrier=Barrier.PROCESS, name="the scheduler", state="stopped", age=None, target="scheduler")
+assert stopped.explains(Symptom("Why?", "{subject} waits"), "{silence}").because == "scheduler/"
+assert Keeper("controller-manager", "job", "its Job must count it first").loop == "job"
+
 for path, names in RENAMED.items():
     module = import_module(f"core.{path}")
     for old, new in names.items():

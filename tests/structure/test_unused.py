@@ -25,6 +25,7 @@ FORMATS = {str(path.relative_to(ROOT)) for path in ROOT.glob("cluster_viz/locale
 BY_OTHERS = {
     "cluster_viz/settings.py",
     "core/apps.py",
+    "core/moved/reported_replicas.py",
     "core/moved/route_tables.py",
     "core/moved/worker_roles.py",
     *FORMATS,
@@ -33,6 +34,7 @@ BY_OTHERS = {
 
 ENTRIES = {
     "core/teaching/labs/game_days/own_application/measuring.py",  # a job of the report server
+    "core/moved/reported_replicas.py",
     "core/moved/route_tables.py",  # the aliases name it
     "core/moved/worker_roles.py",
     "core/web/common/access/sessions.py",  # SESSION_ENGINE

@@ -7,6 +7,7 @@ belong here what they wait for.
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
+from core.analysis.gaps import loop_unavailability
 from core.analysis.why.answer import Answer, Next, answer, fails, waits
 from core.analysis.why.availability import explained_by
 from core.analysis.why.claim import users
@@ -30,8 +31,9 @@ JUST_NOW = 2  # seconds; timestamps have whole seconds
 
 
 class FinalizerOwner(NamedTuple):
-    """The loop that removes a finalizer, and what it waits for. `among` finds the objects that are in the way."""
+    """The process and loop that remove a finalizer, and what they wait for. `among` finds the objects in the way."""
 
+    process: str
     loop: str
     until: str
     among: Callable[[View, Obj], Iterator[str]] = lambda view, obj: iter(())
@@ -59,17 +61,24 @@ def dependents(view: View, owner: Obj) -> Iterator[str]:
                     yield address_of(resource.name, key_of(obj))
 
 
+MANAGER, CLOUD = "controller-manager", "cloud-controller-manager"
 FINALIZERS = {
-    CLAIM_PROTECTION: FinalizerOwner("pvc-protection", marked("the claim is protected while a Pod uses it"), using),
-    VOLUME_PROTECTION: FinalizerOwner(
-        "pv-protection", marked("the volume is protected while it is bound to a claim"), bound
+    CLAIM_PROTECTION: FinalizerOwner(
+        MANAGER, "pvc-protection", marked("the claim is protected while a Pod uses it"), using
     ),
-    FOREGROUND: FinalizerOwner("garbagecollector", marked("its dependents must be deleted first"), dependents),
-    ORPHAN: FinalizerOwner("garbagecollector", marked("its dependents must be orphaned first, so that they are kept")),
-    TRACKING: FinalizerOwner("job", marked("its Job must count it first")),
-    LOAD_BALANCER: FinalizerOwner("service", marked("the cloud provider must delete its load balancer first")),
-    provisioner.FINALIZER: FinalizerOwner("csi-provisioner", marked("the cloud provider must delete its disk first")),
-    attacher.FINALIZER: FinalizerOwner("csi-attacher", marked("the cloud provider must detach the disk first")),
+    VOLUME_PROTECTION: FinalizerOwner(
+        MANAGER, "pv-protection", marked("the volume is protected while it is bound to a claim"), bound
+    ),
+    FOREGROUND: FinalizerOwner(MANAGER, "garbagecollector", marked("its dependents must be deleted first"), dependents),
+    ORPHAN: FinalizerOwner(
+        MANAGER, "garbagecollector", marked("its dependents must be orphaned first, so that they are kept")
+    ),
+    TRACKING: FinalizerOwner(MANAGER, "job", marked("its Job must count it first")),
+    LOAD_BALANCER: FinalizerOwner(CLOUD, "service", marked("the cloud provider must delete its load balancer first")),
+    provisioner.FINALIZER: FinalizerOwner(
+        CLOUD, "csi-provisioner", marked("the cloud provider must delete its disk first")
+    ),
+    attacher.FINALIZER: FinalizerOwner(CLOUD, "csi-attacher", marked("the cloud provider must detach the disk first")),
 }
 
 
@@ -122,7 +131,7 @@ def blocked_by_finalizer(view: View, subject: Subject) -> Answer:
         )
         return answer(NOT_DELETED, fails(text, subject.address, WHERE), then=later)
     loop = finalizer_owner.loop
-    if unavailability := controller_unavailability(view, loop):
+    if unavailability := loop_unavailability(view, finalizer_owner.process, loop):
         text = marked("The {loop} controller must remove its finalizer, but {silence}")
         return explained_by(unavailability, NOT_DELETED, text, loop=loop)
     until = tr(finalizer_owner.until)
