@@ -1,8 +1,10 @@
 """Routing out of date: a Service's EndpointSlices, or its rules on a node, no longer match its Pods."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from core.analysis.gaps import Gap, GapKind, Reason, gaps_of
+from core.analysis.gaps.endpoints import Backend, listed_backend
 from core.analysis.why.answer import Answer, Clause, answer, fails, waits
 from core.analysis.why.availability import FailurePoint, Unavailability, explained_by, panel_of, unavailability_of
 from core.analysis.why.formatting import short_list
@@ -12,10 +14,11 @@ from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.journal.events import Outcome
 from core.lib.kube.controlplane import KUBE_PROXY
-from core.lib.kube.objects import labels_of
+from core.lib.kube.objects import key_of, labels_of
 from core.lib.kube.pods import template_of
 from core.lib.kube.services import selects_labels
 from core.lib.language import marked, tr, trc, trn
+from core.linux.network.objects import SLICES, ListedObjects, slices_by_service
 
 OUTDATED = Symptom(marked("Why is its routing out of date?"), marked("The routing of {subject} is out of date"))
 NOT_REACHED = Symptom(marked("Why do requests not reach it?"), marked("Requests do not reach {subject}"))
@@ -28,7 +31,7 @@ def why(view: View, subject: Subject) -> Answer | None:
     for gap, cause in held_gaps(view, *KINDS):
         if carries_calls(cause) and _concerns(view, subject, gap):
             symptom = NOT_REACHED if subject.kind == "pods" else OUTDATED
-            return with_cause(symptom, gap.node, cause, *differences(gap))
+            return with_cause(symptom, gap.node, cause, *differences(view, gap))
     return None
 
 
@@ -40,7 +43,7 @@ def misrouted_requests(view: View, service: Subject) -> Answer | None:
     is_lost = any(not view.objects.get("pods", *pod.partition("/")[::2]) for pod in failed)
     for gap in gaps_of_service(view, key) if failed else ():
         if failed & set(gap.stale) or (is_lost and (gap.stale or has_no_route(gap))):
-            return with_cause(OUTDATED, gap.node, gap.held_by, *differences(gap))
+            return with_cause(OUTDATED, gap.node, gap.held_by, *differences(view, gap))
     for node, cause in idle_proxies(view) if is_lost and view.is_past else ():  # past rules are not recorded
         return with_cause(OUTDATED, node, cause)
     return None
@@ -95,10 +98,29 @@ def with_cause(symptom: Symptom, node: str, cause: Unavailability | None, *facts
     return answer(symptom, *facts, waits(text, CONTROLLER, trc("a proof", "its recent activity")))
 
 
-def differences(gap: Gap) -> list[Clause]:
+def differences(view: View, gap: Gap) -> list[Clause]:
     """Return a clause for each way in which the endpoints or the rules are wrong."""
+    gap = replace(gap, stale=with_pod_names(view, gap.key, gap.stale))
     texts = _wrong_rules(gap) if gap.kind is GapKind.RULES else _wrong_endpoints(gap)
     return [fails(text, *evidence_of(gap.key, gap.node)) for text in texts]
+
+
+def with_pod_names(view: View, service: str, endpoints: tuple[str, ...]) -> tuple[str, ...]:
+    """Replace each IP address among `endpoints` with the last Pod that the Service's EndpointSlices had at it."""
+    unknown, names = {each for each in endpoints if "/" not in each}, dict[str, str]()
+    backends = _earlier_backends(view, service)
+    while unknown and (backend := next(backends, None)):
+        if backend.address in unknown:
+            unknown.remove(backend.address)
+            names[backend.address] = backend.name
+    return tuple(names.get(each, each) for each in endpoints)
+
+
+def _earlier_backends(view: View, service: str) -> Iterator[Backend]:
+    """Yield the endpoints in the recent versions of each of a Service's EndpointSlices, newest first."""
+    for current in ListedObjects(view.objects.all).find(SLICES, slices_by_service, service):
+        for entry in filter(None, (version.obj for version in view.versions(SLICES, *key_of(current)))):
+            yield from (listed_backend(entry, endpoint) for endpoint in entry.get("endpoints") or ())
 
 
 def evidence_of(service: str, node: str) -> tuple[str, str]:

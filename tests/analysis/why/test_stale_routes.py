@@ -90,7 +90,7 @@ def test_the_demo_explains_failed_requests_from_the_start(target):
 def test_several_deleted_pods_are_named():
     world = running_cluster("managed")
     inject(world, ("kill", PROXY))
-    first, second = (pod_on(world, "web", node)["status"]["podIP"] for node in ("worker-1", "worker-2"))
+    first, second = (key_of(pod_on(world, "web", node)).name for node in ("worker-1", "worker-2"))
     Change(DEPLOYMENTS, "new-image").apply(world)
     world.run(25)
     assert f"The rules for web on worker-1 still point to deleted Pods ({first}, {second})." in why(world)
@@ -109,10 +109,9 @@ def test_the_past_explains_requests_to_a_deleted_pod(target):
 @pytest.mark.parametrize("target", STALE)
 def test_a_typed_call_to_a_deleted_pod_leads_to_the_stopped_part(target):
     world = with_client()
-    address = pod_on(world, "web")["status"]["podIP"]
     name = lose_pod(world, target)
     text, (cause, part) = why_typed(world), STALE[target]
-    assert f"{cause} a deleted Pod ({address if target == PROXY else name}). {part}" in text
+    assert f"{cause} a deleted Pod ({name}). {part}" in text
 
 
 def test_the_past_explains_a_typed_call_that_met_a_stale_rule():

@@ -23,7 +23,7 @@ def explain(view: View, call: FailedCall, caller: Obj, service: Obj, symptom: Sy
     if has_destination:
         found = _to_stale_endpoint(view, call, gaps, symptom)
     elif call.port in ports:
-        found = _without_rule(gaps, symptom)
+        found = _without_rule(view, gaps, symptom)
     else:
         return None
     return found or (_in_the_past(view, call, node, symptom) if view.is_past and not call.via else None)
@@ -38,10 +38,10 @@ def _to_stale_endpoint(view: View, call: FailedCall, gaps: list[Gap], symptom: S
     return None
 
 
-def _without_rule(gaps: list[Gap], symptom: Symptom) -> Answer | None:
+def _without_rule(view: View, gaps: list[Gap], symptom: Symptom) -> Answer | None:
     for gap in gaps:
         if gap.kind is GapKind.RULES and (routing.has_no_route(gap) or gap.reason is Reason.SETTINGS):
-            return routing.with_cause(symptom, gap.node, gap.held_by, *routing.differences(gap))
+            return routing.with_cause(symptom, gap.node, gap.held_by, *routing.differences(view, gap))
     return None
 
 
@@ -77,8 +77,8 @@ def _in_the_past(view: View, call: FailedCall, node: str, symptom: Symptom) -> A
 
 
 def _sent(view: View, call: FailedCall, node: str, *, is_deleted: bool) -> Clause:
-    destination = call.pod or _listed_pods(view, call.target).get(call.address, call.address)
-    pod = routing.stale_pods((destination,), are_deleted=is_deleted)
+    destination = routing.with_pod_names(view, call.target, (call.pod or call.address,))
+    pod = routing.stale_pods(destination, are_deleted=is_deleted)
     names = {"service": call.target.partition("/")[2], "pod": pod}
     if node:
         text = tr("A stale rule for {service} on {node} sent the call to {pod}", node=node, **names)
