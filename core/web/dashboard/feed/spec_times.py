@@ -2,7 +2,9 @@
 
 from weakref import WeakKeyDictionary
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet, Value
+from django.db.models.functions import StrIndex
+from django.db.models.lookups import GreaterThan
 
 from core.analysis.gaps.inventory import WORKLOADS
 from core.analysis.readmodel.history import ROOT, path_of
@@ -11,6 +13,7 @@ from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.times import parse_timestamp
 from core.models import Revision
+from core.models.prepared import prepared
 
 KNOWN_MAX = 1000  # generations of one cluster
 
@@ -41,6 +44,18 @@ def created_at(workload: Obj) -> float:
 def _written_at(cluster_id: int, workload: Obj, uid: str, generation: int) -> float:
     path = ROOT + path_of(WORKLOADS[workload["kind"]], *key_of(workload))
     field = f'"generation":{generation}'
-    has_generation = Q(value__contains=field + ",") | Q(value__contains=field + "}")
-    versions = Revision.objects.filter(has_generation, cluster_id=cluster_id, key=path, value__contains=uid)
-    return versions.order_by("revision").values_list("time", flat=True).first() or created_at(workload)
+    first = _first_time(cluster_id, path, uid, field + ",", field + "}")
+    return first[0][0] if first else created_at(workload)
+
+
+@prepared
+def _first_time(cluster_id: int, path: str, uid: str, field: str, last_field: str) -> QuerySet[Revision, tuple[float]]:
+    """Select the time of the first version whose JSON has the UID, and either form of the field."""
+    has_field = _contains(field) | _contains(last_field)
+    versions = Revision.objects.filter(has_field, _contains(uid), cluster_id=cluster_id, key=path)
+    return versions.order_by("revision").values_list("time")[:1]
+
+
+def _contains(text: str) -> Q:
+    """The lookup `contains` rewrites its argument, so a prepared query cannot use it."""
+    return Q(GreaterThan(StrIndex("value", Value(text)), 0))
