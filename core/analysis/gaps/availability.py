@@ -9,9 +9,9 @@ from enum import StrEnum
 
 from core.analysis.readmodel.cluster_view import ClusterView, Part
 from core.analysis.readmodel.history import Objects
-from core.journal.events import QuorumChanged
+from core.journal.events import LeaseLost, QuorumChanged
 from core.journal.terms import term
-from core.kubernetes.client.leaderelection import NAMESPACE
+from core.kubernetes.client.leaderelection import LEASE_SECONDS, NAMESPACE
 from core.kubernetes.controllers import REGISTRY
 from core.kubernetes.kubelet.heartbeat import NodeHeartbeat
 from core.lib.kube.controlplane import CONTROLLER_MANAGER, kind_of
@@ -19,13 +19,17 @@ from core.lib.kube.holders import leader_of
 from core.lib.kube.node_pools import NODE_POOLS
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import LEASES
+from core.lib.kube.times import is_timestamp, parse_timestamp
 from core.lib.language import capitalized, marked, tr, trc
 from core.lib.language.durations import span
 from core.models import wire_of
+from core.simulator.faults.target_kinds import ELECTING
 
 APISERVER = "apiserver"
 CUT, NO_QUORUM = "cut", "without quorum"  # states of a wire and of etcd, beside those of a process
 DISABLED = "disabled"  # the state of a loop that its process does not run
+NO_LEASE = "without its Lease"  # the state of a process that runs, but has lost the leader election
+LOSSES_MAX = 6  # one for each scheduler and controller manager of three control plane nodes
 NAMES = {
     # kind of component → what it is called as the subject of a sentence
     "apiserver": marked("the API server"),
@@ -51,6 +55,7 @@ class FailurePoint(StrEnum):
 
     MACHINE = "machine"
     PROCESS = "process"
+    LEASE = "lease"
     LOOP = "loop"
     WIRE = "wire"
     APISERVER = "API server"
@@ -78,6 +83,7 @@ class Unavailability:
         """`the machine worker-1 has been stopped for 3 s`: a main clause, wherever it is put."""
         others = {CUT: trc("state of a network link", "partitioned"), NO_QUORUM: tr("without quorum")}
         others[DISABLED] = trc("state of a controller", "disabled")
+        others[NO_LEASE] = tr("without its Lease")
         state = others.get(self.state) or term(self.state)
         if self.age is None:
             return tr("{name} is {state}", name=self.name, state=state)
@@ -112,7 +118,40 @@ def loop_unavailability(view: ClusterView, component: str, loop: str) -> Unavail
     if part.kind == "kubelet" and loop != NodeHeartbeat.name:
         runtime = view.parts.get(f"runtime/{part.node}", part)
         return _nearest(view, part) or _nearest(view, runtime) or outage(view)
-    return unavailability_of(view, component) or _disabled(view, part, loop)
+    return unavailability_of(view, component) or lease_unavailability(view, component) or _disabled(view, part, loop)
+
+
+def lease_unavailability(view: ClusterView, target: str) -> Unavailability | None:
+    """Return the state of a scheduler or controller manager that runs, but does no work without its Lease."""
+    part = view.parts.get(target)
+    age = lost_lease_age(view, part.kind) if part and not view.hidden else None
+    if part is None or age is None:
+        return None
+    return Unavailability(FailurePoint.LEASE, name_of(part), NO_LEASE, age - LEASE_SECONDS, part.target)
+
+
+def lost_lease_age(view: ClusterView, kind: str) -> float | None:
+    """Return the seconds since a Lease's last renewal, if its holder has lost it and no process has acquired it since."""
+    age = expired_lease_age(view.objects, kind, view.now)
+    if age is None:
+        return None
+    losses = view.journal(LeaseLost, most=LOSSES_MAX)
+    return age if any(kind_of(past.event.target) == kind and past.age < age for past in losses) else None
+
+
+def expired_lease_age(objects: Objects, kind: str, now: float) -> float | None:
+    """Return the seconds since the last renewal of a leader's Lease, if it has expired."""
+    lease = leader_lease(objects, kind) if kind in ELECTING else None
+    renewed = ((lease or {}).get("spec") or {}).get("renewTime") or ""
+    age = now - parse_timestamp(renewed) if is_timestamp(renewed) else 0.0
+    return age if age > LEASE_SECONDS else None
+
+
+def has_impaired_loops(view: ClusterView) -> bool:
+    """Return whether any control loop may be unable to work. This is much cheaper than computing the gaps."""
+    if view.cuts or outage(view) or any(not part.runs or part.disabled_loops for part in view.parts.values()):
+        return True
+    return any(lease_unavailability(view, kind) for kind in ELECTING)
 
 
 def _disabled(view: ClusterView, part: Part, loop: str) -> Unavailability | None:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from core.analysis.gaps import ReplicaCounts, replica_counts
-from core.analysis.gaps.availability import unavailability_of
+from core.analysis.gaps.availability import has_impaired_loops
 from core.analysis.incidents import deadlines
 from core.analysis.incidents.deadlines import NEVER, NOW, SETTLE_SECONDS, START_SECONDS, created
 from core.analysis.incidents.problem import Problem
@@ -23,7 +23,6 @@ from core.analysis.why.subjects import address_of
 from core.kubernetes.cloud.service import wants_load_balancer
 from core.kubernetes.controllers.batch.job.conditions import is_finished
 from core.kubernetes.scheduler.queue import SubQueue
-from core.lib.kube.controlplane import CONTROLLER_MANAGER
 from core.lib.kube.events import failed_creation
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
 from core.lib.kube.ingresses import INGRESSES
@@ -132,8 +131,7 @@ def _deadlines(view: ClusterView) -> Iterator[tuple[str, Obj, float | None]]:
 
 def _do_controllers_work(view: ClusterView) -> bool:
     """Counting all Pods would double the cost of a healthy cluster, in which the controllers have just done that."""
-    has_disabled_loops = any(part.disabled_loops for part in view.parts.values())
-    return not (view.status["faults"] or has_disabled_loops or unavailability_of(view, CONTROLLER_MANAGER))
+    return not (view.status["faults"] or has_impaired_loops(view))
 
 
 def _is_reported_complete(workload: Obj) -> bool:

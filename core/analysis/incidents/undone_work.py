@@ -3,7 +3,13 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from core.analysis.gaps import Gap, GapKind, Reason, describe, replica_counts
-from core.analysis.gaps.availability import FailurePoint, Unavailability, outage, unavailability_of
+from core.analysis.gaps.availability import (
+    FailurePoint,
+    Unavailability,
+    lease_unavailability,
+    outage,
+    unavailability_of,
+)
 from core.analysis.incidents.held_gaps import OF_PODS, OF_WORKLOADS, blocked_workloads, owner_of, stale_pods_run
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -207,7 +213,7 @@ def unavailability_behind(view: ClusterView, problem: Problem) -> Unavailability
         return None if view.status["etcd"]["quorum"] else outage(view)
     if problem.source == Source.SILENT_NODE:
         return unavailability_of(view, problem.target.replace("node/", "kubelet/"))
-    found = unavailability_of(view, problem.target)
+    found = unavailability_of(view, problem.target) or lease_unavailability(view, problem.target)
     return found if found and found.subject == problem.subject else None
 
 

@@ -214,7 +214,7 @@ class ClusterView:
             then.time,
             as_shown(status_then(cluster, then), hidden),
             RetainedObjects(server.cache, then.revision),
-            _journal_of(row, then.time, hidden, until=then.seq),
+            journal_of(row, then.time, hidden, until=then.seq),
             no_disk,
             history=History.of(row, server, then.time),
             is_past=True,
@@ -254,7 +254,7 @@ class ClusterView:
             now,
             as_shown(cluster_status(cluster, nodes=False), hidden) if status is None else status,
             server.cache,
-            _journal_of(cluster, now, hidden),
+            journal_of(cluster, now, hidden),
             partial(load_disk, cluster.pk),
             partial(_watching, cluster, server),
             partial(FaultRecords.of, cluster, now),
@@ -463,7 +463,9 @@ def no_disk(node: str) -> Disk:
     )
 
 
-def _journal_of(cluster: Cluster, now: float, hidden: Collection[str], until: int | None = None) -> Journal:
+def journal_of(cluster: Cluster, now: float, hidden: Collection[str], until: int | None = None) -> Journal:
+    """Return a reader of the journal up to the entry `until`, without the events that an exercise hides."""
+
     def read(*kinds: type[EventT], most: int, **fields: Any) -> list[Past[EventT]]:
         found = newest(cluster.pk, kinds, most, until=until, **fields)
         return [Past(entry.seq, now - entry.time, entry.event) for entry in found if is_told(entry.event, hidden)]

@@ -3,8 +3,9 @@
 from dataclasses import replace
 
 from core.analysis.gaps import Gap, GapKind, Reason, gaps_of, loop_unavailability
+from core.analysis.gaps.availability import has_impaired_loops
 from core.analysis.why.answer import Answer, Next
-from core.analysis.why.availability import Unavailability, outage, panel_of
+from core.analysis.why.availability import Unavailability, panel_of
 from core.analysis.why.view import View
 from core.kubernetes.controllers import REGISTRY
 from core.lib.kube.controlplane import CONTROLLER_MANAGER, SCHEDULER
@@ -24,8 +25,7 @@ def held_gaps(view: View, *kinds: GapKind) -> list[tuple[Gap, Unavailability]]:
 
     In an exercise, no gap has `held_by`. An explanation still names a component that the exercise does not hide.
     """
-    is_impaired = view.cuts or outage(view) or any(not part.runs or part.disabled_loops for part in view.parts.values())
-    gaps = (gap for gap in (gaps_of(view) if is_impaired else ()) if gap.kind in kinds)
+    gaps = (gap for gap in (gaps_of(view) if has_impaired_loops(view) else ()) if gap.kind in kinds)
     return [(gap, cause) for gap in gaps if (cause := _cause_of(view, gap))]
 
 

@@ -98,6 +98,9 @@ def not_reporting(view: View, node: Subject, unavailability: Unavailability) -> 
     clauses += failing.clauses if failing else last_fault(view, unavailability.target)
     is_noticed = readiness(node.obj) != "True"
     manager = controller_unavailability(view, "taint-eviction" if is_noticed else "node")
+    is_manager_running = manager is None or manager.failure_point == FailurePoint.LEASE
+    if is_manager_running and (leaderless := without_lease(view, "controller-manager")):
+        return answer(NOT_READY if is_noticed else NOT_RESPONDING, *clauses, *leaderless.clauses)
     if manager is not None:
         if is_noticed:
             idle = tr("Its Pods are not being evicted: that takes a controller, and {silence}", silence=manager)
@@ -105,8 +108,6 @@ def not_reporting(view: View, node: Subject, unavailability: Unavailability) -> 
             idle = tr("The node controller cannot detect this: {silence}", silence=manager)
         clauses.append(fails(idle, manager.subject))
         return answer(NOT_READY if is_noticed else NOT_RESPONDING, *clauses, then=enabling(manager))
-    if leaderless := without_lease(view, "controller-manager"):
-        return answer(NOT_READY if is_noticed else NOT_RESPONDING, *clauses, *leaderless.clauses)
     if is_noticed:
         return answer(NOT_READY, *clauses, *marked_not_ready(view, node), then=next_eviction(view, node))
     beat, lease = heartbeat(view, node.key.name), f"object/{LEASES}/{NODE_LEASES}/{node.key.name}"

@@ -56,7 +56,11 @@ const CONTROLLERS = {
 export const controllerName = ({ loop }) => tr('{name} controller', { name: CONTROLLERS[loop] ?? loop });
 
 /** @type {Record<string, string>} The states that a running component's card does not show by itself. */
-const HOLDS = { cut: tr('cut off'), disabled: trc('state of a controller', 'disabled') };
+const HOLDS = {
+  cut: tr('cut off'),
+  disabled: trc('state of a controller', 'disabled'),
+  'without its Lease': tr('no Lease'),
+};
 
 /** @type {(gap: Gap) => string} */
 export const holdOf = ({ held_by }) => HOLDS[held_by?.state ?? ''] ?? '';

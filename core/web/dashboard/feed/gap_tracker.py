@@ -1,14 +1,14 @@
 """Builds the feed's part `gaps` again only after a change that can matter. Leases and Events do not.
 
-Two things change without a revision of the objects that it compares. A node's grace period ends at a known time, and
-kube-proxy writes its rules a moment after a change, so the tracker reads them until they are up to date.
+Some things change without a revision of the objects that it compares. A node's grace period and a leader's Lease end at
+known times. kube-proxy writes its rules a moment after a change, so the tracker reads them until they are up to date.
 """
 
 from collections.abc import Mapping
 from math import inf
 
 from core.analysis.gaps import GapKind
-from core.analysis.gaps.availability import leader_lease
+from core.analysis.gaps.availability import expired_lease_age, leader_lease
 from core.analysis.gaps.inventory import RESOURCES
 from core.analysis.gaps.nodes import Heartbeats, heartbeats
 from core.kubernetes.apiserver.store.watchcache import WatchCache
@@ -19,6 +19,7 @@ from core.lib.kube.holders import leader_of
 from core.lib.kube.resources import LEASES
 from core.models import Cluster
 from core.simulator.engine.lifecycle.status import Status
+from core.simulator.faults.target_kinds import ELECTING
 from core.web.dashboard.feed.gaps import GapsPart, feed_view, gaps_part
 
 SMALL = 200  # Pods and nodes; up to here, every change is shown at once
@@ -43,7 +44,7 @@ class GapTracker:
     ) -> GapsPart:
         """Return the part. Given the `wall` time, a large cluster's part may lag until a later call."""
         versions = [self._objects.versions.get(resource) for resource in (*RESOURCES, AUTOSCALERS)]
-        conditions = self._conditions_of(status, hidden)
+        conditions = self._conditions_of(now, status, hidden)
         are_conditions_new = conditions != self._conditions
         if not are_conditions_new and wall is not None and wall - self._built_at < self._interval():
             return self._part
@@ -56,10 +57,11 @@ class GapTracker:
             self._awaits_rules = any(gap["kind"] == GapKind.RULES and not gap["held_by"] for gap in self._part["open"])
         return self._part
 
-    def _conditions_of(self, status: Status, hidden: Mapping[str, str]) -> object:
+    def _conditions_of(self, now: float, status: Status, hidden: Mapping[str, str]) -> object:
         """Return what decides whether a loop can work, and whether the page may show that."""
         leader = leader_of(CONTROLLER_MANAGER, leader_lease(self._objects, CONTROLLER_MANAGER))
-        return status["components"], status["faults"], status["etcd"]["quorum"], leader, hidden
+        expired = [kind for kind in ELECTING if expired_lease_age(self._objects, kind, now)]
+        return status["components"], status["faults"], status["etcd"]["quorum"], leader, expired, hidden
 
     def _interval(self) -> float:
         size = self._objects.count("pods") + self._objects.count("nodes")

@@ -12,7 +12,7 @@ from typing import Any
 from core.analysis.gaps import Gap, ReplicaCounts, describe
 from core.analysis.gaps.inventory import WORKLOADS, workload_address
 from core.analysis.gaps.survey import Survey, survey_of
-from core.analysis.readmodel.cluster_view import ClusterView, no_disk
+from core.analysis.readmodel.cluster_view import ClusterView, journal_of, no_disk
 from core.analysis.readmodel.history import Objects
 from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS, INTERNALS
@@ -33,13 +33,13 @@ WORKLOADS_MAX, OPEN_MAX, NAMES_MAX = 100, 60, 3
 def feed_view(
     cluster: Cluster, now: float, status: Status, objects: Objects, hidden: Mapping[str, str], *, is_past: bool
 ) -> ClusterView:
-    """Return a view of what the feed has read already. It has no journal, and of the nodes' disks only the rules."""
+    """Return a view of what the feed has read already. Of the nodes' disks, it has only the rules."""
     return ClusterView(
         cluster,
         now,
         status | {"layout": cluster.layout},
         objects,
-        lambda *kinds, most, **fields: [],
+        journal_of(cluster, now, hidden, until=cluster.journal_seq if is_past else None),
         no_disk,
         is_past=is_past,
         hidden=hidden,

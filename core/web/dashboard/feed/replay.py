@@ -85,7 +85,8 @@ def _batches(
     present: Cluster, then: Then, slices: Sequence[Sequence[Happened]], hidden: Mapping[str, str], cache: WatchCache
 ) -> Iterator[Batch]:
     """One of each slice, with what of the status is another then."""
-    lineage = lineage_then(cluster_then(present, then))
+    row = cluster_then(present, then)
+    lineage = lineage_then(row)
     status = parts_of(as_shown(status_then(present, then), hidden))
     objects = RetainedObjects(cache, then.revision)
     tracker = GapTracker(objects, is_past=True)
@@ -108,9 +109,10 @@ def _batches(
             status = status | {"etcd": drawn(etcd_then(present, then))}
         changed = {part: value for part, value in status.items() if value != before[part]}
         objects.follow_events(changes)
+        row.journal_seq = then.seq
         is_followed_soon = following is not None and following[-1].time - then.time < GAPS_LAG_MAX
         pace = then.time if is_followed_soon else None
-        if (found := tracker.read(present, then.time, status, hidden, pace)) != gaps:
+        if (found := tracker.read(row, then.time, status, hidden, pace)) != gaps:
             gaps = changed["gaps"] = found
         if changed:
             made |= {"status": changed, "status_at": [then.revision, then.seq]}
