@@ -16,7 +16,7 @@ from core.web.dashboard.feed.snapshot import snapshot, snapshot_then
 from core.web.dashboard.inspect.workload import facts
 from core.web.dashboard.marks.slots import replicas
 from core.web.dashboard.recording.present import FeedCursor
-from tests.support.analysis.gaps import AGENT, DB, WEB, change, delete_pod, inject, varied_world
+from tests.support.analysis.gaps import AGENT, DB, SERVICE, WEB, change, delete_pod, inject, varied_world
 from tests.support.builders import make_pod
 from tests.support.wall_clock import stop_wall_clock
 from tests.support.web.dashboard.demo import moment_of
@@ -135,6 +135,19 @@ def test_rules_that_are_written_without_a_revision_close_their_gap():
     page.gaps = page.reader.read()["status"]["gaps"]
     assert [(gap["kind"], gap["held_by"]) for gap in page.gaps["open"]] == [("rules", None)]
     page.run(2)
+    assert page.texts == []
+
+
+def test_rules_that_are_written_during_an_outage_close_their_gap():
+    page = Page()
+    for address in ("192.0.2.1", "192.0.2.2"):  # kube-proxy writes at most once a second
+        change(page.world, SERVICE, externalIPs=[address])
+        page.run(0.2)
+    act(page.world.cluster, "kill", "apiserver", now=page.world.clock.now)
+    page.run(0)
+    assert {(gap["kind"], gap["held_by"]["target"]) for gap in page.gaps["open"]} == {("rules", "apiserver")}
+    page.run(3)
+    assert page.gaps == snapshot(page.server)["status"]["gaps"]
     assert page.texts == []
 
 

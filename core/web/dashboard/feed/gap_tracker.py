@@ -17,7 +17,7 @@ from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCAL
 from core.lib.kube.controlplane import CONTROLLER_MANAGER
 from core.lib.kube.holders import leader_of
 from core.lib.kube.resources import LEASES
-from core.models import Cluster
+from core.models import Cluster, State
 from core.simulator.engine.lifecycle.status import Status
 from core.simulator.faults.target_kinds import ELECTING
 from core.web.dashboard.feed.gaps import GapsPart, feed_view, gaps_part
@@ -54,7 +54,7 @@ class GapTracker:
             self._part = gaps_part(feed_view(cluster, now, status, self._objects, hidden, is_past=self._is_past))
             self._versions, self._conditions = versions, conditions
             self._built_at = -inf if wall is None else wall
-            self._awaits_rules = any(gap["kind"] == GapKind.RULES and not gap["held_by"] for gap in self._part["open"])
+            self._awaits_rules = _can_rules_change(self._part, status)
         return self._part
 
     def _conditions_of(self, now: float, status: Status, hidden: Mapping[str, str]) -> object:
@@ -77,3 +77,9 @@ class GapTracker:
             self._leases = self._objects.versions.get(LEASES)
             self._heartbeats = heartbeats(self._objects, now)
         return (self._heartbeats.overdue, self._heartbeats.outlived) != (before.overdue, before.outlived)
+
+
+def _can_rules_change(part: GapsPart, status: Status) -> bool:
+    """A kube-proxy that runs still writes the changes that it received before it lost the API server."""
+    behind = {gap["component"] for gap in part["open"] if gap["kind"] == GapKind.RULES}
+    return any(row["name"] in behind and row["state"] == State.RUNNING for row in status["components"])
