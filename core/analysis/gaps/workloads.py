@@ -140,12 +140,13 @@ def _daemon_set(owner: Obj, owned: list[Obj], revisions: list[Obj], nodes: list[
     digest = history.hash_of(revision) if revision else None
     old = [pod for pod in placed if history.hash_of(pod) != digest]
     desired = sum(each.should_run for each in placements)
-    counts = _counts(desired, placed + misplaced, updated=len(placed) - len(old))
+    pods = placed + misplaced
+    counts = _counts(desired, pods, updated=sum(history.hash_of(pod) == digest for pod in pods))
     outdated = old if daemonpods.is_rolling_update(owner) else []
     duplicates = [pod for each in placements if each.should_run for pod in each.pods[1:]]
     is_surging = bool(outdated and duplicates)
     if is_surging:
-        return Comparison(counts, _gap(owner, desired, counts.updated, Reason.TEMPLATE, stale=outdated))
+        return Comparison(counts, _gap(owner, desired, len(placed) - len(old), Reason.TEMPLATE, stale=outdated))
     return Comparison(counts, _pods_gap(owner, counts, misplaced + duplicates, outdated))
 
 

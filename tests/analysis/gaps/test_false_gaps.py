@@ -4,9 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from core.analysis.gaps import gaps_of
+from core.analysis.gaps import ReplicaCounts, gaps_of, replica_counts
 from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
-from tests.support.analysis.gaps import gaps_now, inject, job, line_of, pod_of, varied_world, workload
+from tests.support.analysis.gaps import AGENT, gaps_now, inject, job, line_of, pod_of, varied_world, workload
+from tests.support.analysis.why.asked import asked
 from tests.support.builders import make_pod
 from tests.support.kubernetes.controllers.stage import deployment, service
 from tests.support.web.dashboard.demo import moment_of
@@ -75,3 +76,13 @@ def test_a_stale_rule_does_not_name_another_pod_on_the_nodes_network():
     world.run(10)
     assert lines(world) == ["kube-proxy@worker-1 exporter: rules lead to 2 deleted Pods"]
     assert address in gaps_now(world)[0].stale
+
+
+def test_a_daemon_pod_on_the_wrong_node_still_has_the_current_template():
+    world = varied_world()
+    inject(world, "kill controller-manager")
+    world.patch("nodes", "", "worker-1", {"spec": {"taints": [{"key": "team", "effect": "NoExecute"}]}})
+    view = moment_of(world)
+    assert replica_counts(view, view.find(AGENT[0], "default", AGENT[1])) == ReplicaCounts(1, 2, 2, 2)
+    text = asked(view, "object/daemonsets.apps/default/agent")[0]
+    assert text.startswith("Why does it have too many Pods? [holds] It should have 1 Pod, but has 2."), text
