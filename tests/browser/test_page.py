@@ -244,6 +244,38 @@ def test_links_open_a_drill_with_its_check_and_a_demo(tab):
     tab.frame.locator('body.showing[data-link="live"]').wait_for()
 
 
+def test_gaps_steps_a_replay_an_open_node_and_find_work(tab):
+    tab.page.add_init_script("try { localStorage['cluster-viz.level'] = 'components'; } catch {}")
+    tab.page.goto(manifests_link(APPLICATION.encode()))
+    tab.press("Apply to a new cluster")
+    frame = tab.frame
+    row, caption = frame.locator(".workload-row", has_text="web").first, frame.locator("#reconciliation")
+    row.wait_for()
+    tab.run("kubectl rollout status deployment web", "successfully rolled out")
+    frame.locator("#diagram").press("Space")
+    frame.get_by_role("button", name="Resume").first.wait_for()
+    frame.get_by_role("button", name="Scale web up").click()
+    expect(row).to_contain_text("wants 2, has 1", timeout=START_MS)
+    frame.locator("#diagram").press(".")
+    expect(caption).to_contain_text("replicas: 1 → 2", timeout=START_MS)
+    expect(frame.locator(".message-text").first).to_have_text("watch: Deployment modified")
+    caption.get_by_role("button", name="Close").click()
+
+    frame.locator("#story-list").get_by_role("button", name="follow", exact=True).first.dispatch_event("click")
+    frame.locator("#inspector [data-follow]").first.click()
+    expect(caption).to_contain_text("Replay 1 of", timeout=START_MS)
+    caption.get_by_role("button", name="Close").click()
+
+    frame.locator("#diagram").press("/")
+    tab.page.keyboard.type("admission")
+    tab.page.keyboard.press("Enter")
+    expect(frame.locator("[data-section=admission]")).to_be_focused(timeout=START_MS)
+
+    tab.page.goto("#/clusters/link/?parts=node/worker-1")
+    expect(frame.locator("#part .node-kernel")).to_contain_text("Service web", timeout=START_MS)
+    expect(frame.locator("#part .open-node")).to_have_css("display", "grid")
+
+
 def test_a_resilience_report_runs_to_its_end(tab):
     tab.page.goto("#/resilience/")
     tab.frame.locator('[name="skip-advice"]').evaluate("(box) => { box.checked = true; }")
