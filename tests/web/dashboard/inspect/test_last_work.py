@@ -20,6 +20,7 @@ from core.web.dashboard.inspect import last_work
 from core.web.dashboard.inspect.controller.facts import loops
 from core.web.dashboard.inspect.text_view.tables import tables
 from tests.support.analysis.why.outlook import get, inject
+from tests.support.builders import make_pod
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
@@ -83,6 +84,24 @@ def test_the_list_the_diagram_and_the_text_view_agree(world: World):
     assert "kube-proxy/worker-3 wrote the rules for" in text_view
 
 
+def test_a_runtime_lists_its_actions_from_the_newest():
+    world = World(workers=1, profile="classroom")
+    world.run(5)
+    view = view_of(world)
+    assert last_work.of_component(view, view.part("runtime/worker-1")).text == "has no sandbox, container or image"
+    pod = make_pod("once").on("worker-1")
+    pod.spec.update(restartPolicy="Never", containers=[{"name": "main", "image": "busybox:1.37", "command": ["true"]}])
+    world.create("pods", pod.obj())
+    world.run(10)
+    assert [each.text for each in last_work.runtime_actions(view_of(world), "worker-1", 5)] == [
+        "stopped the sandbox of Pod once",
+        "started the container main of Pod once",
+        "created the container main of Pod once",
+        "pulled the image docker.io/library/busybox:1.37",
+        "created the sandbox of Pod once",
+    ]
+
+
 def test_the_write_of_a_shared_account_is_not_given_to_one_controller(world: World):
     assert "shares the ServiceAccount node-controller with node," in text_of(world, "inspect/controller/taint-eviction")
     assert "taint-eviction shared account node-controller:" in text_of(world, "inspect/controllers/")
@@ -105,7 +124,8 @@ def test_the_past_has_no_later_work_and_no_disk(world: World):
     assert last_work.of_controller(view_of(world), "replicaset").revision > before.revision
     past = ClusterView.at(Cluster.objects.get(pk=world.cluster.pk), then)
     assert last_work.of_controller(past, "replicaset") == before
-    assert last_work.of_component(past, past.part("runtime/worker-1")).age is None
+    on_disk = last_work.of_component(past, past.part("runtime/worker-1"))
+    assert (on_disk.text, on_disk.age) == ("not recorded for the past", None)
     at_then = snapshot.snapshot_then(world.host.server, then)["last_writes"]["replicaset"]
     assert then - at_then["at"] == before.age
 
@@ -130,7 +150,10 @@ def test_after_compaction_only_stored_writes_count(world: World):
     assert last_work.of_controller(view, "cronjob").text == "no write in the stored history"
     kept = last_work.of_controller(view, "deployment")
     assert "Deployment web" in kept.text
-    assert (kept.revision, kept.notes) == (0, (last_work.COMPACTED,))
+    assert (kept.revision, kept.notes) == (
+        0,
+        ("The history of that time was compacted, so a later write may be missing.",),
+    )
 
 
 def test_a_later_view_reads_only_the_new_revisions(world: World, monkeypatch: pytest.MonkeyPatch):
@@ -166,7 +189,7 @@ def test_an_exercise_shows_no_stored_work(world: World, key: str, monkeypatch: p
     view = replace(view_of(world), hidden={key: "hidden"})
     works = [last_work.of_component(view, part) for part in view.parts.values() if part.kind != "node"]
     works += [last_work.of_store(view), *(last_work.of_controller(view, name) for name in USERS)]
-    assert set(works) == {last_work.LastWork(last_work.NOT_SHOWN)}
+    assert set(works) == {last_work.LastWork("not shown during this exercise")}
     assert last_work.runtime_actions(view, "worker-1", 5) == tables(view)["last_actions"].rows == []
     monkeypatch.setattr(snapshot, "hidden_in", lambda _: view.hidden)
     assert snapshot.snapshot(world.host.server)["last_writes"] == {}
@@ -175,7 +198,9 @@ def test_an_exercise_shows_no_stored_work(world: World, key: str, monkeypatch: p
 def test_the_cloud_controller_manager_is_one_click_from_the_controller_manager(world: World):
     link = 'data-inspect="controllers/cloud-controller-manager"'
     assert link in get(world, "inspect/controllers/").text
+    assert "runs the service controller for load balancers" in text_of(world, "inspect/controllers/")
     cloud = text_of(world, "inspect/controllers/cloud-controller-manager")
+    assert "runs the controllers that every cluster has" in cloud
     assert "The service controller provisions a load balancer" in cloud
     assert "deletes a Node when its machine no longer exists" in cloud
     inject(world, "kill cloud-controller-manager")
