@@ -21,7 +21,7 @@ WORK_MAX = 4000  # reconciliations × lanes; each has a snapshot of all objects
 def traces_of(period: Period, history: Document) -> dict[str, list[Shown]]:
     """Return the reconciliations that the newest writes caused, by revision. A trace that is too long is left out."""
     cluster, start, end = period
-    view = redacted_view(ClusterView.at(cluster, end))
+    view = replace(redacted_view(ClusterView.at(cluster, end)), clock_offset=0)  # timestamps as in History's diffs
     writes = Revision.objects.filter(SENT_FROM_OUTSIDE, cluster=cluster, time__range=(start, end), revision__gt=0)
     newest = writes.exclude(resource__in=CHATTER).order_by("-revision").values_list("revision", flat=True)
     budget = min(RECONCILIATIONS_MAX, WORK_MAX // (len(history["lanes"]) + 1))
