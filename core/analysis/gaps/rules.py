@@ -53,7 +53,7 @@ def rule_gaps(view: ClusterView, inventory: Inventory, memo: Memo) -> Iterator[G
     ports = {key: memo.call(key, _ports, service, slices.get(key, [])) for key, service in keys.items()}
     for proxy in proxies:
         rules, portals = disks[proxy.node].note(Rules), disks[proxy.node].note(Portals) or NO_PORTALS
-        text = rules.text if rules else ""
+        text = rules.text if rules and rules.boot == disks[proxy.node].boot else ""
         actual = memo.call(text, split_by_service, text, portals.endpoints)
         desired = _desired_table(view, proxy, ports, memo)
         for key in sorted(desired.keys() | actual.keys()):

@@ -10,7 +10,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSES
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import node_of
-from core.models import LabRun
+from core.models import KernelTable, LabRun
 from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.parts.model import Card, Detail
 from core.web.dashboard.parts.node_model import NO_SELECTION, Selection, ServiceRules
@@ -47,6 +47,12 @@ def rules(world: World) -> ServiceRules:
 
 def page(world: World, path: str) -> str:
     return list(responses_of(world, path).values())[-1].decode()
+
+
+def services_with_rule_gaps(world: World) -> set[str]:
+    with in_virtual_time(world):
+        gaps = gaps_of(ClusterView.of(world.cluster))
+    return {f"service/{gap.key}" for gap in gaps if gap.kind is GapKind.RULES and gap.node == "worker-1"}
 
 
 def web_pod(world: World, node: str) -> Obj:
@@ -228,6 +234,28 @@ def test_nothing_from_before_a_reboot_runs() -> None:
         "exited with code 255",
     }
     assert {port.summary for port in detail.node.kernel.listed} == {"no rule yet"}
+
+
+@pytest.mark.parametrize("has_old_record", [False, True])
+def test_after_a_reboot_without_kube_proxy_every_view_lacks_the_rules(has_old_record: bool) -> None:
+    world = after(web(), 1, "kill node/worker-1")
+    record = KernelTable.objects.get(cluster=world.cluster, node="worker-1", name=KernelTable.RULES)
+    after(world, 0, "restart node/worker-1", "kill kube-proxy/worker-1")
+    if has_old_record:  # a worker can save a disk once more after the restart
+        record.save()
+    world.run(1)
+    assert "KUBE-" not in run(world, "worker-1", "iptables-save")
+    lacking = {port.subject for port in opened(world).node.kernel.listed if port.summary == "no rule yet"}
+    assert lacking == services_with_rule_gaps(world) >= {"service/default/kubernetes", "service/default/web"}
+    assert "KUBE-SERVICES" not in page(world, "inspect/component/kube-proxy/worker-1")
+
+
+def test_a_machine_without_a_node_object_lacks_no_rule() -> None:
+    world = after(web(), 1, "kill kube-proxy/worker-1", "kill kubelet/worker-1")
+    world.api("delete", "nodes", "", "worker-1")
+    clusters.expose(world, "new", "web")
+    listed = opened(after(world, 2)).node.kernel.listed
+    assert {port.subject for port in listed if port.summary == "no rule yet"} == services_with_rule_gaps(world) == set()
 
 
 def test_crowded_node_folds_and_a_selection_unfolds() -> None:

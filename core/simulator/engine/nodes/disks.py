@@ -130,15 +130,20 @@ def load_container_rows(cluster_id: int, node: str) -> dict[str, str]:
 
 
 def load_proxy_notes(cluster_id: int, nodes: Sequence[str]) -> dict[str, Disk]:
-    """Return the part of each node's disk that kube-proxy writes, in one query."""
-    disks = {node: Disk(node) for node in nodes}
+    """Return the part of each node's disk that kube-proxy writes, with the number of its boot, in one query."""
+    disks, notes = {node: Disk(node) for node in nodes}, TABLES["notes"].name
+    boot = (
+        f"SELECT starts FROM {Component._meta.db_table} AS machine"
+        f" WHERE machine.cluster_id = {notes}.cluster_id AND machine.target = 'node/' || {notes}.node"
+    )
     with prepared_cursor() as cursor:
         cursor.execute(
-            f"SELECT node, name, data FROM {TABLES['notes'].name}"
+            f"SELECT node, name, data, ({boot}) FROM {notes}"
             f" WHERE cluster_id = %s AND name IN (%s, %s) AND node IN ({', '.join(['%s'] * len(nodes))})",
             [cluster_id, records.Rules.key, records.Portals.key, *nodes],
         )
-        for node, name, data in cursor.fetchall():
+        for node, name, data, starts in cursor.fetchall():
+            disks[node].boot = starts or 1
             disks[node].notes.put(records.note_from_row(name, load_json(data)))
     return disks
 

@@ -64,7 +64,7 @@ def read(view: ClusterView, target: str) -> Component:
         failures_of(view, part.kind, part.node) if not is_runtime else (),
         tuple(view.journal(RuntimeCalled, most=CALLS_SHOWN, node=part.node)) if asks else None,
         store(view.disk(part.node), view.now) if is_runtime else None,
-        rules(view.disk(part.node)) if is_proxy else (),
+        rules(view.disk(part.node), view.boot(part.node)) if is_proxy else (),
         portals(view.disk(part.node)) if is_proxy and part.state != State.STOPPED else (),
         watcher(view, target),
     )
@@ -80,10 +80,10 @@ def store(disk: Disk, now: float) -> Store:
     )
 
 
-def rules(disk: Disk) -> tuple[str, ...]:
-    """The node's iptables, line by line; nothing before its kube-proxy wrote any."""
+def rules(disk: Disk, boot: int) -> tuple[str, ...]:
+    """Return the lines of the node's iptables that its kube-proxy has written since this boot."""
     table = disk.note(Rules)
-    return tuple(table.text.splitlines()) if table else ()
+    return tuple(table.text.splitlines()) if table and table.boot == boot else ()
 
 
 def portals(disk: Disk) -> tuple[tuple[str, str], ...]:

@@ -133,7 +133,7 @@ def rules(view: ClusterView, found: Service) -> list[OnNode]:
         if part.kind != "kube-proxy" or part.mode in shown or part.node in found.deaf:
             continue
         if view.parts[f"node/{part.node}"].runs:
-            all_rules = rules_on(view.disk(part.node))
+            all_rules = rules_on(view.disk(part.node), view.boot(part.node))
             lines = tuple(line for line in all_rules if any(mark in line for mark in marks))
             tables = parse("\n".join(all_rules))
             chains = tuple(steps(tables, found.address))

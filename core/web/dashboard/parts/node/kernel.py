@@ -50,11 +50,11 @@ class _RuleReader:
     def __init__(self, view: ClusterView, disk: Disk, tones: Mapping[str, str]) -> None:
         self.view, self.node, self.tones = view, disk.node, tones
         self.saved = list(_saved_ports(view, disk))
-        self.ports = [*self.saved, *_ports_without_rules(view, self.saved)]
         self.stale: defaultdict[str, set[str]] = defaultdict(set)
         self.missing: defaultdict[str, set[str]] = defaultdict(set)
         own = [gap for gap in gaps_of(view) if gap.kind is GapKind.RULES and gap.node == self.node]
         self.outdated = {gap.key for gap in own}
+        self.ports = [*self.saved, *_ports_without_rules(view, self.outdated, self.saved)]
         gaps = [*own, *(gap for gap in gaps_of(view) if gap.kind is GapKind.ENDPOINTS)]
         self.held_up = {gap.key for gap in gaps if gap.held_by}
         for gap in gaps:
@@ -176,9 +176,10 @@ def _has_proxy(view: ClusterView, node: str) -> bool:
     return proxy is not None and proxy.state != State.STOPPED
 
 
-def _ports_without_rules(view: ClusterView, saved: list[SavedPort]) -> Iterator[SavedPort]:
+def _ports_without_rules(view: ClusterView, outdated: set[str], saved: list[SavedPort]) -> Iterator[SavedPort]:
+    """Only a Service with a gap on this node can lack a rule."""
     known = {(port.name, port.cluster_ip, port.port) for port in saved}
-    for service in view.objects.all("services"):
+    for service in filter(None, (view.objects.get("services", *key.split("/")) for key in sorted(outdated))):
         for port in service_ports(service, ()):
             if (port.name, port.cluster_ip, port.port) not in known:
                 yield SavedPort(port.name, port.protocol, port.cluster_ip, port.port, NO_RULE, ())
