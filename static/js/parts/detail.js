@@ -13,6 +13,7 @@ import { failureText } from '../server-error.js';
 // The milliseconds between two requests are `backoff` times the duration of the last one, within these bounds.
 const PAUSE = { least: 700, most: 4000, backoff: 6 };
 const LAB_PAUSE = { least: 2000, most: 8000, backoff: 30 }; // a lab's step opens its part for a whole class
+const AFTER_CHANGE = 1.25; // a changed node costs the server a quarter more than another part, and an unchanged one far less
 const PROMPT = 100; // milliseconds until a request that cannot wait
 
 /** @param {number} duration The milliseconds that the last request took. */
@@ -90,7 +91,8 @@ export class Detail {
     this.isHurried = false;
     if (text) this.replace(text);
     else if (!this.shown) this.content.textContent = failureText(result);
-    const pause = pauseAfter(performance.now() - began);
+    const hasNodeChanged = Boolean(text) && this.part.startsWith('node/');
+    const pause = pauseAfter(performance.now() - began) * (hasNodeChanged ? AFTER_CHANGE : 1);
     this.timer = setTimeout(() => this.refresh(text === null ? shownAt : at), pause);
   }
 

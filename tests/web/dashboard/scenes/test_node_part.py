@@ -20,6 +20,13 @@ pytestmark = pytest.mark.slow
 SCENE = Scene(pulling, {}, part=PART)
 SNAPSHOT = "/clusters/test/snapshot.json"
 FIRST_LAYER = "document.querySelector('#part [data-row=pull] progress').value"
+NEXT_PAUSE = """new Promise((resolve) => {
+  const set = setTimeout;
+  window.setTimeout = (run, pause) => {
+    if (String(run).includes('shownAt')) resolve(pause);
+    return set(run, pause);
+  };
+})"""
 HIGHLIGHTED = """async (pattern) => {
   const { src } = document.querySelector('script[src$="/stage-page.js"]');
   const { elementsFor } = await import(new URL('spotlight.js', src));
@@ -67,6 +74,11 @@ def test_pull_follows_the_clusters_clock(recorded: Responses, browser: Browser, 
     assert first < 1
     assert (second > first) == (not is_paused and motion != "reduce")
     assert last == (first if is_paused else 1)
+
+
+def test_the_pause_after_a_changed_node_is_a_quarter_longer(recorded: Responses, browser: Browser) -> None:
+    with opened(browser, SCENE, recorded) as page:
+        assert page.evaluate(NEXT_PAUSE) == 875
 
 
 def test_node_fits_and_offers_buttons_selection_and_highlights(recorded: Responses, browser: Browser) -> None:
