@@ -2,6 +2,7 @@
 
 import json
 from io import StringIO
+from itertools import product
 
 import pytest
 from django.core.management import call_command
@@ -120,6 +121,15 @@ def test_no_view_fails_with_a_basic_helper(plant, helper):
     with in_virtual_time(world):
         call_command("why", world.cluster.name, stdout=(output := StringIO()))
     assert "typo" in output.getvalue()
+
+
+@pytest.mark.parametrize("helper", [controller_of, is_deleting, node_of], ids=lambda each: each.__name__)
+def test_a_replay_and_an_open_node_work_beside_an_unreadable_pod(plant, helper):
+    world = cluster()
+    plant(helper)
+    for name, index in product(("odd", "typo"), range(2)):
+        assert name in page(world, f"reconciliation.json?follow=pods/default/{name}&index={index}&snapshot=yes").text
+    assert "typo" in page(world, "part?name=node/worker-1").text
 
 
 def test_the_panel_of_an_unreadable_object_offers_its_yaml_and_deletion(plant, caplog):

@@ -102,7 +102,7 @@ def _messages(one: Reconciliation, who: Author, cause: Write | None, writes: lis
     is_outside = who.place != "apiserver"
     messages = []
     if cause and is_outside and words.is_woken_by_watch(one, cause):
-        messages.append(Message("watch", words.watch_label(cause)))
+        messages.append(Message("watch", words.watch_label(one, cause)))
     if writes and is_outside:
         messages.append(Message("write", words.write_label(writes)))
     elif one.work and one.work.writes and not writes:

@@ -15,10 +15,10 @@ from core.kubernetes.apiserver.store.watchcache import place_of
 from core.lib.kube.resources import CHATTER
 from core.lib.language import retold, tr
 from core.models import Cluster, Revision
-from core.simulator.engine.history.past import position_at
+from core.simulator.engine.history.past import Forgotten, Then, position_at
 from core.simulator.engine.lifecycle.servers import server_of
 from core.web.dashboard.feed.snapshot import snapshot_at
-from core.web.dashboard.inspect.follow import facts as trace
+from core.web.dashboard.inspect.follow.facts import changes_from, trace
 from core.web.dashboard.inspect.read_only_view import read_only_view
 from core.web.dashboard.reconciliations.document import describe
 from core.web.dashboard.reconciliations.facts import Reconciliation, reconciliation_of, reconciliations_in
@@ -55,7 +55,8 @@ def of_newest_step(view: ClusterView) -> Shown | None:
 def trace_of(view: ClusterView, subject: str) -> list[Reconciliation]:
     """Return a write and the reconciliations that it caused. `subject` is that of *Follow*. Raises NothingThere."""
     _check_is_open(view)
-    return reconciliations_in(trace.read(view, _latest_write(view) if subject == LATEST else subject).root)
+    changes = changes_from(view, _latest_write(view) if subject == LATEST else subject)
+    return reconciliations_in(trace(view, changes))
 
 
 def index_of(chain: Sequence[Reconciliation], span: str) -> int:
@@ -67,15 +68,26 @@ def in_trace(view: ClusterView, chain: Sequence[Reconciliation], index: int, *, 
     """Describe one reconciliation of a trace, and optionally the cluster right after it. Raises Forgotten."""
     index = max(0, min(index, len(chain) - 1))
     present = Cluster.read(view.cluster.pk)
-    then = position_at(present, chain[index].time)
+    then = _position_of(view, present, chain, index)
     objects = _objects_after(present, chain, index)
     shown = asdict(describe(_with_objects(view, objects), chain[index]))
     shown |= {"write": chain[0].changes[0].revision, "index": index, "count": len(chain)}
     shown |= {"at": chain[index].time - present.started, "spans": chain[index].spans}
-    if not has_snapshot:
+    if not has_snapshot or then is None:
         return shown
     snapshot = snapshot_at(present, then._replace(revision=objects.revision), objects) | {"journal": [], "traffic": []}
     return shown | {"snapshot": view.secret_filter.feed_message(snapshot) if view.secret_filter else snapshot}
+
+
+def _position_of(view: ClusterView, present: Cluster, chain: Sequence[Reconciliation], index: int) -> Then | None:
+    """Return None if the journal of that time is gone, but its revisions are not. Raises Forgotten."""
+    try:
+        return position_at(present, chain[index].time)
+    except Forgotten:
+        is_compacted = chain[0].changes[0].revision <= present.forgotten
+        if is_compacted or view.hidden:  # the set-up of an exercise has no journal
+            raise
+        return None
 
 
 def _check_is_open(view: ClusterView) -> None:

@@ -4,13 +4,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.lib.kube import unreadable
-from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of
-from core.lib.kube.pods import node_of
-from core.lib.language import tr
+from core.lib.kube.objects import Obj, controller_of, key_of
 from core.web.dashboard.inspect.follow.words import SUBJECTS
 from core.web.dashboard.inspect.veil import SECRETS
-from core.web.dashboard.reconciliations.writes import Action, Write
+from core.web.dashboard.reconciliations.writes import Action, Write, fact_of
 
 ROWS_MAX = 12
 FIELDS_MAX = 3
@@ -68,6 +67,7 @@ def subject_of(resource: str, key: str) -> str:
     return f"{SUBJECTS[resource]}/{key}" if resource in SUBJECTS else f"object/{resource}/{key}"
 
 
+@isolating
 def tree_of(view: ClusterView, writes: Sequence[Write], cause: Write | None) -> Tree:
     """Return the objects in `view` that have the same top owner as a written one, or else as the cause."""
     named = [each for each in (*writes, cause) if each and each.obj]  # the contents of a Secret are never read
@@ -149,16 +149,3 @@ def _row(member: _Member, rank: int, write: Write | None) -> Row:
         is_new=write is not None and write.action is Action.CREATED,
         fields=fields,
     )
-
-
-def fact_of(resource: str, obj: Obj) -> str:
-    """Return the field that says most about an object, or an empty string."""
-    if is_deleting(obj):
-        return "Terminating"
-    if resource == "pods":
-        return f"node: {node_of(obj)}" if node_of(obj) else tr("no node")
-    if resource == "endpointslices.discovery.k8s.io":
-        return f"endpoints: {len(obj.get('endpoints') or ())}"
-    spec = obj.get("spec")
-    replicas = spec.get("replicas") if isinstance(spec, dict) else None
-    return f"replicas: {replicas}" if isinstance(replicas, int) else ""

@@ -5,13 +5,11 @@ from dataclasses import dataclass
 
 from core.journal.events import Compared, Decided
 from core.lib.kube.grouping import group_by
-from core.lib.kube.pods import node_of
 from core.lib.kube.requests import NODE
 from core.lib.language import marked, retold, tr
 from core.web.dashboard.inspect.controller.words import note
-from core.web.dashboard.inspect.follow.words import decided, kind_of, short
+from core.web.dashboard.inspect.follow.words import decided, short
 from core.web.dashboard.reconciliations.facts import Reconciliation
-from core.web.dashboard.reconciliations.stored import fact_of
 from core.web.dashboard.reconciliations.writes import Action, Write
 from core.web.dashboard.templatetags.formatting import lasting
 
@@ -24,6 +22,7 @@ WROTE = {
     Action.CREATED: marked("Created {objects}"),
     Action.DELETED: marked("Deleted {objects}"),
     Action.MARKED: marked("Marked {objects} for deletion"),
+    Action.FINALIZED: marked("Removed the last finalizer of {objects}, which completed the deletion"),
     Action.BOUND: marked("Bound {objects} to {node}"),
     Action.STATUS: marked("The status of {objects}"),
     Action.CHANGED: marked("Changed {objects}"),
@@ -32,6 +31,7 @@ REQUESTS = {
     Action.CREATED: marked("create {objects}"),
     Action.DELETED: marked("delete {objects}"),
     Action.MARKED: marked("delete {objects}"),
+    Action.FINALIZED: marked("update {objects}"),
     Action.BOUND: marked("bind {objects}"),
     Action.STATUS: marked("update status"),
     Action.CHANGED: marked("update {objects}"),
@@ -40,12 +40,14 @@ CAUSES = {
     Action.CREATED: marked("{object} was added"),
     Action.DELETED: marked("{object} was deleted"),
     Action.MARKED: marked("{object} was marked for deletion"),
+    Action.FINALIZED: marked("{object} was deleted"),
     Action.BOUND: marked("{object} was bound to {node}"),
     Action.STATUS: marked("The status of {object} changed"),
     Action.CHANGED: marked("{object} was changed"),
 }
-WATCH_EVENTS = {Action.CREATED: marked("watch: {kind} added"), Action.DELETED: marked("watch: {kind} deleted")}
+ADDED, DELETED = marked("watch: {kind} added"), marked("watch: {kind} deleted")
 MODIFIED = marked("watch: {kind} modified")
+WATCH_EVENTS = {Action.CREATED: ADDED, Action.DELETED: DELETED, Action.FINALIZED: DELETED}
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +71,7 @@ def woken_by(one: Reconciliation, cause: Write | None) -> Part | None:
         return Part(tr("A timer, or a check of its own"), tr("No change to an object was recorded as its cause."))
     if cause is None:
         return None
-    event = tr(CAUSES[cause.action], object=_name(cause), node=_node(cause))
+    event = tr(CAUSES[cause.action], object=_name(cause), node=cause.node)
     if is_woken_by_watch(one, cause):
         return Part(event, _fields(cause, OTHER_FIELDS_MAX))
     if one.is_requeued:
@@ -127,15 +129,16 @@ def _remarks(one: Reconciliation, *, has_writes: bool) -> list[str]:
     return remarks
 
 
-def watch_label(cause: Write) -> str:
-    """Return the label of the watch event."""
-    return tr(WATCH_EVENTS.get(cause.action, MODIFIED), kind=kind_of(cause.change))
+def watch_label(one: Reconciliation, cause: Write) -> str:
+    """Return the label of the watch event. A kubelet watches only its node's Pods, so a binding adds one."""
+    is_new_on_node = cause.action is Action.BOUND and one.actor == NODE + cause.node
+    return tr(ADDED if is_new_on_node else WATCH_EVENTS.get(cause.action, MODIFIED), kind=cause.kind)
 
 
 def write_label(writes: Sequence[Write]) -> str:
     """Return the label of the requests, such as `create 2 Pods`."""
     first, *others = _groups(writes)
-    label = tr(REQUESTS[first[0].action], objects=_counted(first) if first[1:] else kind_of(first[0].change))
+    label = tr(REQUESTS[first[0].action], objects=_counted(first) if first[1:] else first[0].kind)
     return f"{label}, …" if others else label
 
 
@@ -145,29 +148,25 @@ def capitalized(text: str) -> str:
 
 
 def _groups(writes: Sequence[Write]) -> list[list[Write]]:
-    return list(group_by(writes, lambda each: (each.action, each.change.resource, _node(each))).values())
+    return list(group_by(writes, lambda each: (each.action, each.change.resource, each.node)).values())
 
 
 def _headline(group: Sequence[Write]) -> str:
     objects = _counted(group) if group[1:] else _name(group[0])
-    return tr(WROTE[group[0].action], objects=objects, node=_node(group[0]))
+    return tr(WROTE[group[0].action], objects=objects, node=group[0].node)
 
 
 def _counted(group: Sequence[Write]) -> str:
-    kind, plural = kind_of(group[0].change), group[0].change.resource.partition(".")[0]
+    kind, plural = group[0].kind, group[0].change.resource.partition(".")[0]
     return f"{len(group)} {kind}s" if plural == f"{kind.lower()}s" else f"{len(group)} × {kind}"
 
 
 def _name(write: Write) -> str:
-    return f"{write.obj.get('kind') or kind_of(write.change)} {short(write.change.name)}"
-
-
-def _node(write: Write) -> str:
-    return node_of(write.obj) if write.action is Action.BOUND else ""
+    return f"{write.kind} {short(write.change.name)}"
 
 
 def _fields(write: Write, most: int = FIELDS_MAX) -> str:
-    if write.action is Action.CREATED and write.obj:
-        return fact_of(write.change.resource, write.obj)
+    if write.action is Action.CREATED:
+        return write.fact
     texts = [each.text for each in write.fields]
     return ", ".join([*texts[:most], "…"] if texts[most:] else texts)

@@ -18,6 +18,7 @@ from core.lib.kube.timerecord import without_record
 from core.lib.language import tr
 from core.models import Revision
 from core.web.dashboard.history.diffs import diff_of
+from core.web.dashboard.inspect.follow.words import kind_of
 from core.web.dashboard.inspect.veil import SECRETS
 
 VALUE_MAX = 40
@@ -45,6 +46,7 @@ class Action(Enum):
     CREATED = auto()
     DELETED = auto()
     MARKED = auto()  # for deletion
+    FINALIZED = auto()  # an update removed its last finalizer, so the API server deleted it
     BOUND = auto()
     STATUS = auto()
     CHANGED = auto()
@@ -79,12 +81,23 @@ class ChangedField(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Write:
-    """All changes of one reconciliation to one object. `obj` is the last version that existed, or empty if none is kept."""
+    """All changes of one reconciliation to one object. `obj` is the last version that existed, or empty if none is kept.
+
+    fact   the field that says most about a created object
+    node   the node of a Pod that was bound
+    """
 
     change: Change
     action: Action
     obj: Obj
     fields: tuple[ChangedField, ...] = ()
+    fact: str = ""
+    node: str = ""
+
+    @property
+    def kind(self) -> str:
+        """The object's kind, also for a custom resource."""
+        return str(self.obj.get("kind") or kind_of(self.change))
 
 
 def writes_of(view: ClusterView, changes: Sequence[Change]) -> list[Write]:
@@ -116,9 +129,9 @@ def _shown(view: ClusterView, value: str | None) -> Obj:
 
 def _write(view: ClusterView, first: Change, last: Change, old: Obj, new: Obj) -> Write:
     if last.version == 0:
-        return Write(last, Action.DELETED, old)
+        return Write(last, Action.FINALIZED if _waits_for_finalizers(old) else Action.DELETED, old)
     if first.version <= 1:
-        return Write(last, Action.CREATED, new)
+        return Write(last, Action.CREATED, new, fact=fact_of(last.resource, new) if new else "")
     if not old or not new:
         return Write(last, Action.CHANGED, new)
     fields = [ChangedField(*row) for row in diff_of(last.resource, old, new, view.is_shared)]
@@ -127,9 +140,30 @@ def _write(view: ClusterView, first: Change, last: Change, old: Obj, new: Obj) -
             last, Action.MARKED, new, tuple(each for each in fields if each.path.startswith("metadata.deletion"))
         )
     if last.resource == "pods" and node_of(new) and not node_of(old):
-        return Write(last, Action.BOUND, new, _by_interest(fields))
+        return Write(last, Action.BOUND, new, _by_interest(fields), node=node_of(new))
     is_status = bool(fields) and all(each.path.startswith("status") for each in fields)
     return Write(last, Action.STATUS if is_status else Action.CHANGED, new, _by_interest(fields))
+
+
+def _waits_for_finalizers(obj: Obj) -> bool:
+    """A Namespace has further finalizers in its spec."""
+    if not obj or not is_deleting(obj):
+        return False
+    is_namespace = (obj.get("apiVersion"), obj.get("kind")) == ("v1", "Namespace")
+    return bool(obj["metadata"].get("finalizers") or (is_namespace and obj.get("spec", {}).get("finalizers")))
+
+
+def fact_of(resource: str, obj: Obj) -> str:
+    """Return the field that says most about an object, or an empty string."""
+    if is_deleting(obj):
+        return "Terminating"
+    if resource == "pods":
+        return f"node: {node_of(obj)}" if node_of(obj) else tr("no node")
+    if resource == "endpointslices.discovery.k8s.io":
+        return f"endpoints: {len(obj.get('endpoints') or ())}"
+    spec = obj.get("spec")
+    replicas = spec.get("replicas") if isinstance(spec, dict) else None
+    return f"replicas: {replicas}" if isinstance(replicas, int) else ""
 
 
 def _by_interest(fields: Sequence[ChangedField]) -> tuple[ChangedField, ...]:

@@ -9,10 +9,14 @@ from django.views.decorators.http import require_GET
 
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.lib.kube.numbers import is_number
-from core.lib.language import retold
+from core.lib.language import retold, tr
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.found import cluster_named
 from core.web.dashboard.views.inspector import requested_view
+
+
+class BadParameter(NothingThere):
+    """A parameter of the request is malformed. The message is shown to the user."""
 
 
 @require_GET
@@ -23,7 +27,8 @@ def reconciliation(request: HttpRequest, name: str) -> HttpResponse:
         view = requested_view(request, cluster)
         shown, status = requested_reconciliation(request, view, has_snapshot="snapshot" in request.GET), HTTPStatus.OK
     except (Forgotten, NothingThere) as error:
-        shown, status = {"error": retold(str(error))}, HTTPStatus.NOT_FOUND
+        shown = {"error": retold(str(error))}
+        status = HTTPStatus.BAD_REQUEST if isinstance(error, BadParameter) else HTTPStatus.NOT_FOUND
     return HttpResponse(orjson.dumps(shown), "application/json", status, headers={"Cache-Control": "no-store"})
 
 
@@ -33,11 +38,14 @@ def requested_reconciliation(request: HttpRequest, view: ClusterView, *, has_sna
 
     if "follow" not in request.GET:
         return playback.of_step(view, facts.step_at(view, _number(request, "step")))
+    index = _number(request, "index") if "index" in request.GET else 0
     chain = playback.trace_of(view, request.GET["follow"])
-    index = _number(request, "index") or playback.index_of(chain, request.GET.get("span", ""))
+    index = index or playback.index_of(chain, request.GET.get("span", ""))
     return playback.in_trace(view, chain, index, has_snapshot=has_snapshot)
 
 
 def _number(request: HttpRequest, name: str) -> int:
     text = request.GET.get(name, "")
-    return int(text) if is_number(text) else 0
+    if not is_number(text):
+        raise BadParameter(tr("{parameter} must be a whole number.", parameter=name))
+    return int(text)

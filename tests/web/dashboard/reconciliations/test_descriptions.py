@@ -13,7 +13,9 @@ from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
 from core.journal.events import ClockSet
 from core.journal.reading import newest
-from core.models import Cluster
+from core.lib.kube.resources import CRDS
+from core.models import Cluster, JournalEntry
+from core.simulator.engine.history.past import Forgotten
 from core.simulator.engine.loop import control
 from core.simulator.faults import act
 from core.web.dashboard.inspect.read_only_view import read_only_view
@@ -111,7 +113,7 @@ def test_a_kubelet_is_woken_by_the_binding_only_once(watched: bool) -> None:
     trace = followed(moment_of(with_shop(1, watched=watched)))
     first, *later = (each for each in trace if each["place"] == "node/worker-1" and each["revisions"])
     assert caption(first)[1] == "Pod shop-… was bound to worker-1"
-    assert labels(first)[0] == "watch: Pod modified"
+    assert labels(first)[0] == "watch: Pod added"  # its watch selects the Pods of its node
     assert {caption(each)[1] for each in later} == {"A timer, or the container runtime"}
     assert not any("watch" in label for each in later for label in labels(each))
     assert any("started: false → true" in each["wrote"]["detail"] for each in later)
@@ -222,6 +224,51 @@ def test_an_exercise_reveals_nothing_that_it_hides() -> None:
 
 def test_what_does_not_exist_is_reported(client: Client) -> None:
     World(workers=0)
-    for query in ("", "step=²", "step=1", f"step={'9' * 30}", "follow=", "follow=99999", "follow=pods/none&index=-1"):
+    for query in ("step=1", "follow=", "follow=99999", "follow=pods/none&index=1"):
         response = client.get(f"{URL}?{query}")
         assert (response.status_code, list(response.json())) == (404, ["error"])
+
+
+def test_a_parameter_that_is_no_number_is_named(client: Client) -> None:
+    World(workers=0)
+    for query in ("", "step=²", f"step={'9' * 30}", "follow=1&index=-1", "follow=1&index=x"):
+        response, name = client.get(f"{URL}?{query}"), "index" if "index" in query else "step"
+        assert (response.status_code, response.json()) == (400, {"error": f"{name} must be a whole number."})
+    assert "index must be a whole number." in client.get("/clusters/test/text/?follow=1&index=x").text
+
+
+def test_a_custom_resource_is_named_by_its_kind() -> None:
+    world = started()
+    schema = {"openAPIV3Schema": {"type": "object"}}
+    spec = {"group": "example.com", "scope": "Namespaced", "names": {"plural": "widgets", "kind": "Widget"}}
+    spec["versions"] = [{"name": "v1", "served": True, "storage": True, "schema": schema}]
+    world.create(CRDS, {"metadata": {"name": "widgets.example.com"}, "spec": spec})
+    world.run(2)
+    widget = {"apiVersion": "example.com/v1", "kind": "Widget", "metadata": {"name": "one", "namespace": "default"}}
+    world.create("widgets.example.com", widget)
+    (created,) = followed(moment_of(world), playback.LATEST)
+    assert (created["wrote"]["text"], labels(created)[0]) == ("Created Widget one", "create Widget")
+
+
+def test_removing_the_last_finalizer_is_an_update() -> None:
+    world = started()
+    world.create("configmaps", {"metadata": {"name": "held", "namespace": "default", "finalizers": ["a.example/b"]}})
+    world.api("delete", "configmaps", "default", "held")
+    world.patch("configmaps", "default", "held", {"metadata": {"finalizers": None}})
+    (released,) = followed(moment_of(world), playback.LATEST)
+    assert released["wrote"]["text"] == "Removed the last finalizer of ConfigMap held, which completed the deletion"
+    assert labels(released)[0] == "update ConfigMap"
+
+
+def test_a_write_that_is_older_than_the_journal_is_replayed_without_a_snapshot() -> None:
+    world = with_shop(1)
+    JournalEntry.objects.filter(time__lt=world.now - 5.5).delete()
+    view = moment_of(world)
+    user, _, replicas, *_ = followed(view, has_snapshot=True)
+    assert (caption(user)[3], caption(replicas)[3]) == ("Created Deployment shop", "Created Pod shop-…")
+    assert "snapshot" not in user
+    with pytest.raises(Forgotten):  # an exercise removes the journal of its set-up
+        followed(replace(view, hidden={CAUSES: "hidden"}))
+    Cluster.objects.filter(pk=world.cluster.pk).update(forgotten=user["write"])
+    with pytest.raises(Forgotten):
+        followed(view)

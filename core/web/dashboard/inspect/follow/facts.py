@@ -1,6 +1,6 @@
 """One write of the store's history, what it follows from, and what followed from it."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 
 import orjson
@@ -52,23 +52,33 @@ class Followed:
 def read(view: ClusterView, subject: str) -> Followed:
     """`subject`: a revision, or a path below /registry/, which stands for the write behind that object. Raises
     NothingThere."""
+    found = changes_from(view, subject)
+    shown, root = found[:SHOWN], trace(view, found)
+    return Followed(
+        root=root,
+        before=before(view, shown[0]),
+        states=states(Revision.objects.filter(cluster=view.cluster), [one.revision for one in shown]),
+        more=len(found) - len(shown),
+        unseen=sum(isinstance(span.what, Change) and not span.steps for span in root.every()),
+    )
+
+
+def changes_from(view: ClusterView, subject: str) -> Sequence[Change]:
+    """Return the write that `subject` names, and the changes that it caused. Raises NothingThere."""
     rows = Revision.objects.filter(cluster=view.cluster, revision__lte=view.cluster.revision)
     revision = int(subject) if is_number(subject) else behind(rows, subject)
     after = rows.filter(revision__gte=revision).order_by("revision").values_list(*COLUMNS)[:LOOKED_AT]
     found = consequences(revision, map(change, after))
     if not found or found[0].revision != revision:
         raise NothingThere(tr("write {subject} was not found: it was compacted or never existed", subject=subject))
-    shown = found[:SHOWN]
+    return found
+
+
+def trace(view: ClusterView, changes: Sequence[Change]) -> Span:
+    """Return the tree of the first `SHOWN` changes, with their journal events."""
+    shown = changes[:SHOWN]
     last = shown[-1].time
-    entries = since(view.cluster.pk, shown[0].time, max(last, min(view.now, last + LATER)), READ, ENTRIES)
-    root = tree(shown, entries)
-    return Followed(
-        root=root,
-        before=before(view, shown[0]),
-        states=states(rows, [one.revision for one in shown]),
-        more=len(found) - len(shown),
-        unseen=sum(isinstance(span.what, Change) and not span.steps for span in root.every()),
-    )
+    return tree(shown, since(view.cluster.pk, shown[0].time, max(last, min(view.now, last + LATER)), READ, ENTRIES))
 
 
 def behind(rows: "QuerySet[Revision]", path: str) -> int:
