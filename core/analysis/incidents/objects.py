@@ -17,7 +17,8 @@ from core.analysis.why.cronjob import CRONJOBS
 from core.analysis.why.endpoints import served_services
 from core.analysis.why.formatting import PODS_READY
 from core.analysis.why.ingress import broken_routes
-from core.analysis.why.rollout import LOOPS, SETS
+from core.analysis.why.ownership import controlled_by
+from core.analysis.why.rollout import LOOPS, REPLACE_IN_PLACE, SETS
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import address_of
 from core.kubernetes.cloud.service import wants_load_balancer
@@ -145,8 +146,15 @@ def _workload_warn_at(view: ClusterView, workload: Obj) -> float | None:
     if is_incomplete and _has_rejected_pods(view.objects, workload):
         return NOW
     if deadlines.is_short(workload, counts):
-        return deadlines.shortage_deadline(workload, has_pods=counts.existing > 0)
+        has_pods = counts.existing > 0 or _awaits_termination(view, workload)
+        return deadlines.shortage_deadline(workload, has_pods=has_pods)
     return NEVER if _is_paused_with_old_pods(workload, counts) else None
+
+
+def _awaits_termination(view: ClusterView, workload: Obj) -> bool:
+    """A StatefulSet and a DaemonSet replace a Pod only after it is gone."""
+    is_replaced_in_place = OWNER_RESOURCES.get(workload["kind"]) in REPLACE_IN_PLACE
+    return is_replaced_in_place and any(map(is_deleting, controlled_by(view, "pods", workload)))
 
 
 def _job_warn_at(objects: Objects, job: Obj) -> float | None:
