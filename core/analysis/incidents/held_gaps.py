@@ -69,6 +69,11 @@ def blocked_workloads(view: ClusterView, held: Sequence[Gap]) -> list[Gap]:
     return [gap for gap in others if gap.kind in OF_WORKLOADS and gap.workload not in busy]
 
 
+def is_unused_rule(gap: Gap) -> bool:
+    """Return whether a gap is about the rules of a paused machine, which forwards no packets."""
+    return gap.kind is GapKind.RULES and gap.held_by is not None and gap.held_by.failure_point == FailurePoint.MACHINE
+
+
 def stale_pods_run(view: ClusterView, gap: Gap) -> bool:
     """Return whether the Pods behind all stale endpoints or rules of a gap still serve requests."""
     return all(_still_runs(view, key) for key in gap.stale)

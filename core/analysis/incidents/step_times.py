@@ -18,6 +18,7 @@ from core.journal.traffic import is_troubled
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.language import trc
+from core.models import wire_of
 
 
 def step_times(view: ClusterView, incident: Incident, clauses: Sequence[Clause]) -> list[float | None]:
@@ -37,6 +38,8 @@ def _failing_since(view: ClusterView, evidence: Evidence) -> float | None:
     for part in view.parts.values():
         if not part.runs and panel_of(part.target) == subject:
             return view.now - part.age
+    if subject.startswith("node/") and (age := view.cuts.get(wire_of(subject.removeprefix("node/")))) is not None:
+        return view.now - age
     with suppress(UnknownSubject):
         target = subject_at(view, subject)
         if target.kind == "pods" and evidence.what == trc("a proof", "its usage"):

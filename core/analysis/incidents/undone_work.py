@@ -10,7 +10,14 @@ from core.analysis.gaps.availability import (
     outage,
     unavailability_of,
 )
-from core.analysis.incidents.held_gaps import OF_PODS, OF_WORKLOADS, blocked_workloads, owner_of, stale_pods_run
+from core.analysis.incidents.held_gaps import (
+    OF_PODS,
+    OF_WORKLOADS,
+    blocked_workloads,
+    is_unused_rule,
+    owner_of,
+    stale_pods_run,
+)
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Clause, waits
@@ -60,7 +67,7 @@ def _sentence_key(gap: Gap) -> tuple[object, ...]:
 def _rank(view: ClusterView, gap: Gap) -> tuple[bool | int, ...]:
     """The user's own objects come first, and among them what fails requests. The rest is in the order of the loops."""
     is_system = owner_of(gap)[1].namespace.startswith("kube-")
-    fails_requests = gap.reason is Reason.DELETED_POD and not stale_pods_run(view, gap)
+    fails_requests = gap.reason is Reason.DELETED_POD and not is_unused_rule(gap) and not stale_pods_run(view, gap)
     return is_system, not fails_requests, gap.held_by is None, list(GapKind).index(gap.kind)
 
 
@@ -153,6 +160,8 @@ def _of_pods(gap: Gap, name: str) -> str:
 
 
 def _of_endpoints(gap: Gap, name: str) -> str:
+    if gap.reason is Reason.ABSENT:
+        return tr("{name} has no EndpointSlice yet", name=name)
     if gap.reason is Reason.DELETED_POD:
         return trn(
             "{name} still has a deleted Pod as an endpoint",
@@ -172,6 +181,8 @@ def _of_endpoints(gap: Gap, name: str) -> str:
 
 def _of_rules(view: ClusterView, gap: Gap, name: str) -> str:
     names = {"name": name, "node": gap.node}
+    if is_unused_rule(gap):
+        return tr("The rules on {node} for {name} are out of date", **names)
     if gap.reason is Reason.DELETED_POD and stale_pods_run(view, gap):
         return trn(
             "The rules on {node} still send requests for {name} to a deleted Pod, which keeps running",
@@ -188,8 +199,8 @@ def _of_rules(view: ClusterView, gap: Gap, name: str) -> str:
         )
     if gap.reason is Reason.STALE_POD:
         return trn(
-            "The rules on {node} still send requests for {name} to a Pod that is no longer an endpoint",
-            "The rules on {node} still send requests for {name} to {count} Pods that are no longer endpoints",
+            "The rules on {node} still send requests for {name} to a Pod that is no longer a ready endpoint",
+            "The rules on {node} still send requests for {name} to {count} Pods that are no longer ready endpoints",
             len(gap.stale),
             **names,
         )

@@ -7,7 +7,7 @@ from core.analysis.gaps.availability import FailurePoint
 from core.analysis.incidents.calls import call_problems
 from core.analysis.incidents.detection import failing
 from core.analysis.incidents.grouping import Incident, Origin
-from core.analysis.incidents.held_gaps import OF_SERVICES, stale_pods_run
+from core.analysis.incidents.held_gaps import OF_SERVICES, is_unused_rule, stale_pods_run
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.incidents.undone_work import effect_kind, short_name, unavailability_behind
@@ -80,7 +80,7 @@ def is_machine_down(view: ClusterView, problem: Problem) -> bool:
 
 def _misroutes(view: ClusterView, gap: Gap) -> bool:
     """A stale endpoint does no harm while its Pod runs, and a missing one does none while others serve."""
-    if gap.kind not in OF_SERVICES or gap.reason is Reason.OWNER_DELETED:
+    if gap.kind not in OF_SERVICES or gap.reason is Reason.OWNER_DELETED or is_unused_rule(gap):
         return False
     if gap.stale:
         return not stale_pods_run(view, gap)

@@ -120,7 +120,8 @@ export function processStatus(state, { kind, purpose }) {
   if (blocked && kind === 'apiserver') return { notes: blocked, tone: 'bad' };
   if (!state.quorum || stateOf(state, 'apiserver') !== STATES.RUNNING) return { notes: [tr('cannot write'), tr('waiting')], tone: 'wait' };
   const held = gapsAt(state, kind).find(holdOf);
-  if (held) return { notes: held.held_by.state === 'disabled' ? [`${held.loop} ${holdOf(held)}`, holdOf(held)] : [holdOf(held)], tone: 'bad' };
+  if (held?.held_by.state === 'disabled') return { notes: [`${controllerName(held)} ${holdOf(held)}`, tr('partly disabled'), tr('partly off')], tone: 'bad' };
+  if (held) return { notes: [holdOf(held)], tone: 'bad' };
   if (leaseTimer(state, kind)?.tone) return { notes: [tr('standby waits for the Lease'), tr('no leader'), tr('waiting')], tone: 'wait' };
   const { length: total } = processes(state, kind);
   const { length: running } = processes(state, kind).filter((row) => row.state === STATES.RUNNING);

@@ -23,8 +23,13 @@ export const gapsAt = (state, component) => heldFirst(openGaps(state).filter((ga
 /** @type {(state: State) => Gap[]} */
 export const controlPlaneGaps = (state) => [...gapsAt(state, 'controller-manager'), ...gapsAt(state, 'scheduler')];
 
-/** @type {(gaps: Gap[]) => string} A gap is ordinary while its loop works, and a problem when the loop cannot. */
-export const gapTone = (gaps) => (gaps.some((gap) => gap.held_by) ? 'bad' : 'wait');
+const SHARED_BY_ALL_LOOPS = ['apiserver/', 'etcd/']; // if one of them fails, the other components only wait
+
+/** @type {(gap: Gap) => boolean} */
+const isBroken = ({ held_by }) => Boolean(held_by) && !SHARED_BY_ALL_LOOPS.includes(held_by?.subject ?? '');
+
+/** @type {(gaps: Gap[]) => string} A gap is ordinary while its loop works, and a problem when its component fails. */
+export const gapTone = (gaps) => (gaps.some(isBroken) ? 'bad' : 'wait');
 
 /**
  * Names the gaps that an element writes out or counts, so that a test can find them.

@@ -312,3 +312,31 @@ def test_a_disabled_controller_is_an_incident_once_it_has_work(name, expected):
     assert "flag --controllers" in why(world, outlook_fields(view_of(world))["subject"])
     assert f"*,-{name}" not in str(report_of(view_of(world), may_work=False))
     assert expected in undone(ClusterView.at(view_of(world).cluster, world.now - 5))[0]
+
+
+def test_a_partition_is_dated_from_its_start_also_after_the_node_is_marked():
+    inject(world := web_cluster(), LINK)
+    world.run(70)
+    view = view_of(world)
+    [incident] = incidents(view)
+    story = story_of(view, incident)
+    [step] = (each for each in story.steps if "partitioned" in each.text)
+    assert step.time == pytest.approx(incident.cause.time, abs=1)
+    assert f"{RULES} a Pod that is no longer a ready endpoint." in [each.text for each in story.undone]
+
+
+def test_the_rules_of_a_paused_machine_send_and_fail_no_requests():
+    inject(world := web_cluster(), "pause node/worker-1")
+    delete(world)
+    world.run(25)
+    view = view_of(world)
+    assert view.recent_traffic.failed_percent("default/web") == 0
+    assert undone(view) == [PENDING, TERMINATING, "The rules on worker-1 for Service web are out of date."]
+    assert "fail" not in only_story(view).user_impact
+
+
+def test_a_new_service_without_an_endpoint_slice_gets_a_sentence():
+    inject(world := web_cluster(), MANAGER)
+    kubectl(world, "expose deployment web --name shop --port 80")
+    world.run(25)
+    assert "Service shop has no EndpointSlice yet." in undone(view_of(world))

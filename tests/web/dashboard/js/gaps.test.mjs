@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LastingGaps } from '../../../../static/js/gaps/lasting.js';
-import { gapId } from '../../../../static/js/gaps/words.js';
+import { gapId, gapTone } from '../../../../static/js/gaps/words.js';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
 import { stripsOf } from '../../../../static/js/layout/strips.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
@@ -229,9 +229,16 @@ test('a controller manager that an exercise covers has no rows', () => {
 });
 
 test('a running controller manager says that it is cut off, or which controller is disabled', () => {
-  const heldBy = (state) => cluster([workload('web')], [{ ...gap('pods'), held_by: { target: '', state, text: '' } }]);
+  const heldBy = (state) => cluster([workload('web')], [{ ...gap('endpoints'), held_by: { target: '', state, text: '' } }]);
   assert.ok(wordsOf(heldBy('cut'), 'controllers/').includes('cut off'));
-  assert.match(wordsOf(heldBy('disabled'), 'controllers/').join(' '), /disabled/);
+  const words = wordsOf(heldBy('disabled'), 'controllers/');
+  assert.match(words.join(' '), / disabled/);
+  assert.ok(!words.includes('disabled'), 'the controller manager itself still runs');
+});
+
+test('a component that only waits for the API server or etcd is not drawn as broken', () => {
+  const toneOf = (subject) => gapTone([{ ...gap('rules'), held_by: { subject } }]);
+  assert.deepEqual(['apiserver/', 'etcd/', 'node/worker-1'].map(toneOf), ['wait', 'wait', 'bad']);
 });
 
 test('a row crosses out a Pod whose machine is off, and attributes the count to the API', () => {
