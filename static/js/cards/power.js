@@ -77,7 +77,7 @@ export function bindPowerButtons(sender, diagram, redraw) {
   const presses = new PowerPresses();
   let sent = Promise.resolve(); // the server must get the presses in their order
   const send = (/** @type {SVGElement | null} */ source) => {
-    if (!source || document.body.dataset.was === 'true') return;
+    if (!source || document.body.dataset.was === 'true' || source.closest('[data-reconciliation="past"]')) return;
     const { faultVerb = '', faultTarget: target = '' } = source.dataset;
     const verb = presses.press(target, faultVerb, performance.now());
     sent = sent.then(async () => {

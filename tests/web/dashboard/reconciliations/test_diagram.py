@@ -90,6 +90,7 @@ def test_a_chosen_view_stays_and_a_write_is_replayed_by_keyboard(stepped: Steppe
         page.keyboard.press("ArrowLeft")
         expect(page.locator("#reconciliation")).to_contain_text("Pods: wants 2, has 0")
         expect(pods).to_have_count(0)
+        page.locator('#picture [data-inspect="node/worker-1"][data-fault-verb]').press("x")
         page.get_by_role("button", name="Close").click()
         expect(pods).to_have_count(2)
         assert posts == []
