@@ -46,6 +46,8 @@ def why(view: View, service: Subject) -> Answer | None:
     if not selected:
         found = _without_pods(view, service)
         return found and with_shadowed_rule(view, str(service.key), found)
+    if all(_is_scaled_away(view, pod) for pod in selected):
+        return _scaled_to_zero(editable_field(view, Field.of("pods", selected[0], ("spec",))))
     ready = [pod for pod in pods_behind(service.obj, selected) if is_ready(pod) and not is_deleting(pod)]
     if not ready:
         first = address_of("pods", key_of(selected[0]))
@@ -64,6 +66,28 @@ def why(view: View, service: Subject) -> Answer | None:
     return answer(NO_ENDPOINT, waits(text, CONTROLLER, trc("a proof", "its recent activity")))
 
 
+def _is_scaled_away(view: View, pod: Obj) -> bool:
+    """Return whether a Pod terminates and gets no replacement, because its workload wants none."""
+    if not is_deleting(pod):
+        return False
+    owner = editable_field(view, Field.of("pods", pod, ("spec",)))
+    workload = view.objects.get(*owner.address) or {}
+    return bool(workload.get("spec", {}).get("replicas") == 0)
+
+
+def _scaled_to_zero(field: Field) -> Answer:
+    """Explain a Service by the workload that has this field."""
+    subject = address_of(field.resource, Key(field.namespace, field.name))
+    replicas = field._replace(path=("spec", "replicas"), value="0")
+    mismatch = Mismatch(replicas, "0", "", advice=tr("Scale it to at least one replica."))
+    text = tr("{kind} {name} is scaled to 0 replicas", kind=REGISTRY[field.resource].kind, name=field.name)
+    return answer(NO_ENDPOINT, fails(text, subject, "spec.replicas", mismatch=mismatch), then=_next_endpoint())
+
+
+def _next_endpoint() -> Next:
+    return Next(tr("the Service gets an endpoint once a Pod with these labels is ready"), None, CONTROLLER)
+
+
 def _next_subject(view: View, pod: Obj) -> str:
     """A terminating Pod is not the reason if its replacement is rejected."""
     owner = editable_field(view, Field.of("pods", pod, ("spec",)))
@@ -74,7 +98,7 @@ def _next_subject(view: View, pod: Obj) -> str:
 
 def _without_pods(view: View, service: Subject) -> Answer | None:
     """If a workload's template matches, the selector is right, and another Pod's labels would mislead."""
-    later = Next(tr("the Service gets an endpoint once a Pod with these labels is ready"), None, CONTROLLER)
+    later = _next_endpoint()
     for reference in references_of(view, Kind.SELECTOR, sources=[("services", *service.key)]):
         if reference.state == State.BROKEN:
             return answer(NO_ENDPOINT, _unmatched(view, service, reference), then=later)
@@ -83,10 +107,7 @@ def _without_pods(view: View, service: Subject) -> Answer | None:
         subject = address_of(field.resource, Key(field.namespace, field.name))
         names = {"kind": REGISTRY[field.resource].kind, "name": field.name}
         if workload.get("spec", {}).get("replicas") == 0:
-            replicas = field._replace(path=("spec", "replicas"), value="0")
-            mismatch = Mismatch(replicas, "0", "", advice=tr("Scale it to at least one replica."))
-            text = tr("{kind} {name} is scaled to 0 replicas", **names)
-            return answer(NO_ENDPOINT, fails(text, subject, "spec.replicas", mismatch=mismatch), then=later)
+            return _scaled_to_zero(field)
         text = tr("The selector matches {kind} {name}, which has no running Pods", **names)
         return answer(NO_ENDPOINT, waits(text, subject, "status"), then=later, because=subject)
     return None
