@@ -182,6 +182,8 @@ def _symptom(view: ClusterView, resource: str, owner: Obj, failing_pods: list[Ob
     if _is_paused_with_old_pods(owner, counts) and ready >= existing:
         return tr("rollout paused")
     total = desired if ready < desired else max(desired, existing)  # a rollout's extra Pod can be all that fails
+    if owner["kind"] == "DaemonSet":  # it no longer wants the Pod of an unreachable node, but keeps it
+        total = max(total, ready + sum(not is_ready(pod) for pod in failing_pods))
     tally = tr(PODS_READY, ready=ready, total=total)
     return f"{tally} ({reason})" if reason else tally
 

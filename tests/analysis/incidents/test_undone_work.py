@@ -21,6 +21,7 @@ from tests.support.analysis.incidents.generator import running, ssh
 from tests.support.analysis.incidents.readers import agreed_incidents, why
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.builders import make_pod
+from tests.support.gaps.cases import case_of, play
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World, played_once
 
@@ -340,3 +341,23 @@ def test_a_new_service_without_an_endpoint_slice_gets_a_sentence():
     kubectl(world, "expose deployment web --name shop --port 80")
     world.run(25)
     assert "Service shop has no EndpointSlice yet." in undone(view_of(world))
+
+
+@pytest.mark.parametrize("fault", [KUBELET, RUNTIME])
+def test_a_part_is_not_blamed_for_a_service_whose_workload_is_scaled_to_zero(fault):
+    inject(world := web_cluster(), fault)
+    kubectl(world, "scale deployment web --replicas=0")
+    world.run(25)
+    view = view_of(world)
+    stories = [story_of(view, incident) for incident in incidents(view)]
+    [of_part] = (story for story in stories if story.undone)
+    [of_service] = (story for story in stories if not story.undone)
+    assert [step.text for step in of_part.undone] == [TERMINATING]
+    assert "fail" not in of_part.user_impact
+    assert of_service.summary == "Deployment web is scaled to 0 replicas."
+
+
+def test_a_daemon_set_with_a_pod_on_a_silent_node_is_not_called_all_ready():
+    world = play(case_of("managed", "kill-kubelet", "deployments.apps", "scale-up", 70))
+    [problem] = (each for each in failing(view_of(world)) if each.subject.endswith("/agent"))
+    assert problem.symptom == "1 of 2 Pods ready"
