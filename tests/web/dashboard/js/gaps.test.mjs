@@ -229,7 +229,8 @@ test('a controller manager that an exercise covers has no rows', () => {
 });
 
 test('a running controller manager says that it is cut off, or which controller is disabled', () => {
-  const heldBy = (state) => cluster([workload('web')], [{ ...gap('endpoints'), held_by: { target: '', state, text: '' } }]);
+  const heldBy = (state) =>
+    cluster([workload('web')], [{ ...gap('endpoints'), held_by: { target: '', state, text: '' } }]);
   assert.ok(wordsOf(heldBy('cut'), 'controllers/').includes('cut off'));
   const words = wordsOf(heldBy('disabled'), 'controllers/');
   assert.match(words.join(' '), / disabled/);
