@@ -174,7 +174,9 @@ function drawProcess(pen, state, process, plan, time) {
   const room = head.rest.w - (folded?.length ? measureMore(folded, head.rest.w).w : 0);
   const isNoteBelow = kind === 'scheduler' && !waiting.length && !gaps.length;
   const style = statusStyle(tone);
-  const beside = fit([...(gaps.length && tone === 'mute' ? [] : notes), ''], Math.max(0, room), style);
+  const repeatsTitle = head.title !== process.name; // as in "Controllers: runs the controllers"
+  const besideNotes = repeatsTitle ? notes.filter((note) => note !== process.purpose) : notes;
+  const beside = fit([...(gaps.length && tone === 'mute' ? [] : besideNotes), ''], Math.max(0, room), style);
   const below = box(card.x + 6, card.y + head.box.h, card.w - 12, Math.min(plan.sizes.pitch, 22) - 2);
   pen.button(place, `${place}/`, worded(up), `process ${up}`, (inside) => {
     drawBox(inside, card, tone);

@@ -2,7 +2,7 @@
 // The tone and the words of the open gaps (model/gaps.js), for every card that draws them. Pure.
 /** @import {State} from '../layout/types.js' */
 import { SIGNS } from '../cards/status.js';
-import { tr, trc } from '../language.js';
+import { tr, trc, trn } from '../language.js';
 import { KINDS } from '../model/subjects.js';
 import { called } from '../words.js';
 
@@ -57,8 +57,15 @@ const CONTROLLERS = {
   node: 'Node',
 };
 
+/** @type {(gap: Gap) => string} The name of a controller without that word, such as `EndpointSlice`. */
+export const briefControllerName = ({ loop }) =>
+  loop === 'garbagecollector' ? 'Garbage collector' : (CONTROLLERS[loop] ?? loop);
+
 /** @type {(gap: Gap) => string} */
-export const controllerName = ({ loop }) => tr('{name} controller', { name: CONTROLLERS[loop] ?? loop });
+export const controllerName = (gap) =>
+  gap.loop === 'garbagecollector'
+    ? briefControllerName(gap)
+    : tr('{name} controller', { name: briefControllerName(gap) });
 
 /** @type {Record<string, string>} The states that a running component's card does not show by itself. */
 const HOLDS = {
@@ -70,10 +77,14 @@ const HOLDS = {
 /** @type {(gap: Gap) => string} */
 export const holdOf = ({ held_by }) => HOLDS[held_by?.state ?? ''] ?? '';
 
-/** @type {(gaps: Gap[]) => string[]} The number of gaps, in fewer and fewer words. */
+/** @type {(gaps: Gap[]) => string[]} The number of gaps, or of the scheduler's Pods, in fewer and fewer words. */
 export function gapCount(gaps) {
-  const count = gaps.length;
   const sign = SIGNS[gapTone(gaps)];
+  if (gaps.every(({ kind }) => kind === 'binding')) {
+    const pods = gaps.reduce((sum, { desired, actual }) => sum + desired - actual, 0);
+    return [trn('{count} Pod waits', '{count} Pods wait', pods), `${sign} ${pods}`];
+  }
+  const count = gaps.length;
   return [tr('{count} to do', { count }), `${sign} ${count}`];
 }
 

@@ -5,7 +5,7 @@
 import { statusStyle } from '../cards/status.js';
 import { width } from '../draw/letters.js';
 import { describeGaps, gapAttributes, gapCount, gapTone } from '../gaps/words.js';
-import { trn } from '../language.js';
+import { tr, trn } from '../language.js';
 import { CORNER } from '../layout/rhythm.js';
 
 const ARROW = 22; // with the margins of the label
@@ -14,8 +14,9 @@ const STATUS = 56; // the room that a longer label leaves to the card's status
 /** @type {(folded: Row[]) => string[]} The label of the folded rows, in fewer and fewer words. */
 function moreLabels(folded) {
   const gaps = folded.flatMap((row) => row.gaps);
-  const more = `+${folded.length}`;
-  return gaps.length ? [`${more}, ${gapCount(gaps)[0]}`, `${more}!`] : [more];
+  if (!gaps.length) return [`+${folded.length}`];
+  const [inWords, withSign] = gapCount(gaps);
+  return [tr('{count} more to do', { count: gaps.length }), `+${inWords}`, withSign];
 }
 
 /** @type {(folded: Row[], room: number) => { label: string, style: string, w: number }} */

@@ -3,7 +3,16 @@
 // object that waits for a controller. Pure.
 /** @import {State} from '../layout/types.js' */
 /** @import {Gap} from '../gaps/words.js' */
-import { controllerName, describeGaps, gapId, gapName, gapTone, gapsAt, openGaps } from '../gaps/words.js';
+import {
+  briefControllerName,
+  controllerName,
+  describeGaps,
+  gapId,
+  gapName,
+  gapTone,
+  gapsAt,
+  openGaps,
+} from '../gaps/words.js';
 import { tr } from '../language.js';
 import { isSystemObject } from '../layout/pod-groups.js';
 import { KINDS, objectSubject } from '../model/subjects.js';
@@ -142,7 +151,7 @@ function gapRow(gap) {
     id: gapId(gap),
     subject: subjectOf(gap),
     names: [gapName(gap), nameIn(gap.key)],
-    notes: [`${controllerName(gap)}: ${gap.text}`, `${gap.loop}: ${gap.text}`, gap.text],
+    notes: [`${controllerName(gap)}: ${gap.text}`, `${briefControllerName(gap)}: ${gap.text}`, gap.text],
     says: `${controllerName(gap)}, ${describeGaps([gap])}`,
     tone: gapTone([gap]),
     gaps: [gap],
@@ -152,7 +161,7 @@ function gapRow(gap) {
 
 /** @type {(gap: Gap, parent: Row) => Row} It opens the panel of the controller. */
 function detailRow(gap, { id, names: [name] }) {
-  const childNames = [controllerName(gap), gap.loop];
+  const childNames = [controllerName(gap), briefControllerName(gap)];
   return {
     ...gapRow(gap),
     subject: `controller/${gap.loop}`,
