@@ -16,6 +16,7 @@ import { hidesOutlook } from './outlook.js';
 import { Overlay } from './overlay.js';
 import { openControlParts, openDetail } from './parts/open.js';
 import { leavesControlPlane } from './places.js';
+import { heldPartsIn, onLeavingParts } from './nodes/holding.js';
 import { aimsAtDiagram, onLeavingDiagram } from './pointer.js';
 import { LEAST_WIDTH } from './reconciliations/layout.js';
 import { Bar } from './top-bar/overflow.js';
@@ -62,6 +63,7 @@ export class Picture {
     if (scaler) bindSteppers(scaler, this.stage.svg, () => this.requestRedraw('workloads'));
     this.isKept = false; // the scale and the nodes' boxes stay as they are, because the user aims at them
     onLeavingDiagram(() => this.requestRedraw());
+    onLeavingParts(this.stage.svg, () => this.requestRedraw('nodes'));
     const sender = document.getElementById('send-fault'); // absent for a read-only visitor
     if (sender) bindPowerButtons(sender, this.viewport, () => this.requestRedraw('etcd'));
   }
@@ -113,7 +115,7 @@ export class Picture {
       const { open, isChanged } = this.lastingGaps.select(past ?? state, performance.now(), isSecret);
       if (isChanged) for (const region of GAP_REGIONS) regions?.add(region);
       const keptGrid = this.isKept ? this.stage.plan?.grid : undefined;
-      const shown = { ...(past ?? withTones(state)), isSecret, gaps: { ...(past ?? state).gaps, open } };
+      const shown = { ...(past ?? withTones(state)), isSecret, heldParts: heldPartsIn(this.stage.svg), gaps: { ...(past ?? state).gaps, open } };
       const live = past ? {} : { heldRows: this.heldRows.view, traffic: this.traffic, problems: report()?.problems };
       const view = { ...this.view, ...this.focus.view, ...live, level: level(), open: this.open, part: this.part, keptGrid, reconciliation };
       this.stage.draw(shown, this.size, past ? { ...now, time: past.now } : now, regions, view);

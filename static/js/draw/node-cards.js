@@ -20,7 +20,7 @@ import { beliefOf, drawNodeBox, partOn, partState } from './nodes.js';
 import { drawPodCard } from './pod-cards.js';
 
 /** @typedef {ReturnType<typeof import('../layout/node-grid.js').placeGrid>['boxes'][number]} NodeBox */
-/** @typedef {NodeBox['parts'][number] & { gaps?: Gap[] }} Part With `gaps`, it writes them out. */
+/** @typedef {NodeBox['parts'][number] & { gaps?: Gap[] }} Part With `gaps`, it is widened and writes them out. */
 
 const ICON_ONLY = 20;
 
@@ -39,7 +39,7 @@ export function drawNodeCard(pen, state, plan, node, now) {
   drawPowerButton(pen, state, state.components.get(subject), { x: x + w - 17, y: y + node.head.middle, r: 10 });
   const gaps = gapsOnNode(state, name);
   const parts = belief.machine === 'absent' ? [] : drawnParts(state, node);
-  const isInParts = gaps.length > 0 && !node.usage && parts.length > 0;
+  const isInParts = parts.some((part) => part.gaps?.length);
   for (const part of parts) {
     const status = belief.machine === STATES.RUNNING ? partState(state, part.kind, name) : belief.machine;
     const own = gaps.filter((gap) => partOfGap(gap) === part.kind);
@@ -56,10 +56,18 @@ export function drawNodeCard(pen, state, plan, node, now) {
     pen.text('empty', x + w / 2, (node.top + y + h) / 2 + 2, tr('no Pods'), 'small mute middle');
 }
 
-/** @type {(state: import('../layout/types.js').State, node: NodeBox) => Part[]} Without a gauge, the components have the text of the gaps. */
+/**
+ * Without a gauge, the component with the first gap has the text of the gaps. In the node of `state.heldParts`, each
+ * component keeps its box.
+ * @type {(state: import('../layout/types.js').State, node: NodeBox) => Part[]}
+ */
 export function drawnParts(state, { name, parts, usage }) {
+  if (usage) return parts;
   const gaps = gapsOnNode(state, name);
-  return gaps.length > 0 && !usage && parts.length > 0 ? widened(parts, gaps) : parts;
+  const waiting = gaps.length ? partOfGap(gaps[0]) : '';
+  const wide = state.heldParts?.node === name ? state.heldParts.wide : waiting;
+  const main = parts.find(({ kind }) => kind === wide);
+  return main ? widened(parts, main, wide === waiting ? gaps : []) : parts;
 }
 
 /**
@@ -81,11 +89,10 @@ const spareInHead = ({ x, y, head }) => ({
 });
 
 /**
- * In a node without a gauge, the component with the first gap takes the width of the others in its line.
- * @type {(parts: NodeBox['parts'], gaps: Gap[]) => Part[]}
+ * Gives `main` the width of the other components in its line.
+ * @type {(parts: NodeBox['parts'], main: Part, gaps: Gap[]) => Part[]}
  */
-function widened(parts, gaps) {
-  const main = parts.find(({ kind }) => kind === partOfGap(gaps[0])) ?? parts[0];
+function widened(parts, main, gaps) {
   const line = parts.filter(({ y }) => y === main.y);
   const last = line[line.length - 1];
   const wide = last.x + last.w - line[0].x - (line.length - 1) * (ICON_ONLY + 2);
@@ -134,14 +141,15 @@ function drawPart(pen, node, { kind, name, gaps, x, y, w, h }, status, own) {
   const paint = (/** @type {Pen} */ inside) => {
     drawBox(inside, { x, y, w, h }, tone);
     if (w === ICON_ONLY) drawIcon(inside, name, { x: x + 3, y: y + h / 2, size: 14 }, color);
-    else if (gaps) {
-      const left = width(`${name}:`, 'small strong') + 8;
-      inside.text('name', x + 4, y + h / 2 + 4, `${name}:`, statusStyle(tone));
+    else if (gaps?.length) {
+      const left = width(`${name} ·`, 'small strong') + 8;
+      inside.text('name', x + 4, y + h / 2 + 4, `${name} ·`, statusStyle(tone));
       drawGapText(inside, gaps, gapLine(gaps).slice(1), { x: x + left, y: y + h / 2 + 4, w: w - left - 2 });
     } else {
       if (indent) drawIcon(inside, name, { x: x + (spare - indent) / 2, y: y + h / 2, size: 14 }, color);
       inside.text('name', x + (w + indent) / 2, y + h / 2 + 4, name, `small middle ${style}`);
     }
   };
-  pen.button(kind, `component/${kind}/${node}`, says, `part node-part ${kind} ${status}`, paint);
+  const attributes = { 'data-widened': gaps ? kind : null };
+  pen.button(kind, `component/${kind}/${node}`, says, `part node-part ${kind} ${status}`, paint, attributes);
 }
