@@ -5,6 +5,19 @@ import { gapId, openGaps } from './words.js';
 
 const LASTING = 2000; // milliseconds after which an ordinary gap is drawn
 
+/** @type {Record<string, (pod?: { node: string, tone: string }) => boolean>} */
+const IS_DONE = { binding: (pod) => Boolean(pod?.node), start: (pod) => pod?.tone === 'ok', stop: (pod) => !pod };
+
+/**
+ * The gaps of a batch arrive after its animation, and the Pods change during it.
+ * @type {(state: State, gap: import('./words.js').Gap) => boolean}
+ */
+function isOutdated({ tables }, { kind, missing, held_by }) {
+  const isDone = IS_DONE[kind];
+  if (held_by || !isDone || !missing.length) return false;
+  return missing.every((key) => isDone(tables.pods.get(key)));
+}
+
 export class LastingGaps {
   /** @type {Map<string, number>} When each open gap was first seen, by the browser's clock. */
   since = new Map();
@@ -22,7 +35,7 @@ export class LastingGaps {
    */
   select(state, wall, isSecret) {
     const isAtOnce = state.paused || state.speed === 0 || state.floor !== this.floor;
-    const open = isSecret ? [] : openGaps(state);
+    const open = isSecret ? [] : openGaps(state).filter((gap) => !isOutdated(state, gap));
     const before = this.since;
     this.floor = state.floor;
     this.since = new Map();

@@ -1,6 +1,7 @@
 // The rows of workloads, and the open gaps at the components that must close them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { drawnParts } from '../../../../static/js/draw/node-cards.js';
 import { LastingGaps } from '../../../../static/js/gaps/lasting.js';
 import { gapId, gapTone } from '../../../../static/js/gaps/words.js';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
@@ -43,7 +44,7 @@ function gap(kind, { name = 'web', node = 'worker-1', isHeld = true } = {}) {
   const resource = { endpoints: 'services', rules: 'services', condition: 'nodes' }[kind] ?? DEPLOYMENTS;
   const key = resource === 'nodes' ? node : `default/${name}`;
   return {
-    ...{ kind, loop, component, resource, key, text, missing: [], stale: ['default/gone'] },
+    ...{ kind, loop, component, resource, key, text, desired: 2, actual: 0, missing: [], stale: ['default/gone'] },
     node: isOnNode || resource === 'nodes' ? node : '',
     workload: resource === DEPLOYMENTS ? `${resource}/${key}` : '',
     held_by: isHeld ? { target: component, text: `${component} is stopped` } : null,
@@ -249,4 +250,52 @@ test('a row crosses out a Pod whose machine is off, and attributes the count to 
   const shapes = slotsOf(state, state.gaps.workloads[0]).pods.map((each) => each.state);
   assert.deepEqual(shapes, ['ready', 'failed']);
   assert.deepEqual(wordsOf(state, `object/${DEPLOYMENTS}/default/web`), ['web', 'API: 2 ready']);
+});
+
+const allWordsOf = (state, pane = LAPTOP) =>
+  drawAll(state, pane, VIEW).parts.flatMap(({ words }) => words.map(({ text }) => text));
+
+test('the count of the folded rows says in words how much is left to do', () => {
+  const names = ['api', 'db', 'shop', 'web'];
+  const open = names.map((name) => gap('pods', { name }));
+  const state = cluster(
+    names.map((name) => workload(name)),
+    open,
+    { broken: { 'controller-manager': 'stopped' } },
+  );
+  assert.match(allWordsOf(state, [1011, 518]).join('|'), /\|(4 more|\+4) to do\|/);
+});
+
+test("a row calls a controller by its kind, and never by the loop's internal name", () => {
+  const state = cluster([workload('web')], [gap('endpoints'), gap('replicasets')]);
+  for (const width of [800, 920, 1011, 1100, 1366])
+    assert.doesNotMatch(allWordsOf(state, [width, 518]).join('|'), /endpoint-slice|deployment/, String(width));
+});
+
+test("the scheduler's card counts the waiting Pods, and not their workloads", () => {
+  const open = ['web', 'shop'].map((name) => ({ ...gap('binding', { name }), desired: 5, actual: 2 }));
+  const pods = Object.fromEntries(range(6).map((index) => [`default/web-${index}`, pod('', { word: 'Pending' })]));
+  const state = cluster([workload('web')], open, { pods, broken: { scheduler: 'stopped' } });
+  assert.ok(allWordsOf(state, [1011, 518]).includes('6 Pods wait'));
+});
+
+test("a gap does not move a node's components while the user aims at one", () => {
+  const [quiet, waiting] = [[], [gap('start')]].map((open) => cluster([], open));
+  const node = { ...layout(quiet, ...LAPTOP, VIEW).nodes[0], usage: null }; // as in a low pane
+  const boxesOf = (state, heldParts) => drawnParts({ ...state, heldParts }, node).map(({ x, w }) => [x, w]);
+  assert.notDeepEqual(boxesOf(waiting), boxesOf(quiet));
+  assert.deepEqual(boxesOf(waiting, { node: node.name, wide: '' }), boxesOf(quiet));
+  assert.deepEqual(boxesOf(quiet, { node: node.name, wide: 'kubelet' }), boxesOf(waiting));
+  assert.deepEqual(boxesOf(waiting, { node: 'worker-2', wide: '' }), boxesOf(waiting));
+});
+
+test('an ordinary gap is not drawn once the diagram shows that its Pods are done', () => {
+  const pods = { 'default/up': pod('worker-1'), 'default/new': pod('', { word: 'Pending', tone: 'wait' }) };
+  const isDrawn = (kind, name, isHeld = false) => {
+    const state = cluster([], [{ ...gap(kind, { isHeld }), missing: [`default/${name}`] }], { pods });
+    return new LastingGaps().select(state, 0, false).open.length === 1;
+  };
+  assert.deepEqual([isDrawn('binding', 'new'), isDrawn('start', 'new'), isDrawn('stop', 'up')], [true, true, true]);
+  assert.deepEqual([isDrawn('binding', 'up'), isDrawn('start', 'up'), isDrawn('stop', 'gone')], [false, false, false]);
+  assert.ok(isDrawn('stop', 'gone', true));
 });
