@@ -55,10 +55,14 @@ class StoredWrite:
     is_status_only: bool = False
 
     @property
+    def subject(self) -> str:
+        """The object that was written, such as `Deployment web`."""
+        return f"{self.kind} {self.name.removeprefix('default/')}"
+
+    @property
     def text(self) -> str:
         """What the write did, without its actor."""
-        name = self.name.removeprefix("default/")
-        subject = f"{self.kind} {name}"
+        name, subject = self.name.removeprefix("default/"), self.subject
         if self.is_marking:
             return tr("marked {subject} for deletion", subject=subject)
         if self.node:

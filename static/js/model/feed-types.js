@@ -77,8 +77,8 @@
  * @property {Position} status_at The status includes everything up to here.
  * @property {Record<string, string[]>} loops The names of the control loops, by family.
  * @property {Record<string, Columns>} objects By resource.
- * @property {Record<string, {text: string, at: number, revision: number, account: string}>} last_writes The last stored write of
- *   each controller, and that of any user as `apiserver`.
+ * @property {Record<string, {text: string, subject: string, at: number, revision: number, account: string}>} last_writes The last
+ *   stored write of each controller, and that of any user as `apiserver`.
  * @property {JournalEvent[]} journal The recent past.
  * @property {TrafficEvent[]} traffic
  * @property {(number | null)[]} [steps] In a snapshot of the past: when the previous and the next change occur.

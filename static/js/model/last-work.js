@@ -9,6 +9,7 @@ import { span } from '../words.js';
  * @property {string} text
  * @property {number} at
  * @property {number} [revision] Of a write.
+ * @property {string} [subject] The object of a write, with its kind.
  * @property {string} [key] The object of a reconcile.
  * @property {string} [account] The ServiceAccount that made a write, if several controllers share it.
  * @property {boolean} [isRetried]

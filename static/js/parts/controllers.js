@@ -58,7 +58,7 @@ export function drawLastWork(pen, state, { x, y, w, h }, time) {
     const age = ageOf(work, time);
     const beforeAge = w - width(age, 'small') - 2 * GAP;
     const [left, below, room] = isNarrow ? [0, LINE - 2, w] : [nameColumn, 0, beforeAge - nameColumn];
-    const texts = work.key ? [`${work.key}: ${work.text}`, work.text] : [work.text];
+    const texts = work.key ? [`${work.key}: ${work.text}`, work.text] : [work.text, work.subject ?? work.text];
     pen.text(`work-name-${i}`, x, baseline, fit(work.name, beforeAge, 'small strong'), 'small strong');
     pen.text(
       `work-${i}`,

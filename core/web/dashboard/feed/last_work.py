@@ -56,4 +56,4 @@ def snapshot_writes(writes: Mapping[str, StoredWrite]) -> dict[str, dict[str, An
 
 
 def _entry(write: StoredWrite, text: str, account: str = "") -> dict[str, Any]:
-    return {"text": text, "at": write.time, "revision": write.revision, "account": account}
+    return {"text": text, "subject": write.subject, "at": write.time, "revision": write.revision, "account": account}

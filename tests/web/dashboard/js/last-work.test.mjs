@@ -70,3 +70,9 @@ test('the API server shows its last write', () => {
 test('the lines cover nothing at any width', () => {
   for (const width of [390, 760, 1010, 1900]) assert.deepEqual(look(firstVisit, [width, 430], view), [], String(width));
 });
+
+test('an action that does not fit gives way to its object', () => {
+  const subject = 'Deployment payment-gateway';
+  const deployment = { ...write(`updated the status of ${subject} `.repeat(4), 1, 20), subject };
+  assert.equal(linesOf({ ...firstVisit, lastWrites: { deployment } })[1], subject);
+});
