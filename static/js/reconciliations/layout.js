@@ -147,7 +147,7 @@ function actorLanes(plan, shown) {
   const { apiserver, controllers, client } = plan;
   const [outer, inner] = [apiserver.x + 17, apiserver.x + 29];
   const isOnNode = shown.place.startsWith('node/');
-  const edge = controllers.x - (isOnNode ? 30 : 12);
+  const edge = controllers.x - 12;
   /** @type {(y: number) => Box} */
   const above = (y) => box(inner + 6, y - LABEL_HEIGHT - 4, edge - inner - 6, LABEL_HEIGHT);
   if (shown.place === 'client') {
@@ -190,7 +190,7 @@ function actorLanes(plan, shown) {
   const near = far - LANE;
   /** @type {Point[][]} */
   const [toActor, fromActor] = isOnNode
-    ? linksToNode(plan, shown, near, far)
+    ? linksToNode(plan, shown, [inner, near], [outer, far])
     : [[[controllers.x, near]], [[controllers.x, far]]];
   return {
     watch: { label: above(near), points: [[inner, bottom], [inner, near], ...toActor] },
@@ -199,23 +199,19 @@ function actorLanes(plan, shown) {
 }
 
 /**
- * Continues the two lanes, at the heights `near` and `far`, down to the actor's node. They do not cross.
- * @type {(plan: Plan, shown: Reconciliation, near: number, far: number) => Point[][]}
+ * Continues the two lanes from the points `right` and `left` down to the actor's node. They do not cross.
+ * @type {(plan: Plan, shown: Reconciliation, right: Point, left: Point) => Point[][]}
  */
-function linksToNode(plan, shown, near, far) {
-  const { control, controllers, area } = plan;
+function linksToNode(plan, shown, right, left) {
+  const { control, area } = plan;
   const node = nodeBox(plan, shown.place.slice('node/'.length)) ?? area;
   const actor = actorBoxes(plan, shown)[0] ?? area;
-  const [right, left] = [controllers.x - 14, controllers.x - 26];
   const middle = actor.x + actor.w / 2;
   const isInFirstRow = node.y < area.y + NODE_LANES;
   const targets = isInFirstRow ? [middle + 6, middle - 6] : [node.x + node.w + 4, node.x - 4];
   const top = control.y + control.h;
-  const crossings = targets[0] > right ? [top + 6, top + 13] : [top + 13, top + 6];
-  return [
-    [right, near],
-    [left, far],
-  ].map(([x, y], index) => {
+  const crossings = targets[0] > right[0] ? [top + 6, top + 13] : [top + 13, top + 6];
+  return [right, left].map(([x], index) => {
     const [target, crossing] = [targets[index], crossings[index]];
     /** @type {Point[]} */
     const end = isInFirstRow
@@ -224,7 +220,7 @@ function linksToNode(plan, shown, near, far) {
           [target, node.y + 16],
           [index ? node.x + 4 : node.x + node.w - 4, node.y + 16],
         ];
-    return [[x, y], [x, crossing], [target, crossing], ...end];
+    return [[x, crossing], [target, crossing], ...end];
   });
 }
 

@@ -85,3 +85,15 @@ test('a tree that does not fit keeps the written object and its owner, and count
   assert.equal(tree.more, 36);
   assert.ok(tree.bottom < card.h);
 });
+
+test('a message to a node takes no detour', () => {
+  const state = fromSnapshot(snapshot({ nodes: 3 }), 0);
+  for (const place of ['node/worker-1', 'node/worker-2', 'node/worker-3']) {
+    const reconciliation = reconciliationAt(place);
+    const plan = layout(state, 1010, 456, { ...WHOLE, reconciliation });
+    for (const { points } of layoutMessages(plan, reconciliation)) {
+      const sideways = segmentsOf(points).reduce((sum, { w }) => sum + w, 0);
+      assert.equal(Math.round(sideways), Math.round(Math.abs(points[0][0] - points.at(-1)[0])), place);
+    }
+  }
+});
