@@ -13,6 +13,12 @@ import { setText } from '../dom.js';
 
 const PARTS = /** @type {const} */ (['woken_by', 'compared', 'wrote']);
 
+/** @param {HTMLElement} part */
+function spokenPart(part) {
+  const [label, text, detail] = [...part.children].map((line) => line.textContent);
+  return detail ? `${label}: ${text} (${detail})` : `${label}: ${text}`;
+}
+
 export class Caption {
   /** @type {Element | null} */ opener = null;
 
@@ -33,13 +39,25 @@ export class Caption {
     root.hidden = false;
     root.dataset.mode = mode;
     setText(this.find('h2'), title);
-    setText(this.find('.position'), note);
-    this.find('.position').title = note;
+    this.showNote(note);
     for (const name of PARTS) this.showPart(this.find(`[data-part-of="${name}"]`), shown?.[name] ?? null);
     this.find('[data-action="back"]').ariaDisabled = String(!shown?.index);
     const parts = PARTS.map((name) => this.find(`[data-part-of="${name}"]`)).filter((part) => !part.hidden);
-    const spoken = [title, ...parts.map((part) => [...part.children].map((line) => line.textContent).join(': ')), note];
+    const spoken = [title, ...parts.map(spokenPart), note];
     setText(document.getElementById('reconciliation-status'), spoken.filter(Boolean).join('. '));
+  }
+
+  /**
+   * A sentence about the next step ends with its reason, which that step repeats. It is left out if it does not fit.
+   * @param {string} note
+   */
+  showNote(note) {
+    const element = this.find('.position');
+    element.title = note;
+    setText(element, note);
+    const lastClause = note.lastIndexOf(', ');
+    const hasReason = this.root.dataset.mode === 'step' && lastClause > note.length / 3;
+    if (hasReason && element.scrollWidth > element.clientWidth) setText(element, `${note.slice(0, lastClause)}.`);
   }
 
   /** @type {(element: HTMLElement, part: Part | null) => void} */
