@@ -37,6 +37,9 @@ BOOKKEEPING = re.compile(
     r"|^status\..*\]\.(type|message|reason|name|image)$"
 )
 """The fields that accompany another change. They are shown only if nothing else changed."""
+COUNTER = re.compile(r"status\.(\w*[rR]eplicas|active|succeeded|failed|number\w+|updatedNumberScheduled)")
+"""The API omits these fields when they are 0."""
+EMPTY = frozenset({"0", "{}", "[]"})
 AMBIGUOUS = frozenset({"reason", "name", "value", "key", "effect", "ip"})  # without the field that they are in
 
 
@@ -73,10 +76,18 @@ class ChangedField(NamedTuple):
     @property
     def text(self) -> str:
         """Such as `replicas: 2 → 7`."""
-        if self.new is None:
-            return tr("{field}: removed", field=self.name)
-        values = [_shortened(value) for value in (self.old, self.new) if value is not None]
+        absent = "0" if COUNTER.fullmatch(self.path) else "<none>"
+        new = absent if self.new is None else self.new
+        values = [_shortened(value) for value in (self.old, new) if value is not None]
         return f"{self.name}: {' → '.join(dict.fromkeys(values))}"
+
+    @property
+    def is_telling(self) -> bool:
+        """Whether the change says something by itself. A status field that appears with an empty value does not."""
+        if self.path.startswith("spec."):
+            return True
+        appears_empty = self.path.startswith("status.") and self.old is None and self.new in EMPTY
+        return not appears_empty and not BOOKKEEPING.search(self.path)
 
 
 @dataclass(frozen=True, slots=True)
@@ -172,7 +183,7 @@ def _by_interest(fields: Sequence[ChangedField]) -> tuple[ChangedField, ...]:
     def rank(field: ChangedField) -> int:
         return next(index for index, pattern in enumerate(BY_INTEREST) if pattern.match(field.path))
 
-    telling = [each for each in fields if each.path.startswith("spec.") or not BOOKKEEPING.search(each.path)]
+    telling = [each for each in fields if each.is_telling]
     return tuple({each.text: each for each in sorted(telling or fields, key=rank)}.values())
 
 
