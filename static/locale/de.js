@@ -197,7 +197,9 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "no leader: writes wait": "kein Leader: Schreiben wartet",
 "no quorum: writes hang": "kein Quorum: Schreiben hängt",
 "opens the API server": "öffnet den API-Server",
+"partly disabled": "teils deaktiviert",
 "partly hidden": "teils verborgen",
+"partly off": "teils aus",
 "runs the controllers": "führt die Controller aus",
 "some components are hidden": "einige Komponenten sind verborgen",
 "stale leader: writes wait": "alter Leader: Schreiben wartet",
@@ -325,6 +327,11 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{name}: hidden": "{name}: verborgen",
 "{name}: state hidden": "{name}: Zustand verborgen",
 "Service {service}": "Service {service}",
+"no Lease": "keine Lease",
+"{count} Pod waits": [
+"{count} Pod wartet",
+"{count} Pods warten"
+],
 "{count} to do": "{count} offen",
 "An exercise hides the state of some components. This list shows only what you are allowed to see.": "Eine Übung verbirgt den Zustand einiger Komponenten. Diese Liste zeigt nur, was du sehen darfst.",
 "Faults · {count}": "Störungen · {count}",
@@ -395,7 +402,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "sendet an {count} toten Pod",
 "sendet an {count} tote Pods"
 ],
-"{count} not listed": "{count} fehlend",
+"{count} missing": "{count} zu wenig",
 "{count} not ready": "{count} nicht bereit",
 "{ready} of {total} endpoints": "{ready} von {total} Endpoints",
 "{ready} of {total} endpoints ready": "{ready} von {total} Endpoints bereit",
@@ -667,9 +674,9 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{count} weitere Zeile: nächste anzeigen",
 "{count} weitere Zeilen: nächste anzeigen"
 ],
+"{count} more to do": "{count} weitere offen",
 "scaled by autoscaler {name}": "skaliert von Autoscaler {name}",
 "wants {desired}, has {existing}": "will {desired}, hat {existing}",
-"{count} more to do": "{count} weitere offen",
 "{ready} of {desired} succeeded": "{ready} von {desired} erfolgreich",
 "{state}, autoscaled": "{state}, mit Autoscaler",
 "{updated} of {desired} updated": "{updated} von {desired} aktualisiert",
