@@ -10,7 +10,7 @@ from core.models import Revision
 from core.web.dashboard.inspect.follow.facts import COLUMNS, change
 from core.web.dashboard.inspect.follow.words import CLIENT, Author, component, writer
 from core.web.dashboard.reconciliations import words
-from core.web.dashboard.reconciliations.facts import Reconciliation
+from core.web.dashboard.reconciliations.facts import Reconciliation, has_started_since
 from core.web.dashboard.reconciliations.stored import Tree, subject_of, tree_of
 from core.web.dashboard.reconciliations.words import Part
 from core.web.dashboard.reconciliations.writes import Write, writes_of
@@ -54,6 +54,8 @@ def describe(view: ClusterView, one: Reconciliation) -> Description:
     one = _disclosed(view, one)
     who = component(one.work.target, one.work.loop) if one.work else writer(one.actor)
     writes, cause = writes_of(view, one.changes), _cause(view, one)
+    if cause and not one.is_requeued and has_started_since(view, one, cause.change.time):
+        one = replace(one, is_listed=True)
     others = (component(target, "").room for target in one.others)
     is_loop = one.work is not None or not (is_person(one.actor) or who.place in (CLIENT, "apiserver"))
     return Description(
@@ -101,7 +103,9 @@ def _title(who: Author, others: int) -> str:
 def _messages(one: Reconciliation, who: Author, cause: Write | None, writes: list[Write]) -> tuple[Message, ...]:
     is_outside = who.place != "apiserver"
     messages = []
-    if cause and is_outside and words.is_woken_by_watch(one, cause):
+    if one.is_listed:
+        messages.append(Message("watch", tr("list after its start")))
+    elif cause and is_outside and words.is_woken_by_watch(one, cause):
         messages.append(Message("watch", words.watch_label(one, cause)))
     if writes and is_outside:
         messages.append(Message("write", words.write_label(writes)))

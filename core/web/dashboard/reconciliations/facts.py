@@ -6,11 +6,11 @@ from dataclasses import dataclass, replace
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.journal.actors import is_person
 from core.journal.consequences import Change, Span
-from core.journal.events import ClockSet, Decided, Reconciled, RuntimeCalled
+from core.journal.events import ClockSet, ComponentChanged, Decided, Reconciled, RuntimeCalled
 from core.journal.reading import Entry, newest
 from core.lib.kube.requests import NODE
 from core.lib.language import tr
-from core.models import Revision
+from core.models import Revision, State
 from core.web.dashboard.inspect.follow.facts import COLUMNS, SHOWN, change
 
 TOGETHER = 0.1  # virtual seconds within which writes for one cause count as one reconciliation, if none was recorded
@@ -28,6 +28,7 @@ class Reconciliation:
     others        the components on other nodes that did the same, without a write
     spans         the IDs of its spans in a trace
     is_requeued   whether the loop had already handled `cause`, so that no watch event woke it
+    is_listed     whether its process started after `cause`, and so found the change in a list of all objects
     """
 
     actor: str
@@ -40,6 +41,7 @@ class Reconciliation:
     others: tuple[str, ...] = ()
     spans: tuple[str, ...] = ()
     is_requeued: bool = False
+    is_listed: bool = False
 
 
 def reconciliations_in(root: Span) -> list[Reconciliation]:
@@ -116,6 +118,14 @@ def _without_writes(spans: Iterable[Span]) -> list[Reconciliation]:
 
 def _of_work(work: Reconciled, time: float) -> Reconciliation:
     return Reconciliation(work.user, work.cause, time, work=work, is_requeued=bool(work.requeued))
+
+
+def has_started_since(view: ClusterView, one: Reconciliation, time: float) -> bool:
+    """Return whether the process that ran a reconciliation was started after `time`. A resumed one keeps its watches."""
+    if one.work is None or one.work.target in view.hidden:
+        return False
+    changes = newest(view.cluster.pk, [ComponentChanged], 2, before=one.time, target=one.work.target)
+    return [each.event.state for each in changes] == [State.RUNNING, State.STOPPED] and changes[0].time > time
 
 
 def step_at(view: ClusterView, seq: int) -> Entry[ClockSet]:

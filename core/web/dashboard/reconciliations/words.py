@@ -60,7 +60,7 @@ class Part:
 
 def is_woken_by_watch(one: Reconciliation, cause: Write | None) -> bool:
     """Return whether the records show that a watch event for `cause` started the reconciliation."""
-    if cause is None or one.is_requeued:
+    if cause is None or one.is_requeued or one.is_listed:
         return False
     return one.work is not None or one.time - cause.change.time <= PROMPT
 
@@ -74,6 +74,8 @@ def woken_by(one: Reconciliation, cause: Write | None) -> Part | None:
     event = tr(CAUSES[cause.action], object=_name(cause), node=cause.node)
     if is_woken_by_watch(one, cause):
         return Part(event, _fields(cause, OTHER_FIELDS_MAX))
+    if one.is_listed:
+        return Part(tr("Its start: it listed all objects"), tr("Earlier: {event}", event=event))
     if one.is_requeued:
         timer = tr("A timer, or the container runtime") if one.actor.startswith(NODE) else tr("A timer")
         return Part(timer, tr("Earlier: {event}", event=event))

@@ -133,6 +133,22 @@ def test_a_controller_that_was_paused_is_still_woken_by_its_watch() -> None:
     assert rollout["woken_by"] == {"text": "Deployment shop was changed", "detail": "replicas: 2 → 3"}
 
 
+def test_a_restarted_controller_finds_the_change_in_its_list() -> None:
+    world = with_shop()
+    act(world.cluster, "kill", "controller-manager", now=world.clock.now)
+    world.patch("deployments.apps", "default", "shop", {"spec": {"replicas": 3}})
+    world.run(5)
+    act(world.cluster, "restart", "controller-manager", now=world.clock.now)
+    world.run(30)
+    _, rollout, replicas, *_ = followed(moment_of(world), playback.LATEST)
+    assert rollout["woken_by"] == {
+        "text": "Its start: it listed all objects",
+        "detail": "Earlier: Deployment shop was changed",
+    }
+    assert labels(rollout)[0] == "list after its start"
+    assert labels(replicas)[0] == "watch: ReplicaSet modified"
+
+
 def test_a_step_and_its_replay_agree_and_name_the_changed_fields(client: Client) -> None:
     world = started()
     pause(world)
