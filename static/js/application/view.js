@@ -194,9 +194,10 @@ export class ApplicationView {
     const zoom = typeFor(document.body.offsetHeight, document.body.dataset.big === 'true') / SMALLEST;
     const [width, height] = [this.scroller.offsetWidth - 1, this.scroller.offsetHeight - 1];
     const content = withFailures(this.content);
-    const disclosed = 'prediction' in document.body.dataset ? content.cards.map(withoutMarks) : content.cards;
+    const isPrediction = 'prediction' in document.body.dataset;
+    const disclosed = isPrediction ? content.cards.map(withoutMarks) : content.cards;
     const cards = disclosed.map((card) => ({
-      ...(presented.hidesFields ? card : withIncident(card)),
+      ...(presented.hidesFields ? card : withIncident(card, isPrediction)),
       is_open: this.opened.has(card.id),
       isEdited: this.rowsAtCursor(card).length > 0,
     }));

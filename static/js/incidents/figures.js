@@ -88,9 +88,11 @@ export function withFailures(content) {
 /**
  * Gives each card the worst tone among the incidents of all that it stands for. Only Pods, which can wait, stay amber.
  * @param {import('../application/types.js').Card} card
+ * @param {boolean} isPrediction An amber mark would show what a stopped component leaves undone.
  */
-export function withIncident(card) {
-  const tones = (card.subjects ?? []).map((subject) => report()?.marked?.[subject]);
+export function withIncident(card, isPrediction = false) {
+  const marked = (card.subjects ?? []).map((subject) => report()?.marked?.[subject]);
+  const tones = marked.filter((tone) => !isPrediction || tone !== 'wait');
   const incident = tones.includes('bad') ? 'bad' : tones.find(Boolean);
   return { ...card, incident, tone: incident && card.tone === 'wait' && card.icon !== 'Pod' ? incident : card.tone };
 }

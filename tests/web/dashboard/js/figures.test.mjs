@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { withFailures, withIncident } from '../../../../static/js/incidents/figures.js';
-import { setReport } from '../../../../static/js/incidents/report.js';
+import { report, setReport } from '../../../../static/js/incidents/report.js';
 
 const card = (id) => ({ id, subject: id, rows: [], figures: ['9 % fail'] });
 const call = (source, target, rate, percent) => ({ source, target, rate, label: `${percent} % fail` });
@@ -19,6 +19,21 @@ test("only a caller that sends nearly all requests shows the Service's share", (
   const labels = (...edges) => withFailures({ cards: [card(WEB)], edges }).edges.map(({ label }) => label);
   assert.deepEqual(labels(call('users', WEB, 20, 8), call('job', WEB, 1, 50)), ['25 % fail', '50 % fail']);
   assert.deepEqual(labels(call('users', WEB, 20, 8), call('job', WEB, 20, 10)), ['8 % fail', '10 % fail']);
+});
+
+test('a prediction hides that a card waits for a stopped component', () => {
+  const shown = report();
+  setReport({ marked: { [WEB]: 'wait', broken: 'bad' } });
+  const marks = (isPrediction) =>
+    [WEB, 'broken'].map((subject) => withIncident({ subjects: [subject] }, isPrediction).incident);
+  assert.deepEqual(
+    [marks(false), marks(true)],
+    [
+      ['wait', 'bad'],
+      [undefined, 'bad'],
+    ],
+  );
+  setReport(shown);
 });
 
 test('a Service without endpoints turns red with its incident', () => {
