@@ -19,6 +19,7 @@ import { leavesControlPlane } from './places.js';
 import { heldPartsIn, onLeavingParts } from './nodes/holding.js';
 import { aimsAtDiagram, onLeavingDiagram } from './pointer.js';
 import { LEAST_WIDTH } from './reconciliations/layout.js';
+import { sceneReconciliation } from './reconciliations/scene.js';
 import { Bar } from './top-bar/overflow.js';
 import { offerFirstCommand } from './first-command.js';
 import { veil } from './fog.js';
@@ -51,7 +52,7 @@ export class Picture {
     this.size = null; // [width, height, pixels of the screen for each of the picture's]
     this.open = []; // the open parts of the control plane
     this.part = ''; // the open workload, node or Pod
-    this.reconciliation = null; // what replaces the level and the parts (reconciliations/player.js)
+    this.played = null; // the reconciliation of a step or a replay (reconciliations/player.js)
     this.past = null; // the state to draw with it, if that is not the page's
     this.view = WHOLE; // how one looks at it (see view.js)
     this.traffic = undefined; // the recent requests (see model/traffic-summary.js)
@@ -82,9 +83,15 @@ export class Picture {
     return this.room.offsetWidth >= LEAST_WIDTH;
   }
 
+  /** What replaces the level and the parts, or null. */
+  get reconciliation() {
+    const scripted = sceneReconciliation();
+    return this.played ?? (scripted && this.fitsReconciliation ? scripted : null);
+  }
+
   /** Draw a reconciliation, on the state `past` if there is one. Null returns to the level and the open parts. */
   showReconciliation(reconciliation, past) {
-    Object.assign(this, { reconciliation, past });
+    Object.assign(this, { played: reconciliation, past });
     if (reconciliation) this.room.dataset.reconciliation = past ? 'past' : 'live';
     else delete this.room.dataset.reconciliation;
   }

@@ -3,6 +3,7 @@
 import { say, token } from './commands.js';
 import { KEYS, presentScene, removeLinks } from './demos/scene.js';
 import { tr } from './language.js';
+import { setSceneReconciliation } from './reconciliations/scene.js';
 
 const EVERY = 400; // milliseconds between two looks at an act that waits
 const LATE = 9000; // and that a caption waits at most for the picture, which takes its time in slow motion
@@ -94,7 +95,8 @@ function resetPanes(layout) {
 /** Arrange the page for the caption, and schedule the next request. */
 function goOn(isNewCaption = false) {
   const told = box.querySelector('.told');
-  const { act, level, layout, opens, waits, detour, pauses } = told.dataset;
+  const { act, level, layout, opens, waits, detour, pauses, reconciliation } = told.dataset;
+  setSceneReconciliation(JSON.parse(reconciliation || 'null'));
   presentScene(told, act !== arranged.act || level !== arranged.level || detour !== arranged.detour);
   if (act !== arranged.act || (arranged.detour && !detour)) resetPanes(layout);
   const isNewFailure = told.dataset.failed && !arranged.failed;

@@ -10,6 +10,7 @@ import { showPart } from '../parts/marks.js';
 import { openDetail } from '../parts/open.js';
 import { Picture } from '../picture.js';
 import { Play } from '../play.js';
+import { setSceneReconciliation } from '../reconciliations/scene.js';
 import { follow } from '../spotlight.js';
 import { updateHtml } from '../update-dom.js';
 import { presentScene, removeLinks } from './scene.js';
@@ -28,7 +29,7 @@ play.director.playsToEnd = true;
  * Shows a scene's caption and panel. While the scene `isMoving`, the previous caption stays.
  * @type {(scene: Scene, isMoving?: boolean) => void}
  */
-export function showCaption({ caption, panel }, isMoving = false) {
+export function showCaption({ caption, panel, reconciliation }, isMoving = false) {
   const [bar, previous] = [element('#caption'), element('#caption .say')?.innerHTML];
   document.body.dataset.big = String(document.body.offsetWidth > document.body.offsetHeight); // not on a phone
   bar.style.minHeight = '';
@@ -45,6 +46,7 @@ export function showCaption({ caption, panel }, isMoving = false) {
   element('#inspector').innerHTML = panel;
   removeLinks(element('#inspector'));
   for (const pane of scrollingPanes()) pane.scrollTo(0, 0);
+  setSceneReconciliation(isMoving ? null : reconciliation);
   presentScene(element('#caption .told'), true);
   application.inspector.subject = (!isMoving && element('#caption .told').dataset.opens) || '';
   document.dispatchEvent(new CustomEvent('diagram:select', { detail: application.inspector.subject }));

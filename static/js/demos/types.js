@@ -1,5 +1,6 @@
 // @ts-check
 // The content of an exported demo, which core/teaching/labs/demos/export writes.
+/** @import {Reconciliation} from '../reconciliations/types.js' */
 
 /**
  * @typedef {object} Diagram What a live page would request from the server.
@@ -15,6 +16,6 @@
  * @property {number} wall The seconds that a live audience would have waited so far.
  * @property {number} speed
  *
- * @typedef {{before: Frame[], still: Frame, after: Frame[], caption: string, panel: string}} Scene
+ * @typedef {{before: Frame[], still: Frame, after: Frame[], caption: string, panel: string, reconciliation: Reconciliation | null}} Scene
  */
 export {};

@@ -89,8 +89,8 @@ export class Player {
   }
 
   followWidth() {
-    const { reconciliation, fitsReconciliation } = this.play.picture;
-    if (this.isDrawn && this.shown && Boolean(reconciliation) !== fitsReconciliation) this.draw(true);
+    const { played, fitsReconciliation } = this.play.picture;
+    if (this.isDrawn && this.shown && Boolean(played) !== fitsReconciliation) this.draw(true);
   }
 
   /** What is shown belongs to the time that the page showed then. */

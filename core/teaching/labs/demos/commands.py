@@ -5,6 +5,8 @@ from functools import partial
 
 from core.analysis.readmodel.cluster_view import NothingThere
 from core.simulator.engine.clock import SPEEDS
+from core.simulator.engine.history.past import Forgotten
+from core.teaching.labs.demos.reconciliation import find_reconciliation
 from core.teaching.labs.parsing.presentation import LAYOUTS, LEVELS, subject_problem
 from core.teaching.labs.runner.actions import NAME, WORDS, ActionContext, Do, Words, filled
 from core.teaching.labs.runner.cluster_driver import Declined, NeedsShell
@@ -15,6 +17,7 @@ from core.web.dashboard.parts.names import parts_problem
 NO_SPEED = "the speed must be 0 (paused) or between {0:g} and {1:g}"
 NO_PANEL = "unknown panel {kind!r}"
 NO_SUBJECT = "`{word}` needs at least one subject, as in `{word} node/worker-1`"
+NO_LOOP = "`reconciliation` needs a loop and an object, as in `reconciliation replicaset deployments/default/web`"
 
 
 def _kubectl_without_waiting(arguments: str, given: str) -> Do:
@@ -49,6 +52,20 @@ def _open(subject: str, given: str) -> Do:
         try:
             PANELS[kind](context.driver.look(), rest)
         except NothingThere as error:
+            raise Declined(str(error)) from None
+        return ""
+
+    return do
+
+
+def _reconciliation(argument: str, given: str) -> Do:
+    if len(argument.split()) != 2 or "/" not in argument.split()[1]:
+        raise ValueError(NO_LOOP)
+
+    def do(context: ActionContext) -> str:
+        try:
+            find_reconciliation(context.driver.look(), filled(argument, context.known))
+        except (NothingThere, Forgotten) as error:
             raise Declined(str(error)) from None
         return ""
 
@@ -93,6 +110,7 @@ DEMO_WORDS: Words = {
     "parts": _parts,
     "highlight": partial(_subjects, "highlight"),
     "focus": partial(_subjects, "focus"),
+    "reconciliation": _reconciliation,
 }
 RELEASED_DEMO_WORDS: Words = {**DEMO_WORDS, "kubectl": _kubectl_without_waiting}
 """For a script that does not name release 0.5.0 or a later one."""

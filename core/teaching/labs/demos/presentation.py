@@ -37,6 +37,8 @@ def _named(arguments: Arguments, before: Presentation, known: dict[str, Any]) ->
         return tuple(filled(" ".join(lines), known).split())
 
     layouts, levels, parts = map(arguments, ("layout", "level", "parts"))
+    if arguments("reconciliation"):  # no other view draws it
+        levels, parts = ["components"], []
     return Presentation(
         layouts[-1] if layouts else before.layout,
         levels[-1] if levels else before.level,

@@ -53,6 +53,7 @@ FIRST_WITH_EXACT_WAITS = "0.6.0"
 OPTIONS = (*SHAPE, PAUSE_OPTION, RELEASE_OPTION, *OPTION_FLAGS.values())
 FIRST_SPEED = 5.0
 WAITS = ("within", "run", "settle")
+READS_CLUSTER = ("let", "open", "reconciliation")
 LETTERS = 17.0  # that an audience reads in a second
 PAUSE = 4.0  # seconds in which it thinks, or the presenter speaks
 PREDICTION = 15.0  # seconds in which it answers a question
@@ -104,6 +105,11 @@ class DemoScene:
     def opens(self, known: dict[str, Any]) -> str:
         """The panel that is to be open then."""
         found = self.arguments("open")
+        return filled(found[-1], known) if found else ""
+
+    def reconciliation(self, known: dict[str, Any]) -> str:
+        """The loop and the object whose reconciliation the scene draws, or an empty string."""
+        found = self.arguments("reconciliation")
         return filled(found[-1], known) if found else ""
 
     def arguments(self, word: str) -> list[str]:
@@ -240,7 +246,7 @@ def _with_settling(script: Script) -> Iterator[DemoScene]:
         if number == 0:
             gaps.append((0, min(commands, default=len(actions))))
         for start, end in gaps:
-            place = next((index for index in range(start, end) if actions[index].word in ("let", "open")), end)
+            place = next((index for index in range(start, end) if actions[index].word in READS_CLUSTER), end)
             speeds = [float(action.argument) for action in actions[:place] if action.word == "speed"]
             is_running = speeds[-1] if speeds else script.speed_before(number)
             if is_running and not any(action.word in WAITS for action in actions[start:end]):

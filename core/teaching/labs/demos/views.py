@@ -5,6 +5,7 @@ from collections.abc import Callable
 from http import HTTPStatus
 from typing import Any
 
+import orjson
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -12,6 +13,7 @@ from django.utils.safestring import SafeString
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_POST
 
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import retold, tr
 from core.models import Cluster, DemoRun
 from core.models.changes import announce_change
@@ -19,6 +21,7 @@ from core.simulator.engine.lifecycle.shape import BadCluster
 from core.teaching.labs.course.topics import DEMO
 from core.teaching.labs.demos.live import LiveDriver, LivePlayback
 from core.teaching.labs.demos.playback import Playback
+from core.teaching.labs.demos.reconciliation import drawn_reconciliation
 from core.teaching.labs.demos.script import SEED, Script
 from core.teaching.labs.demos.script_registry import (
     UnknownScript,
@@ -41,6 +44,7 @@ from core.web.common.found import cluster_named
 from core.web.dashboard import gallery
 from core.web.dashboard.actions import person
 from core.web.dashboard.feed.scribe import mark_watched
+from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.views.dashboard import context_of
 
 TAG_OR_NAME = re.compile(r"<[^>]*>|(\w+(?:-\w+)+)")
@@ -127,7 +131,12 @@ def play_in(request: HttpRequest, cluster: Cluster) -> Playback:
 
 
 def _caption(request: HttpRequest, play: Playback) -> dict[str, Any]:
-    return told(play) | {"following": NextItem(request, key_of(DEMO, play.script.name))}
+    context = told(play) | {"following": NextItem(request, key_of(DEMO, play.script.name))}
+    if context["reconciles"]:
+        cluster = Cluster.read(play.row.cluster_id)
+        view = as_seen(ClusterView.of(cluster), visitor_of(request).rights(cluster.name))
+        context["reconciliation"] = orjson.dumps(drawn_reconciliation(view, context["reconciles"])).decode()
+    return context
 
 
 def told(play: Playback) -> dict[str, Any]:
@@ -141,6 +150,7 @@ def told(play: Playback) -> dict[str, Any]:
         "is_playing": is_playing,
         "is_running": play.is_off_script and not Cluster.read(play.row.cluster_id).paused,
         "opens": "" if play.action or play.is_off_script else play.act.opens(play.row.known),
+        "reconciles": "" if play.action or play.is_off_script else play.act.reconciliation(play.row.known),
         "presentation": play.presentation,
         "end": 0 if is_playing or play.is_off_script or not play.act.actions else play.end(),
         "number": play.row.act + 1,

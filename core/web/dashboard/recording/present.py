@@ -58,14 +58,19 @@ class FeedCursor:
         return SecretFilter(cluster.pk).feed_message(message)
 
 
+def as_exported(view: ClusterView) -> ClusterView:
+    """Return the view without the data that a read-only visitor may not read."""
+    return as_seen(view, READ_ONLY)
+
+
 def diagram_of(view: ClusterView, level: str, parts: Sequence[str], focus: Sequence[str]) -> dict[str, Any]:
     """Return the incident report, and the part, matrix or document that the scene shows, as JSON."""
-    report = report_of(as_seen(view, READ_ONLY), may_work=False)
+    report = report_of(as_exported(view), may_work=False)
     diagram: dict[str, Any] = {"report": {name: report[name] for name in DRAWN_FIELDS if name in report}}
     if level in MATRICES:
         diagram["matrix"] = orjson.loads(orjson.dumps(matrix_of(view, level, Filters())))
     elif part := next(filter(DETAIL.fullmatch, parts), ""):
-        diagram["part"] = with_inline_icons(html_of(detail_of(as_seen(view, READ_ONLY), part, Selection(focus))))
+        diagram["part"] = with_inline_icons(html_of(detail_of(as_exported(view), part, Selection(focus))))
     elif level in ("application", "objects", "traffic"):
         document = document_json(view, Query(focus), is_traffic_map=level == "traffic")
         diagram["application"] = orjson.loads(document)
@@ -78,7 +83,7 @@ def panel_html(view: ClusterView, address: str) -> str:
     if kind not in PANELS or why_not(kind, READ_ONLY):
         return ""
     try:
-        found = select_panel(as_seen(view, READ_ONLY), kind, subject)
+        found = select_panel(as_exported(view), kind, subject)
     except NothingThere:
         return ""
     if isinstance(found, str):

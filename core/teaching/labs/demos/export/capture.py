@@ -10,10 +10,11 @@ from django.utils import translation
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import speaking
 from core.models import Cluster
+from core.teaching.labs.demos.reconciliation import drawn_reconciliation
 from core.teaching.labs.demos.views import told
 from core.teaching.labs.demos.virtual import VirtualDemo
 from core.teaching.labs.parsing.presentation import Presentation
-from core.web.dashboard.recording.present import FeedCursor, diagram_of, panel_html
+from core.web.dashboard.recording.present import FeedCursor, as_exported, diagram_of, panel_html
 
 Frame = dict[str, Any]
 
@@ -30,6 +31,7 @@ class Scene:
     after: list[Frame] = field(default_factory=list)
     caption: str = ""
     panel: str = ""
+    reconciliation: dict[str, Any] | None = None
 
 
 def capture(demo: VirtualDemo, languages: Sequence[str]) -> Iterator[dict[str, Scene]]:
@@ -105,6 +107,9 @@ class _Recorder:
             context = told(self.demo.playback)
             scene.caption = render_to_string("labs/caption.html", context | {"is_exported": True})
             scene.panel = context["opens"] and panel_html(ClusterView.of(self._cluster()), context["opens"])
+            if context["reconciles"]:
+                view = as_exported(ClusterView.of(self._cluster()))
+                scene.reconciliation = drawn_reconciliation(view, context["reconciles"])
         return scene
 
     def frame(self, number: int, *, is_whole: bool = False) -> Frame:
