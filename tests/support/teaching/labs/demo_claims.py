@@ -2,17 +2,19 @@
 
 `drawn/NAME.yaml` maps words of a caption to a text, or a list of texts, that the scene's picture must contain. After
 `! `, the picture must not contain it. A cell of the Access view reads `ROW -> COLUMN: EXTENT TEXT CAUSE`.
-For the part `etcd`, see `etcd_lines`.
+A message of a reconciliation reads `(1) TEXT`. For the part `etcd`, see `etcd_lines`.
 """
 
 from collections.abc import Iterator
 
 import yaml
 
+from core.analysis.gaps import describe, gaps_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.instance.paths import ROOT
 from core.lib.kube.pods import is_ready
 from core.teaching.labs.demos.playback import Playback
+from core.teaching.labs.demos.reconciliation import find_reconciliation
 from core.teaching.labs.demos.script_registry import SHIPPED
 from core.teaching.labs.demos.virtual import DemoCluster
 from core.teaching.labs.parsing.presentation import Presentation
@@ -50,6 +52,9 @@ def scene_problems(play: Playback, driver: DemoCluster, drawn: dict[str, str | l
         if readiness_and_leader(driver.look()) != before:
             yield "changes while the presenter speaks"
     picture = picture_of(driver.look(), scene)
+    if argument := play.act.reconciliation(play.row.known):
+        messages = find_reconciliation(driver.look(), argument)["messages"]
+        picture += "".join(f"\n({number}) {each['text']}" for number, each in enumerate(messages, 1))
     for texts in (texts for words, texts in drawn.items() if words in play.caption):
         for text in texts if isinstance(texts, list) else [texts]:
             if (text.removeprefix("! ") in picture) == text.startswith("! "):
@@ -85,7 +90,9 @@ def picture_of(view: ClusterView, scene: Presentation) -> str:
     texts = [html_of(detail_of(view, part)) for part in scene.parts]
     if "etcd" in scene.parts:
         texts += etcd_lines(view)
-    if scene.level == "application":
+    if scene.level == "components":
+        texts += [f"{gap.component}: {describe(gap)}" for gap in gaps_of(view)]
+    elif scene.level == "application":
         document = document_of(view, Query(scene.focus))
         texts += [text_of(document), *mark_lines(document, view.now)]
     elif scene.level == "traffic":
