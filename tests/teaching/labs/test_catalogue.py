@@ -82,7 +82,7 @@ def assert_subjects_have_existed(desk: words.Desk) -> None:
     """By the end of a step, the cluster has had each object that the step highlights or opens."""
     step = desk.at.step
     for subject in (*step.presentation.highlight, *step.presentation.parts):
-        kind, _, name = subject.removeprefix("object/").partition("/")
+        kind, _, name = subject.partition("#")[0].removeprefix("object/").partition("/")
         resource = kind if subject.startswith("object/") else RESOURCES.get(kind)
         if resource and name:
             keys = desk.on.cluster.revisions.filter(resource=resource).values_list("key", flat=True)
