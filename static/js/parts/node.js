@@ -22,6 +22,7 @@ export function advancePulls(root, time) {
 /** @param {HTMLElement} pane */
 export function unfoldNode(pane) {
   for (const element of pane.querySelectorAll('[data-fit]')) element.removeAttribute('data-fit');
+  pane.querySelector('.node-kernel')?.removeAttribute('data-tight');
 }
 
 /**
@@ -42,6 +43,7 @@ export function fitNode(pane) {
     if (overflows(pods, pane)) row.setAttribute('data-fit', 'folded');
   }
   for (const service of services) if (overflows(kernel, pane)) service.setAttribute('data-fit', 'listed');
+  kernel.toggleAttribute('data-tight', overflows(kernel, pane));
 }
 
 /**
