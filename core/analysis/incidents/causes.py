@@ -114,7 +114,7 @@ class CauseFinder:
         if len(self._roots) >= INCIDENTS_MAX or len(self._findings) > EXAMINED_MAX:
             return Finding(_signature(self.view, problem), is_examined=False)
         finding = self._of_problem(problem)
-        if finding.cause is None:
+        if finding.cause is None or self._has_ended_fault_since(finding, problem.subject):
             finding = self._before_repair(finding.root) or self._before_repair(problem.subject) or finding
         if finding.cause is None:
             finding = self._at_onset(finding.root) or self._at_onset(problem.subject) or finding
@@ -145,6 +145,17 @@ class CauseFinder:
         finding = finder.find(finder._warnings[problem.subject])
         candidate = finding.candidate
         return finding if candidate and candidate.undone == inf and candidate.change.time < cause.time else None
+
+    def _has_ended_fault_since(self, finding: Finding, subject: str) -> bool:
+        """A fault that has ended is in no explanation, so an earlier, harmless change can seem to be the cause."""
+        outage = self.outages.get(SERVICE + subject.removeprefix("service/"))
+        candidate = finding.candidate
+        if outage is None or candidate is None or candidate.weight >= Weight.CITED:
+            return False
+        ended_faults = ((fault.time, end) for fault, end in self.log.faults if end is not None)
+        return any(
+            candidate.change.time < start <= outage.onset.time and outage.start < end for start, end in ended_faults
+        )
 
     def _before_repair(self, subject: str) -> Finding | None:
         """A Service can still be overloaded when its dependency has recovered, and has left the explanation."""
