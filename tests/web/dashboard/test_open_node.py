@@ -224,6 +224,12 @@ def test_powered_off_node_runs_nothing_and_has_no_rules() -> None:
     assert [image.name for image in detail.node.images] == ["nginx:1.27"]
 
 
+def test_powered_off_node_uses_nothing() -> None:
+    world = web()
+    assert "in use" in str(opened(world))
+    assert "in use" not in str(opened(after(world, 5, "kill node/worker-1")))
+
+
 def test_nothing_from_before_a_reboot_runs() -> None:
     world = after(clusters.kubeadm(), 1)
     run(world, "worker-1", "systemctl disable kubelet")

@@ -1,6 +1,7 @@
 """The cards about a node as a whole: its status and requests, and the age of its Lease."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.availability import unavailability_of
@@ -44,5 +45,7 @@ def lease_card(view: ClusterView, name: str, obj: Obj | None) -> Card:
 
 def _requests(view: ClusterView, obj: Obj, resource: str) -> Iterator[Cell]:
     for gauge in gauges.requests(resource, view, obj):
+        if is_off(view, obj["metadata"]["name"]):  # its newest sample is from before
+            gauge = replace(gauge, used=None)
         use = "" if gauge.used is None else tr("{percent} % in use", percent=int(100 * gauge.used / gauge.limit))
         yield Cell(with_amounts(resource, gauge), use)
