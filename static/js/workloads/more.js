@@ -11,10 +11,15 @@ import { CORNER } from '../layout/rhythm.js';
 const ARROW = 22; // with the margins of the label
 const STATUS = 56; // the room that a longer label leaves to the card's status
 
-/** @type {(folded: Row[]) => string[]} The label of the folded rows, in fewer and fewer words. */
+/**
+ * Returns the label of the folded rows, in fewer and fewer words. The gaps of a workload in sight are no further work.
+ * @type {(folded: Row[]) => string[]}
+ */
 function moreLabels(folded) {
-  const gaps = folded.flatMap((row) => row.gaps);
-  if (!gaps.length) return [`+${folded.length}`];
+  if (folded.every((row) => !row.gaps.length)) return [`+${folded.length}`];
+  const ids = new Set(folded.map(({ id }) => id));
+  const gaps = folded.filter(({ parent }) => !parent || ids.has(parent)).flatMap((row) => row.gaps);
+  if (!gaps.length) return [tr('{count} more', { count: folded.length }), `+${folded.length}`];
   const [inWords, withSign] = gapCount(gaps);
   return [tr('{count} more to do', { count: gaps.length }), `+${inWords}`, withSign];
 }

@@ -263,7 +263,7 @@ test('the count of the folded rows says in words how much is left to do', () => 
     open,
     { broken: { 'controller-manager': 'stopped' } },
   );
-  assert.match(allWordsOf(state, [1011, 518]).join('|'), /\|(4 more|\+4) to do\|/);
+  assert.match(allWordsOf(state, [1011, 518]).join('|'), /\|(1 more|\+1) to do\|/);
 });
 
 test("a row calls a controller by its kind, and never by the loop's internal name", () => {
@@ -298,4 +298,12 @@ test('an ordinary gap is not drawn once the diagram shows that its Pods are done
   assert.deepEqual([isDrawn('binding', 'new'), isDrawn('start', 'new'), isDrawn('stop', 'up')], [true, true, true]);
   assert.deepEqual([isDrawn('binding', 'up'), isDrawn('start', 'up'), isDrawn('stop', 'gone')], [false, false, false]);
   assert.ok(isDrawn('stop', 'gone', true));
+});
+
+test('the count of the folded rows does not repeat the work of the rows in sight', () => {
+  const names = ['api', 'db', 'shop'];
+  const workloads = names.map((name) => workload(name));
+  const open = names.map((name) => gap('pods', { name }));
+  const words = allWordsOf(cluster(workloads, open), [1011, 518]);
+  assert.ok(words.includes('3 more') && !words.some((word) => word.includes('to do')), String(words));
 });
