@@ -670,6 +670,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "of a process\u0004starting": "startet",
 "unknown client": "unbekannter Client",
 "no workloads": "keine Workloads",
+"{count} more": "{count} weitere",
 "{count} more row: show the next": [
 "{count} weitere Zeile: nächste anzeigen",
 "{count} weitere Zeilen: nächste anzeigen"
