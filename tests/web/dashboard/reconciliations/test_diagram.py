@@ -57,6 +57,8 @@ def test_each_step_is_drawn_and_the_button_stays_in_place(stepped: Stepped, brow
             page.evaluate(REDRAWN)
             assert not actor or is_ringed(page, actor)
             assert crossed_labels(page, "#picture") + cut_off_labels(page, DRAWING) + scrolling_views(page) == []
+            assert page.locator("#reconciliation .position").evaluate("(note) => note.scrollWidth <= note.clientWidth")
+            assert ": ." not in page.locator("#reconciliation-status").text_content()
             places.append(page.locator("[data-action=step]").bounding_box())
         assert places == [places[0]] * len(steps)
         expect(page.locator(".stored-object")).to_have_count(4)
