@@ -31,7 +31,9 @@ export class Bar {
       if (isHidden && item.parentNode !== menu) menu?.append(item);
       if (!isHidden && place.nextSibling !== item) place.after(item);
     }
+    this.bar.dataset.fitting = 'true'; // the style sheet then reserves room for a longer health label
     for (const item of this.places.keys()) if (this.isTight) menu?.append(item);
+    delete this.bar.dataset.fitting;
     if (focused !== document.activeElement) focused?.focus();
   }
 }
