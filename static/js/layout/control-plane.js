@@ -110,7 +110,7 @@ function inColumn({ x, y, w }, sizes, members) {
 function inStack({ x, y, w }, sizes, members) {
   const etcd = box(x, y, w, membersHeight(members));
   const apiserver = box(x, y + etcd.h + 10, w, CARD);
-  const controllers = box(x + LANE, apiserver.y + CARD + 2 * BETWEEN, w - LANE, controllersHeight({ ...sizes, lines: Math.min(3, sizes.lines) }));
+  const controllers = box(x + LANE, apiserver.y + CARD + 2 * BETWEEN, w - LANE, controllersHeight({ ...sizes, lines: Math.min(2, sizes.lines) }));
   return { etcd, apiserver, controllers, scheduler: box(x + LANE, controllers.y + controllers.h + BETWEEN, w - LANE, schedulerHeight(sizes)) };
 }
 
