@@ -28,6 +28,8 @@ STEP_PAUSE = 0.9  # seconds, as in static/js/asking.js
 REPORT_URGENT, REPORT_PAUSE, REPORT_BACKOFF = 0.5, 3.0, 8  # of a tree whose feed has no reports
 DOCUMENT_PAUSE, DOCUMENT_PAUSE_MAX = 0.8, 3.0  # as in static/js/application/schedule.js
 LEVEL = os.environ.get("LESSON_LEVEL")  # replaces that of the lab's steps
+PART = os.environ.get("LESSON_PART")  # that each student has open, such as `node/worker-1`
+PART_PAUSE, PART_AFTER_CHANGE = 2.0, 1.25  # as in static/js/parts/detail.js
 ACTIONS = {"write", "fault"}  # journal kinds
 
 
@@ -98,9 +100,10 @@ class LabPage:
         self.report = Poll(self.path.removesuffix("lab/") + "outlook.json", inf, has_news=True)
         timeline = Poll(attribute(self.html, "data-timeline"), inf, has_news=True)
         self.document = Poll("", inf)  # it has a path while the Application view is shown
+        self.part = Poll(self._part_path(""), PART_PAUSE if PART else inf, has_news=bool(PART))
         self._present(self.html)
         self.polls = []
-        self._add([*polls_of(self.html), timeline, self.report, self.step, self.document])
+        self._add([*polls_of(self.html), timeline, self.report, self.step, self.document, self.part])
         snapshot = self.browser.look(attribute(self.html, "data-snapshot") + "?compact").json()
         feed = f"{attribute(self.html, 'data-socket')}?since={'.'.join(map(str, snapshot['at']))}"
         feed += "".join(f"&{option}=1" for option in self.scripts.feed_options)
@@ -158,12 +161,20 @@ class LabPage:
         elif poll is self.report and "reports" not in self.scripts.feed_options:
             poll.pause = max(REPORT_PAUSE, min(2 * REPORT_PAUSE, REPORT_BACKOFF * took))
             poll.has_news |= bool(re.search(r'"problems": ?\[', text))
+        elif poll is self.part:
+            version = attribute(text, "data-version")  # an unchanged node, and an older tree, send none
+            poll.period = PART_PAUSE * (PART_AFTER_CHANGE if version else 1)
+            if version:
+                poll.path = self._part_path(version)
         elif poll is self.document:
             poll.pause = min(DOCUMENT_PAUSE_MAX, poll.pause + DOCUMENT_PAUSE)
             poll.has_news |= '"is_changing":true' in text
         elif poll.period == inf and (timers := polls_of(text)):  # its response replaces it
             self.polls = [each for each in self.polls if each is not poll]
             self._add(timers)
+
+    def _part_path(self, version: str) -> str:
+        return f"{self.path.removesuffix('lab/')}part?{urlencode({'name': PART, 'version': version})}"
 
     def _present(self, html: str) -> None:
         """Show the view and the focus of the step in `html`."""
