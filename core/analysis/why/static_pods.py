@@ -68,6 +68,16 @@ def remedy(view: View, target: str) -> Next:
     return Next(text, None, machine.target)
 
 
+def liveness_restart(view: View, target: str) -> Next | None:
+    """Return what ends the pause of a static Pod's process, or None if no kubelet can restart it."""
+    node = node_holding(view, target) if kind_of(target) in STATIC_PODS else ""
+    needed = [view.parts.get(f"{kind}/{node}") for kind in ("node", "kubelet", "runtime")]
+    if not all(part and part.runs for part in needed):
+        return None
+    text = tr("unless you resume it, the kubelet restarts it once its liveness probe has failed often enough")
+    return Next(text, None, panel_of(target))
+
+
 def _is_moved(view: View, node: str, kind: str) -> bool:
     servers = view.disk(node).note(Servers)
     return servers is not None and kind in servers.moved

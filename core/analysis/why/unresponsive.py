@@ -5,7 +5,7 @@ from core.analysis.why.availability import APISERVER, CUT, Unavailability, outag
 from core.analysis.why.last_fault import last_fault
 from core.analysis.why.log_lines import last_line
 from core.analysis.why.members import absent
-from core.analysis.why.static_pods import causes, failing_api_servers, node_holding, remedy
+from core.analysis.why.static_pods import causes, failing_api_servers, liveness_restart, node_holding, remedy
 from core.analysis.why.subjects import MEMBER, Subject, part_at
 from core.analysis.why.symptoms import NOT_RESPONDING, NOT_WORKING, Symptom
 from core.analysis.why.units import failing_unit, refused_kubelet
@@ -51,7 +51,9 @@ def why(view: View, subject: Subject) -> Answer | None:
         failing := failing_unit(view, unavailability.target) or _failing_proxy(view, unavailability.target, state)
     ):
         return failing
-    return answer(NOT_RESPONDING, state, *last_fault(view, unavailability.target), then=recovery_steps(unavailability))
+    restart = liveness_restart(view, unavailability.target) if unavailability.state == State.PAUSED else None
+    upcoming = restart or recovery_steps(unavailability)
+    return answer(NOT_RESPONDING, state, *last_fault(view, unavailability.target), then=upcoming)
 
 
 def recovery_steps(unavailability: Unavailability) -> tuple[Next, ...]:

@@ -323,7 +323,7 @@ def test_a_partition_is_dated_from_its_start_also_after_the_node_is_marked():
     story = story_of(view, incident)
     [step] = (each for each in story.steps if "partitioned" in each.text)
     assert step.time == pytest.approx(incident.cause.time, abs=1)
-    assert f"{RULES} a Pod that is no longer a ready endpoint." in [each.text for each in story.undone]
+    assert f"{RULES} a Pod that is no longer among its ready endpoints." in [each.text for each in story.undone]
 
 
 def test_the_rules_of_a_paused_machine_send_and_fail_no_requests():

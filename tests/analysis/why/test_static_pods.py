@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from core.analysis.why.availability import panel_of
 from core.simulator.faults import act
 from tests.support.analysis.why.asked import asked
 from tests.support.linux.programs.node.shell import on_node
@@ -74,3 +75,22 @@ def test_the_cause_is_named(command: str, faults: list[str], address: str, expec
 def test_the_past_has_no_containers_to_look_at() -> None:
     moment = replace(moment_of(broken(f"rm {MANIFEST}")), is_past=True)
     assert f"The static Pod {POD} on {NODE} is not serving" in asked(moment, "scheduler/")[0]
+
+
+@pytest.mark.parametrize(
+    ("faults", "recovers"),
+    [
+        (["pause scheduler"], True),
+        (["pause controller-manager"], True),
+        (["pause apiserver"], True),
+        (["pause scheduler", f"kill kubelet/{NODE}"], False),
+        (["pause scheduler", f"pause runtime/{NODE}"], False),
+    ],
+)
+def test_a_paused_static_pod_is_restarted_exactly_if_the_explanation_says_so(faults, recovers):
+    world = broken("", *faults)
+    kind = faults[0].removeprefix("pause ")
+    text = asked(moment_of(world), panel_of(kind))[0]
+    assert ("liveness probe" in text, "does not resolve" in text) == (recovers, not recovers)
+    world.run(240)
+    assert moment_of(world).parts[kind].runs == recovers
