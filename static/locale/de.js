@@ -402,8 +402,8 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "sendet an {count} toten Pod",
 "sendet an {count} tote Pods"
 ],
-"{count} missing": "{count} zu wenig",
 "{count} not ready": "{count} nicht bereit",
+"{count} unlisted": "{count} ohne Eintrag",
 "{ready} of {total} endpoints": "{ready} von {total} Endpoints",
 "{ready} of {total} endpoints ready": "{ready} von {total} Endpoints bereit",
 "{ready}/{total} endpoints": "{ready}/{total} Endpoints",

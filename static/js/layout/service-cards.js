@@ -69,7 +69,7 @@ function outdatedNote(gap, { total = 0 }) {
   const countOf = (/** @type {string[]} */ { length }) => (length < LISTED_MAX ? length : `${length}+`);
   let briefNote = tr('outdated');
   if (gap.stale.length) briefNote = tr('{count} stale', { count: countOf(gap.stale) });
-  else if (gap.missing.length) briefNote = tr('{count} missing', { count: countOf(gap.missing) });
+  else if (gap.missing.length) briefNote = tr('{count} unlisted', { count: countOf(gap.missing) });
   return { note: `${endpointCount(total)}, ${briefNote}`, briefNotes: [briefNote], tone: gapTone([gap]) };
 }
 
