@@ -38,6 +38,7 @@ let step = { id: stored.step }; // the lab step whose layout was applied last
 let visible = {};
 let isMaximized = false; // the terminal fills the window, except for the task and the file that it edits
 let inspectorPlace = {}; // {sparesDiagram, inspectorSide}: chosen when the inspector appears, and kept until it goes
+let wasTabs = narrow.matches;
 const separators = new Map(); // by key
 const hold = new DrawingHold(element('diagram'));
 
@@ -58,7 +59,9 @@ function arrangeSteadily(space) {
   const { inspector } = layout.boxes;
   if (!inspector) inspectorPlace = {};
   const comesOrGoes = Boolean(inspector) !== Boolean(visible.inspector);
-  if (!comesOrGoes || !visible.diagram || space.isTabs || !aimsAtDiagram()) return layout;
+  const hasTabsBeforeOrAfter = wasTabs || space.isTabs; // a window that leaves the tabs rearranges everything
+  wasTabs = space.isTabs;
+  if (!comesOrGoes || !visible.diagram || hasTabsBeforeOrAfter || !aimsAtDiagram()) return layout;
   if (inspector) {
     const inspectorSide = isPointerOnDiagram() && hold.sideFor((inspector.right - inspector.left) * scale());
     inspectorPlace = { sparesDiagram: true, inspectorSide };
