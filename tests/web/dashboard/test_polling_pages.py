@@ -32,7 +32,7 @@ COUNT_REQUESTS = """() => {
 }"""
 
 
-def test_lab_refreshes_its_part_every_two_seconds_until_it_closes() -> None:
+def test_lab_refreshes_a_changed_node_after_two_and_a_half_seconds_until_it_closes() -> None:
     world = clusters.game_day()
     responses = responses_of(world, "lab/", f"part?name={PART}")
     later = responses_of(clusters.after(world, 40), f"part?name={PART}")
@@ -43,7 +43,7 @@ def test_lab_refreshes_its_part_every_two_seconds_until_it_closes() -> None:
         page.evaluate(NEXT_STEP, PART)
         expect(page.locator("#part")).to_contain_text("API: Ready")
         responses |= later
-        page.clock.run_for(1900)
+        page.clock.run_for(2400)
         assert page.evaluate("partRequests") == 1
         page.clock.run_for(100)
         expect(page.locator("#part")).to_contain_text("API: NotReady")
