@@ -200,7 +200,8 @@ def _of_rules(view: ClusterView, gap: Gap, name: str) -> str:
     if gap.reason is Reason.STALE_POD:
         return trn(
             "The rules on {node} still send requests for {name} to a Pod that is no longer among its ready endpoints",
-            "The rules on {node} still send requests for {name} to {count} Pods that are no longer among its ready endpoints",
+            "The rules on {node} still send requests for {name} to {count} Pods "
+            "that are no longer among its ready endpoints",
             len(gap.stale),
             **names,
         )
