@@ -112,7 +112,9 @@ function linkedGroups(graph) {
 function packed(graph, pane, folding) {
   const space = { width: pane.width - 2 * MARGIN, height: pane.height - 2 * MARGIN };
   const groups = soleGroup(graph) ? [] : graph.groups;
-  const parts = componentsOf(graph, linkedGroups({ ...graph, groups })).map((component) => {
+  const keepsFields = graph.splitsFrames && graph.cards.some((card) => card.is_subject); // they matter more than one frame
+  const joined = keepsFields ? undefined : linkedGroups({ ...graph, groups });
+  const parts = componentsOf(graph, joined).map((component) => {
     const group = soleGroup({ ...component, groups });
     const folded = fold({ ...component, groups: group ? [] : groups }, folding);
     if (isFar(graph)) return { group, layout: layOutWithin(folded, Infinity) };
