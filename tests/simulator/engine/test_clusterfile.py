@@ -332,6 +332,14 @@ def test_no_damage_makes_a_half_cluster_or_one_that_cannot_be_looked_at(lines, d
         copy.delete()
 
 
+@pytest.mark.parametrize("value", [7, "text", []])
+def test_the_settings_of_a_component_must_be_an_object(value):
+    world = World(workers=0, members=1)
+    world.cluster.components.filter(target="controller-manager").update(settings=value)
+    with pytest.raises(BadFile, match="the record is invalid"):
+        examine(checkpoint.take(world.cluster))
+
+
 @pytest.mark.parametrize("count", ["many", -1, 2**63])
 def test_a_members_count_of_leader_changes_must_be_a_count(count):
     world = World(workers=0, members=1)

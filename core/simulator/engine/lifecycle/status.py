@@ -124,7 +124,8 @@ def holds(member: Status, index: int, term: int) -> bool:
 def _component(row: Component) -> Status:
     """`mode` and `disabled_loops` only where they are out of the ordinary."""
     status = {"name": row.target, "kind": row.kind, "node": row.node, "state": row.state, "since": row.since}
-    if disabled := row.settings.get(DISABLED_LOOPS):
+    disabled = row.settings.get(DISABLED_LOOPS)
+    if disabled and isinstance(disabled, list):
         status[DISABLED_LOOPS] = disabled
     return status if row.mode == ProxyMode.IPTABLES else status | {"mode": row.mode}
 

@@ -236,10 +236,13 @@ def _is_sane(memory: Memory, log: Log) -> bool:
 def check_component(row: Row, known: _Known) -> None:
     """Check a component. A node's row must come before the rows of its components."""
     kind, node, target = row["kind"], row["node"], row["target"]
+    settings = _parsed(row["settings"])
+    if not isinstance(settings, dict):
+        raise _Nonsense(noted("the record is invalid"))
     if node:
         if kind not in ON_EACH_NODE or target != f"{kind}/{node}" or dns_label(node) is not None or not ordinal(node):
             raise _Nonsense(noted("unknown node component {target!r}", target=target[:80]))
-        if "launch" in (settings := _parsed(row["settings"])):
+        if "launch" in settings:
             launch = _check_record(lambda: Launch(**settings["launch"]))
             if not is_valid_pool(launch.template, "spec", "template") or not 0 <= launch.created < 2**33:
                 raise _Nonsense(noted("the record is invalid"))
