@@ -94,8 +94,8 @@ class FeedReader:
         if topology != self._topology or self.is_poll_due(slowdown):
             state = quiet_state(cluster)
             is_known = state and state == self._quiet_state and is_stable(self._status) and not self._status["failures"]
-            status = {"clock": clock_of(cluster)} if is_known else status_of(cluster)
             self._hidden = self._hidden if is_known else hidden_in(cluster.pk)
+            status = {"clock": clock_of(cluster)} if is_known else status_of(cluster, self._hidden)
             self._topology, self._polled_at, self._quiet_state = topology, self._wall(), state
             return status
         if is_stable(self._status) and explains_etcd(made, since):

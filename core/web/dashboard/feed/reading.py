@@ -1,12 +1,12 @@
 """Reads what is new in one cluster from the watch cache and the journal, and reads its status."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 from weakref import WeakKeyDictionary
 
 from django.db.models import QuerySet
 
-from core.analysis.readmodel.hidden_components import hidden_in, is_told, status_shown
+from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
 from core.analysis.readmodel.history import name_of
 from core.analysis.readmodel.secrecy import redacted
 from core.journal import reading
@@ -20,7 +20,7 @@ from core.lib.language import retold
 from core.models import Cluster, Revision
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.injection.chaos import experiment_status
-from core.simulator.engine.lifecycle.status import Status
+from core.simulator.engine.lifecycle.status import Status, cluster_status
 from core.web.dashboard.feed.batches import FULL, Batch, Detail, Position, batch
 from core.web.dashboard.feed.clock import clock_of
 from core.web.dashboard.feed.lineage import Lineage, Link
@@ -95,10 +95,11 @@ def _links(found: QuerySet[Revision]) -> Iterator[Link]:
 PARTS = ("profile", "without", "etcd", "components", "faults", "failures")
 
 
-def status_of(cluster: Cluster) -> dict[str, Any]:
+def status_of(cluster: Cluster, hidden: Mapping[str, str] | None = None) -> dict[str, Any]:
     """The cluster's status without what moves by itself, so that equal means unchanged, and without the nodes: the picture
     has their objects, and to read those of a thousand nodes for every batch would take longer than a batch."""
-    status = status_shown(cluster, nodes=False) | {"programme": experiment_status(cluster.pk)}
+    status = cluster_status(cluster, nodes=False)
+    status = as_shown(status, hidden_in(cluster.pk) if hidden is None else hidden) | {"programme": experiment_status(cluster.pk)}
     return parts_of(status) | {"clock": clock_of(cluster)}
 
 
