@@ -88,11 +88,17 @@ class Node:
     drain: Drain | None = None
 
 
+def find_node(view: ClusterView, name: str) -> Obj | None:
+    """Return the Node, or None if only its machine exists. Raises NothingThere if neither does."""
+    obj = view.objects.get("nodes", "", name)
+    if obj is None and f"node/{name}" not in view.parts:
+        raise NothingThere(tr("node {name} was not found", name=name))
+    return obj
+
+
 def read(view: ClusterView, name: str) -> Node:
     """Raises NothingThere when there is neither a machine nor an object of that name."""
-    machine, obj = view.parts.get(f"node/{name}"), view.objects.get("nodes", "", name)
-    if machine is None and obj is None:
-        raise NothingThere(tr("node {name} was not found", name=name))
+    machine, obj = view.parts.get(f"node/{name}"), find_node(view, name)
     pods = [pod for pod in view.objects.all("pods") if pod["spec"].get("nodeName") == name]
     found, unheard, silence = (
         obj or {"metadata": {}},

@@ -2,8 +2,9 @@
 
 from collections.abc import Mapping
 
-from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import tr
+from core.web.dashboard.inspect.node.facts import find_node
 from core.web.dashboard.parts.model import Detail, Group
 from core.web.dashboard.parts.node.components import component
 from core.web.dashboard.parts.node.kernel import kernel_of
@@ -17,9 +18,7 @@ IMAGES = 4
 
 def node(view: ClusterView, name: str, tones: Mapping[str, str], selection: Selection) -> Detail:
     """Each Pod reads the disk, so `view` should cache it. Raises NothingThere."""
-    obj = view.objects.get("nodes", "", name)
-    if obj is None and f"node/{name}" not in view.parts:
-        raise NothingThere(tr("node {name} was not found", name=name))
+    obj = find_node(view, name)
     runtime = None
     if not view.is_past:
         disk = view.disk(name)
