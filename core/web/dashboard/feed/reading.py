@@ -98,8 +98,8 @@ PARTS = ("profile", "without", "etcd", "components", "faults", "failures")
 def status_of(cluster: Cluster, hidden: Mapping[str, str] | None = None) -> dict[str, Any]:
     """The cluster's status without what moves by itself, so that equal means unchanged, and without the nodes: the picture
     has their objects, and to read those of a thousand nodes for every batch would take longer than a batch."""
-    status = cluster_status(cluster, nodes=False)
-    status = as_shown(status, hidden_in(cluster.pk) if hidden is None else hidden) | {"programme": experiment_status(cluster.pk)}
+    hidden = hidden_in(cluster.pk) if hidden is None else hidden
+    status = as_shown(cluster_status(cluster, nodes=False), hidden) | {"programme": experiment_status(cluster.pk)}
     return parts_of(status) | {"clock": clock_of(cluster)}
 
 
