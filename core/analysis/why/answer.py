@@ -4,9 +4,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 from functools import partial
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
-from core.analysis.references.model import Address, Field, Reference
+from core.analysis.references.model import Address, Field, Path, Reference
 from core.analysis.why.formatting import sentence
 from core.analysis.why.symptoms import Symptom
 from core.lib.kube.failed_calls import FailedCall
@@ -35,6 +35,21 @@ class Evidence(NamedTuple):
     at: float | None = None
 
 
+class Correction(NamedTuple):
+    """The one plausible edit that a clause names: new values for fields of one object. It never holds a Secret's value.
+
+    address  can be a Pod or a StatefulSet's claim; the search for a fix moves the edit to the workload's template
+    values   None removes a field or an item; missing parents are created; the index `len(items)` appends
+    """
+
+    address: Address
+    values: tuple[tuple[Path, Any], ...]
+
+    def __hash__(self) -> int:
+        """A value can be a list or a map."""
+        return hash((self.address, *(path for path, _ in self.values)))
+
+
 class Mismatch(NamedTuple):
     """A field whose value does not fit what the cluster has. It never holds a Secret's value.
 
@@ -43,6 +58,7 @@ class Mismatch(NamedTuple):
     found      what exists instead; empty if there is nothing to compare it with
     reference  the row of the table of references, if it comes from there
     advice     what to do or decide, as a full sentence
+    correction  the edit that the advice names, if no other is plausible
     """
 
     field: Field
@@ -50,6 +66,7 @@ class Mismatch(NamedTuple):
     found: str
     reference: Reference | None = None
     advice: str = ""
+    correction: Correction | None = None
 
 
 class Clause(NamedTuple):

@@ -3,11 +3,12 @@
 import re
 from collections.abc import Iterable
 from difflib import SequenceMatcher
+from typing import Any
 
 from core.analysis.references.inputs import PODS, template_of
 from core.analysis.references.model import Address, Field, Kind, Path, Reference
 from core.analysis.references.table import references_of
-from core.analysis.why.answer import Clause, Mismatch, fails
+from core.analysis.why.answer import Clause, Correction, Mismatch, fails
 from core.analysis.why.formatting import short_list
 from core.analysis.why.subjects import address_of
 from core.analysis.why.view import View
@@ -77,7 +78,7 @@ def with_field(
     view: View, clause: Clause, field: Field, wanted: str, found: str, advice: str, reference: Reference | None = None
 ) -> Clause:
     """Add the field to edit to a clause that already states both values."""
-    if template := _claim_template_field(view, field):
+    if template := claim_template_field(view, field):
         advice += " " + tr(
             "To change volumeClaimTemplates, delete the StatefulSet and its unbound claims, and create it again."
         )
@@ -87,7 +88,15 @@ def with_field(
     return clause._replace(text=text, mismatch=Mismatch(field, wanted, found, reference, advice))
 
 
-def _claim_template_field(view: View, field: Field) -> Field | None:
+def with_correction(clause: Clause, field: Field, value: Any, *more: tuple[Path, Any]) -> Clause:
+    """Add the one plausible value of a field to a clause that has a mismatch. `more` are other fields of that object."""
+    if clause.mismatch is None:
+        raise ValueError("only a clause with a mismatch can have a correction")
+    correction = Correction(field.address, ((field.path, value), *more))
+    return clause._replace(mismatch=clause.mismatch._replace(correction=correction))
+
+
+def claim_template_field(view: View, field: Field) -> Field | None:
     """Return the origin of a claim's field in a StatefulSet, unless the template has another value by now."""
     claim = view.objects.get(*field.address) if field.resource == CLAIMS and len(field.path) > 1 else None
     if claim is None:

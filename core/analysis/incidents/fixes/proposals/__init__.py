@@ -6,6 +6,6 @@ plausible for a broken reference, and an edit is proposed only if it has no alte
 Start with: `table.py`.
 """
 
-from core.analysis.incidents.fixes.proposals.table import propose_edit
+from core.analysis.incidents.fixes.proposals.table import propose_edit, proposed_edits
 
-__all__ = ["propose_edit"]
+__all__ = ["propose_edit", "proposed_edits"]

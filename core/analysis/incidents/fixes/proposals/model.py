@@ -1,12 +1,14 @@
 """A proposal, and its conversion to an edit of the object that the user wrote."""
 
 from collections.abc import Iterator
+from copy import deepcopy
+from itertools import pairwise
 from typing import Any, NamedTuple
 
 from core.analysis.incidents.fixes.model import Edit
 from core.analysis.references.inputs import Inputs
 from core.analysis.references.model import Address, Field, Path
-from core.analysis.why.mismatches import editable_field
+from core.analysis.why.mismatches import claim_template_field, editable_field
 from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.lib.kube.objects import Obj, clone, controller_of, key_of, labels_of
@@ -23,19 +25,56 @@ class Proposal(NamedTuple):
 
 
 def edit_of(inputs: Inputs, proposal: Proposal) -> Edit | None:
-    """Return the edit of an object or of a Pod's workload, or None if the workload does not have the Pod's values."""
-    address = owner_of(inputs, proposal.address)
-    source, before = inputs.get(*proposal.address), inputs.get(*address)
-    after = before and clone(before)
-    for written, value in proposal.values.items():
-        field = editable_field(inputs.view, Field(*proposal.address, written))
-        path, parent = field.path, value_at(after, field.path[:-1])
-        if field.address != address or parent is None or value_at(after, path) != value_at(source, written):
+    """Return the edit of an object or of the template that it comes from, or None if the template has other values."""
+    source = inputs.get(*proposal.address)
+    if source is None or not proposal.values:
+        return None
+    fields = {path: _origin(inputs, Field(*proposal.address, path)) for path in proposal.values}
+    address, *others = {field.address for field in fields.values()}
+    before = inputs.get(*address)
+    if others or before is None or address != owner_of(inputs, address):
+        return None
+    after = clone(before)
+    for written, field in fields.items():
+        if not _comes_from(value_at(source, written), value_at(before, field.path), field):
             return None
-        parent[path[-1]] = value
-        if value is None:
-            del parent[path[-1]]
+        if not _set_value(after, field.path, proposal.values[written]):
+            return None
     return Edit(*address, before, after, proposal.remedy) if after != before else None
+
+
+def _origin(inputs: Inputs, field: Field) -> Field:
+    return claim_template_field(inputs.view, field) or editable_field(inputs.view, field)
+
+
+def _comes_from(value: Any, original: Any, field: Field) -> bool:
+    """Admission gives a claim the default class, which its template lacks."""
+    return value == original or (original is None and field.path[-1] == "storageClassName")
+
+
+def _set_value(obj: Obj, path: Path, value: Any) -> bool:
+    """Set, append or remove a value, and create its parents. Return whether the path fits the object."""
+    if value is None and value_at(obj, path) is None:
+        return True
+    parent: Any = obj
+    for step, following in pairwise(path):
+        if value_at(parent, (step,)) is None and not _put(parent, step, [] if isinstance(following, int) else {}):
+            return False
+        parent = parent[step]
+    if value is None:
+        del parent[path[-1]]
+        return True
+    return _put(parent, path[-1], deepcopy(value))
+
+
+def _put(parent: Any, step: str | int, value: Any) -> bool:
+    if isinstance(parent, dict) and isinstance(step, str):
+        parent[step] = value
+        return True
+    if isinstance(parent, list) and isinstance(step, int) and step <= len(parent):
+        parent[step : step + 1] = [value]
+        return True
+    return False
 
 
 def owner_of(inputs: Inputs, address: Address) -> Address:
