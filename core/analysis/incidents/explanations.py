@@ -1,6 +1,6 @@
 """Asks `core.analysis.why` about one subject, or about everything in the cluster that waits or fails."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from core.analysis.incidents.detection import detect
@@ -12,6 +12,8 @@ from core.analysis.readmodel.secrecy import CLOSED, EXPLANATIONS
 from core.analysis.why.answer import Answer, Chain, Verdict, fails, waits, worst
 from core.analysis.why.availability import outage
 from core.analysis.why.chains import answers, ask, chain_of
+from core.analysis.why.notices.model import Notice
+from core.analysis.why.notices.table import notices_of
 from core.analysis.why.slow_service import AUTOSCALERS, time_spent
 from core.analysis.why.subjects import PACKET, Subject, UnknownSubject, address_of, subject_at
 from core.lib.kube import unreadable
@@ -27,9 +29,10 @@ Step = tuple[Subject, Answer]
 
 @isolating
 def explain(view: ClusterView, address: str) -> Chain | None:
-    """Explain why a subject waits or fails, or return None if it does neither. `address` is that of its panel.
+    """Explain why a subject waits or fails, and add its notices. Return None if there is nothing to say.
 
-    Raises UnknownSubject, and NothingThere if the sender or receiver of a packet does not exist, or during a drill.
+    `address` is that of its panel. Raises UnknownSubject, and NothingThere if the sender or receiver of a packet does
+    not exist, or during a drill.
     """
     if EXPLANATIONS in view.hidden:
         raise NothingThere(CLOSED)
@@ -40,7 +43,19 @@ def explain(view: ClusterView, address: str) -> Chain | None:
     chain = ask(view, address, walk)
     if not chain and kind == "service" and (found := time_spent(view, subject_at(view, address))):
         chain = Chain(found.symptom.asked(), found.clauses, ())
-    return chain and for_display(view, chain)
+    return with_notices(chain and for_display(view, chain), notices_of(view, address))
+
+
+def with_notices(chain: Chain | None, notices: Iterable[Notice]) -> Chain | None:
+    """Add notices and their advice at the end of an explanation, unless it already names their fields."""
+    explained = chain or Chain(tr("What has no effect?"), (), ())
+    named = {each.mismatch.field[:4] for each in explained.clauses if each.mismatch}
+    clauses = [each.clause for each in notices]
+    clauses = [each for each in clauses if not (each.mismatch and each.mismatch.field[:4] in named)]
+    if not clauses:
+        return chain
+    advice = dict.fromkeys([explained.advice, *(each.mismatch.advice for each in clauses if each.mismatch)])
+    return replace(explained, clauses=(*explained.clauses, *clauses), advice=" ".join(filter(None, advice)))
 
 
 def for_display(view: ClusterView, chain: Chain) -> Chain:
@@ -52,7 +67,18 @@ def for_display(view: ClusterView, chain: Chain) -> Chain:
 
 
 def problems(view: ClusterView) -> Iterator[tuple[str, Chain]]:
-    """Yield each subject that waits or fails, with its explanation, most urgent first. Yield nothing during a drill."""
+    """Yield each subject that waits, fails or has a notice, with its explanation, most urgent first. A drill has none."""
+    notices: dict[str, list[Notice]] = {}
+    for notice in notices_of(view):
+        notices.setdefault(notice.subject, []).append(notice)
+    for subject, chain in _waiting_or_failing(view):
+        yield subject, with_notices(chain, notices.pop(subject, ())) or chain
+    for subject, remaining in notices.items():
+        if only_notices := with_notices(None, remaining):
+            yield subject, only_notices
+
+
+def _waiting_or_failing(view: ClusterView) -> Iterator[tuple[str, Chain]]:
     detected = detect(view)
     for problem in detected:
         yield problem.subject, explanation_of(view, problem)

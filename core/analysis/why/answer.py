@@ -76,6 +76,7 @@ class Clause(NamedTuple):
     cited     the objects that it names
     is_implied  the next clause says the same, so only a summary needs this one
     fields    the fields that decided; an empty path stands for the object's existence, and a container for its program
+    is_notice  it is no reason for the symptom, but says that something which the user wrote has no effect
     """
 
     text: str
@@ -86,6 +87,7 @@ class Clause(NamedTuple):
     mismatch: Mismatch | None = None
     is_implied: bool = False
     fields: tuple[Field, ...] = ()
+    is_notice: bool = False
 
 
 class Next(NamedTuple):

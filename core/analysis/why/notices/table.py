@@ -1,0 +1,92 @@
+"""The table that lists the kinds of notice, and the cache of its results."""
+
+from collections.abc import Callable, Iterable, Mapping
+from itertools import islice
+from typing import NamedTuple
+from weakref import WeakKeyDictionary
+
+from core.analysis.readmodel.isolation import isolating
+from core.analysis.references.inputs import PODS
+from core.analysis.references.model import Field
+from core.analysis.references.table import object_versions
+from core.analysis.why.answer import Verdict
+from core.analysis.why.mismatches import editable_field
+from core.analysis.why.notices import mounts
+from core.analysis.why.notices.model import Notice, NoticeKind
+from core.analysis.why.subjects import PANELS, address_of
+from core.analysis.why.view import View
+from core.kubernetes.apiserver.store.watchcache import WatchCache
+from core.lib.kube import unreadable
+from core.lib.kube.objects import Key, Obj
+from core.lib.language import language
+
+Row = Callable[[View], Iterable[Notice]]
+
+TABLE: dict[NoticeKind, Row] = {
+    NoticeKind.UNMOUNTED_VOLUME: mounts.unmounted_volumes,
+}
+"""A row reads only objects other than Events and Leases, because nothing else invalidates the cache."""
+
+NOTICES_MAX = 50  # of each kind
+
+
+class Result(NamedTuple):
+    """A cluster's notices, the version of its objects, and the unreadable objects that the notices lack."""
+
+    notices: tuple[Notice, ...]
+    version: object
+    skipped: Mapping[str, Obj]
+
+
+Results = dict[str, Result]  # by language
+_results: WeakKeyDictionary[WatchCache, Results] = WeakKeyDictionary()
+"""The newest results of each cluster. They are freed with its watch cache."""
+
+
+def notices_of(view: View, subject: str | None = None) -> tuple[Notice, ...]:
+    """Return all notices, or those that are on or related to a subject. A Pod also gets those of its workload.
+
+    An exercise that hides anything has none.
+    """
+    if view.hidden:
+        return ()
+    notices = _cached_notices(view)
+    if subject is None or not notices:
+        return notices
+    panels = {subject, _workload_panel(view, subject)}
+    return tuple(each for each in notices if panels.intersection((each.subject, *each.related)))
+
+
+def _cached_notices(view: View) -> tuple[Notice, ...]:
+    """Views of the past and filtered views share nothing, so each keeps its own result."""
+    version: object = None
+    results: Results = view.derived.setdefault(Result, {})
+    if isinstance(view.objects, WatchCache) and not view.is_shared:
+        results, version = _results.setdefault(view.objects, {}), object_versions(view.objects)
+    result = results.get(language())
+    if result is None or result.version != version:
+        with unreadable.collecting() as skipped:
+            notices = tuple(notice for row in TABLE.values() for notice in _find(view, row))
+        result = results[language()] = Result(notices, version, skipped)
+    for name, obj in result.skipped.items():
+        unreadable.note(name, obj)
+    return result.notices
+
+
+@isolating
+def _find(view: View, row: Row) -> list[Notice]:
+    """Return a row's first notices. Their clauses state facts, whichever helper has built them."""
+    return [
+        notice._replace(clause=notice.clause._replace(verdict=Verdict.HOLDS, is_notice=True))
+        for notice in islice(row(view), NOTICES_MAX)
+    ]
+
+
+@isolating
+def _workload_panel(view: View, subject: str) -> str:
+    word, _, key = subject.partition("/")
+    if word != PANELS[PODS]:
+        return subject
+    namespace, _, name = key.partition("/")
+    owner = editable_field(view, Field(PODS, namespace, name))
+    return address_of(owner.resource, Key(owner.namespace, owner.name))
