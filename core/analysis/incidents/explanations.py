@@ -27,12 +27,16 @@ OBJECTS_MAX = 200  # of each resource
 Step = tuple[Subject, Answer]
 
 
-@isolating
 def explain(view: ClusterView, address: str) -> Chain | None:
-    """Explain why a subject waits or fails, and add its notices. Return None if there is nothing to say.
+    """Return the result of `explain_symptom` with the subject's notices, or None if there is nothing to say."""
+    return with_notices(explain_symptom(view, address), notices_of(view, address))
 
-    `address` is that of its panel. Raises UnknownSubject, and NothingThere if the sender or receiver of a packet does
-    not exist, or during a drill.
+
+@isolating
+def explain_symptom(view: ClusterView, address: str) -> Chain | None:
+    """Explain why a subject waits or fails, or return None if it does neither. `address` is that of its panel.
+
+    Raises UnknownSubject, and NothingThere if the sender or receiver of a packet does not exist, or during a drill.
     """
     if EXPLANATIONS in view.hidden:
         raise NothingThere(CLOSED)
@@ -43,19 +47,23 @@ def explain(view: ClusterView, address: str) -> Chain | None:
     chain = ask(view, address, walk)
     if not chain and kind == "service" and (found := time_spent(view, subject_at(view, address))):
         chain = Chain(found.symptom.asked(), found.clauses, ())
-    return with_notices(chain and for_display(view, chain), notices_of(view, address))
+    return chain and for_display(view, chain)
 
 
 def with_notices(chain: Chain | None, notices: Iterable[Notice]) -> Chain | None:
     """Add notices and their advice at the end of an explanation, unless it already names their fields."""
     explained = chain or Chain(tr("What has no effect?"), (), ())
-    named = {each.mismatch.field[:4] for each in explained.clauses if each.mismatch}
-    clauses = [each.clause for each in notices]
-    clauses = [each for each in clauses if not (each.mismatch and each.mismatch.field[:4] in named)]
+    clauses = [each.clause for each in notices_beside(chain, notices)]
     if not clauses:
         return chain
     advice = dict.fromkeys([explained.advice, *(each.mismatch.advice for each in clauses if each.mismatch)])
     return replace(explained, clauses=(*explained.clauses, *clauses), advice=" ".join(filter(None, advice)))
+
+
+def notices_beside(chain: Chain | None, notices: Iterable[Notice]) -> list[Notice]:
+    """Return the notices whose fields an explanation does not name."""
+    named = {each.mismatch.field[:4] for each in (chain.clauses if chain else ()) if each.mismatch}
+    return [each for each in notices if not (each.clause.mismatch and each.clause.mismatch.field[:4] in named)]
 
 
 def for_display(view: ClusterView, chain: Chain) -> Chain:
@@ -71,14 +79,15 @@ def problems(view: ClusterView) -> Iterator[tuple[str, Chain]]:
     notices: dict[str, list[Notice]] = {}
     for notice in notices_of(view):
         notices.setdefault(notice.subject, []).append(notice)
-    for subject, chain in _waiting_or_failing(view):
+    for subject, chain in waiting_or_failing(view):
         yield subject, with_notices(chain, notices.pop(subject, ())) or chain
     for subject, remaining in notices.items():
         if only_notices := with_notices(None, remaining):
             yield subject, only_notices
 
 
-def _waiting_or_failing(view: ClusterView) -> Iterator[tuple[str, Chain]]:
+def waiting_or_failing(view: ClusterView) -> Iterator[tuple[str, Chain]]:
+    """Yield the same as `problems`, but no notices."""
     detected = detect(view)
     for problem in detected:
         yield problem.subject, explanation_of(view, problem)
