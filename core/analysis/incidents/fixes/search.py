@@ -25,7 +25,6 @@ from core.analysis.incidents.fixes.model import (
 from core.analysis.incidents.fixes.operations import operation_for, pod_replacements
 from core.analysis.incidents.fixes.proposals.containers import ROLLOUT_REMEDIES
 from core.analysis.incidents.fixes.proposals.model import value_at
-from core.analysis.incidents.fixes.proposals.similarity import is_near
 from core.analysis.incidents.fixes.proposals.table import propose_edit
 from core.analysis.incidents.fixes.restores import merged, restoring_edits
 from core.analysis.incidents.fixes.verification import AHEAD, STEP, Outcome, Result, Verifier, view_of
@@ -33,6 +32,7 @@ from core.analysis.incidents.repairs import WITH_PODS, mounted_claims, stops_wor
 from core.analysis.incidents.undo import verify_undo
 from core.analysis.references.model import Field
 from core.analysis.why.formatting import short_list
+from core.analysis.why.similarity import is_near
 from core.lib.kube.errors import ApiError
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj

@@ -3,8 +3,8 @@
 import pytest
 
 from core.analysis.incidents.fixes.proposals.model import fields_in
-from core.analysis.incidents.fixes.proposals.similarity import is_near
 from core.analysis.incidents.fixes.proposals.table import propose_edit
+from core.analysis.why.similarity import is_near
 from core.analysis.why.subjects import address_of
 from core.lib.kube.objects import Key, Obj
 from core.terminal.kubectl.manifest.resources import row_of

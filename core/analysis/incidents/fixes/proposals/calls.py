@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from core.analysis.incidents.fixes.proposals.model import Proposal, fields_in, user_objects, value_at
 from core.analysis.incidents.fixes.proposals.names import near_object
 from core.analysis.incidents.fixes.proposals.services import exclusive_labels
-from core.analysis.incidents.fixes.proposals.similarity import corrected_labels, is_near
 from core.analysis.readmodel.failure_series import SERIES_SECONDS
 from core.analysis.references import access, selectors
 from core.analysis.references.calls import recent_failures
 from core.analysis.references.inputs import PODS, Inputs
 from core.analysis.references.model import Field, State
 from core.analysis.references.names import CONFIGMAPS, used_by
+from core.analysis.why.similarity import corrected_labels, is_near
 from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, key_of, labels_of

@@ -6,13 +6,13 @@ from contextlib import suppress
 from decimal import Decimal
 
 from core.analysis.incidents.fixes.proposals.model import Proposal, fields_in, value_at
-from core.analysis.incidents.fixes.proposals.similarity import is_near, is_typo
 from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PODS, Inputs, PodSource, started_at
 from core.analysis.references.model import Address, Field, Path, Reference, State
 from core.analysis.references.workloads import Workload
 from core.analysis.why.saturation import ONE_CORE, last_overloaded
+from core.analysis.why.similarity import is_near, is_typo
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.kubernetes.kubelet.prober import port_of
 from core.kubernetes.runtime.catalog import catalog_entry, read_catalog, repository_of

@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 
 from core.analysis.incidents.fixes.proposals.model import Proposal, fields_in, user_objects, value_at
-from core.analysis.incidents.fixes.proposals.similarity import corrected_labels, is_near, is_typo
 from core.analysis.references.inputs import PODS, Inputs
 from core.analysis.references.model import Kind, Path, Reference
 from core.analysis.references.names import FIELDS, SECRETS
+from core.analysis.why.similarity import corrected_labels, is_near, is_typo
 from core.kubernetes.apiserver.access.bootstrap.objects import STORAGE_CLASSES
 from core.lib.kube.ingresses import INGRESS_CLASSES, IS_DEFAULT, NGINX_CLASS
 from core.lib.kube.objects import annotations_of, key_of, labels_of

@@ -5,12 +5,12 @@ from collections.abc import Iterator
 
 from core.analysis.incidents.fixes.proposals.containers import declared_port, listening_ports
 from core.analysis.incidents.fixes.proposals.model import Proposal, owner_of, value_at
-from core.analysis.incidents.fixes.proposals.similarity import corrected_labels, is_near, is_typo
 from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PODS, Inputs, PodSource, template_of
 from core.analysis.references.model import Field, Reference
 from core.analysis.references.selectors import SELECTOR
 from core.analysis.why.request_paths import pods_of
+from core.analysis.why.similarity import corrected_labels, is_near, is_typo
 from core.kubernetes.controllers.network.endpointutil import target_port
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
