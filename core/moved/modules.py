@@ -3,6 +3,7 @@
 # Old path → new path, without `core.`. The row of a package covers its modules, and one row can lead to another.
 MOVED = {
     "analysis.incidents.dependencies": "analysis.references.hosts",
+    "analysis.incidents.fixes.proposals.similarity": "analysis.why.similarity",
     "analysis.incidents.flood_inputs": "analysis.incidents.service_inputs",
     "analysis.incidents.impact.aspects": "analysis.incidents.impact.summary",
     "analysis.incidents.impact.bill": "analysis.incidents.impact.report",
