@@ -7,10 +7,13 @@ object alone: they are the same in the past, and show nothing that `kubectl get 
 
 from core.analysis.gaps import ReplicaCounts
 from core.analysis.readmodel.pod_states import queue_of, tone_of
+from core.analysis.why.containers import reported
+from core.analysis.why.unusable_probes import mistake_of
+from core.kubernetes.kubelet.prober import READINESS, STARTUP
 from core.kubernetes.scheduler.queue import SubQueue
 from core.lib.kube.nodes import pressures, readiness
 from core.lib.kube.objects import Obj, condition, controller_of, is_deleting, is_true
-from core.lib.kube.pods import containers_of, is_finished, is_ready
+from core.lib.kube.pods import containers_of, is_finished, is_ready, serving_containers
 from core.lib.kube.podsummary import Summary
 from core.lib.kube.times import parse_timestamp
 
@@ -31,11 +34,15 @@ def pod_deadline(pod: Obj, summary: Summary) -> float | None:
         return NOW
     if is_finished(pod):
         return None
+    if _has_unusable_probe(pod):
+        return NOW
+    if (completed := _single_completion(pod)) is not None:
+        return completed + _start_seconds(pod)
     if summary.restarts or _was_ready(pod):
         return NOW
     if queue_of(pod) == SubQueue.UNSCHEDULABLE:
         return created(pod) + SETTLE_SECONDS
-    return max(created(pod), _time(pod.get("status", {}).get("startTime"))) + _start_seconds(pod["spec"])
+    return max(created(pod), _time(pod.get("status", {}).get("startTime"))) + _start_seconds(pod)
 
 
 def shortage_deadline(workload: Obj, *, has_pods: bool) -> float | None:
@@ -103,8 +110,30 @@ def _was_ready(pod: Obj) -> bool:
     return bool(starts) and changed > max(starts) + 1  # timestamps have whole seconds
 
 
-def _start_seconds(pod_spec: Obj) -> int:
-    return START_SECONDS + max(map(_probe_seconds, containers_of(pod_spec)), default=0)
+def _has_unusable_probe(pod: Obj) -> bool:
+    """Whether a running container waits for a probe that can never succeed."""
+    waiting = (each for each in reported(pod) if each.started_at and not each.is_ready)
+    return any(mistake_of(pod, each.spec, kind) for each in waiting for kind in (STARTUP, READINESS))
+
+
+def _single_completion(pod: Obj) -> float | None:
+    """Return the time of the successful exit that has made a Pod unready, if the kubelet restarts that container."""
+    if pod["spec"].get("restartPolicy", "Always") != "Always":
+        return None
+    serving = serving_containers(pod["spec"])
+    unready = [each for each in reported(pod) if not each.is_ready and each.spec in serving]
+    if not unready or not all(each.has_completed_once for each in unready):
+        return None
+    ended = min(_time(each.last_end.get("finishedAt")) for each in unready)
+    unready_since = _time((condition(pod, "Ready") or {}).get("lastTransitionTime"))
+    return ended if unready_since >= ended - 1 else None  # timestamps have whole seconds
+
+
+def _start_seconds(pod: Obj) -> int:
+    """Probes cannot delay a Pod of which no container has started."""
+    has_started = any(each.started_at or each.last_end for each in reported(pod))
+    probed = containers_of(pod["spec"]) if has_started else ()
+    return START_SECONDS + max(map(_probe_seconds, probed), default=0)
 
 
 def _probe_seconds(container: Obj) -> int:

@@ -11,6 +11,7 @@ from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.readmodel.pod_states import queue_of
 from core.analysis.references.inputs import started_at
 from core.analysis.references.model import Kind
+from core.analysis.why import autoscaler
 from core.analysis.why.chains import ask
 from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.cronjob import CRONJOBS
@@ -219,7 +220,7 @@ def stuck_objects(view: ClusterView) -> Iterator[Problem]:
     for cronjob in view.objects.all(CRONJOBS)[:CRONJOBS_MAX]:
         if not is_deleting(cronjob):
             yield from _if_blocked(view, CRONJOBS, cronjob, "FailedCreate")
-    yield from _autoscalers(view.objects)
+    yield from _autoscalers(view)
     for resource in view.registry.by_name:
         for obj in filter(is_deleting, () if resource in CHATTER else view.objects.all(resource)):
             if resource != "pods" or obj["metadata"].get("finalizers"):  # otherwise its node is the problem
@@ -248,13 +249,14 @@ def _if_blocked(
         yield problem
 
 
-def _autoscalers(objects: Objects) -> Iterator[Problem]:
+def _autoscalers(view: ClusterView) -> Iterator[Problem]:
     """New Pods have no metrics at first, and scaling a workload to zero turns its autoscaler off on purpose."""
-    for scaler in objects.all(AUTOSCALERS):
+    for scaler in view.objects.all(AUTOSCALERS):
         for found in filter(None, (condition(scaler, kind) for kind in ("AbleToScale", "ScalingActive"))):
             if found["status"] == "False" and found.get("reason") != "ScalingDisabled":
                 stamp = found.get("lastTransitionTime")
                 since = parse_timestamp(stamp) if stamp else created(scaler)
                 reason = found.get("reason", "")
                 symptom = tr("conflicts with another autoscaler") if reason == "AmbiguousSelector" else reason
-                yield _problem(AUTOSCALERS, scaler, symptom, since + START_SECONDS)
+                grace = 0 if autoscaler.cannot_recover(view, scaler, found) else START_SECONDS
+                yield _problem(AUTOSCALERS, scaler, symptom, since + grace)

@@ -174,7 +174,7 @@ def _keeps_restarting(view: ClusterView, subject: str) -> bool:
     pod = view.objects.get("pods", *key.partition("/")[::2]) if kind == "pod" else None
     if pod is None or pod["spec"].get("restartPolicy") != "Always":
         return False
-    exits = (each.last_end.get("finishedAt") for each in reported(pod) if each.restarts)
+    exits = (each.last_end.get("finishedAt") for each in reported(pod) if each.exits_repeatedly)
     return any((view.age(stamp) or 0.0) < RESET_AFTER for stamp in exits if stamp)
 
 

@@ -30,12 +30,15 @@ FAILED = frozenset(
         "CrashLoopBackOff",
         "ImagePullBackOff",
         "ErrImagePull",
+        "ErrImageNeverPull",
         "OOMKilled",
         "Evicted",
         "CreateContainerError",
         "CreateContainerConfigError",
         "InvalidImageName",
         "RunContainerError",
+        "StartError",
+        "PostStartHookError",
     }
 )
 

@@ -19,7 +19,7 @@ from core.journal.actors import is_person
 from core.kubernetes.client.agenda import next_multiple
 from core.kubernetes.controllers.workloads.autoscaler.behavior import HELD_DOWN, HELD_UP, TOO_MANY, WINDOW_DOWN
 from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS, PERIOD
-from core.lib.kube.objects import Key, Obj, condition, key_of
+from core.lib.kube.objects import Key, Obj, condition, is_deleting, key_of
 from core.lib.kube.resources import REGISTRY
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
@@ -48,6 +48,20 @@ def next_check(view: View) -> Next:
         next_multiple(view.now, PERIOD) - view.now,
         "controller/horizontalpodautoscaler",
     )
+
+
+def cannot_recover(view: View, scaler: Obj, found: Obj) -> bool:
+    """Return whether a False condition lasts until a user acts, because of an unknown kind or a missing request."""
+    target = scaler["spec"]["scaleTargetRef"]
+    group = target.get("apiVersion", "").rpartition("/")[0]
+    row = view.registry.find_by_group_kind(group, target["kind"])
+    if row is None:
+        return found.get("reason") == "FailedGetScale"
+    status = (view.objects.get(row.name, key_of(scaler).namespace, target["name"]) or {}).get("status", {})
+    is_rolling = status.get("updatedReplicas") != status.get("replicas")
+    references = broken_references(view, (AUTOSCALERS, *key_of(scaler)), Kind.METRIC)
+    lacking = (view.objects.get(*field.address) for each in references for field in each.found)
+    return found["type"] == "ScalingActive" and not is_rolling and any(pod and not is_deleting(pod) for pod in lacking)
 
 
 def _override(view: View, scaler: Subject) -> Clause | None:

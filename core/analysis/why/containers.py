@@ -8,8 +8,10 @@ from dataclasses import dataclass, field
 from core.analysis.references.inputs import PODS, PodSource
 from core.analysis.references.model import Field, Path
 from core.analysis.why.answer import Clause
+from core.kubernetes.kubelet.backoff import RESET_AFTER
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import container_statuses
+from core.lib.kube.times import parse_timestamp
 from core.lib.language import tr
 
 COMMAND_MAX = 160  # characters
@@ -32,6 +34,25 @@ class ContainerReport:
     def name(self) -> str:
         """The container's name."""
         return str(self.spec["name"])
+
+    @property
+    def exits(self) -> int:
+        """How often it has exited. The restart count lacks an exit that no restart has followed yet."""
+        is_down = bool(self.last_end) and not self.started_at
+        return self.restarts + is_down
+
+    @property
+    def exits_repeatedly(self) -> bool:
+        """Whether its last exit followed another one. The kubelet forgets the exits before a long run."""
+        start, end = self.last_end.get("startedAt"), self.last_end.get("finishedAt")
+        ran_long = bool(start and end and parse_timestamp(end) - parse_timestamp(start) > RESET_AFTER)
+        is_reboot = self.last_end.get("reason") == "Unknown"
+        return self.exits > 1 and not (ran_long or is_reboot)
+
+    @property
+    def has_completed_once(self) -> bool:
+        """Whether its last exit was successful, and not part of a loop."""
+        return self.last_end.get("exitCode") == 0 and not self.exits_repeatedly
 
     @property
     def command(self) -> str:

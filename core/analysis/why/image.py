@@ -28,8 +28,11 @@ DENIED = ("pull access denied", "401 Unauthorized")
 def why(view: View, pod: Subject) -> Answer | None:
     """Explain the first container that lacks its image."""
     lacking = next((one for one in reported(pod.obj) if one.waiting.get("reason") in REASONS), None)
-    if lacking is None:
-        return None
+    return explain(view, pod, lacking) if lacking else None
+
+
+def explain(view: View, pod: Subject, lacking: ContainerReport) -> Answer:
+    """Explain why a container lacks its image."""
     sync = sync_context_of(view, pod.obj)
     wait = wait_for(sync, lacking.name)
     nothing = Next(tr("this does not resolve on its own: correct the image name"), None, pod.address)

@@ -34,6 +34,7 @@ from core.lib.kube.pods import is_finished, is_mirror, is_ready, serving_contain
 from core.lib.kube.podsummary import RUNNING, summary
 from core.lib.language import marked, tr, trc
 from core.lib.language.durations import span
+from core.linux.kernel.errors import Signal
 from core.linux.kernel.processes import OOM_KILLED
 
 RESTARTED = Symptom(marked("Why was it restarted?"), marked("{subject} was restarted"))
@@ -67,23 +68,37 @@ def why(view: View, pod: Subject) -> Answer | None:
             then=Next(later, None, pod.address),
         )
     containers = [each for each in reported(pod.obj) if _has_exit(view, pod.obj, each)]
-    failing = [each for each in containers if each.ended or each.waiting or is_in_crash_loop(view, each)]
-    if not (
-        candidates := failing or [each for each in containers if is_ready(pod.obj) or not _has_recovered(view, each)]
-    ):
-        return None
-    container = candidates[0]
+    failing = [each for each in containers if is_failing(view, pod.obj, each)]
+    recent = [each for each in containers if is_ready(pod.obj) or not _has_recovered(view, each)]
+    return next((explain(view, pod, each) for each in failing or recent), None)
+
+
+def is_failing(view: View, pod: Obj, container: ContainerReport) -> bool:
+    """Return whether a container is down after an exit, or only runs between two exits."""
+    is_down = bool(container.ended or container.waiting)
+    return _has_exit(view, pod, container) and (is_down or is_in_crash_loop(view, container))
+
+
+def explain(view: View, pod: Subject, container: ContainerReport) -> Answer:
+    """Explain the last exit of a container."""
     word = summary(pod.obj).word
     is_down = container.ended or container.waiting
     symptom = in_status(word) if is_down and word != RUNNING else RESTARTED
     clauses = list(_exit_clauses(view, pod, container))
-    if not failing:
+    if not is_failing(view, pod.obj, container):
         clauses = [each._replace(verdict=Verdict.HOLDS) for each in clauses]
-    elif container.restarts and not is_finished(pod.obj):
+    elif container.exits_repeatedly and not is_finished(pod.obj):
         symptom = symptom._replace(statement=marked("{subject} keeps restarting"))
-    return answer(
-        symptom, *clauses, *assumptions(pod.obj), then=upcoming(sync_context_of(view, pod.obj), pod, container)
-    )
+    elif container.has_completed_once and _always_restarts(pod.obj, container):
+        clauses = [each._replace(verdict=Verdict.WAITS) if each.verdict == Verdict.FAILS else each for each in clauses]
+    later = upcoming(sync_context_of(view, pod.obj), pod, container)
+    return answer(symptom, *clauses, *assumptions(pod.obj), then=later)
+
+
+def was_killed(view: View, pod: Subject, container: ContainerReport) -> bool:
+    """Return whether the kubelet ended a container's last run because of a probe."""
+    end = view.now - (view.age(container.last_end.get("finishedAt")) or 0.0)
+    return any(_failed_probes(view, pod, container, _last_record(view, pod, container), end))
 
 
 def is_in_crash_loop(view: View, container: ContainerReport) -> bool:
@@ -130,9 +145,16 @@ def _exit_clauses(view: View, pod: Subject, container: ContainerReport) -> Itera
             return
     if is_mirror(pod.obj) or (record and record.grace is not None):
         return
+    if record and record.task and record.task.stop_signal and (code == 0 or code == SIGNALED + record.task.stop_signal):
+        text = tr(
+            "A command that was typed in the container sent {signal} to its main process",
+            signal=f"SIG{Signal(record.task.stop_signal).name}",
+        )
+        yield holds(text, f"container/{pod.key}/{container.name}", trc("a proof", "its process"))
+        return
     if is_error:
         yield from islice(exits.causes(view, pod, container, record, " ".join(each.message for each in lines)), 1)
-    elif code == 0 and _always_restarts(pod.obj, container):
+    elif code == 0 and container.exits > 1 and _always_restarts(pod.obj, container):
         yield exits.completed(view, pod, container)
 
 

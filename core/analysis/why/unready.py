@@ -1,7 +1,7 @@
 """Pod not ready: the Pod is scheduled, but its containers have not all started or passed their probes."""
 
 from core.analysis.references.model import Kind
-from core.analysis.why import exits, impairments, probes, saturation, slow_start
+from core.analysis.why import exits, impairments, probes, saturation, slow_start, unusable_probes
 from core.analysis.why.addresses import without_address
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, waits
 from core.analysis.why.containers import ContainerReport, reported
@@ -12,6 +12,7 @@ from core.analysis.why.mismatches import broken_references, editable_field, refe
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_READY, Symptom, in_status
 from core.analysis.why.view import View
+from core.kubernetes.kubelet.pod.actions import Wait
 from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext
 from core.kubernetes.kubelet.pod.rules.attachment import wait_for_attach
 from core.kubernetes.kubelet.pod.rules.probes import health
@@ -83,27 +84,35 @@ def latest_warning(view: View, pod: Subject, symptom: Symptom, reason: str = "")
 
 def failing_probe(view: View, pod: Subject, sync: SyncContext, symptom: Symptom) -> Answer | None:
     """Explain a running container whose startup or readiness probe has not succeeded."""
-    for info in sync.containers:
-        for kind, verdict in health(sync, info).verdicts:
-            if kind not in (STARTUP, READINESS) or verdict.success:
-                continue
-            again = tr("the {kind} probe runs again", kind=kind)
-            step = Next(again, verdict.next_at(sync.now) - sync.now, f"component/kubelet/{sync.node}")
-            if verdict.failed_at is None:
-                text = tr("The {kind} probe of container {name} has not run yet", kind=kind, name=info.name)
-                probe = pod.field_at(*_container(pod, info.name).path, f"{kind}Probe")
-                return answer(symptom, waits(text, pod.address, tr(PLAN), fields=[probe]), then=(step,))
-            found, container = verdict.message, _container(pod, info.name)
-            first, *others = probes.clauses(view, pod, container, info.record, kind, found, probes.FAILING)
-            clauses = (
-                first,
-                *others,
-                *slow_start.clauses(pod, info.record, sync.now, Verdict.WAITS),
-                *(() if others or first.mismatch else unanswered(pod, sync, info)),
-                *impairments.of_pod(view, str(pod.key)),
-                *(saturation.probe_clauses(view, pod.obj) if any(end in found for end in probes.SHORT) else ()),
-            )
-            return answer(symptom, *clauses, then=(step,))
+    return next(filter(None, (probe_of(view, pod, sync, info, symptom) for info in sync.containers)), None)
+
+
+def probe_of(view: View, pod: Subject, sync: SyncContext, info: ContainerInfo, symptom: Symptom) -> Answer | None:
+    """Explain the startup or readiness probe of one container, if that has not succeeded."""
+    for kind, verdict in health(sync, info).verdicts:
+        if kind not in (STARTUP, READINESS) or verdict.success:
+            continue
+        again = tr("the {kind} probe runs again", kind=kind)
+        step = Next(again, verdict.next_at(sync.now) - sync.now, f"component/kubelet/{sync.node}")
+        if unusable := unusable_probes.clause(view, pod, _container(pod, info.name), kind):
+            text = tr("The {kind} probe of container {name} can never succeed", kind=kind, name=info.name)
+            probe = pod.field_at(*_container(pod, info.name).path, f"{kind}Probe")
+            return answer(symptom, fails(text, pod.address, "spec.containers", fields=[probe]), unusable, then=(step,))
+        if verdict.failed_at is None:
+            text = tr("The {kind} probe of container {name} has not run yet", kind=kind, name=info.name)
+            probe = pod.field_at(*_container(pod, info.name).path, f"{kind}Probe")
+            return answer(symptom, waits(text, pod.address, tr(PLAN), fields=[probe]), then=(step,))
+        found, container = verdict.message, _container(pod, info.name)
+        first, *others = probes.clauses(view, pod, container, info.record, kind, found, probes.FAILING)
+        clauses = (
+            first,
+            *others,
+            *slow_start.clauses(pod, info.record, sync.now, Verdict.WAITS),
+            *(() if others or first.mismatch else unanswered(pod, sync, info)),
+            *impairments.of_pod(view, str(pod.key)),
+            *(saturation.probe_clauses(view, pod.obj) if any(end in found for end in probes.SHORT) else ()),
+        )
+        return answer(symptom, *clauses, then=(step,))
     return None
 
 
@@ -215,14 +224,7 @@ def kubelet_progress(view: View, pod: Subject, sync: SyncContext, symptom: Sympt
     pending = waits_of(sync)
     refused = next((wait for wait in pending if wait.reason), None)
     if refused is not None:
-        message = refused.message.partition(" (pod: ")[0]
-        message = view.secrets.masked_output(pod.obj, message) if "SubPath" in message else message
-        reason = quoted(message) if message else retold(refused.why)
-        text = tr("Container {name} cannot be created: {reason}", name=refused.container, reason=reason)
-        again = tuple(after_wait(sync, refused, tr("the kubelet retries")))
-        failure = fails(text, pod.address, "status.containerStatuses", message=message)
-        failure = _with_setting(view, pod, failure, refused.container)
-        return answer(symptom, failure, *_other_missing(view, pod, failure), then=again)
+        return not_created(view, pod, sync, refused, symptom)
     if sync.sandbox is None and (unmounted := latest_warning(view, pod, symptom, "FailedMount")):
         return unmounted
     names = {"node": sync.node, "object": pod.it}
@@ -231,3 +233,15 @@ def kubelet_progress(view: View, pod: Subject, sync: SyncContext, symptom: Sympt
     text = tr("The kubelet on {node} is starting {object}: {what}", what=retold(pending[0].why), **names)
     later = after_wait(sync, pending[0], tr("the kubelet continues with the next step"))
     return answer(symptom, waits(text, pod.address, tr(PLAN)), then=later)
+
+
+def not_created(view: View, pod: Subject, sync: SyncContext, refused: Wait, symptom: Symptom) -> Answer:
+    """Explain why the kubelet cannot create a container."""
+    message = refused.message.partition(" (pod: ")[0]
+    message = view.secrets.masked_output(pod.obj, message) if "SubPath" in message else message
+    reason = quoted(message) if message else retold(refused.why)
+    text = tr("Container {name} cannot be created: {reason}", name=refused.container, reason=reason)
+    again = tuple(after_wait(sync, refused, tr("the kubelet retries")))
+    failure = fails(text, pod.address, "status.containerStatuses", message=message)
+    failure = _with_setting(view, pod, failure, refused.container)
+    return answer(symptom, failure, *_other_missing(view, pod, failure), then=again)

@@ -257,6 +257,7 @@ class TaskState:
     cpu_busy_until   when its CPU will have served the single requests that it has taken
     cpu_spent_until  the quota that they have spent (`throttling.Run`)
     start_order  its place among the running containers of its Pod
+    stop_signal  the signal with which a command of `kubectl exec` has told its own process to stop, or 0
     """
 
     init: int = 0
@@ -289,6 +290,7 @@ class TaskState:
     cpu_throttled: int = 0
     startup: Startup | None = None
     start_order: int = 0
+    stop_signal: int = 0
 
     @classmethod
     def from_row(cls, row: Row) -> Self:

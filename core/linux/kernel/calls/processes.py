@@ -15,6 +15,7 @@ from core.linux.kernel.state import DEFAULT, IGNORE, Json, Process
 
 NOT_SIMULATED = 125  # the exit status of a command that the simulator cannot run
 CHILD_ALLOWANCE = 50
+STOP_SIGNALS = (Signal.INT, Signal.QUIT, Signal.TERM)
 CONTAINER, EXEC, KUBELET = "container", "exec", "kubelet"
 
 Descriptors = Mapping[int, int | None]
@@ -162,6 +163,8 @@ class ProcessCalls(DescriptorCalls):
             target, uid = task.processes[pid], self.process.uid
             if uid != target.uid and not (uid == 0 and "CAP_KILL" in self.spec.capabilities):
                 raise SystemCallError(Errno.EPERM)
+            if signal in STOP_SIGNALS and pid == task.state.init and self.task.is_exec(self.process):
+                task.state.stop_signal = int(signal)
             if signal:
                 self.kernel.note_change(task)
                 processes.send_signal(self.kernel, task, target, signal)

@@ -13,6 +13,7 @@ from core.kubernetes.runtime.node_edits import BYTES_MAX, DIRECTORIES, EDITS_MAX
 from core.kubernetes.runtime.quota import size_of
 from core.kubernetes.runtime.records import FileEdit
 from core.linux.kernel import inodes
+from core.linux.kernel.calls.processes import STOP_SIGNALS
 from core.linux.kernel.inodes import Inode
 from core.linux.kernel.limits import (
     CLUSTER_CONTENT_MAX,
@@ -49,6 +50,7 @@ def is_valid_task(state: TaskState) -> bool:
         and all(map(_is_valid_file, state.open_files.values()))
         and (not processes or not state.stdin or state.stdin.isdecimal())
         and all(listener.pid in processes for listener in state.listeners)
+        and state.stop_signal in (0, *STOP_SIGNALS)
         and is_valid_load(state)
         and is_valid_proxy(state)
         and is_valid_tree(state.files)

@@ -1,0 +1,65 @@
+"""Probes that can never succeed, whatever their container does."""
+
+import re
+from enum import Enum, auto
+
+from core.analysis.references.model import Kind, Path
+from core.analysis.why.answer import Clause, fails
+from core.analysis.why.containers import ContainerReport
+from core.analysis.why.mismatches import broken_references, reference_clause, with_correction, with_field
+from core.analysis.why.subjects import Subject
+from core.analysis.why.view import View
+from core.kubernetes.kubelet import prober
+from core.lib.kube.objects import Obj
+from core.lib.language import tr
+
+LOOPBACK_HOST = re.compile(r"localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0")
+SERVICE_HOST = re.compile(r"[a-z0-9-]+|.+\.svc(\.cluster\.local)?")
+
+
+class Mistake(Enum):
+    """Why a probe cannot succeed."""
+
+    UNDECLARED_PORT = auto()
+    LOOPBACK_HOST = auto()
+    SERVICE_HOST = auto()
+
+
+def mistake_of(pod: Obj, container: Obj, kind: str) -> Mistake | None:
+    """Return what is wrong with a container's probe of this kind, judging by the Pod's spec alone."""
+    _, action = _action_of(container, kind)
+    host = action.get("host", "")
+    if isinstance(prober.port_of(container, action), str):
+        return Mistake.UNDECLARED_PORT
+    if LOOPBACK_HOST.fullmatch(host):
+        return None if pod["spec"].get("hostNetwork") else Mistake.LOOPBACK_HOST
+    is_node = host == pod["spec"].get("nodeName")
+    return Mistake.SERVICE_HOST if SERVICE_HOST.fullmatch(host) and not is_node else None
+
+
+def clause(view: View, pod: Subject, container: ContainerReport, kind: str) -> Clause | None:
+    """Name the field for which a probe can never succeed, if there is one."""
+    mistake = mistake_of(pod.obj, container.spec, kind)
+    handler, action = _action_of(container.spec, kind)
+    path: Path = (*container.path, f"{kind}Probe", handler)
+    if mistake is None:
+        return None
+    if mistake == Mistake.UNDECLARED_PORT:
+        references = broken_references(view, pod.source, Kind.PROBE)
+        own = (each for each in references if each.source.path == (*path, "port"))
+        return next((reference_clause(view, each) for each in own), None)
+    if mistake == Mistake.LOOPBACK_HOST:
+        text = tr("The kubelet sends the probe from the node, so its host is the node and not the Pod")
+    else:
+        text = tr("The kubelet sends the probe from the node, which cannot resolve the names of Services")
+    field = pod.field_at(*path, "host")
+    advice = tr("Remove the probe's host, so that the kubelet uses the Pod's IP address.")
+    host = action["host"] if view.shows_commands else "…"
+    failure = with_field(view, fails(text, pod.address, "spec.containers"), field, host, "", advice)
+    return with_correction(failure, field, None) if mistake == Mistake.LOOPBACK_HOST else failure
+
+
+def _action_of(container: Obj, kind: str) -> tuple[str, Obj]:
+    probe = container.get(f"{kind}Probe") or {}
+    handler = next((each for each in prober.HANDLER_TYPES if each in probe), "exec")
+    return handler, probe.get(handler) or {}

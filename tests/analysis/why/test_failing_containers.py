@@ -1,0 +1,69 @@
+"""Each failing container of a Pod is explained, and the one that can have caused the others comes first."""
+
+import pytest
+import yaml
+
+from tests.support.analysis.incidents.readers import why
+from tests.support.analysis.why.asked import asked
+from tests.support.traffic.clusters import view_of
+from tests.support.world import World, played_once
+
+pytestmark = pytest.mark.django_db
+
+PROBE = "httpGet: {path: /healthz, port: 80}, periodSeconds: 3"
+CONTAINERS = {
+    "killed": "image: 'nginx:1.27', livenessProbe: {" + PROBE + "}",
+    "unready": "image: 'nginx:1.27', readinessProbe: {" + PROBE + "}",
+    "script": "image: busybox, command: [sh, -c, 'while true: do date; done']",
+    "caller": "image: busybox, command: [wget, 'localhost:9000']",
+    "tag": "image: 'nginx:1.277'",
+    "other-tag": "image: 'redis:77'",
+    "variable": "image: redis, envFrom: [{configMapRef: {name: gone}}]",
+}
+SIGNS = {
+    "killed": "killed container killed",
+    "unready": "readiness probe of container unready",
+    "script": "Container script exited",
+    "caller": "Container caller exited",
+    "tag": "nginx:1.277",
+    "other-tag": "redis:77",
+    "variable": "Container variable cannot be created",
+}
+EFFECT_AND_CAUSE = [
+    ("killed", "script"),
+    ("unready", "script"),
+    ("caller", "script"),
+    ("script", "tag"),
+    ("script", "variable"),
+    ("unready", "variable"),
+]
+
+
+@played_once
+def with_failing_pods() -> World:
+    world = World(members=1, workers=1)
+    for names in (*EFFECT_AND_CAUSE, ("tag", "other-tag")):
+        containers = [yaml.safe_load(f"{{name: {name}, {CONTAINERS[name]}}}") for name in names]
+        metadata = {"name": "-".join(names), "namespace": "default"}
+        world.create("pods", {"metadata": metadata, "spec": {"containers": containers}})
+    world.run(70)
+    return world
+
+
+def test_the_cause_comes_before_the_container_that_it_can_affect():
+    view = view_of(with_failing_pods())
+    for effect, cause in EFFECT_AND_CAUSE:
+        text, _ = asked(view, f"pod/default/{effect}-{cause}")
+        assert 0 < text.find(SIGNS[cause]) < text.find(SIGNS[effect]), text
+
+
+def test_each_missing_image_is_named():
+    text, _ = asked(view_of(with_failing_pods()), "pod/default/tag-other-tag")
+    assert SIGNS["tag"] in text
+    assert SIGNS["other-tag"] in text
+
+
+def test_the_incident_names_both_containers():
+    incidents = why(with_failing_pods()).split("Incident: ")
+    [text] = [each for each in incidents if each.startswith("Pod killed-script")]
+    assert 0 < text.find("Container script") < text.find(SIGNS["killed"]), text
