@@ -27,7 +27,7 @@ class Mistake(Enum):
 
 def mistake_of(pod: Obj, container: Obj, kind: str) -> Mistake | None:
     """Return what is wrong with a container's probe of this kind, judging by the Pod's spec alone."""
-    _, action = _action_of(container, kind)
+    _, action = action_of(container, kind)
     host = action.get("host", "")
     if isinstance(prober.port_of(container, action), str):
         return Mistake.UNDECLARED_PORT
@@ -40,7 +40,7 @@ def mistake_of(pod: Obj, container: Obj, kind: str) -> Mistake | None:
 def clause(view: View, pod: Subject, container: ContainerReport, kind: str) -> Clause | None:
     """Name the field for which a probe can never succeed, if there is one."""
     mistake = mistake_of(pod.obj, container.spec, kind)
-    handler, action = _action_of(container.spec, kind)
+    handler, action = action_of(container.spec, kind)
     path: Path = (*container.path, f"{kind}Probe", handler)
     if mistake is None:
         return None
@@ -59,7 +59,8 @@ def clause(view: View, pod: Subject, container: ContainerReport, kind: str) -> C
     return with_correction(failure, field, None) if mistake == Mistake.LOOPBACK_HOST else failure
 
 
-def _action_of(container: Obj, kind: str) -> tuple[str, Obj]:
+def action_of(container: Obj, kind: str) -> tuple[str, Obj]:
+    """Return the type and the fields of a probe's action."""
     probe = container.get(f"{kind}Probe") or {}
     handler = next((each for each in prober.HANDLER_TYPES if each in probe), "exec")
     return handler, probe.get(handler) or {}

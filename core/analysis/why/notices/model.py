@@ -10,6 +10,7 @@ class NoticeKind(StrEnum):
     """What has no effect. Each kind has one row in `table.py`."""
 
     UNMOUNTED_VOLUME = "unmounted-volume"
+    UNRESOLVED_PROBE = "unresolved-probe"
 
 
 class Notice(NamedTuple):

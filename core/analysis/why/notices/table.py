@@ -11,7 +11,7 @@ from core.analysis.references.model import Field
 from core.analysis.references.table import object_versions
 from core.analysis.why.answer import Verdict
 from core.analysis.why.mismatches import editable_field
-from core.analysis.why.notices import mounts
+from core.analysis.why.notices import mounts, probes
 from core.analysis.why.notices.model import Notice, NoticeKind
 from core.analysis.why.subjects import PANELS, address_of
 from core.analysis.why.view import View
@@ -24,6 +24,7 @@ Row = Callable[[View], Iterable[Notice]]
 
 TABLE: dict[NoticeKind, Row] = {
     NoticeKind.UNMOUNTED_VOLUME: mounts.unmounted_volumes,
+    NoticeKind.UNRESOLVED_PROBE: probes.unresolved_probes,
 }
 """A row reads only objects other than Events and Leases, because nothing else invalidates the cache."""
 
