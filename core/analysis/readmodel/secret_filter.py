@@ -31,6 +31,7 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.pods import runtime_uid
 from core.lib.kube.resources import CHATTER
 from core.lib.kube.secret_values import secret_names
+from core.lib.kube.server_reasons import ServerReason
 from core.lib.kube.times import parse_timestamp
 from core.lib.language import Phrase, marked, tr
 from core.linux.kernel.encoding import from_text, to_text
@@ -233,8 +234,9 @@ class SecretFilter:
         return {name: self._text(request[name], is_manifest=name.endswith("resource")) for name in names}
 
     def _failed_call(self, call: FailedCall) -> FailedCall:
+        call = call.with_reason(ServerReason(call.reason))  # the rest can quote either Pod's configuration
         is_secret = call.client and (call.path or call.cause == Cause.NO_RULE) and self._uses_secret(call.client)
-        if call.cause in CONNECTIONS:  # the target is a Service
+        if call.cause in (*CONNECTIONS, Cause.REJECTED):  # the target is a Service
             return call._replace(path=MASK if is_secret else self._text(call.path), address=self._text(call.address))
         if is_secret:
             return call._replace(target=MASK)
@@ -248,7 +250,9 @@ class SecretFilter:
 
         if task is not None:
             reports = {
-                kind: report | {name: shown(report[name]) for name in ("message", "error") if report.get(name)}
+                kind: report
+                | {name: shown(report[name]) for name in ("message", "error") if report.get(name)}
+                | {name: report[name][:1] for name in ("reason",) if report.get(name)}
                 for kind, report in task.reports.items()
             }
             task = replace(task, reports=reports, notices=list(map(shown, task.notices)))

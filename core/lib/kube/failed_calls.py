@@ -4,6 +4,8 @@ import re
 from enum import StrEnum
 from typing import NamedTuple
 
+from core.lib.kube.server_reasons import ServerReason
+
 TEXT_MAX, MESSAGE_MAX = 253, 4096
 DENIAL = re.compile(
     r'User "([^"]+)" cannot (\w+) resource "([^"/]+)(/[^"]+)?" in API group "([^"]*)"(?: in the namespace "([^"]+)")?'
@@ -34,6 +36,7 @@ class Cause(StrEnum):
     NO_SUCH_USER = "no-such-user"
     NO_SUCH_DATABASE = "no-such-database"
     NO_DISRUPTION = "no-disruption"
+    REJECTED = "rejected"  # an error reply in another protocol than HTTP
 
 
 CONNECTIONS = (Cause.REFUSED, Cause.DROPPED, Cause.NO_TLS, Cause.NO_RESPONSE, Cause.HTTP_ERROR)
@@ -52,6 +55,7 @@ class FailedCall(NamedTuple):
     source  the client's address as `policy` saw it;  address  the destination, if it is no Pod
     path    what `pod` was asked for, or the host and path if a proxy itself responded with `status`
     groups  those of `user`, one on each line, if the request came from outside a Pod
+    reason, about, detail, place, container   the fields of the `ServerReason`, if the server gave one
     """
 
     client: str
@@ -73,6 +77,21 @@ class FailedCall(NamedTuple):
     groups: str = ""
     protocol: str = "tcp"
     node: str = ""  # on which a typed command ran
+    reason: str = ""
+    about: str = ""
+    detail: str = ""
+    place: str = ""
+    container: str = ""
+
+    @property
+    def server_reason(self) -> ServerReason | None:
+        """Why the server did not serve the call, if it gave a reason."""
+        return ServerReason(self.reason, self.about, self.detail, self.place, self.container) if self.reason else None
+
+    def with_reason(self, given: ServerReason) -> "FailedCall":
+        """Return the call with a server's reason."""
+        kind, about, detail, place, container = given
+        return self._replace(reason=kind, about=about, detail=detail, place=place, container=container)
 
 
 def denied_call(client: str, message: str) -> FailedCall | None:

@@ -66,6 +66,7 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
     assert client is not None
     client.service, client.builtin = route.service or client.service, route.builtin
     client.via, client.policy, client.port, client.path = route.via, route.policy, route.port, ""
+    client.reason = None
     client.delay += route.delay
     pod = kernel.pods.get(route.pod)
     client.pod = route.pod_name if pod is None else "" if pod is task.pod and not client.service else pod.name

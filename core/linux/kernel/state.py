@@ -117,6 +117,7 @@ class Connection:
     accepted_by     [task id, pid, whether the port has TLS, client address] if a process has passed it to `builtin`
     access_log      what precedes and follows the status in that process's log, until the response starts
     suspended       `builtin` and `sent` during a subrequest;  subresponse  the start of the response to it
+    reason          the fields of the `ServerReason` that the server last gave to this client
     """
 
     protocol: str
@@ -154,6 +155,7 @@ class Connection:
     port: int = 0
     path: str = ""
     is_exec: bool = False
+    reason: list[str] | None = None
 
 
 @dataclass(slots=True, eq=False)

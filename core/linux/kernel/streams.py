@@ -4,6 +4,7 @@ The peer can be in the same task, in another Pod, or outside the cluster (`outsi
 """
 
 from core.lib.kube.failed_calls import Cause, FailedCall, request_path
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel import traces
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.errors import Errno, SystemCallError
@@ -213,6 +214,8 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
         is_typed = connection.is_exec and connection.protocol == TCP and not connection.mode
         if is_typed and connection.path and connection.answered is None:
             count_rejection(kernel, task, connection, Cause.NO_RESPONSE)
+        elif connection.reason and connection.head.startswith(("-", "+")) and not connection.path:  # Redis
+            count_rejection(kernel, task, connection, Cause.REJECTED)
         elif is_typed and is_answered and traces.status_of(connection.head) < traces.FIRST_ERROR:
             kernel.network.count_failure(_call_of(task, connection, Cause.NONE), 0)
 
@@ -239,7 +242,9 @@ def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str
     traces.add_connection(task, connection, exchange)
     if (connection.service or connection.pod) and connection.mode != PROFILE:
         kernel.network.count(exchange)
-    is_error = exchange.status == 404 if connection.mode else exchange.status >= traces.FIRST_ERROR
+    has_own_reason = connection.reason is not None and connection.reason[0] != ReasonKind.CALL_FAILED
+    is_sampled = not connection.mode or exchange.status == 404 or has_own_reason
+    is_error = is_sampled and exchange.status >= traces.FIRST_ERROR
     if is_error and connection.path and not connection.builtin and not connection.path.startswith(INTERNAL_PATHS):
         count_rejection(kernel, task, connection, Cause.HTTP_ERROR)
 
@@ -252,6 +257,8 @@ def count_rejection(kernel: KernelTables, task: Task, client: Connection, cause:
 
 def _call_of(task: Task, client: Connection, cause: Cause) -> FailedCall:
     call = FailedCall(task.pod.name, cause, client.service, client.pod, client.port, is_exec=client.is_exec)
+    if cause and client.reason:
+        call = call.with_reason(ServerReason(*client.reason))
     return call._replace(via=client.via, status=traces.status_of(client.head), path="" if client.mode else client.path)
 
 

@@ -5,12 +5,13 @@ The `parse_` functions are pure, and the `read_` functions feed them from a desc
 
 import re
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from http import HTTPStatus
 from typing import Any, NamedTuple, TypeVar
 from urllib.parse import parse_qsl, unquote
 
+from core.lib.kube.server_reasons import ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.limits import BYTES_PER_UNIT, STRING_MAX
 
@@ -89,13 +90,14 @@ class Request:
 
 @dataclass(frozen=True, slots=True)
 class Response:
-    """A response. An empty `reason` stands for the usual one."""
+    """A response. An empty `reason` stands for the usual one. `cause` explains an error, and is not sent."""
 
     status: int = 200
     headers: Headers = ()
     body: str = ""
     reason: str = ""
     version: str = "HTTP/1.1"
+    cause: ServerReason | None = field(default=None, compare=False)
 
     @property
     def line(self) -> str:

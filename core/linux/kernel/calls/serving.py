@@ -1,8 +1,11 @@
 """Calls for the thread that serves a request: waiting for its turn, using CPU time, and calling other servers."""
 
+from core.lib.kube.failed_calls import TEXT_MAX
+from core.lib.kube.server_reasons import ServerReason
 from core.linux.kernel import capacity, streams, throttling, traces, usage
 from core.linux.kernel.calls.descriptors import DescriptorCalls
 from core.linux.kernel.clock import SECOND
+from core.linux.kernel.encoding import to_text
 from core.linux.kernel.limits import CALL_DEPTH_MAX, CALLS_PER_REQUEST, DELAY_IGNORED
 from core.linux.kernel.load_state import EXACT, EXAMPLE, PROFILE, UNCOUNTED, Call, Load, Trace
 from core.linux.kernel.sockets import CONNECTION_FD
@@ -31,6 +34,28 @@ class ServingCalls(DescriptorCalls):
     def pass_delay(self, fd: int = CONNECTION_FD) -> None:
         """Make the client wait for the short delays that this thread has collected since `compute`."""
         self._wait_until(self.once(lambda: self._take(0, fd), "pass delay"))
+
+    def give_reason(self, reason: ServerReason | None) -> None:
+        """Note why this thread does not serve its request. The last reason counts, so a replay is harmless."""
+        file = self.task.state.open_files.get(self.process.fds.get(str(CONNECTION_FD), ""))
+        peer = streams.peer_of(self.kernel, file) if file is not None else None
+        if peer is None or (client := peer[2].connection) is None:
+            return
+        if reason is None:
+            client.reason = None
+        else:
+            named = reason._replace(container=reason.container or self.task.spec.name)
+            client.reason = [to_text(str(each)[:TEXT_MAX]) for each in named]
+
+    def received_reason(self, fd: int) -> ServerReason | None:
+        """Return why the server of an open connection has not served it. Never show it to the program's user."""
+
+        def read() -> list[str] | None:
+            connection = self._file(fd).connection
+            return connection.reason if connection is not None else None
+
+        fields = self.once(read, "reason")
+        return ServerReason(*fields) if fields else None
 
     def may_call(self) -> bool:
         """Count a call to another server. Return whether the request is still within the simulator's limits."""

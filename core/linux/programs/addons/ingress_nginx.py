@@ -5,6 +5,7 @@ from contextlib import suppress
 import orjson
 
 from core.lib.kube.ingresses import NGINX_CLASS, NGINX_CONTROLLER, PROXY_NAME
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.encoding import from_bytes, from_text, to_bytes
 from core.linux.kernel.errors import HostCallError, Signal, SystemCallError
@@ -149,9 +150,12 @@ def _stop(system: System) -> None:
 def _health(system: System, request: Request) -> Response:
     if request.path == "/metrics":
         return web.text("# cluster-viz: the metrics of ingress-nginx are not simulated\n")
-    if request.path != published(system, "flags")["health-check-path"]:
-        return web.text(web.NOT_FOUND, 404)
-    return web.text("ok") if published(system, "ready") else web.text("healthz check failed\n", 500)
+    if request.path != (path := published(system, "flags")["health-check-path"]):
+        return web.not_found(request, (path, "/metrics"))
+    if published(system, "ready"):
+        return web.text("ok")
+    cause = ServerReason(ReasonKind.CHECK_FAILED, "nginx-ingress-controller")
+    return web.text("healthz check failed\n", 500, cause=cause)
 
 
 def _review(system: System, request: Request) -> Response:
@@ -160,7 +164,7 @@ def _review(system: System, request: Request) -> Response:
         uid, ingress = str(asked["uid"]), orjson.dumps(asked["object"]).decode()
         denial = system.host_call("ingress/review", ingress=ingress)
     except (ValueError, LookupError, TypeError, HostCallError):
-        return web.text("", 400)
+        return web.text("", 400, cause=ServerReason(ReasonKind.BAD_REQUEST, "not an AdmissionReview"))
     response: dict[str, object] = {"uid": uid, "allowed": not denial}
     if denial:
         response["status"] = {"status": "Failure", "code": 400, "reason": "BadRequest", "message": denial}

@@ -1,5 +1,6 @@
 """metrics-server. The API server computes `metrics.k8s.io` itself, while its APIService leads to this process."""
 
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import HostCallError
 from core.linux.programs.addons import startup
@@ -92,7 +93,9 @@ def _scrape(system: System, flags: golang.Flags) -> bool:
 
 def _respond(system: System, request: Request) -> Response:
     if request.path == "/readyz" and not published(system, "ready"):
-        return web.text("[-]metric-storage-ready failed: reason withheld\nreadyz check failed\n", 500)
-    if request.path in ("/livez", "/healthz", "/readyz"):
+        cause = ServerReason(ReasonKind.CHECK_FAILED, "metric-storage-ready")
+        return web.text("[-]metric-storage-ready failed: reason withheld\nreadyz check failed\n", 500, cause=cause)
+    if request.path in (checks := ("/livez", "/healthz", "/readyz")):
         return web.text("ok")
-    return web.text("cluster-viz: request metrics through the API server, at /apis/metrics.k8s.io/v1beta1\n", 403)
+    hint = "cluster-viz: request metrics through the API server, at /apis/metrics.k8s.io/v1beta1\n"
+    return web.text(hint, 403, cause=web.no_route(request, checks))

@@ -32,6 +32,7 @@ from core.lib.kube.health import (
     Problem,
     report,
 )
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.lib.kube.wellknown import API_SERVER_ADDRESS, API_SERVER_PORT
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import SystemCallError
@@ -112,12 +113,16 @@ def _health(system: System, request: Request) -> Response | None:
     if found is None:
         return None
     if _is_unauthorized(system, request):
-        return web.text(web.to_json(Unauthorized("Unauthorized").status), Unauthorized.code, "application/json")
+        body, cause = (
+            web.to_json(Unauthorized("Unauthorized").status),
+            ServerReason(ReasonKind.NO_LOGIN, "--anonymous-auth"),
+        )
+        return web.text(body, Unauthorized.code, "application/json", cause=cause)
     status, text = found
     if status != 200:
         system.sleep(ETCD_CHECK_SECONDS)
         component.say(system, "healthz.go:311", f"etcd check failed: {path}\n[-]etcd failed: {ETCD_CHECK_ERROR}")
-    return web.text(text, status)
+    return web.text(text, status, cause=ServerReason(ReasonKind.CHECK_FAILED, "etcd"))
 
 
 def _start(system: System, flags: Flags) -> None:

@@ -172,7 +172,7 @@ def health(system: System, request: Request) -> Response:
     """Respond to a health check of a component that depends on no other."""
     current_problem(system)
     status, text = report(PING_ONLY, request.path[1:], query_of(request), lambda _: "") or (404, OTHER_PATH)
-    return web.text(text, status)
+    return web.text(text, status, cause=web.no_route(request, ("/healthz", "/livez", "/readyz")))
 
 
 def current_problem(system: System) -> Problem:

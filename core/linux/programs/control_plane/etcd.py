@@ -8,6 +8,7 @@ from contextlib import suppress
 from typing import Any, NoReturn
 
 from core.lib.kube.controlplane import ETCD
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.lib.metrics.exposition import CONTENT_TYPE
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import HostCallError, SystemCallError
@@ -53,13 +54,15 @@ def client_connection(system: System) -> None:
         if error:
             values = {"remote-addr": system.socket(CONNECTION_FD).remote, "error": error}
             _say(system, "embed/config_logging.go:188", "rejected connection on client endpoint", WARNING, **values)
-            web.send(system, request, web.text("remote error: tls: bad certificate", 400))
+            cause = ServerReason(ReasonKind.WRONG_LOGIN if offered else ReasonKind.NO_LOGIN, "--trusted-ca-file")
+            web.send(system, request, web.text("remote error: tls: bad certificate", 400, cause=cause))
             return
     if request.path != HANDSHAKE:
         web.send(system, request, _metrics_or_health(system, request))
         return
     if published(system, "failing"):
-        web.send(system, request, web.text("etcdserver: no leader", 400))
+        cause = ServerReason(ReasonKind.CHECK_FAILED, "leader")
+        web.send(system, request, web.text("etcdserver: no leader", 400, cause=cause))
         return
     web.send(system, request, web.text(tls.get("cert", "")))
     with suppress(SystemCallError):
@@ -77,7 +80,7 @@ def _metrics_or_health(system: System, request: Request) -> Response:
             return etcd_health.respond(system, request)
         return web.text(str(system.host_call("etcd/metrics")), kind=CONTENT_TYPE)
     except HostCallError as error:
-        return web.text(f"cluster-viz: {error}\n", 503)
+        return web.text(f"cluster-viz: {error}\n", 503, cause=ServerReason(ReasonKind.CHECK_FAILED, "member"))
 
 
 def _read_flags(system: System) -> Flags:

@@ -3,6 +3,7 @@
 import orjson
 
 from core.lib.kube.health import Problem
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.programs.control_plane import component
 from core.linux.programs.control_plane.formats import WARNING, zap
@@ -25,7 +26,7 @@ def respond(system: System, request: Request) -> Response:
         return _health(system, problem, query)
     endpoint, _, check = request.path[1:].partition("/")
     if endpoint not in CHECKS or check not in ("", *CHECKS[endpoint]):
-        return web.text(OTHER_PATH, 404)
+        return web.text(OTHER_PATH, 404, cause=web.no_route(request, ("/health", "/livez", "/readyz", "/metrics")))
     errors = {"linearizable_read": TIMED_OUT} if problem else {}
     if problem is Problem.LEARNER:
         errors = {"non_learner": "not supported for learner"}
@@ -35,7 +36,7 @@ def respond(system: System, request: Request) -> Response:
         return web.text(f"{lines}ok\n" if "verbose" in query else "ok\n")
     values = {"path": request.path, "reason": lines}
     log(system, zap(system.time(), WARNING, "etcdhttp/health.go:345", "Health check error", values))
-    return web.text(f"{lines}\n", 503)
+    return web.text(f"{lines}\n", 503, cause=ServerReason(ReasonKind.CHECK_FAILED, next(iter(errors))))
 
 
 def _health(system: System, problem: Problem, query: dict[str, list[str]]) -> Response:
@@ -45,4 +46,4 @@ def _health(system: System, problem: Problem, query: dict[str, list[str]]) -> Re
     elif problem not in (Problem.NONE, Problem.LEARNER) and query.get("serializable") != ["true"]:
         reason = f"RANGE ERROR:{TIMED_OUT}" if problem is Problem.SLOW else "RAFT NO LEADER"
     body = orjson.dumps({"health": "false" if reason else "true", "reason": reason}).decode()
-    return web.text(body, 503 if reason else 200)
+    return web.text(body, 503 if reason else 200, cause=ServerReason(ReasonKind.CHECK_FAILED, reason))

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from typing import Any, NoReturn
 
 from core.lib.kube.failed_calls import denied_call
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.lib.kube.settings.setting import no_effect
 from core.lib.kubeadm.config import DNS_ADDRESS
 from core.linux.kernel.calls import System
@@ -52,9 +53,12 @@ def health_connection(system: System) -> None:
 
 def _health(system: System, request: Request) -> Response:
     name = request.path.removeprefix("/")
-    if published(system, "ports").get(name) != web.local_port(system):
-        return web.text(web.NOT_FOUND, 404)
-    return web.text("kubernetes", 503) if name == "ready" and published(system, "waiting") else web.text("OK")
+    ports, port = published(system, "ports"), web.local_port(system)
+    if ports.get(name) != port:
+        return web.not_found(request, (f"/{each}" for each in ports if ports[each] == port))
+    if name == "ready" and published(system, "waiting"):
+        return web.text("kubernetes", 503, cause=ServerReason(ReasonKind.CHECK_FAILED, "kubernetes"))
+    return web.text("OK")
 
 
 def _start(system: System, flags: Config) -> None:

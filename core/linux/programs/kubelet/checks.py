@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from core.lib.kube.server_reasons import ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.processes import NOT_SIMULATED
 from core.linux.programs.http import Request
@@ -19,11 +20,12 @@ MESSAGE_MAX = 1024  # bytes of a response body in a message
 
 
 class Checked(NamedTuple):
-    """The result of a check, its message, and the exit code of a command that failed."""
+    """The result of a check, its message, the exit code of a command that failed, and the reason of a server."""
 
     result: str
     message: str = ""
     code: int = 0
+    cause: ServerReason | None = None
 
 
 def check(system: System, way: str, action: Mapping[str, Any], source: str, timeout: float) -> Checked:
@@ -39,7 +41,7 @@ def check(system: System, way: str, action: Mapping[str, Any], source: str, time
             return Checked(SUCCESS)
         return _grpc(system, action, target, timeout) if way == "grpc" else _http(system, action, target)
     except RequestError as error:
-        return Checked(FAILURE, str(error))
+        return Checked(FAILURE, str(error), cause=error.cause)
 
 
 def _exec(system: System, argv: list[str], timeout: float) -> Checked:
@@ -60,7 +62,7 @@ def _http(system: System, action: Mapping[str, Any], target: Target) -> Checked:
         return Checked(WARNING, TERMINATED_REDIRECTS.format(body=response.body[:MESSAGE_MAX]))
     if 200 <= response.status < 300:
         return Checked(SUCCESS)
-    return Checked(FAILURE, f"HTTP probe failed with statuscode: {response.status}")
+    return Checked(FAILURE, f"HTTP probe failed with statuscode: {response.status}", cause=response.cause)
 
 
 def _grpc(system: System, action: Mapping[str, Any], target: Target, timeout: float) -> Checked:

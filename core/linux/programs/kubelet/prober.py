@@ -9,6 +9,7 @@ first     when the first check is due, in microseconds
 success   the result, once a threshold was reached;  streak  equal checks in a row, negative for failures
 history   [time, result] of the latest checks;  message  of the latest check that was not a success
 code      the exit code of the latest failed check;  sockets  [address, port] of the Pod's TCP listeners at that time
+reason    the fields of the `ServerReason` of that check, if its server gave one
 """
 
 from collections.abc import Mapping
@@ -40,6 +41,8 @@ def main(system: System) -> None:
         report = with_result(before, probe, state["due"], checked)
         if checked.result == FAILURE:
             report |= {"code": checked.code, "sockets": system.once(lambda: _sockets(system))}
+            report.pop("reason", None)
+            report |= {"reason": list(checked.cause)} if checked.cause else {}
         has_turned = report["success"] is not before["success"] and (kind != "liveness" or not report["success"])
         if report != before:
             system.report(kind, report, wake=has_turned or checked.result != SUCCESS)

@@ -2,17 +2,20 @@
 
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any, NamedTuple
 from urllib.parse import quote, urljoin, urlsplit
 
 from core.lib.kube.definitions import RELEASE
 from core.lib.kube.errors import CLIENT_TIMEOUT, MALFORMED_RESPONSE, NOT_TLS
+from core.lib.kube.server_reasons import ServerReason
 from core.linux.kernel import sockets
 from core.linux.kernel.calls import System
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.interfaces import TCP
 from core.linux.kernel.task import ANY_ADDRESS, LOOPBACK
+from core.linux.kernel.traces import FIRST_ERROR
 from core.linux.programs.http import HttpError, Request, Response, find_header, read_response
 
 ADDRESS = re.compile(r"\d{1,3}(\.\d{1,3}){3}", re.ASCII)
@@ -22,8 +25,9 @@ REDIRECTS, REDIRECTS_MAX = (301, 302, 303, 307, 308), 10
 class RequestError(Exception):
     """There is no response."""
 
-    def __init__(self, message: str, *, timed_out: bool = False) -> None:
+    def __init__(self, message: str, *, timed_out: bool = False, cause: ServerReason | None = None) -> None:
         super().__init__(message)
+        self.cause = cause
         self.timed_out = timed_out
 
 
@@ -69,12 +73,14 @@ def exchange(system: System, target: Target, fd: int, request: Request) -> Respo
         problem = MALFORMED_RESPONSE
     except SystemCallError as error:
         problem = CLIENT_TIMEOUT if error.errno == Errno.ETIMEDOUT else problem
+    has_failed = request.method == "GET" and (response is None or response.status >= FIRST_ERROR)
+    cause = system.received_reason(fd) if has_failed else None
     system.close(fd)
     if problem == CLIENT_TIMEOUT or system.monotonic() > target.deadline:
-        raise RequestError(CLIENT_TIMEOUT, timed_out=True)
+        raise RequestError(CLIENT_TIMEOUT, timed_out=True, cause=cause)
     if response is None:
-        raise RequestError(problem)
-    return response
+        raise RequestError(problem, cause=cause)
+    return replace(response, cause=cause) if cause else response
 
 
 def get(system: System, action: Mapping[str, Any], target: Target, agent: str) -> Response:
@@ -94,7 +100,8 @@ def get(system: System, action: Mapping[str, Any], target: Target, agent: str) -
             if urlsplit(following := urljoin(url, location)).hostname != target.host.lower():
                 return response
         except RequestError as error:
-            raise RequestError(f'Get "{url}": {CLIENT_TIMEOUT if error.timed_out else error}') from None
+            message = f'Get "{url}": {CLIENT_TIMEOUT if error.timed_out else error}'
+            raise RequestError(message, cause=error.cause) from None
         except ValueError:
             raise RequestError(f'Get "{url}": invalid URL') from None
         url = following

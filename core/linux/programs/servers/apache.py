@@ -36,6 +36,7 @@ PAGES = {
     403: "You don't have permission to access this resource.",
     404: "The requested URL was not found on this server.",
 }
+METHODS = ("GET", "HEAD", "POST")
 FILES_MAX, LINES_MAX = 32, 5000
 
 
@@ -107,13 +108,14 @@ def _respond(system: System, request: Request, settings: Settings) -> Response:
         return guestbook.respond(system, request)
     root, title = settings["documentroot"], "Index of" * settings["lists"]
     found = static.serve_root(system, request, root, settings["indexes"], title)
-    if request.method not in ("GET", "HEAD", "POST"):
-        found = 405
-    if isinstance(found, int):
-        head = f"<html><head>\n<title>{found} {REASONS[found]}</title>\n</head><body>\n<h1>{REASONS[found]}</h1>"
-        return web.text(f"{head}\n<p>{PAGES.get(found, '')}</p>\n</body></html>\n", found, web.HTML)
+    if request.method not in METHODS:
+        found = static.Unserved(405, web.wrong_method(request, METHODS))
+    if isinstance(found, static.Unserved):
+        status, cause = found
+        head = f"<html><head>\n<title>{status} {REASONS[status]}</title>\n</head><body>\n<h1>{REASONS[status]}</h1>"
+        return web.text(f"{head}\n<p>{PAGES.get(status, '')}</p>\n</body></html>\n", status, web.HTML, cause=cause)
     if "<?php" in found.body and "php-apache" in system.spec.application.get("adds", ()):
-        return web.text("cluster-viz: running PHP is not simulated\n", 501)
+        return web.not_simulated("PHP", "running PHP is not simulated")
     return found
 
 

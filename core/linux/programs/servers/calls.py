@@ -3,6 +3,7 @@
 `core.linux.kernel.load.outcomes` applies the same timeouts and retries to steady load.
 """
 
+import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -10,6 +11,7 @@ from typing import Any, NamedTuple
 from urllib.parse import unquote
 
 from core.lib.kube.remembering import remembered
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.errors import Errno, SystemCallError
@@ -30,6 +32,7 @@ SCHEMES = {"http": 80, "https": 443, "grpc": 80, "redis": 6379, "tcp": 0}
 TIMEOUT = 5.0
 DEADLINE = "context deadline exceeded"
 URL_MAX = 2048
+VARIABLE = re.compile(r"\$\{?([A-Z_][A-Z0-9_]*)")
 
 _parse_url = remembered(512)(Url.parse)
 
@@ -97,10 +100,23 @@ def make_all(system: System, calls: Sequence[Mapping[str, Any]], values: Mapping
         target = target_of(system, given, values)
         if system.is_profiled:
             _declare(system, target)
-        elif (failure := _with_retries(system, target)) is not None and not target.call.is_optional:
+            continue
+        pending = _pending(target, given["url"])
+        system.give_reason(pending)
+        failure = _with_retries(system, target)
+        system.give_reason(None)
+        if failure is not None and not target.call.is_optional:
             status = LOOP_DETECTED if failure.status == LOOP_DETECTED else SERVER_ERROR
-            return web.text(f"call to {target.url} failed: {failure.reason}\n", status)
+            cause = pending._replace(kind=ReasonKind.CALL_FAILED, detail=failure.reason)
+            return web.text(f"call to {target.url} failed: {failure.reason}\n", status, cause=cause)
     return None
+
+
+def _pending(target: Target, template: str) -> ServerReason:
+    """Leave out the query, which can hold a password."""
+    path = _parse_url(target.url).target.partition("?")[0] if target.url.startswith("http") else ""
+    variables = " ".join(f"${name}" for name in VARIABLE.findall(template))
+    return ServerReason(ReasonKind.CALL_PENDING, f"{target.host}:{target.call.port}{path}", place=variables)
 
 
 def _declare(system: System, target: Target) -> None:

@@ -1,11 +1,14 @@
 """The server of an image whose responses are data, in the catalog or in a description."""
 
 from collections.abc import Callable, Mapping, Sequence
+from itertools import takewhile
 from typing import Any
 
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.encoding import from_text
 from core.linux.kernel.errors import Signal
+from core.linux.kernel.traces import FIRST_ERROR
 from core.linux.programs.http import Request, Response
 from core.linux.programs.servers import LOAD_GENERATOR, calls, listening, scripts, web
 from core.linux.programs.servers.lifecycle import (
@@ -77,20 +80,53 @@ def connection(system: System) -> None:
 def _respond(system: System, request: Request, found: Mapping[str, Any] | None, values: Mapping[str, str]) -> Response:
     web.work(system, (found or {}).get("cpu"))
     if found is None:
-        return web.text(web.NOT_FOUND, 404)
+        return web.text(web.NOT_FOUND, 404, cause=_cause(system, request, {"status": 404}))
     if (failure := calls.make_all(system, found.get("calls", ()), values)) is not None:
         return failure
     if found.get("delay"):
-        system.sleep(found["delay"])
+        web.delay(system, found["delay"])
     content_type = from_text(found.get("type", web.PLAIN))
     if "run" in found:
         output, exit_code = scripts.run_for(system, request, found["run"])
         if exit_code != 0:
             status = found.get("status_by_exit_code", {}).get(str(exit_code))
-            return web.text(output, status, content_type) if status else web.text(output, 500)
+            cause = ServerReason(ReasonKind.SCRIPT_FAILED, str(exit_code or ""))
+            return web.text(output, status or 500, content_type if status else web.PLAIN, cause=cause)
         values = {**values, "output": output}
     body = fill(system, found.get("body", "$output" if "run" in found else ""), values, system.time())
-    return web.text(body, found.get("status", 200), content_type)
+    status = found.get("status", 200)
+    return web.text(body, status, content_type, cause=_cause(system, request, found) if status >= FIRST_ERROR else None)
+
+
+def _cause(system: System, request: Request, found: Mapping[str, Any]) -> ServerReason:
+    """Explain the error `found` by the successful response that the request has missed, if there is one."""
+    application = system.spec.application
+    of_tag = [each for each in application["responses"] if each.get("tag") in (None, application["tag"])]
+    earlier = takewhile(lambda each: each is not found, of_tag)
+    missed = [each for each in earlier if _is_success(each) and _matches(each.get("path", "*"), request.path)]
+    methods = [each["method"] for each in missed if each.get("method") not in (None, request.method)]
+    for each in (each for each in missed if each.get("method") in (None, request.method)):
+        if "if_env" in each and not system.env.get(each["if_env"]):
+            return ServerReason(ReasonKind.UNSET_VARIABLE, each["if_env"])
+        return ServerReason(ReasonKind.CHECK_FAILED, "startup")  # its `after` or `after_requests` has not passed
+    if "if_env" in found:
+        return ServerReason(ReasonKind.OPTION, found["if_env"], place=f"${found['if_env']}")
+    if methods:
+        return web.wrong_method(request, methods)
+    if found["status"] == 404 and found.get("path", "*") == "*":
+        paths = (from_text(each.get("path", "*")) for each in of_tag if _is_success(each))
+        return web.no_route(request, (each for each in paths if each not in ("*", web.GRPC_HEALTH)))
+    served = (from_text(each["path"]) for each in of_tag if _is_success(each) and "path" in each)
+    others = " ".join(dict.fromkeys(each for each in served if each not in ("*", request.path, web.GRPC_HEALTH)))
+    if found["status"] == 401:
+        return ServerReason(ReasonKind.NO_LOGIN, detail=others)
+    if found.get("after_requests"):
+        return ServerReason(ReasonKind.BUILT_IN, detail=str(found["after_requests"]))
+    return ServerReason(ReasonKind.BUILT_IN, f"{found['after']:g}" if found.get("after") else "")
+
+
+def _is_success(response: Mapping[str, Any]) -> bool:
+    return bool(response.get("status", 200) < FIRST_ERROR)
 
 
 def _response_for(system: System, request: Request) -> Mapping[str, Any] | None:

@@ -1,5 +1,6 @@
 """HashiCorp's http-echo and Traefik's whoami."""
 
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.sockets import CONNECTION_FD
 from core.linux.programs.http import Request, Response
@@ -59,7 +60,8 @@ def whoami_connection(system: System) -> None:
 def _echo(system: System, request: Request) -> Response:
     if request.path == "/health":
         return web.text('{"status":"ok"}\n')
-    response = web.text(f"{published(system, 'text')}\n", published(system, "status"))
+    cause = ServerReason(ReasonKind.OPTION, "-status-code")
+    response = web.text(f"{published(system, 'text')}\n", published(system, "status"), cause=cause)
     client, agent = system.socket(CONNECTION_FD).remote, request.header("User-Agent")
     golang.say(
         system,
@@ -75,9 +77,10 @@ def _whoami(system: System, request: Request) -> Response:
         golang.say(system, f'{client} - - "{request.line}" - -')
     if request.path == "/health":
         if request.method != "POST":
-            return Response(published(system, "health"))
+            return Response(published(system, "health"), cause=ServerReason(ReasonKind.SWITCHED_OFF, "POST /health"))
         if (status := number_of(request.body.strip(" \n"), 999) or 0) < 100:
-            return web.text("the body must be a status code\n", 400)
+            problem = "the body must be a status code"
+            return web.text(f"{problem}\n", 400, cause=ServerReason(ReasonKind.BAD_REQUEST, problem))
         publish(system, health=status)
         return Response()
     addresses = ["127.0.0.1", "::1", system.address]
@@ -86,7 +89,7 @@ def _whoami(system: System, request: Request) -> Response:
         facts |= {"url": request.target, "host": request.header("Host"), "method": request.method, "remoteAddr": client}
         return web.text(f"{web.to_json(facts)}\n", kind=web.JSON)
     if wait := golang.seconds_of(request.parameters.get("wait", "")):
-        system.sleep(wait)
+        web.delay(system, wait)
     lines = [f"Name: {flags['name']}"] * bool(flags["name"]) + [f"Hostname: {system.spec.hostname}"]
     lines += [*(f"IP: {each}" for each in addresses), f"RemoteAddr: {client}", request.encode()]
     return web.text("\n".join(lines))

@@ -1,5 +1,6 @@
 """guestbook.php, the backend of the guestbook's page: it writes to the Redis primary and reads from a replica."""
 
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import SystemCallError
 from core.linux.programs.http import Request, Response
@@ -17,6 +18,7 @@ def respond(system: System, request: Request) -> Response:
     given = request.parameters
     is_write, key = given.get("cmd") == "set", given.get("key", "guestbook")
     host, fd = _host(system, PRIMARIES if is_write else REPLICAS), -1
+    system.give_reason(ServerReason(ReasonKind.CALL_PENDING, f"{host}:{PORT}"))
     try:
         fd = connect(system, host, PORT, TIMEOUT)
         reply = call(system, fd, ["set", key, given.get("value", "")] if is_write else ["get", key], TIMEOUT)
@@ -24,7 +26,8 @@ def respond(system: System, request: Request) -> Response:
         reply = RedisError(str(error))
     system.close(fd)
     if isinstance(reply, RedisError):
-        return web.text(f"Fatal error: {reply} [tcp://{host}:{PORT}]\n", 500)
+        cause = ServerReason(ReasonKind.CALL_FAILED, f"{host}:{PORT}", str(reply))
+        return web.text(f"Fatal error: {reply} [tcp://{host}:{PORT}]\n", 500, cause=cause)
     return web.text(web.to_json({"message": "Updated"} if is_write else {"data": str(reply or "")}), kind=web.JSON)
 
 

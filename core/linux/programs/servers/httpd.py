@@ -2,10 +2,11 @@
 
 from dataclasses import replace
 
+from core.lib.kube.server_reasons import ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import Signal, SystemCallError
 from core.linux.kernel.sockets import CONNECTION_FD
-from core.linux.programs.http import REASONS, Response
+from core.linux.programs.http import REASONS, Request, Response
 from core.linux.programs.options import fail, parse
 from core.linux.programs.servers import static, web
 from core.linux.programs.servers.lifecycle import (
@@ -19,6 +20,8 @@ from core.linux.programs.servers.lifecycle import (
     published,
     start_running,
 )
+
+METHODS = ("GET", "HEAD")
 
 
 def busybox(system: System) -> None:
@@ -48,11 +51,12 @@ def busybox_connection(system: System) -> None:
     """Serve a file."""
     if (request := web.receive(system)) is None:
         return
-    found = static.serve_root(system, request, ".", ["index.html"]) if request.method in ("GET", "HEAD") else 501
+    found = _serve(system, request, ".")
     if request.path.startswith("/cgi-bin/"):
-        found = web.text("cluster-viz: CGI is not simulated\n", 501)
-    response = _page(404 if found == 403 else found) if isinstance(found, int) else found
-    response = replace(response, status=302) if response.status == 301 else response
+        found = web.not_simulated("CGI", "CGI is not simulated")
+    if isinstance(found, static.Unserved):
+        found = _page(404 if found.status == 403 else found.status, cause=found.cause)
+    response = replace(found, status=302) if found.status == 301 else found
     web.send(system, request, response)
     address, _, port = system.socket(CONNECTION_FD).remote.rpartition(":")
     lines = [f"url:{request.path}", f"response:{response.status}"]
@@ -80,11 +84,16 @@ def python_connection(system: System) -> None:
     """Serve a file or a listing."""
     if (request := web.receive(system)) is None:
         return
-    root, is_read = published(system, "root"), request.method in ("GET", "HEAD")
-    found = static.serve_root(system, request, root, ["index.html"], "Directory listing for") if is_read else 501
-    response = _page(found) if isinstance(found, int) else found
+    found = _serve(system, request, published(system, "root"), "Directory listing for")
+    response = _page(found.status, cause=found.cause) if isinstance(found, static.Unserved) else found
     now = format_time(web.send(system, request, replace(response, version="HTTP/1.0")), "%d/%b/%Y %H:%M:%S")
     log(system, f'{web.client_of(system)} - - [{now}] "{request.line}" {response.status} -')
+
+
+def _serve(system: System, request: Request, root: str, title: str = "") -> Response | static.Unserved:
+    if request.method not in METHODS:
+        return static.Unserved(501, web.wrong_method(request, METHODS))
+    return static.serve_root(system, request, root, ["index.html"], title)
 
 
 def _listen(system: System, host: str, port: str, handler: str) -> str:
@@ -95,8 +104,7 @@ def _listen(system: System, host: str, port: str, handler: str) -> str:
     return ""
 
 
-def _page(status: int) -> Response:
+def _page(status: int, *, cause: ServerReason) -> Response:
     title = f"{status} {REASONS[status]}"
-    return web.text(
-        f"<HTML><HEAD><TITLE>{title}</TITLE></HEAD>\n<BODY><H1>{title}</H1>\n</BODY></HTML>\n", status, web.HTML
-    )
+    page = f"<HTML><HEAD><TITLE>{title}</TITLE></HEAD>\n<BODY><H1>{title}</H1>\n</BODY></HTML>\n"
+    return web.text(page, status, web.HTML, cause=cause)

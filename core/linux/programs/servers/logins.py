@@ -6,6 +6,7 @@ from hashlib import sha256
 
 from core.lib.kube.failed_calls import Cause
 from core.lib.kube.leniencies import DATABASE_LOGINS
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.network import SYN_RETRIES
 from core.linux.kernel.encoding import to_bytes
@@ -103,21 +104,26 @@ def is_denied(system: System, address: str, user: str, password: str) -> bool:
     return status == DENIED
 
 
-def reaches_database(system: System, variables: Mapping[str, str]) -> bool:
-    """Return whether an application can log in to its database, or is given none. `variables` is from the catalog."""
+def database_failure(system: System, variables: Mapping[str, str]) -> ServerReason | None:
+    """Return why an application cannot log in to its database, if it is given one. `variables` is from the catalog."""
     host, user, password = (system.env.get(variables[part], "") for part in ("host", "user", "password"))
     if not host:
-        return True
+        return None
     login, refusals = f"{user if password else ''}:{password}", {DENIED: variables["password"]}
     if name := system.spec.application.get("database_name"):
         refusals |= {NO_USER: variables["user"], NO_DATABASE: name["variable"]}
         reads_files = any(f"{variable}_FILE" in system.env for variable in refusals.values())
         if not reads_files:
             login = f"{user}:{password}\0{system.env.get(name['variable']) or name['default']}"
+    address = host if ":" in host else f"{host}:3306"
+    pending = ServerReason(ReasonKind.CALL_PENDING, address, place=f"${variables['host']}")
+    system.give_reason(pending)
     try:
-        return _log_in(system, host if ":" in host else f"{host}:3306", login, refusals) not in refusals
-    except web.FetchError:
-        return False
+        error = "access denied" if _log_in(system, address, login, refusals) in refusals else ""
+    except web.FetchError as failure:
+        error = str(failure)
+    system.give_reason(None)
+    return pending._replace(kind=ReasonKind.CALL_FAILED, detail=error) if error else None
 
 
 def _log_in(

@@ -7,6 +7,7 @@ from hashlib import sha256
 from html import escape
 
 from core.lib.kube.go.flags import Syntax
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.encoding import from_bytes, to_bytes
 from core.linux.kernel.errors import Signal
@@ -37,6 +38,7 @@ WITHOUT_EFFECT = {"cert-path": "", "cache-server": "", "config": "", "config-pat
 WITHOUT_EFFECT |= dict.fromkeys(("http-client-timeout", "http-server-timeout", "server-shutdown-timeout"), "")
 WITHOUT_EFFECT |= dict.fromkeys(("otel-service-name", "ui-logo", "ui-path"), "")
 NOT_SIMULATED = ("cache", "chunked", "configs", "store", "swagger", "swagger.json", "ws")
+PATHS = ("/", "/healthz", "/readyz", "/version", "/api/info", "/api/echo", "/env", "/headers", "/metrics", "/token")
 SHUTDOWN_SECONDS, BACKENDS_MAX = 3, 8
 
 
@@ -83,48 +85,64 @@ def _log(system: System, message: str, level: str = "info", **fields: str) -> No
         )
 
 
-def _json(value: object, status: int = 200) -> Response:
-    return web.text(web.to_json(value, indent=True), status, web.JSON)
+def _json(value: object, status: int = 200, *, cause: ServerReason | None = None) -> Response:
+    return web.text(web.to_json(value, indent=True), status, web.JSON, cause=cause)
+
+
+def _health(system: System, state: str, flags: golang.Flags) -> Response:
+    """`state` is `healthy` or `ready`."""
+    if published(system, state):
+        return _json({"status": "OK"})
+    if flags[f"un{state}"]:
+        return Response(503, cause=ServerReason(ReasonKind.OPTION, f"--un{state}"))
+    if state == "ready" and (flags["unhealthy"] or published(system, "healthy")):
+        return Response(503, cause=ServerReason(ReasonKind.SWITCHED_OFF, "POST /readyz/disable"))
+    return Response(503, cause=ServerReason(ReasonKind.STOPPING))
 
 
 def _respond(system: System, request: Request) -> Response:
     flags = published(system, "flags")
     if web.local_port(system) == flags["grpc-port"]:
         is_known = request.target == web.GRPC_HEALTH and request.body in ("", flags["grpc-service-name"])
-        return web.text(web.SERVING) if is_known else Response(404)
+        return (
+            web.text(web.SERVING) if is_known else Response(404, cause=ServerReason(ReasonKind.OTHER_PROTOCOL, "gRPC"))
+        )
     _log(system, "request started", "debug", uri=request.target, method=request.method)
     if flags["random-delay"]:
+        system.give_reason(ServerReason(ReasonKind.OPTION, "--random-delay"))
         system.sleep(system.random().randint(0, 5))
     if flags["random-error"] and system.random().randrange(3) == 0:
-        return Response(system.random().choice((400, 409, 500)))
+        return Response(
+            system.random().choice((400, 409, 500)), cause=ServerReason(ReasonKind.OPTION, "--random-error")
+        )
     prefix = f"/{flags.get('prefix', '').strip('/')}".rstrip("/")  # stored servers lack the flag
     if not f"{request.path}/".startswith(f"{prefix}/"):
-        return web.text(web.NOT_FOUND, 404)
+        return web.not_found(request, (prefix + each for each in PATHS))
     request = replace(request, target="/" + request.target.removeprefix(prefix).removeprefix("/"))
     name, _, rest = request.path.removeprefix("/").partition("/")
     if name in ("healthz", "readyz") and not rest:
-        return (
-            _json({"status": "OK"}) if published(system, "healthy" if name == "healthz" else "ready") else Response(503)
-        )
+        return _health(system, "healthy" if name == "healthz" else "ready", flags)
     if name == "readyz" and rest in ("enable", "disable"):
-        if request.method == "POST":
-            publish(system, ready=rest == "enable")
-        return Response(202 if request.method == "POST" else 405)
+        if request.method != "POST":
+            return Response(405, cause=web.wrong_method(request, ["POST"]))
+        publish(system, ready=rest == "enable")
+        return Response(202)
     if name == "delay" and (seconds := number_of(rest, 86400)) is not None:
-        system.sleep(seconds)
+        web.delay(system, seconds)
         return _json({"delay": seconds})
     if name == "status" and (status := number_of(rest, 999) or 0) >= 100:
-        return _json({"status": status}, status)
+        return _json({"status": status}, status, cause=ServerReason(ReasonKind.REQUESTED, request.path))
     if name == "panic":
         _log(system, "Panic command received")
+        system.give_reason(ServerReason(ReasonKind.REQUESTED, request.path))
         system.kill(system.process.parent, Signal.USR1)
         system.sleep(None)
     if name in NOT_SIMULATED:
-        return web.text(f"cluster-viz: /{name} of podinfo is not simulated\n", 501)
-    return _token(system, request) if name == "token" else _describe(system, request, flags)
+        return web.not_simulated(f"/{name}", f"/{name} of podinfo is not simulated")
+    return _token(system, request) if name == "token" else _describe(system, request, flags, prefix)
 
 
-def _describe(system: System, request: Request, flags: golang.Flags) -> Response:
+def _describe(system: System, request: Request, flags: golang.Flags, prefix: str) -> Response:
     version, hostname = system.spec.application["version"], system.spec.hostname
     message = flags["ui-message"] or f"greetings from podinfo v{version}"
     if request.path == "/" and request.header("User-Agent").startswith("Mozilla"):
@@ -144,7 +162,9 @@ def _describe(system: System, request: Request, flags: golang.Flags) -> Response
     pages["/headers"] = {name: [value] for name, value in request.headers}
     if request.path == "/env":
         return _json([f"{name}={value}" for name, value in system.env.items()])
-    return _json(pages[request.path]) if request.path in pages else web.text(web.NOT_FOUND, 404)
+    if request.path not in pages:
+        return web.not_found(replace(request, target=prefix + request.target), (prefix + each for each in PATHS))
+    return _json(pages[request.path])
 
 
 def _token(system: System, request: Request) -> Response:
@@ -161,4 +181,7 @@ def _token(system: System, request: Request) -> Response:
         user = from_bytes(urlsafe_b64decode(to_bytes(f"{token}..".split(".")[1] + "==")))
     except binascii.Error:
         user = ""
-    return _json({"token_name": user}) if token == token_for(user) else _json({"message": "invalid token"}, 401)
+    if token == token_for(user):
+        return _json({"token_name": user})
+    cause = ServerReason(ReasonKind.WRONG_LOGIN if token else ReasonKind.NO_LOGIN)
+    return _json({"message": "invalid token"}, 401, cause=cause)

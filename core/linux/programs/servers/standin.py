@@ -1,14 +1,17 @@
 """The stand-in for a server that the simulator does not have. It says what it is, in its log and in each response."""
 
 from collections.abc import Sequence
+from functools import partial
 from itertools import pairwise
 
 from core.lib.kube.aliases import CONTROLLERS
 from core.lib.kube.leniencies import ENDLESS_JOBS, IMAGE_CONTENTS
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.processes import CONTAINER, KUBELET
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.programs.assumptions import apply_leniency, is_deliberately_wrong, is_unknown_image, report
+from core.linux.programs.http import HttpError, Response
 from core.linux.programs.servers import INTERPRETERS, OWN_BINARY, STAND_IN, described, listening, logins, web
 from core.linux.programs.servers.entrypoints import refuse
 from core.linux.programs.servers.lifecycle import is_running, log
@@ -115,9 +118,10 @@ def connection(system: System) -> None:
     """Answer a request. A client that does not speak HTTP is told what it has reached."""
     if "responses" in system.spec.application:  # stored listeners of described servers can name this program
         described.connection(system)
-    elif (request := web.receive(system, lambda _: web.text(_notice(system), 400))) is not None:
+    elif (request := web.receive(system, partial(_refusal, system))) is not None:
         if request.target == logins.LOGIN_PATH:
-            web.send(system, request, web.text("", logins.status_of_login(system, request.body)))
+            status = logins.status_of_login(system, request.body)
+            web.send(system, request, web.text("", status, cause=None))  # the client reports a refused login
             return
         if request.target == logins.STATEMENTS_PATH:
             logins.assume_statements_ran(system)
@@ -125,9 +129,10 @@ def connection(system: System) -> None:
         body = web.SERVING if is_grpc else f"{_notice(system)}\nPod: {system.spec.hostname}\n"
         status = 404 if is_deliberately_wrong(request.path) and not apply_leniency(system, IMAGE_CONTENTS) else 200
         database = system.spec.application.get("database")
-        if database and request.path.endswith(("/", ".php")) and not logins.reaches_database(system, database):
-            body, status = database["error"], 500
-        web.send(system, request, web.text(body, status))
+        cause = ServerReason(ReasonKind.STAND_IN, request.path)
+        if database and request.path.endswith(("/", ".php")) and (failure := logins.database_failure(system, database)):
+            body, status, cause = database["error"], 500, failure
+        web.send(system, request, web.text(body, status, cause=cause))
         log(system, f"{request.method} {request.target} {status}", 1)
 
 
@@ -135,6 +140,10 @@ def option(command: Sequence[str], *names: str) -> str:
     """Return the last value of an option that is written `name value` or `name=value`."""
     words = [part for word in command[1:] for part in word.split("=", 1)]
     return next((value for name, value in reversed(list(pairwise(words))) if name in names), "")
+
+
+def _refusal(system: System, error: HttpError) -> Response:
+    return web.text(_notice(system), 400, cause=ServerReason(ReasonKind.STAND_IN))
 
 
 def _notice(system: System) -> str:

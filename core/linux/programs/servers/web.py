@@ -1,16 +1,18 @@
 """What the HTTP servers share. A thread answers one request and closes its connection."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import replace
 
 import orjson
 
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.encoding import from_bytes, to_text
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.load_state import UNCOUNTED
 from core.linux.kernel.sockets import CONNECTION_FD
+from core.linux.kernel.traces import FIRST_ERROR
 from core.linux.programs.http import REASONS, HttpError, Request, Response, read_request, read_response
 from core.linux.programs.resolver import resolve
 from core.linux.programs.servers.lifecycle import format_time, port_of
@@ -29,9 +31,42 @@ class FetchError(Exception):
     """A request to another server failed. The message is that of Go's HTTP client."""
 
 
-def text(body: str, status: int = 200, kind: str = PLAIN) -> Response:
-    """Return a response with a body."""
-    return Response(status, (("Content-Type", kind),), body)
+def text(body: str, status: int = 200, kind: str = PLAIN, *, cause: ServerReason | None = None) -> Response:
+    """Return a response with a body. An error needs a `cause`."""
+    return Response(status, (("Content-Type", kind),), body, cause=cause)
+
+
+def not_found(request: Request, paths: Iterable[str]) -> Response:
+    """Return Go's response to a path that is not among `paths`."""
+    return text(NOT_FOUND, 404, cause=no_route(request, paths))
+
+
+def no_route(request: Request, paths: Iterable[str]) -> ServerReason:
+    """Return the reason for a path that is not among `paths`."""
+    return ServerReason(ReasonKind.NO_ROUTE, request.path, " ".join(dict.fromkeys(paths)))
+
+
+def wrong_method(request: Request, allowed: Iterable[str]) -> ServerReason:
+    """Return the reason for a method that is not among `allowed`."""
+    return ServerReason(ReasonKind.WRONG_METHOD, request.method, " ".join(dict.fromkeys(allowed)))
+
+
+def not_simulated(what: str, message: str) -> Response:
+    """Return the response to a request that needs something that the simulator lacks."""
+    return text(f"cluster-viz: {message}\n", 501, cause=ServerReason(ReasonKind.NOT_SIMULATED, what))
+
+
+def unreadable_request(error: HttpError) -> ServerReason:
+    """Return the reason for a request that cannot be parsed. The error's details can quote a password."""
+    if error.status == 413:
+        return ServerReason(ReasonKind.NOT_SIMULATED, str(error).removeprefix("cluster-viz: "))
+    return ServerReason(ReasonKind.BAD_REQUEST, str(error).partition(":")[0])
+
+
+def delay(system: System, seconds: float) -> None:
+    """Wait on purpose before the response."""
+    system.give_reason(ServerReason(ReasonKind.DELAYED, f"{seconds:g}"))
+    system.sleep(seconds)
 
 
 def to_json(value: object, *, indent: bool = False) -> str:
@@ -70,6 +105,8 @@ def write_response(system: System, request: Request, response: Response) -> floa
     now = system.time()
     headers = [("Date", format_time(now, HTTP_DATE)), *response.headers, ("Connection", "close")]
     headers.sort(key=lambda header: header[0] != "Server")
+    if response.status >= FIRST_ERROR:
+        system.give_reason(response.cause)
     with suppress(SystemCallError):
         system.write(replace(response, headers=headers).encode(request.method), CONNECTION_FD)
     return now
@@ -152,4 +189,5 @@ def fetch(system: System, url: str, method: str = "GET", body: str = "", timeout
 
 
 def _bad_request(error: HttpError) -> Response:
-    return text(str(error) if error.status == 413 else f"{error.status} {REASONS[error.status]}", error.status)
+    body = str(error) if error.status == 413 else f"{error.status} {REASONS[error.status]}"
+    return text(body, error.status, cause=unreadable_request(error))

@@ -5,6 +5,7 @@ from urllib.parse import urlencode
 
 import orjson
 
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import Signal, SystemCallError
 from core.linux.kernel.interfaces import UDP
@@ -12,6 +13,7 @@ from core.linux.kernel.sockets import CONNECTION_FD
 from core.linux.programs.http import Request, Response
 from core.linux.programs.servers import golang, static, web
 from core.linux.programs.servers.agnhost import conversion, webhook
+from core.linux.programs.servers.agnhost.servers import HEALTHY_SECONDS
 from core.linux.programs.servers.lifecycle import format_time, number_of, port_of, publish, published
 
 TRIES_MAX, STORE_MAX, REPLICAS_MAX = 100, 64 << 10, 16
@@ -50,7 +52,7 @@ def _serve_hostname(system: System, request: Request) -> Response:
 
 def _files(system: System, request: Request) -> Response:
     found = static.serve_root(system, request, "/", ["index.html"], "Index of")
-    return web.text(web.NOT_FOUND, found) if isinstance(found, int) else found
+    return web.text(web.NOT_FOUND, found.status, cause=found.cause) if isinstance(found, static.Unserved) else found
 
 
 def _liveness(system: System, request: Request) -> Response:
@@ -59,8 +61,9 @@ def _liveness(system: System, request: Request) -> Response:
     if request.path == "/healthz" and published(system, "healthy"):
         return web.text("ok")
     elapsed = f"{system.time() - published(system, 'started'):.6f}"
-    pages = {"/healthz": web.text(f"error: {elapsed}", 500), "/started": web.text(f"{elapsed}s")}
-    return pages.get(request.path, web.text(web.NOT_FOUND, 404))
+    cause = ServerReason(ReasonKind.BUILT_IN, str(HEALTHY_SECONDS))
+    pages = {"/healthz": web.text(f"error: {elapsed}", 500, cause=cause), "/started": web.text(f"{elapsed}s")}
+    return pages.get(request.path) or web.not_found(request, pages)
 
 
 def _porter(system: System, request: Request) -> Response:
@@ -77,7 +80,7 @@ def _grpc(system: System, request: Request) -> Response:
         publish(system, healthy=request.path == "/make-serving")
         return Response()
     if request.target != web.GRPC_HEALTH or request.body not in ("", published(system, "flags")["service"]):
-        return web.text(web.NOT_FOUND, 404)
+        return web.not_found(request, ("/make-serving", "/make-not-serving"))
     return web.text(web.SERVING if published(system, "healthy") else web.NOT_SERVING)
 
 
@@ -89,7 +92,7 @@ def _nettest(system: System, request: Request) -> Response:
         "/status": "running",
         "/read": web.to_json({"Hostname": system.spec.hostname, "Received": received or None}),
     }
-    return web.text(pages.get(request.path, web.NOT_FOUND), 200 if request.path in pages else 404)
+    return web.text(pages[request.path]) if request.path in pages else web.not_found(request, (*pages, "/write"))
 
 
 def _count_write(system: System, request: Request, received: dict[str, int]) -> Response:
@@ -104,7 +107,9 @@ def _netexec(system: System, request: Request) -> Response:
     path, given = request.path, Request(target=f"?{request.query}&{request.body[:4096]}").parameters
     code = max(number_of(given.get("code", ""), 999) or 0, 0)
     golang.say(system, f"GET /echo?msg={given.get('msg', '')}" if path == "/echo" else f"GET {request.target}")
+    requested = ServerReason(ReasonKind.REQUESTED, path)
     if path in ("/exit", "/shutdown"):
+        system.give_reason(requested)
         system.sleep(golang.seconds_of(given.get("wait", "")))
         publish(system, exit=code)
         system.kill(system.process.parent, Signal.USR1)
@@ -112,15 +117,17 @@ def _netexec(system: System, request: Request) -> Response:
     if path in ("/dial", "/shell"):
         return web.text(web.to_json((_dial if path == "/dial" else _shell)(system, given)))
     if path == "/redirect":
-        return Response(code if code >= 100 else 302, [("Location", _one_line(given.get("location", "")))])
+        location = [("Location", _one_line(given.get("location", "")))]
+        return Response(code if code >= 100 else 302, location, cause=requested)
     if path in ("/healthz", "/readyz"):
-        return Response(200 if path == "/healthz" or published(system, "ready") else 503)
+        is_served = path == "/healthz" or published(system, "ready")
+        return Response() if is_served else Response(503, cause=ServerReason(ReasonKind.STOPPING))
     if path == "/upload":
-        return web.text("cluster-viz: /upload of netexec is not simulated\n", 501)
+        return web.not_simulated(path, "/upload of netexec is not simulated")
     pages = {"/echo": given.get("msg", ""), "/clientip": system.socket(CONNECTION_FD).remote}
     pages |= {"/hostname": system.spec.hostname, "/header": request.header(given.get("key", ""))}
     now = f"NOW: {format_time(system.time(), '%Y-%m-%d %H:%M:%S.%f')} +0000 UTC"
-    return web.text(pages.get(path.lower(), now), code if path == "/echo" and code >= 100 else 200)
+    return web.text(pages.get(path.lower(), now), code if path == "/echo" and code >= 100 else 200, cause=requested)
 
 
 def _dial(system: System, given: dict[str, str]) -> dict[str, list[str]]:
@@ -158,18 +165,21 @@ def _guestbook(system: System, request: Request) -> Response:
         publish(system, replicas=[*published(system, "replicas")[-REPLICAS_MAX:], given.get("host", "")[:64]])
     if request.path in ("/register", "/get"):
         return web.text(web.to_json({"data": store.get(key, "") if key else store}))
+    host = ""
     try:
         if request.path == "/guestbook" and command in ("get", "set"):
             host = "agnhost-replica" if command == "get" else "agnhost-primary"
             return web.text(web.fetch(system, f"{host}:{port}/{command}?{query}").body)
         if request.path != "/set" or not key or len(str(store)) + len(query) > STORE_MAX:
-            return web.text(f"unsupported request, or more than {STORE_MAX >> 10} KiB of data\n", 400)
+            problem = f"unsupported request, or more than {STORE_MAX >> 10} KiB of data"
+            return web.text(f"{problem}\n", 400, cause=ServerReason(ReasonKind.BAD_REQUEST, problem))
         if store.get(key) != value:
             publish(system, store=store | {key: value})
-            for replica in published(system, "replicas"):
-                web.fetch(system, f"{replica}:{port}/set?{query}")
+            for host in published(system, "replicas"):
+                web.fetch(system, f"{host}:{port}/set?{query}")
     except web.FetchError as error:
-        return web.text(f"encountered error: {error}\n", 417)
+        cause = ServerReason(ReasonKind.CALL_FAILED, f"{host}:{port}", str(error))
+        return web.text(f"encountered error: {error}\n", 417, cause=cause)
     return web.text('{"message":"Updated"}')
 
 

@@ -3,6 +3,7 @@
 import orjson
 
 from core.lib.kube.objects import Obj
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.encoding import from_bytes, to_bytes
 from core.linux.programs.http import Request, Response
@@ -15,13 +16,13 @@ V1, V2 = "stable.example.com/v1", "stable.example.com/v2"
 def serve(system: System, request: Request) -> Response:
     """Respond to a ConversionReview in its own version."""
     if request.path != "/crdconvert":
-        return web.text("ok") if request.path == "/readyz" else web.text(web.NOT_FOUND, 404)
+        return web.text("ok") if request.path == "/readyz" else web.not_found(request, ("/readyz", "/crdconvert"))
     try:
         review = orjson.loads(to_bytes(request.body))
         response = {"uid": review["request"]["uid"], **_respond(review["request"])}
         body = orjson.dumps({"kind": "ConversionReview", "apiVersion": review["apiVersion"], "response": response})
     except (ValueError, LookupError, TypeError, AttributeError):
-        return web.text(UNDECODABLE, 400)
+        return web.text(UNDECODABLE, 400, cause=ServerReason(ReasonKind.BAD_REQUEST, "not a ConversionReview"))
     golang.say(system, f"{request.path}: {response['result']['status']}")
     return web.text(from_bytes(body), kind="application/json")
 

@@ -6,6 +6,7 @@ from typing import Any
 
 import orjson
 
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.encoding import from_bytes, from_text, to_bytes, to_text
 from core.linux.programs.http import Request, Response
@@ -24,7 +25,7 @@ def serve(system: System, request: Request) -> Response:
     if request.path == "/readyz":
         return web.text("ok")
     if request.path not in WEBHOOKS:
-        return web.text(web.NOT_FOUND, 404)
+        return web.not_found(request, ("/readyz", *WEBHOOKS))
     try:
         review = orjson.loads(to_bytes(request.body))
         asked = review["request"]
@@ -32,7 +33,7 @@ def serve(system: System, request: Request) -> Response:
         body = orjson.dumps({"kind": "AdmissionReview", "apiVersion": review["apiVersion"], "response": response})
         subject = f"{asked['operation']} {asked['resource']['resource']} {asked.get('name', '')}"
     except (ValueError, LookupError, TypeError, AttributeError):
-        return web.text(UNDECODABLE, 400)
+        return web.text(UNDECODABLE, 400, cause=ServerReason(ReasonKind.BAD_REQUEST, "not an AdmissionReview"))
     golang.say(system, from_text(f"{request.path}: {subject}: allowed={str(response['allowed']).lower()}"))
     return web.text(from_bytes(body), kind="application/json")
 

@@ -4,6 +4,7 @@ from contextlib import suppress
 from dataclasses import replace
 from posixpath import join
 
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import SystemCallError
 from core.linux.programs.http import REASONS, HttpError, Request, Response
@@ -11,10 +12,11 @@ from core.linux.programs.servers import static, web
 from core.linux.programs.servers.lifecycle import publish, published
 from core.linux.programs.servers.nginx import content, proxy
 from core.linux.programs.servers.nginx.config import Block
-from core.linux.programs.servers.nginx.context import Context, Redirect, Status, socket_values
+from core.linux.programs.servers.nginx.context import Context, Redirect, Status, rejected_by, socket_values
 from core.linux.programs.servers.nginx.loading import ACCESS_LOG, PREFIX, TO_FILE, config_of
 from core.linux.programs.servers.nginx.main import write_log
 from core.linux.programs.servers.nginx.routing import REDIRECTS, find_location, find_server, run_script
+from core.linux.programs.servers.nginx.syntax import Directive
 from core.linux.programs.servers.nginx.values import bytes_of
 
 REDIRECTS_MAX = 10
@@ -37,7 +39,8 @@ def main(system: System) -> None:
     config, port = config_of(system, loaded), int(values["server_port"])
     socket = config.sockets.get((values["server_addr"], port)) or config.sockets.get(("0.0.0.0", port))
     if socket is None:
-        return  # a reload has removed it
+        system.give_reason(ServerReason(ReasonKind.STOPPING))  # a reload has removed it
+        return
     logs = {}
     for path in (path for path, where in loaded["logs"].items() if where == TO_FILE):
         with suppress(SystemCallError):
@@ -48,16 +51,19 @@ def main(system: System) -> None:
     context = Context(system, loaded, config, request, socket.servers[0], socket.servers[0], logs, values)
     context.server = context.block = find_server(context, socket)
     if socket.is_tls and values["scheme"] == "http":
-        response = _page(400, _signature(context), "The plain HTTP request was sent to HTTPS port")
+        detail = "The plain HTTP request was sent to HTTPS port"
+        response = _page(400, _signature(context), detail, cause=ServerReason(ReasonKind.EXPECTS_TLS))
     elif not uri or (request.version == "HTTP/1.1" and not request.header("Host")):
-        response = _page(400, _signature(context))
+        cause = ServerReason(ReasonKind.BAD_REQUEST, "no Host header") if uri else static.INVALID_PATH
+        response = _page(400, _signature(context), cause=cause)
     else:
         response = _respond(context)
     _finish(context, response)
 
 
 def _refusal(error: HttpError) -> Response:
-    return _page(413, "nginx", str(error)) if error.status == 413 else _page(400, "nginx")
+    cause = web.unreadable_request(error)
+    return _page(413, "nginx", str(error), cause=cause) if error.status == 413 else _page(400, "nginx", cause=cause)
 
 
 def _respond(context: Context) -> Response:
@@ -65,7 +71,7 @@ def _respond(context: Context) -> Response:
     try:
         return _follow(context, context.uri)
     except Status as status:
-        code, headers = status.code, status.headers
+        code, headers, cause = status.code, status.headers, status.cause
     page = next((each.args for each in context.block.inherited("error_page") if str(code) in each.args[:-1]), None)
     if page is not None:
         target, changed = context.expand(page[-1]), page[-2][1:] if page[-2].startswith("=") else str(code)
@@ -78,11 +84,12 @@ def _respond(context: Context) -> Response:
             )
             response = _follow(context, target)
             context.request = original
-            return replace(response, status=int(changed or response.status), headers=[*response.headers, *headers])
+            headers = [*response.headers, *headers]
+            return replace(response, status=int(changed or response.status), headers=headers, cause=cause)
         except Status as status:
             context.request = original if target.startswith(("/", "@")) else context.request
-            code, headers = status.code, status.headers
-    response = _page(code, _signature(context))
+            code, headers, cause = status.code, status.headers, cause or status.cause
+    response = _page(code, _signature(context), cause=cause)
     return replace(response, headers=[*response.headers, *headers])
 
 
@@ -104,33 +111,49 @@ def _follow(context: Context, target: str) -> Response:
         except Redirect as redirect:
             target, context.is_internal = redirect.uri, True
     context.log_error(f'rewrite or internal redirection cycle while internally redirecting to "{target[:300]}"')
-    raise Status(500)
+    raise Status(500, cause=_loop_reason(context))
+
+
+def _loop_reason(context: Context) -> ServerReason:
+    """Usually, the file on which `try_files` falls back is missing. Otherwise, rewrites lead in a circle."""
+    steps = (each for each in context.block.script if isinstance(each, Directive) and each.name == "rewrite")
+    if rewrite := next(steps, None):
+        return rejected_by(rewrite)
+    for directive in context.block.settings.get("try_files", ()):
+        reason = content.missing_file(context, context.expand(directive.args[-1]).partition("?")[0])
+        if reason and reason.kind == ReasonKind.NO_FILE:
+            return reason._replace(kind=ReasonKind.REDIRECT_LOOP)
+        return reason or rejected_by(directive)
+    return rejected_by(next(iter(context.block.inherited("index")), context.block.directive))
 
 
 def _named_location(context: Context, name: str) -> Block:
     found = next((each for each in context.server.locations if each.selector[1] == name), None)
     if found is None:
         context.log_error(f'could not find named location "{name}"')
-        raise Status(500)
+        uses = (*context.block.settings.get("try_files", ()), *context.block.inherited("error_page"))
+        directive = next((each for each in uses if name in each.args), context.block.directive)
+        raise Status(500, cause=rejected_by(directive))
     return found
 
 
 def _serve_location(context: Context) -> Response:
     location, request = context.block, context.request
     if "internal" in location.settings and not context.is_internal:
-        raise Status(404)
+        raise Status(404, cause=rejected_by(location.settings["internal"][0]))
     if (
         0 < (bytes_of(location.value("client_max_body_size", "1m")) or 0) < len(request.body)
         and not context.is_internal
     ):
         context.log_error(f"client intended to send too large body: {len(request.body)} bytes")
-        raise Status(413)
+        default = Directive("client_max_body_size", ["1m"])
+        raise Status(413, cause=rejected_by(next(iter(location.inherited(default.name)), default)))
     if location is not context.server and (response := run_script(context, location)) is not None:
         return response
     content.check_access(context)
     content.try_files(context)
     if passes := context.block.settings.get("proxy_pass") or location.settings.get("proxy_pass"):
-        return proxy.forward(context, passes[0].args[0])
+        return proxy.forward(context, passes[0])
     if location.inherited("stub_status"):
         count = (published(context.system, "requests") or 0) + 1
         counts = f"server accepts handled requests\n {count} {count} {count} "
@@ -146,7 +169,9 @@ def _finish(context: Context, response: Response) -> None:
     added = [each for each in added if response.status in WITH_ADDED_HEADERS or each[2:] == ["always"]]
     headers = [("Server", _signature(context)), *response.headers]
     headers += [(name, value) for name, text, *_ in added if (value := context.expand(text))]
-    if response.status != NO_RESPONSE:
+    if response.status == NO_RESPONSE:
+        system.give_reason(response.cause)
+    else:
         reason = response.reason or OWN_REASONS.get(response.status, "")
         web.send(system, request, replace(response, headers=headers, reason=reason))
     if "stub_status" in context.config.all and not _is_probe(request):
@@ -167,9 +192,9 @@ def _signature(context: Context) -> str:
     return "nginx" if context.block.value("server_tokens") == "off" else f"nginx/{context.variable('nginx_version')}"
 
 
-def _page(status: int, signature: str, detail: str = "") -> Response:
+def _page(status: int, signature: str, detail: str = "", *, cause: ServerReason | None) -> Response:
     title = f"{status} {TITLES.get(status, '')}"
     lines = ["<html>", f"<head><title>{f'{status} {detail}' if detail else title}</title></head>", "<body>"]
     lines += [f"<center><h1>{title}</h1></center>", *[f"<center>{detail}</center>"] * bool(detail)]
     lines += [f"<hr><center>{signature}</center>", "</body>", "</html>", ""]
-    return web.text("\r\n".join(lines), status, web.HTML)
+    return web.text("\r\n".join(lines), status, web.HTML, cause=cause)

@@ -4,6 +4,7 @@ import re
 from dataclasses import dataclass, field
 from posixpath import join
 
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.limits import BYTES_PER_UNIT
 from core.linux.kernel.sockets import CONNECTION_FD
@@ -13,6 +14,7 @@ from core.linux.programs.servers.lifecycle import format_time
 from core.linux.programs.servers.nginx.config import Block, Config, names_of
 from core.linux.programs.servers.nginx.loading import PREFIX, Loaded
 from core.linux.programs.servers.nginx.main import write_error_log
+from core.linux.programs.servers.nginx.syntax import Directive
 from core.linux.programs.servers.nginx.variables import VARIABLE
 from core.linux.programs.servers.nginx.version import version_of
 from core.linux.programs.servers.web import LOG_TIME
@@ -23,8 +25,9 @@ EXPANDED_MAX = 256 << 10
 class Status(Exception):
     """The request ends with a status, for which nginx has a page."""
 
-    def __init__(self, code: int, headers: Headers = ()) -> None:
+    def __init__(self, code: int, headers: Headers = (), *, cause: ServerReason | None = None) -> None:
         self.code = code
+        self.cause = cause
         self.headers = headers
 
 
@@ -104,6 +107,16 @@ class Context:
             return join(PREFIX, self.expand(alias[0].args[0])) + rest
         return join(PREFIX, self.expand(self.block.value("root", "html"))).removesuffix("/") + uri
 
+    @property
+    def root(self) -> str:
+        """The directory of `alias` or `root`."""
+        return self.path_of("") or "/"
+
+    def at_root(self, reason: ServerReason) -> ServerReason:
+        """Add the directive that maps the URI to a file, or else the block in effect, to the reason of a file."""
+        directives = self.location.settings.get("alias") or self.block.inherited("root") or [self.location.directive]
+        return reason._replace(place=directives[0].place)
+
     def absolute(self, url: str) -> str:
         """Return a redirect's URL with the scheme and host."""
         if not url.startswith("/"):
@@ -165,6 +178,12 @@ class Context:
             "https": "on" * (values["scheme"] == "https"),
             "proxy_add_x_forwarded_for": f"{forwarded}, " * bool(forwarded) + values["remote_addr"],
         }.get(name, "")
+
+
+def rejected_by(directive: Directive) -> ServerReason:
+    """Return the reason for a directive that rejects a request. The text of a `return` can be confidential."""
+    words = directive.args[:1] if directive.name == "return" else directive.args
+    return ServerReason(ReasonKind.DIRECTIVE, " ".join([directive.name, *words]), place=directive.place)
 
 
 def socket_values(system: System) -> dict[str, str]:

@@ -1,14 +1,20 @@
 """proxy_pass: sends a request on to an upstream server."""
 
 from contextlib import suppress
+from dataclasses import replace
+from typing import NamedTuple
 from urllib.parse import quote
 
+from core.lib.kube.server_reasons import NO_RESOLVER, ReasonKind, ServerReason
 from core.linux.kernel.errors import Errno, SystemCallError
+from core.linux.kernel.task import LOOPBACK
+from core.linux.kernel.traces import FIRST_ERROR
 from core.linux.programs.dns_messages import is_address
 from core.linux.programs.http import HttpError, Request, Response, read_response
 from core.linux.programs.resolver import resolve
 from core.linux.programs.servers.lifecycle import number_of
 from core.linux.programs.servers.nginx.context import Context, Status
+from core.linux.programs.servers.nginx.syntax import Directive
 from core.linux.programs.servers.nginx.values import seconds_of
 from core.linux.programs.servers.web import split_url
 
@@ -17,21 +23,40 @@ NOT_RETURNED = {"server", "date", "connection", "keep-alive", "transfer-encoding
 PEERS_MAX, WEIGHT_MAX = 16, 100
 
 
-def forward(context: Context, template: str) -> Response:
+class Peer(NamedTuple):
+    """An upstream server. `name` is its host as the directive at `place` has it."""
+
+    address: str
+    port: int
+    name: str
+    place: str
+
+
+def forward(context: Context, directive: Directive) -> Response:
     """Return the response of the first upstream server that gives one. Raises Status."""
+    template = directive.args[0]
     host, port, path, is_tls = split_url(url := context.expand(template))
     context.values |= {"proxy_host": url.partition("://")[2].partition("/")[0], "proxy_port": str(port)}
     request, status = _request(context, _target(context, template, path)), 502
-    for address, peer_port in _peers(context, host, port):
+    asked = request.target.partition("?")[0]
+    unresolved = "host not found" if context.block.inherited("resolver") else NO_RESOLVER
+    problem = "no live upstreams" if host in context.config.upstreams else unresolved
+    cause = ServerReason(ReasonKind.CALL_FAILED, f"{host}:{port}{asked}", problem, directive.place)
+    for address, peer_port, name, place in _peers(context, host, port, directive.place):
+        cause = cause._replace(about=f"{name}:{peer_port}{asked}", place=place)
+        context.system.give_reason(cause._replace(kind=ReasonKind.CALL_PENDING, detail=address))
         context.values["upstream_addr"] = f"{address}:{peer_port}"
         found = _ask(context, request, address, peer_port, host if is_tls else None)
+        context.system.give_reason(None)
         if isinstance(found, Response):
             context.values["upstream_status"] = str(found.status)
-            return _returned(context, found)
+            passed_on = cause._replace(detail=f"HTTP {found.status}")
+            return _returned(context, replace(found, cause=found.cause or passed_on))
         status, message = found
+        cause = cause._replace(detail=f"{message.partition(' while ')[0]}, upstream: {address}")
         context.log_error(message, f"{'https' if is_tls else 'http'}://{address}:{peer_port}{request.target}")
     context.values["upstream_status"] = str(status)
-    raise Status(status)
+    raise Status(status, cause=cause)
 
 
 def _target(context: Context, template: str, path: str) -> str:
@@ -55,17 +80,19 @@ def _request(context: Context, target: str) -> Request:
     return Request(context.request.method, target, headers, context.request.body, version)
 
 
-def _peers(context: Context, host: str, port: int) -> list[tuple[str, int]]:
+def _peers(context: Context, host: str, port: int, place: str) -> list[Peer]:
     """Return the servers in the order in which this request tries them: in turn by weight, and backups last."""
     system, addresses = context.system, context.loaded["addresses"]
     rows = [
-        (*split_url(each.args[0])[:2], each.args[1:]) for each in context.config.upstreams.get(host, ())[:PEERS_MAX]
+        (*split_url(each.args[0])[:2], each.args[1:], each.place)
+        for each in context.config.upstreams.get(host, ())[:PEERS_MAX]
     ]
-    usual: list[tuple[str, int]] = []
-    backups: list[tuple[str, int]] = []
-    for name, number, flags in rows or [(host, port, [])]:
+    usual: list[Peer] = []
+    backups: list[Peer] = []
+    for name, number, flags, line in rows or [(host, port, [], place)]:
         weight = next((number_of(each[7:], WEIGHT_MAX) or 1 for each in flags if each.startswith("weight=")), 1)
-        found = [(each, number) for each in (addresses.get(name) or _resolve_now(context, name))[:PEERS_MAX]]
+        resolved = addresses.get(name) or _resolve_now(context, name)
+        found = [Peer(each, number, name, line) for each in resolved[:PEERS_MAX]]
         (backups if "backup" in flags else usual).extend(found * weight * ("down" not in flags))
 
     def take_turn() -> int:
@@ -73,8 +100,9 @@ def _peers(context: Context, host: str, port: int) -> list[tuple[str, int]]:
         turns[host] = turn = turns.get(host, -1) + 1
         return int(turn)
 
-    first = system.update(take_turn) % len(usual) if len(set(usual)) > 1 and (rows or host in addresses) else 0
-    return list(dict.fromkeys([*usual[first:], *usual[:first], *backups]))[:PEERS_MAX]
+    has_several = len({each[:2] for each in usual}) > 1
+    first = system.update(take_turn) % len(usual) if has_several and (rows or host in addresses) else 0
+    return list({each[:2]: each for each in (*usual[first:], *usual[:first], *backups)}.values())[:PEERS_MAX]
 
 
 def _resolve_now(context: Context, host: str) -> list[str]:
@@ -101,6 +129,8 @@ def _ask(context: Context, request: Request, address: str, port: int, tls: str |
         doing = "reading response header from upstream"
         system.write(request.encode(), fd)
         response = read_response(system, fd, waits[1], request.method)
+        if response and response.status >= FIRST_ERROR and address.startswith(LOOPBACK):  # no one else records it
+            response = replace(response, cause=system.received_reason(fd))
         result = response or (502, f"upstream prematurely closed connection while {doing}")
     except HttpError:
         result = 502, f"upstream sent no valid HTTP/1.0 header while {doing}"
@@ -115,7 +145,7 @@ def _returned(context: Context, response: Response) -> Response:
     block = context.block
     has_page = any(str(response.status) in each.args for each in block.inherited("error_page"))
     if has_page and block.value("proxy_intercept_errors") == "on":
-        raise Status(response.status)
+        raise Status(response.status, cause=response.cause)
     hidden = NOT_RETURNED.union(each.args[0].lower() for each in block.inherited("proxy_hide_header"))
     own = f"http://{context.values['proxy_host']}/"
     headers = [
@@ -126,4 +156,4 @@ def _returned(context: Context, response: Response) -> Response:
         for name, value in response.headers
         if name.lower() not in hidden
     ]
-    return Response(response.status, headers, response.body, response.reason)
+    return Response(response.status, headers, response.body, response.reason, cause=response.cause)

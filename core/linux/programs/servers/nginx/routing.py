@@ -5,7 +5,7 @@ from fnmatch import fnmatchcase
 from core.linux.kernel.inodes import DIRECTORY, FILE
 from core.linux.programs.http import Response
 from core.linux.programs.servers.nginx.config import Block, Socket, names_of
-from core.linux.programs.servers.nginx.context import Context, Redirect, Status
+from core.linux.programs.servers.nginx.context import Context, Redirect, Status, rejected_by
 from core.linux.programs.servers.nginx.directives import URL_STARTS, condition_of
 from core.linux.programs.servers.nginx.syntax import Directive
 
@@ -96,8 +96,9 @@ def _return(context: Context, directive: Directive) -> Response:
     if status in REDIRECTS:
         raise Status(status, [("Location", context.absolute(body))])
     if status >= 400 and not text:
-        raise Status(status)
-    return Response(status, [("Content-Type", content_type(context, context.uri))] * (status != 204), body)
+        raise Status(status, cause=rejected_by(directive))
+    headers = [("Content-Type", content_type(context, context.uri))] * (status != 204)
+    return Response(status, headers, body, cause=rejected_by(directive) if status >= 400 else None)
 
 
 def content_type(context: Context, name: str) -> str:

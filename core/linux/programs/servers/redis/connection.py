@@ -5,6 +5,7 @@ from fnmatch import fnmatchcase
 from functools import partial
 from typing import Any
 
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.sockets import CONNECTION_FD
@@ -37,6 +38,17 @@ NO_PASSWORD = (
     "Are you sure your configuration is correct?"
 )
 DENIED = "DENIED Redis is running in protected mode because protected mode is enabled and no password is set."
+REFUSALS = {
+    # how an error reply starts → its reason
+    "-NOAUTH": ServerReason(ReasonKind.NO_LOGIN, "requirepass"),
+    "-WRONGPASS": ServerReason(ReasonKind.WRONG_LOGIN, "requirepass"),
+    "-ERR AUTH <password>": ServerReason(ReasonKind.UNUSED_LOGIN, "requirepass"),
+    "-DENIED": ServerReason(ReasonKind.OPTION, "protected-mode"),
+    "-READONLY": ServerReason(ReasonKind.OPTION, "replicaof"),
+    "-OOM command": ServerReason(ReasonKind.OPTION, "maxmemory"),
+    "-OOM cluster-viz": ServerReason(ReasonKind.NOT_SIMULATED),
+    "-ERR cluster-viz": ServerReason(ReasonKind.NOT_SIMULATED),
+}
 
 
 def main(system: System) -> None:
@@ -62,6 +74,7 @@ def main(system: System) -> None:
 def _serve(system: System, session: Session, name: str, args: list[str]) -> bool:
     """Answer a command, and return whether the connection goes on."""
     if name in ("post", "host:"):  # Redis drops a client that speaks HTTP
+        system.give_reason(ServerReason(ReasonKind.OTHER_PROTOCOL, "Redis"))
         return False
     is_write = name in CHANGE_SERVER or (name in COMMANDS and COMMANDS[name].writes)
     expires = name in COMMANDS and system.once(lambda: _has_expiry(system, session, args))
@@ -71,10 +84,25 @@ def _serve(system: System, session: Session, name: str, args: list[str]) -> bool
     system.compute(CPU_SECONDS)
     if name == "shutdown" and reply[0] == "+":
         return False
+    _give_reason(system, session, name, reply)
     system.write(reply, CONNECTION_FD)
     if name == "psync" and reply[0] == "+":
         _feed_replica(system, args[0][:5])
     return name != "quit" and not (name == "psync" and reply[0] == "+")
+
+
+def _give_reason(system: System, session: Session, name: str, reply: str) -> None:
+    """A refused login stays the reason until one succeeds. An error in a command is no failure of the call."""
+    refusal = (
+        next((each for start, each in REFUSALS.items() if reply.startswith(start)), None) if reply[0] == "-" else None
+    )
+    if refusal and refusal.kind == ReasonKind.NOT_SIMULATED:
+        refusal = refusal._replace(about=name.upper())
+    if name == "auth":
+        session["has_failed_login"] = refusal is not None
+        system.give_reason(refusal)
+    elif refusal and not session.get("has_failed_login"):
+        system.give_reason(refusal)
 
 
 def _has_expiry(system: System, session: Session, keys: list[str]) -> bool:
