@@ -16,7 +16,7 @@ from django.db.models import Max
 
 from core.analysis.readmodel.history import ROOT, path_of
 from core.analysis.readmodel.known_secrets import Values, indexed, known_values, without_public_keys
-from core.journal.events import FailuresCounted, Reported, RequestAnswered, RequestSampled
+from core.journal.events import CallTyped, FailuresCounted, Reported, RequestAnswered, RequestSampled
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.kubernetes.kubelet.inspection import Inspection
 from core.kubernetes.kubelet.pod.rules.restart import HOOK_ERROR, RUN_ERROR
@@ -32,6 +32,7 @@ from core.lib.kube.pods import runtime_uid
 from core.lib.kube.resources import CHATTER
 from core.lib.kube.secret_values import secret_names
 from core.lib.kube.server_reasons import ServerReason
+from core.lib.kube.stops import QUOTING
 from core.lib.kube.times import parse_timestamp
 from core.lib.language import Phrase, marked, tr
 from core.linux.kernel.encoding import from_text, to_text
@@ -112,7 +113,7 @@ class SecretFilter:
         if isinstance(event, RequestSampled) and any(map(self._uses_secret, _pods_on_path(event))):
             spans = tuple(span._replace(request=span.request and tr(NOTICE)) for span in event.spans)
             return replace(event, spans=spans)
-        if isinstance(event, FailuresCounted):
+        if isinstance(event, CallTyped | FailuresCounted):
             return replace(event, failures=tuple(map(self._failed_call, event.failures)))
         if isinstance(event, RequestAnswered):
             event = replace(event, **self._request_fields(event.to_wire()))
@@ -236,8 +237,11 @@ class SecretFilter:
     def _failed_call(self, call: FailedCall) -> FailedCall:
         call = call.with_reason(ServerReason(call.reason))  # the rest can quote either Pod's configuration
         is_secret = call.client and (call.path or call.cause == Cause.NO_RULE) and self._uses_secret(call.client)
+        is_secret_quote = call.stop in QUOTING and call.client and self._uses_secret(call.client)
+        detail = MASK if is_secret_quote else self._text(call.stop_detail)
+        call = call._replace(address=self._text(call.address), stop_detail=detail)
         if call.cause in (*CONNECTIONS, Cause.REJECTED):  # the target is a Service
-            return call._replace(path=MASK if is_secret else self._text(call.path), address=self._text(call.address))
+            return call._replace(path=MASK if is_secret else self._text(call.path))
         if is_secret:
             return call._replace(target=MASK)
         return call._replace(target=self._text(call.target), namespace=self._text(call.namespace))

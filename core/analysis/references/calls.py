@@ -14,7 +14,7 @@ from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.journal.events import FailuresCounted
 from core.journal.traffic import WINDOW, failed_percent, is_failing
-from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.failed_calls import CONNECTIONS, Cause, FailedCall
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, annotations_of, key_of
@@ -72,7 +72,8 @@ def failure_references(view: ClusterView, seconds: float = WINDOW) -> Iterator[t
     """Yield each failed call whose caller still exists, with its reference. Never show the call's own `target`."""
     for call in sorted(recent_failures(view, seconds)):
         callers = _existing(view, "pods", call.client) if call.client else (OUTSIDE,)
-        if callers and (call.port or not call.via) and call.cause in DESCRIBERS:
+        has_port = call.port or call.cause not in CONNECTIONS
+        if callers and has_port and call.cause in DESCRIBERS:
             found = reference_of(view, call)
             yield call, found._replace(source=callers[0]) if found.is_confidential else found
 

@@ -88,13 +88,13 @@ class FailuresCounted(JournalEvent):
     Pod, cause, target, server Pod, port, NetworkPolicies, user, verb, namespace, number, and whether a user's command made
     the calls. `failure_details` continues each row: Ingress or Gateway, source and destination address, HTTP status, path,
     groups, protocol, node, and the server's reason: its kind, the file, setting or call that it is about, a detail, the
-    place of the setting, and the container. The target is a name for `no-such-name`, `no-internet`, `dns-error`,
-    `dns-timeout`, `bad-certificate`, `wrong-password`, `no-such-user` and `no-such-database`, an API resource for
-    `forbidden`, a Service for `refused`, `dropped`, `no-tls`, `no-response`, `rejected` and `http-error`, and a host and
-    path for `no-rule`, a proxy's 404. `no-disruption` is a refused eviction, and `unauthorized` the API's 401. If a client
-    waits over 30 seconds to connect, each packet that a policy drops counts. Under steady load, lookups, logins, API calls
-    and a server's errors are only sampled, and those that it passes on are left out. A target or a reason can come from a
-    Secret, so these entries stay on the server."""
+    place of the setting, and the container. Last come what else stopped the call (`Stop`), and its detail. The target is a
+    name for `no-such-name`, `no-internet`, `dns-error`, `dns-timeout`, `bad-certificate`, `wrong-password`, `no-such-user`
+    and `no-such-database`, an API resource for `forbidden`, a Service for `refused`, `dropped`, `no-tls`, `no-response`,
+    `rejected` and `http-error`, and a host and path for `no-rule`, a proxy's 404. `no-disruption` is a refused eviction,
+    and `unauthorized` the API's 401. If a client waits over 30 seconds to connect, each packet that a policy drops counts.
+    Under steady load, lookups, logins, API calls and a server's errors are only sampled, and those that it passes on are
+    left out. A target or a reason can come from a Secret, so these entries stay on the server."""
 
     kind = "traffic.failures"
     untold = True

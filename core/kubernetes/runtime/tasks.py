@@ -22,7 +22,9 @@ from core.kubernetes.runtime.seccomp import start_error
 from core.kubernetes.runtime.specs import command_line, spec_of
 from core.kubernetes.runtime.trees import real_path
 from core.kubernetes.runtime.volumes import Volumes
+from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.leniencies import CONTAINER_SETUP
+from core.lib.kube.stops import DETAIL_MAX, Stop
 from core.linux.kernel import outside, usage
 from core.linux.kernel.capacity import IDLE_MILLIS, NEGLIGIBLE_MILLIS
 from core.linux.kernel.clock import SECOND, microseconds
@@ -57,6 +59,16 @@ CANNOT_START = CANNOT_CREATE.format(why="unable to start container process: erro
 INIT_OUT_OF_MEMORY = CANNOT_CREATE.format(
     why="unable to start container process: container init was OOM-killed (memory limit too low?)"
 )
+
+
+def start_cause(message: str) -> str:
+    """Return the part of a StartError's message that says why. runc puts it last."""
+    return message.removesuffix(": unknown").rpartition("container init: ")[2]
+
+
+def _is_typed(container: Container) -> bool:
+    """Return whether this is the first run of a command of `kubectl run -i`, and the kubelet has not stopped it."""
+    return container.config.stdin_once and not container.attempt and container.grace is None
 
 
 class Tasks:
@@ -160,6 +172,7 @@ class Tasks:
             disk.containers.put(
                 replace(container, exits_at=at, code=START_ERROR_CODE, reason=START_ERROR, message=message)
             )
+            self._report_command(container, Stop.COMMAND_NOT_STARTED, START_ERROR_CODE, start_cause(message), 0.0)
         elif config.settings:
             self._apply_annotations(task, container, at)
 
@@ -247,6 +260,8 @@ class Tasks:
                 message=to_text(message),
             )
         )
+        if code and _is_typed(container):
+            self._report_exit(disk, task, code, ended - min(container.started_at or ended, ended))
         if counted_rate(container) + usage.recent_millis(task.state, ended) > NEGLIGIBLE_MILLIS:
             self.kernel.load.usage_changed(task)
         if counted_rate(container) > IDLE_MILLIS:
@@ -315,6 +330,21 @@ class Tasks:
             task.state.notices.append(CONTAINER_SETUP.notice)
             return ""
         return message
+
+    def _report_exit(self, disk: Disk, task: Task, code: int, seconds: float) -> None:
+        """An interactive shell exits with the status of its last command, which is no failure of the shell."""
+        container = disk.containers.records[task.id]
+        is_shell = len(command_line(container_image(container.config), container.config)) == 1 and seconds >= 1
+        if not is_shell:
+            last_line = to_text(self._end_of_log(disk, task)).strip().rpartition("\n")[2]
+            self._report_command(container, Stop.COMMAND_EXITED, code, last_line, seconds)
+
+    def _report_command(self, container: Container, stop: Stop, code: int, detail: str, seconds: float) -> None:
+        """Record why the command of `kubectl run -i` has failed, because `--rm` deletes its Pod and its log."""
+        if _is_typed(container):
+            call = FailedCall(container.pod, Cause.COMMAND_FAILED, container.name, is_exec=True, status=code)
+            call = call._replace(stop=stop, stop_detail=detail[:DETAIL_MAX])
+            self.kernel.network.count_failure(call, 0, seconds)
 
     def _end_of_log(self, disk: Disk, task: Task) -> str:
         lines = self._lines(disk, task.id, task.state.log)

@@ -5,6 +5,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from core.lib.kube.server_reasons import ServerReason
+from core.lib.kube.stops import DETAIL_MAX
 
 TEXT_MAX, MESSAGE_MAX = 253, 4096
 DENIAL = re.compile(
@@ -12,6 +13,7 @@ DENIAL = re.compile(
 )
 ABSOLUTE = "absolute"
 HOST = re.compile(r"\r\nhost: *([^\s:]+)", re.IGNORECASE)
+STATUS_MESSAGE = re.compile(r'"message": ?"((?:[^"\\]|\\.)*)')
 PATH = re.compile(r"\w+ (/[^\s?]*)")
 
 
@@ -37,6 +39,7 @@ class Cause(StrEnum):
     NO_SUCH_DATABASE = "no-such-database"
     NO_DISRUPTION = "no-disruption"
     REJECTED = "rejected"  # an error reply in another protocol than HTTP
+    COMMAND_FAILED = "command-failed"  # of `kubectl run -i`; `status` is its exit code
 
 
 CONNECTIONS = (Cause.REFUSED, Cause.DROPPED, Cause.NO_TLS, Cause.NO_RESPONSE, Cause.HTTP_ERROR)
@@ -56,6 +59,7 @@ class FailedCall(NamedTuple):
     path    what `pod` was asked for, or the host and path if a proxy itself responded with `status`
     groups  those of `user`, one on each line, if the request came from outside a Pod
     reason, about, detail, place, container   the fields of the `ServerReason`, if the server gave one
+    stop    the `Stop` that ended the call, unless a server in a Pod did;  stop_detail  can come from a Secret
     """
 
     client: str
@@ -82,6 +86,8 @@ class FailedCall(NamedTuple):
     detail: str = ""
     place: str = ""
     container: str = ""
+    stop: str = ""
+    stop_detail: str = ""
 
     @property
     def server_reason(self) -> ServerReason | None:
@@ -102,6 +108,13 @@ def denied_call(client: str, message: str) -> FailedCall | None:
     user, verb, resource, subresource, group, namespace = (each[:TEXT_MAX] for each in found.groups(""))
     target = f"{resource}.{group}".rstrip(".") + subresource
     return FailedCall(client, Cause.FORBIDDEN, target, user=user, verb=verb, namespace=namespace)
+
+
+def message_in(body: str) -> str:
+    """Return the message of an API error in JSON, or the first line of any other response."""
+    found = STATUS_MESSAGE.search(body[:MESSAGE_MAX])
+    message = found[1].replace('\\"', '"') if found else body.strip().partition("\n")[0]
+    return message.strip()[:DETAIL_MAX]
 
 
 def request_path(request: str) -> str:

@@ -67,6 +67,9 @@ class Dial:
     tls: bool = False
 
 
+NO_FAILURE = "none"
+
+
 @dataclass(frozen=True, slots=True)
 class ExternalDial:
     """A TCP connection from outside the cluster to a node port, a host port, a load balancer or an Ingress.
@@ -78,7 +81,10 @@ class ExternalDial:
     address: str
     port: int
     tls: str | None = None
-    failure: str = ""  # if set, nothing connects: the client reports this `Cause` for the host in `address`
+    failure: str = ""  # if set, nothing connects: the client reports this `Cause`, or `NO_FAILURE`, for `address`
+    stop: str = ""  # the `Stop` of that failure
+    detail: str = ""  # its `stop_detail`, or else the ports that the workstation forwards
+    protocol: str = "tcp"  # of the failed call
 
 
 @dataclass(frozen=True, slots=True)

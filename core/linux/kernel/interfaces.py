@@ -5,6 +5,7 @@ from collections.abc import Callable, Hashable, Sequence
 from typing import NamedTuple, Protocol
 
 from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.stops import Stop
 from core.linux.kernel.errors import Errno
 from core.linux.kernel.state import Connection, Json, Process
 from core.linux.kernel.task import Pod, Task
@@ -63,6 +64,7 @@ class Route(NamedTuple):
     via       the Ingress or Gateway that chose it, as `Kind/namespace/name`
     policy    the NetworkPolicies that drop the connection, as `namespace/name`, separated by commas
     is_duplicated   an injected fault makes the reply to a ping arrive twice
+    stop      the `Stop` that causes the `error`; without an error, the one that can make the `handshake` time out
     """
 
     error: Errno | None = None
@@ -80,17 +82,25 @@ class Route(NamedTuple):
     via: str = ""
     policy: str = ""
     is_duplicated: bool = False
+    stop: str = ""
+    stop_detail: str = ""
+
+    def stopped(self, error: Errno, stop: Stop, detail: str = "") -> "Route":
+        """Return the route with an error, and with what causes it."""
+        return self._replace(error=error, stop=stop, stop_detail=detail)
 
 
 def failed_connection(client: str, route: Route, outcome: str, *, is_exec: bool = False) -> FailedCall | None:
-    """Return the failed call if a Service, a Pod or a NetworkPolicy refused or dropped it, or if a user typed it."""
-    is_stopped = outcome in (REFUSED, TIMED_OUT) and (route.service or route.pod_name or route.policy)
-    if not (route.port or route.via) or not (is_stopped or is_exec):
+    """Return the failed call if a user typed it, if a Pod made it, or if a Service, a Pod or a policy stopped it."""
+    has_object = (route.service or route.pod_name or route.policy) and (route.port or route.via)
+    is_stopped = has_object and outcome in (REFUSED, TIMED_OUT)
+    is_of_pod = client and route.stop and route.stop != Stop.BACKLOG_FULL  # an overload has its own figures
+    if not (is_stopped or is_of_pod or is_exec):
         return None
     cause = Cause.REFUSED if outcome in (REFUSED, CLOSED) else Cause.DROPPED
     call = FailedCall(client, cause, route.service, route.pod_name, route.port, route.policy, is_exec=is_exec)
     source, address = route.source if route.policy else "", "" if route.pod_name else route.address
-    return call._replace(via=route.via, source=source, address=address)
+    return call._replace(via=route.via, source=source, address=address, stop=route.stop, stop_detail=route.stop_detail)
 
 
 class Transit(NamedTuple):
@@ -98,10 +108,12 @@ class Transit(NamedTuple):
 
     lag       the microseconds until it arrives and its response can return; None if it never arrives
     response  if not empty, the client receives this instead, and the server receives nothing
+    faults    the `stop_detail` of `Stop.IMPAIRMENT`
     """
 
     lag: int | None
     response: str = ""
+    faults: str = ""
 
 
 class Reply(NamedTuple):
@@ -224,7 +236,7 @@ class NoNetwork:
 
     def route(self, origin: Pod, protocol: str, address: str, port: int, draw: random.Random) -> Route:
         """Nothing is reachable."""
-        return Route(Errno.ENETUNREACH)
+        return Route(Errno.ENETUNREACH, stop=Stop.NO_INTERNET)
 
     def is_linked(self, node: str, other: str) -> bool:
         """Only a node itself is."""

@@ -74,9 +74,9 @@ def connect(
     stream = Stream(kernel, OpenFile(SOCKET, connection=connection))
     try:
         sockets.establish(kernel, kernel.outside, stream.key, route)
-    except SystemCallError as error:
+    except sockets.ConnectError as error:
         if is_exec:
-            sockets.count_failure(kernel, kernel.outside, connection, route, error.errno)
+            sockets.count_failure(kernel, kernel.outside, connection, error, weight)
         del kernel.outside.state.open_files[stream.key]
         raise
     return stream

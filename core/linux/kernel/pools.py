@@ -6,6 +6,7 @@ without a handshake. Readiness, iptables rules, NetworkPolicies and DNS apply on
 
 from dataclasses import replace
 
+from core.lib.kube.stops import Stop
 from core.linux.kernel import sockets
 from core.linux.kernel.clock import microseconds
 from core.linux.kernel.errors import Errno
@@ -65,7 +66,8 @@ def _is_linked(kernel: KernelTables, task: Task, node: str) -> bool:
 
 def route_of(kept: KeptConnections) -> Route:
     """Return the route of the next request."""
-    return Route(Errno.ETIMEDOUT if kept.expires else None, **{name: getattr(kept, name) for name in ROUTE_FIELDS})
+    route = Route(**{name: getattr(kept, name) for name in ROUTE_FIELDS})
+    return route.stopped(Errno.ETIMEDOUT, Stop.DEAD_CONNECTION) if kept.expires else route
 
 
 def kept_on(kernel: KernelTables, route: Route, count: int) -> KeptConnections:

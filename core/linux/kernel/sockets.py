@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from core.lib.kube.failed_calls import Cause
+from core.lib.kube.stops import DETAIL_MAX, Stop
 from core.linux.kernel import capacity, processes, streams
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.interfaces import ICMP, TCP, Certificate, Forward, Route, failed_connection, outcome_of
@@ -18,6 +19,17 @@ CONNECTION_FD = 3
 """The descriptor on which a thread has its connection. It shares 0, 1 and 2 with the server."""
 BUILTIN_HANDLER = "builtin:"
 """A listener whose handler starts with this passes its connections to the built-in server of the name that follows."""
+
+TOO_MANY_CONNECTIONS = f"a container can serve {CONNECTIONS_MAX} connections in the simulator"
+
+
+class ConnectError(SystemCallError):
+    """A connection was not established. `route` has the error, and what caused it."""
+
+    def __init__(self, route: Route) -> None:
+        assert route.error is not None
+        super().__init__(route.error, route.notice)
+        self.route = route
 
 
 def namespace_of(kernel: KernelTables, pod: Pod) -> list[Pod]:
@@ -61,7 +73,7 @@ def direct_route(
 
 
 def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy: bool = False) -> None:
-    """Connect the socket `key` to the end of `route`. Raises SystemCallError."""
+    """Connect the socket `key` to the end of `route`. Raises ConnectError."""
     client = task.state.open_files[key].connection
     assert client is not None
     client.service, client.builtin = route.service or client.service, route.builtin
@@ -71,29 +83,27 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
     pod = kernel.pods.get(route.pod)
     client.pod = route.pod_name if pod is None else "" if pod is task.pod and not client.service else pod.name
     if route.error is not None:
-        raise SystemCallError(route.error, route.notice)
+        raise ConnectError(route)
     if route.is_duplicated:
         task.state.open_files[key].buffer = "echo reply"
     if route.builtin or client.protocol == ICMP:
         return
     found = find_listener(kernel, pod, client.protocol, route.address, route.port) if pod is not None else None
-    if found is None:
-        raise SystemCallError(Errno.ECONNREFUSED)
+    if found is None or found[0].state.refusal:
+        raise ConnectError(unaccepted(kernel, task.pod, route, client.protocol))
     server, listener = found
-    if server.state.refusal:
-        raise SystemCallError(server.state.refusal)
     if listener.handler.startswith(BUILTIN_HANDLER):
         if client.accepted_by is not None:  # two proxies could pass a request back and forth forever
-            raise SystemCallError(Errno.ECONNREFUSED)
+            raise ConnectError(route.stopped(Errno.ECONNREFUSED, Stop.LOOP))
         pass_to_builtin(kernel, client, route)
         return
     is_queued = client.mode != PROFILE and not lazy and listener.handler not in UNQUEUED_HANDLERS
     if is_queued and capacity.refuses(server, kernel.now, client.local):
-        raise SystemCallError(Errno.ECONNRESET)  # as Linux does with net.ipv4.tcp_abort_on_overflow
+        # Linux resets the connection with net.ipv4.tcp_abort_on_overflow.
+        raise ConnectError(route.stopped(Errno.ECONNRESET, Stop.BACKLOG_FULL))
     if sum(each.is_thread for each in server.state.processes) >= CONNECTIONS_MAX:
-        raise SystemCallError(
-            Errno.ECONNREFUSED, f"a container can serve {CONNECTIONS_MAX} connections in the simulator"
-        )
+        limited = route._replace(notice=TOO_MANY_CONNECTIONS)
+        raise ConnectError(limited.stopped(Errno.ECONNREFUSED, Stop.NOT_SIMULATED, TOO_MANY_CONNECTIONS))
     opens = kernel.now + route.handshake
     remote = f"{route.source}:{client.local.rpartition(':')[2]}"
     accepted = Connection(client.protocol, f"{route.address}:{route.port}", remote, opens, False, client.weight)
@@ -107,11 +117,37 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
         kernel.schedule(server, thread, opens)
 
 
-def count_failure(kernel: KernelTables, task: Task, client: Connection, route: Route, errno: int) -> None:
+def unaccepted(kernel: KernelTables, client: Pod, route: Route, protocol: str) -> Route:
+    """Return a route at whose end no process accepts connections, with the reason and the sockets that do listen."""
+    pod = kernel.pods.get(route.pod)
+    if pod is not None and (found := find_listener(kernel, pod, protocol, route.address, route.port)):
+        return route.stopped(Errno(found[0].state.refusal or Errno.ECONNREFUSED), Stop.NOT_ACCEPTING)
+    listeners = [listener for each in (namespace_of(kernel, pod) if pod else ()) for _, listener in each.listeners()]
+    on_port = [each for each in listeners if each.accepts(route.port)]
+    if route.address.startswith(LOOPBACK):
+        stop = Stop.CLOSED_FORWARDED_PORT if client is kernel.outside.pod else Stop.CLOSED_LOCALHOST
+    elif any(each.protocol == protocol and each.address.startswith(LOOPBACK) for each in on_port):
+        stop = Stop.LOOPBACK_ONLY
+    elif any(each.port == route.port and each.protocol != protocol for each in on_port):
+        stop = Stop.OTHER_PROTOCOL
+    else:
+        stop = Stop.CLOSED_PORT
+    sockets = ", ".join(dict.fromkeys(map(_socket_text, listeners)))
+    return route.stopped(Errno.ECONNREFUSED, stop, sockets[:DETAIL_MAX])
+
+
+def _socket_text(listener: Listener) -> str:
+    """Return a socket in the form `80`, `127.0.0.1:80` or `53/UDP`."""
+    text = listener.local.removeprefix(f"{ANY_ADDRESS}:")
+    return text if listener.protocol == TCP else f"{text}/{listener.protocol.upper()}"
+
+
+def count_failure(kernel: KernelTables, task: Task, client: Connection, error: ConnectError, calls: int) -> None:
     """Report a connection that could not be established, unless the rates of steady load include it."""
-    is_steady = client.mode in (PROFILE, EXAMPLE) and client.protocol == TCP
-    if not is_steady and (call := failed_connection(task.pod.name, route, outcome_of(errno), is_exec=client.is_exec)):
-        kernel.network.count_failure(call._replace(protocol=client.protocol, node=task.pod.node), client.weight)
+    if client.mode in (PROFILE, EXAMPLE) and client.protocol == TCP:
+        return
+    if call := failed_connection(task.pod.name, error.route, outcome_of(error.errno), is_exec=client.is_exec):
+        kernel.network.count_failure(call._replace(protocol=client.protocol, node=task.pod.node), calls)
 
 
 def pass_to_builtin(kernel: KernelTables, client: Connection, route: Route) -> bool:
@@ -160,6 +196,7 @@ def handshake(kernel: KernelTables, task: Task, file: OpenFile) -> Certificate |
     certificate = certificate_of(kernel, file)
     if certificate is None and file.connection is not None and file.connection.tls is not None:
         file.eof = True
+        file.connection.stop, file.connection.stop_detail = Stop.PLAIN_PORT, ""
         streams.count_rejection(kernel, task, file.connection, Cause.NO_TLS)
     return certificate
 
@@ -200,7 +237,8 @@ def serve_builtin(kernel: KernelTables, task: Task, key: str) -> None:
             establish(kernel, task, key, reply.route)
             streams.send(kernel, task, key, reply.data)
         except SystemCallError as error:
-            count_failure(kernel, task, connection, reply.route, error.errno)
+            if isinstance(error, ConnectError):
+                count_failure(kernel, task, connection, error, connection.weight)
             file.eof = True
             connection.arrives = max(connection.arrives, kernel.now + reply.route.handshake)
             streams.deliver(kernel, task, key, reply.fallback)

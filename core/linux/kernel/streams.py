@@ -5,10 +5,11 @@ The peer can be in the same task, in another Pod, or outside the cluster (`outsi
 
 from core.lib.kube.failed_calls import Cause, FailedCall, request_path
 from core.lib.kube.server_reasons import ReasonKind, ServerReason
+from core.lib.kube.stops import Stop
 from core.linux.kernel import traces
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.errors import Errno, SystemCallError
-from core.linux.kernel.interfaces import ANSWERED, CLOSED, TCP, TIMED_OUT, Exchange
+from core.linux.kernel.interfaces import ANSWERED, CLOSED, ICMP, TCP, TIMED_OUT, UDP, Exchange
 from core.linux.kernel.limits import PIPE_CAPACITY, STRING_MAX
 from core.linux.kernel.load_state import EXAMPLE, PROFILE, Trace
 from core.linux.kernel.state import OUTSIDE, Connection, OpenFile
@@ -56,19 +57,28 @@ def send(kernel: KernelTables, task: Task, key: str, data: str) -> None:
     if (client := file.connection) is not None and client.is_client:
         if client.owner and client.answered is None:
             client.request = (client.request + data)[: traces.REQUEST_MAX + 1]
+        client.path = client.path or request_path(data)
         if client.mode != PROFILE and _is_intercepted(kernel, task, key, data):
             return
-        client.path = client.path or request_path(data)
     if file.connection is not None and file.connection.builtin and not file.eof:
         if len(file.connection.sent) + len(data) > STRING_MAX:
             raise SystemCallError(Errno.EPIPE)
         file.connection.sent += data
         kernel.requests[task.id, key] = task
     elif (found := peer_of(kernel, file)) is not None:
-        if _is_linked(kernel, task, found[0]) and _reaches_client(kernel, task, found[0], found[2], len(data)):
+        if not _is_linked(kernel, task, found[0]):
+            _note_partition(task, found[0], file, found[2])
+        elif _reaches_client(kernel, task, found[0], found[2], len(data)):
             deliver(kernel, found[0], found[1], data)
     elif file.connection is None or file.eof:  # a socket does not notice that the peer's node is gone
         raise SystemCallError(Errno.EPIPE)
+
+
+def _note_partition(one: Task, other: Task, *ends: OpenFile) -> None:
+    """Tell the client's socket why its data or the response is lost."""
+    for connection in (end.connection for end in ends if end.connection is not None):
+        if connection.is_client:
+            connection.stop, connection.stop_detail = Stop.PARTITION, f"node/{one.pod.node} node/{other.pod.node}"
 
 
 def _is_intercepted(kernel: KernelTables, task: Task, key: str, data: str) -> bool:
@@ -81,6 +91,11 @@ def _is_intercepted(kernel: KernelTables, task: Task, key: str, data: str) -> bo
         or (transit := kernel.network.transit(task.pod, found and found[0].pod, client, data, task.random)) is None
     ):
         return False
+    client.stop_detail = transit.faults
+    if transit.lag is None or transit.response:
+        client.stop = Stop.IMPAIRMENT
+    if transit.response and client.protocol == UDP:  # the resolver reports the lookup, and this says why it failed
+        kernel.network.count_failure(_call_of(task, client, Cause.NONE)._replace(is_exec=False), 0)
     if transit.lag is None:
         return True
     server = found[2].connection if found is not None else None
@@ -209,10 +224,14 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
     if (connection := file.connection) is not None and connection.is_client:
         if (connection.answered or 0) > kernel.now and connection.timed_out:
             connection.answered, connection.head = None, ""
+        if connection.timed_out and connection.answered is None and connection.stop_detail:
+            connection.stop = connection.stop or Stop.IMPAIRMENT  # it has delayed the data
         is_answered = connection.answered is not None or not (connection.timed_out or file.eof)
         count(kernel, task, connection, ANSWERED if is_answered else TIMED_OUT if connection.timed_out else CLOSED)
         is_typed = connection.is_exec and connection.protocol == TCP and not connection.mode
-        if is_typed and connection.path and connection.answered is None:
+        if connection.is_exec and connection.protocol == ICMP:
+            kernel.network.count_failure(_call_of(task, connection, Cause.NONE)._replace(protocol=ICMP), 0)
+        elif is_typed and connection.path and connection.answered is None:
             count_rejection(kernel, task, connection, Cause.NO_RESPONSE)
         elif connection.reason and connection.head.startswith(("-", "+")) and not connection.path:  # Redis
             count_rejection(kernel, task, connection, Cause.REJECTED)
@@ -222,7 +241,7 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
 
 def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str) -> None:
     """Add a finished connection to its trace, and report it unless it stayed inside the Pod."""
-    if not (connection.service or connection.pod or connection.owner):
+    if not (connection.service or connection.pod or connection.owner or connection.is_exec):
         return
     elapsed = (connection.answered or kernel.now) - connection.opened
     exchange = Exchange(
@@ -245,20 +264,33 @@ def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str
     has_own_reason = connection.reason is not None and connection.reason[0] != ReasonKind.CALL_FAILED
     is_sampled = not connection.mode or exchange.status == 404 or has_own_reason
     is_error = is_sampled and exchange.status >= traces.FIRST_ERROR
-    if is_error and connection.path and not connection.builtin and not connection.path.startswith(INTERNAL_PATHS):
+    if connection.stop == Stop.IMPAIRMENT and not connection.is_exec:  # the fault explains the Service's errors
+        return
+    is_reported = connection.builtin and connection.stop != Stop.IMPAIRMENT  # by the built-in server itself
+    if is_error and connection.path and not is_reported and not connection.path.startswith(INTERNAL_PATHS):
         count_rejection(kernel, task, connection, Cause.HTTP_ERROR)
 
 
 def count_rejection(kernel: KernelTables, task: Task, client: Connection, cause: Cause) -> None:
-    """Report a call that reached another Pod, and failed there. An example has no caller by which to mask its path."""
-    if client.pod and client.mode != PROFILE:
-        kernel.network.count_failure(_call_of(task, client, cause)._replace(node=task.pod.node), client.weight)
+    """Report a call that reached another Pod and failed there, and a typed one that reached any server.
+
+    An example has no caller by which to mask its path.
+    """
+    if (client.pod or client.is_exec) and client.mode != PROFILE:
+        call = _call_of(task, client, cause)._replace(node=task.pod.node)
+        if client.builtin and not client.pod:
+            call = call._replace(address=client.remote.rpartition(":")[0])
+        kernel.network.count_failure(
+            call if client.pod or client.builtin else call._replace(pod=call.client), client.weight
+        )
 
 
 def _call_of(task: Task, client: Connection, cause: Cause) -> FailedCall:
     call = FailedCall(task.pod.name, cause, client.service, client.pod, client.port, is_exec=client.is_exec)
     if cause and client.reason:
         call = call.with_reason(ServerReason(*client.reason))
+    if client.stop:
+        call = call._replace(stop=client.stop, stop_detail=client.stop_detail)
     return call._replace(via=client.via, status=traces.status_of(client.head), path="" if client.mode else client.path)
 
 

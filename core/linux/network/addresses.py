@@ -14,7 +14,8 @@ NODE_DNS = "172.18.0.1"  # the gateway of the nodes' network
 OUTSIDE_CLIENT = "192.0.2.1"  # TEST-NET-1 of RFC 5737
 WEB_HOST = "192.0.2.80"  # of every host on the internet that the simulator stands in for
 MINIKUBE_ADDRESS = "192.168.49.2"  # leads from the workstation to the ingress controller and the node ports
-CLUSTER_RANGES = ("10.0.0.0/8", "172.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24")
+INTERNAL_RANGE = "10.0.0.0/8"  # of Pods and cluster IPs
+CLUSTER_RANGES = (INTERNAL_RANGE, "172.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24")
 
 
 class Exhausted(Exception):

@@ -16,14 +16,18 @@ from dataclasses import dataclass
 
 from core.lib.impairments.kinds.dns_random import RANDOM_PREFIX
 from core.lib.impairments.links import Active
+from core.lib.kube.objects import key_of
+from core.lib.kube.stops import Stop
 from core.lib.language import noted
 from core.linux.network.addresses import gateway, is_in_cluster, is_loopback
+from core.linux.network.objects import services_by_address
 from core.linux.network.places import NO_LISTENER, OUTSIDE, RECEIVED, RETURNS, Places, route
 from core.linux.network.policy import EGRESS, INGRESS
 from core.linux.network.rules import Packet
 from core.linux.network.topology import Network, Node, Pod, Portal, Walk, WalkResult
 
 PROXY = "kube-proxy"
+KUBELET_PORT = 10250
 IN_POD = noted(
     "the containers of {name} share a network namespace and its loopback interface, so no Service rule applies"
 )
@@ -77,7 +81,7 @@ class _Walker(Places):
         pod = self.network.pod(packet.source)
         node = self.network.node(pod.node if pod else start)
         if node is None or not node.is_up:
-            return WalkResult.TIMEOUT
+            return self.stop(WalkResult.TIMEOUT, Stop.NODE_DOWN, node.name if node else start)
         if pod is not None and (is_loopback(packet.destination) or packet.destination == pod.address):
             return self._stay(pod, node, packet)
         if pod is not None:
@@ -122,7 +126,7 @@ class _Walker(Places):
         self.result.receiver, self.result.seen = home.name, packet
         if not home.listens(packet.protocol, packet.port):
             self.hop(node.name, "lo", NO_LISTENER.format(receiver=home.name, port=packet.port), packet)
-            return WalkResult.REFUSED
+            return self.stop(WalkResult.REFUSED, Stop.CLOSED_LOCALHOST)
         self.hop(node.name, "lo", RETURNS, packet.answer())
         return None
 
@@ -130,7 +134,7 @@ class _Walker(Places):
         """Past a node's nat table, which may give it another destination, and on from there."""
         if len(self.tracked) > REWRITINGS_MAX:
             self.hop(node.name, "routing", noted("dropped: the packet loops until its TTL expires"), packet)
-            return WalkResult.TIMEOUT
+            return self.stop(WalkResult.TIMEOUT, Stop.LOOP)
         there = self.traverse(node, "nat", place, packet).packet
         is_local = node.owns(there.destination) or is_loopback(there.destination)
         if is_local and (mapped := node.host_port(there.destination, there.protocol, there.port)):
@@ -181,11 +185,22 @@ class _Walker(Places):
         if (server := self.network.server(packet.destination)) is not None:
             return self.reach_server(node, server, packet)
         if target is None:
-            is_silent = is_in_cluster(packet.destination) or packet.destination.startswith(RANDOM_PREFIX)
-            return WalkResult.TIMEOUT if is_silent else WalkResult.UNREACHABLE
+            return self._leave_cluster(packet)
         if target is node:
             return self._deliver(node, packet)
         return self.cross(node, target, packet) or self._through(target, packet, "PREROUTING")
+
+    def _leave_cluster(self, packet: Packet) -> WalkResult:
+        """No rule has rewritten the destination, and no machine has it."""
+        for service in self.network.objects.find("services", services_by_address, packet.destination):
+            stop = Stop.SERVICE_PING if packet.protocol == "icmp" else Stop.NO_SERVICE_RULE
+            verdict = WalkResult.TIMEOUT if is_in_cluster(packet.destination) else WalkResult.UNREACHABLE
+            return self.stop(verdict, stop, str(key_of(service)))
+        if packet.destination.startswith(RANDOM_PREFIX):
+            return self.stop(WalkResult.TIMEOUT, Stop.RANDOM_ADDRESS)
+        if is_in_cluster(packet.destination):
+            return self.stop(WalkResult.TIMEOUT, Stop.UNKNOWN_ADDRESS)
+        return self.stop(WalkResult.UNREACHABLE, Stop.NO_INTERNET)
 
     def _masquerades(self, node: Node, target: Node | None, before: Packet, packet: Packet) -> bool:
         """As in kind, the CNI plugin masquerades a Pod's packet to another node, and one to a host port at localhost."""
@@ -208,7 +223,7 @@ class _Walker(Places):
                 noted("no Pod on this node has the address {destination}", destination=packet.destination),
                 packet,
             )
-            return WalkResult.UNREACHABLE
+            return self.stop(WalkResult.UNREACHABLE, Stop.UNUSED_POD_ADDRESS)
         self.hop(
             node.name,
             "cni0",
@@ -229,7 +244,8 @@ class _Walker(Places):
                 noted("paused: the kernel accepts the connection, but the process does not read from it"),
                 packet,
             )
-            return WalkResult.TIMEOUT
+            daemon = "kubelet" if packet.port == KUBELET_PORT else PROXY
+            return self.stop(WalkResult.TIMEOUT, Stop.PAUSED_DAEMON, f"{daemon}/{node.name}")
         portal = node.portals.get(packet.port)
         if portal is not None:
             return self._relay(node, portal, packet)
@@ -240,7 +256,9 @@ class _Walker(Places):
         pod = receiver.name if isinstance(receiver, Pod) else ""
         if not receiver.listens(packet.protocol, packet.port):
             self.hop(node.name, place, NO_LISTENER.format(receiver=receiver.name, port=packet.port), packet, pod=pod)
-            return WalkResult.REFUSED
+            if pod:
+                return self.stop(WalkResult.REFUSED, Stop.CLOSED_PORT)
+            return self.stop(WalkResult.REFUSED, Stop.CLOSED_NODE_PORT, node.name)
         self.hop(node.name, place, RECEIVED.format(receiver=receiver.name, source=packet.source), packet, pod=pod)
         self.answer = packet.answer()
         return None
@@ -257,6 +275,7 @@ class _Walker(Places):
         passed = node.turns.get(str(packet.port), 0)
         self.result.portal = node, packet.port
         first = zlib.crc32(packet.source.encode()) if portal.is_sticky else self.turn + passed
+        stop, detail = Stop.NO_ENDPOINTS, ""
         for number in range(min(count, TRIES)):
             address, _, port = portal.endpoints[(first + number) % count].partition(":")
             target = self.network.node_of(address)
@@ -277,6 +296,7 @@ class _Walker(Places):
                 )
                 self.answer = packet.answer()
                 return None
+            stop, detail = Stop(second.stop), second.stop_detail
             self.hop(
                 node.name,
                 PROXY,
@@ -286,7 +306,7 @@ class _Walker(Places):
         self.hop(
             node.name, PROXY, noted("closes the client's connection because no endpoint accepts a connection"), packet
         )
-        return WalkResult.CLOSED
+        return self.stop(WalkResult.CLOSED, stop, detail)
 
     # And back.
 

@@ -1,17 +1,20 @@
 """The places that a packet passes, and what is told of each: the packet as it left, and the rules that matched."""
 
 import random
+import re
 from collections.abc import Iterable
 from typing import Any
 
-from core.lib.impairments import IMPAIRMENTS, Links
+from core.lib.impairments import APISERVER, IMPAIRMENTS, Links
 from core.lib.impairments.links import Active, combined
+from core.lib.kube.stops import Stop
 from core.lib.language import noted
 from core.linux.network.addresses import gateway
 from core.linux.network.policy import EGRESS, INGRESS, decide
 from core.linux.network.rules import DROP, REJECT, Kernel, Outcome, Packet, Table, evaluate
 from core.linux.network.servers import API
-from core.linux.network.topology import Hop, Network, Node, Pod, Server, Walk, WalkResult
+from core.linux.network.stops import impairment_detail, ports_detail
+from core.linux.network.topology import PARTITIONED, Hop, Network, Node, Pod, Server, Walk, WalkResult
 
 CUT = noted("dropped: the network link to {node} is partitioned")
 DOWN = noted("dropped: {node} is down")
@@ -32,6 +35,7 @@ DELAYED = noted("held back by {fault} on {place}")
 SURVIVES = noted("this packet gets through despite {fault} on {place}")
 LOST = noted("dropped because of {fault} on {place}")
 NO_RULES = Table()
+WITHOUT_ENDPOINTS = re.compile(r'"([^\s:"]+)\S* has no (local )?endpoints"')  # the comment of a rule of kube-proxy
 
 
 class Places:
@@ -45,6 +49,11 @@ class Places:
         self.network = network
         self.draw = draw
         self.result = Walk()
+
+    def stop(self, verdict: WalkResult, stop: Stop, detail: str = "") -> WalkResult:
+        """Record what ends the walk, and return its verdict."""
+        self.result.stop, self.result.stop_detail = stop, detail
+        return verdict
 
     def leave_pod(self, pod: Pod, node: Node, packet: Packet) -> None:
         """From a pod's network namespace into its node's."""
@@ -65,7 +74,9 @@ class Places:
         self.result.wires.append(frozenset((origin.name, target.name)))
         if not target.is_up or self.network.is_cut(origin.name, target.name):
             self.hop(origin.name, "wire", (CUT if target.is_up else DOWN).format(node=target.name), packet)
-            return WalkResult.TIMEOUT
+            if target.is_up:
+                return self.stop(WalkResult.TIMEOUT, Stop.PARTITION, f"node/{origin.name} node/{target.name}")
+            return self.stop(WalkResult.TIMEOUT, Stop.NODE_DOWN, target.name)
         faults = self.network.links.faults_between(f"node/{origin.name}", f"node/{target.name}")
         if verdict := self.impair(origin, faults, packet):
             return verdict
@@ -89,7 +100,7 @@ class Places:
                 node.name, FAULT, fault_text(LOST if is_lost else DELAYED if link.delay else SURVIVES, fault), packet
             )
             if is_lost:
-                return WalkResult.TIMEOUT
+                return self.stop(WalkResult.TIMEOUT, Stop.IMPAIRMENT, impairment_detail([fault]))
         return None
 
     def happens(self, probability: float) -> bool:
@@ -99,12 +110,15 @@ class Places:
     def filtered(self, node: Node, chain: str, packet: Packet) -> WalkResult | None:
         """Through a chain of the node's filter table; None: it may pass."""
         outcome = self.traverse(node, "filter", chain, packet)
-        match outcome.verdict:
-            case verdict if verdict == DROP:
-                return WalkResult.TIMEOUT
-            case verdict if verdict == REJECT:
-                return WalkResult.REFUSED
-        return None
+        if outcome.verdict not in (DROP, REJECT):
+            return None
+        verdict = WalkResult.TIMEOUT if outcome.verdict == DROP else WalkResult.REFUSED
+        rule = outcome.matched[-1].text if outcome.matched else f"-P {chain} {outcome.verdict}"
+        if (comment := WITHOUT_ENDPOINTS.search(rule)) is None:
+            return self.stop(verdict, Stop.FIREWALL, rule)
+        if comment[2]:
+            return self.stop(verdict, Stop.NO_LOCAL_ENDPOINTS, node.name)
+        return self.stop(verdict, Stop.NO_ENDPOINTS, comment[1])
 
     def apply_policies(self, node: Node, direction: str, packet: Packet) -> WalkResult | None:
         """Apply the NetworkPolicies of the sender (EGRESS) or of the receiver (INGRESS). Return None if they allow it."""
@@ -118,27 +132,27 @@ class Places:
         if decision.is_allowed:
             return None
         self.result.policies = decision.policies
-        return WalkResult.TIMEOUT
+        return self.stop(WalkResult.TIMEOUT, Stop.POLICY)
 
     def reach_server(self, node: Node, server: Server, packet: Packet) -> WalkResult:
         """Go from a node to one of the cluster's built-in servers, and back."""
         state, is_ping = self.network.state_of(server, node), packet.protocol == "icmp"
-        if self.apply_policies(node, INGRESS, packet):
-            return WalkResult.TIMEOUT
+        if verdict := self.apply_policies(node, INGRESS, packet):
+            return verdict
         is_open = server.answers_ping if is_ping else (packet.protocol, packet.port) in server.ports
         links = self.network.links if server is API else Links()
-        if self.impair(node, links.api_faults(node.name), packet):
-            return WalkResult.TIMEOUT
+        if verdict := self.impair(node, links.api_faults(node.name), packet):
+            return verdict
         if state not in ("running", "stopped") or not (is_open or server.answers_ping):
             self.hop(node.name, "wire", noted("dropped: {server} does not respond", server=server.name), packet)
-            return WalkResult.TIMEOUT
+            return self.stop(WalkResult.TIMEOUT, *_stop_at_server(node, server, state, packet))
         self.result.receiver, self.result.seen = server.name, packet
         if not is_open or (state == "stopped" and not is_ping):
             self.hop("", OUTSIDE, NO_LISTENER.format(receiver=server.name, port=packet.port), packet)
-            return WalkResult.REFUSED
+            return self.stop(WalkResult.REFUSED, *_stop_at_server(node, server, state, packet))
         self.hop("", OUTSIDE, RECEIVED.format(receiver=server.name, source=packet.source), packet)
-        if self.impair(node, links.api_faults(node.name, toward_node=True), packet.answer()):
-            return WalkResult.TIMEOUT
+        if verdict := self.impair(node, links.api_faults(node.name, toward_node=True), packet.answer()):
+            return verdict
         self.hop(node.name, "eth0", RETURNS, packet.answer())
         return WalkResult.ANSWERED
 
@@ -161,6 +175,17 @@ class Places:
         """Tell one place; `node` is empty outside the cluster, `more` what else a `Hop` can say."""
         if self.is_traced:
             self.result.hops.append(Hop(node, place, text, str(packet), **more))
+
+
+def _stop_at_server(node: Node, server: Server, state: str, packet: Packet) -> tuple[Stop, str]:
+    """Return why a built-in server does not serve a packet. Only the API server can be down."""
+    if state == PARTITIONED:
+        return Stop.PARTITION, f"node/{node.name} {APISERVER}"
+    if state != "running":
+        return Stop.API_SERVER_DOWN, ""
+    if packet.protocol == "icmp":
+        return Stop.SERVICE_PING, f"kube-system/{server.name}"
+    return Stop.CLOSED_BUILTIN_PORT, ports_detail(server)
 
 
 def fault_text(message: str, fault: Active) -> str:

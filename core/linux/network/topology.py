@@ -12,6 +12,8 @@ from core.linux.network.objects import ListedObjects, Objects, services_by_addre
 from core.linux.network.policy import Decision, Peer
 from core.linux.network.rules import Die, Packet, Table
 
+PARTITIONED = "partitioned"
+
 
 class WalkResult(StrEnum):
     """How a walk ended, as the sender sees it."""
@@ -122,7 +124,7 @@ class Network:
         return self.servers.get(address)
 
     def state_of(self, server: Server, node: Node) -> str:
-        """Return the state of a built-in server as a node sees it: running, stopped, or else silent."""
+        """Return the state of a built-in server as a node sees it: running, stopped, `PARTITIONED`, or else silent."""
         return "running"
 
     def peer(self, address: str) -> Peer:
@@ -163,7 +165,7 @@ class Walk:
     translation, and `policies` are the NetworkPolicies that dropped it. `dice` are all its random choices, and `is_sticky`
     says that a rule for session affinity has noted the client. `portal` is the node and port of the userspace
     kube-proxy that took the connection. `faults` are the injected ones that it met, once for each direction.
-    `decisions` are those of the NetworkPolicies that applied to it, by direction."""
+    `decisions` are those of the NetworkPolicies that applied to it, by direction. `stop` is the `Stop` that ended it."""
 
     verdict: WalkResult = WalkResult.TIMEOUT
     hops: list[Hop] = field(default_factory=list)
@@ -177,6 +179,8 @@ class Walk:
     portal: tuple[Node, int] | None = None
     faults: list[Active] = field(default_factory=list)
     decisions: dict[str, Decision] = field(default_factory=dict)
+    stop: str = ""
+    stop_detail: str = ""
 
     def matched(self) -> list[str]:
         """The lines of all rules that matched, in the order in which the packet met them."""

@@ -10,6 +10,8 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
 from core.lib.kube.failed_calls import Cause
+from core.lib.kube.stops import Stop
+from core.lib.kube.streams import ExternalDial
 from core.linux.kernel import outside, sockets, streams, terminal
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.descriptors import STDIN, STDOUT
@@ -52,10 +54,13 @@ class Prompt(NamedTuple):
 
 @dataclass(slots=True, eq=False)
 class Outgoing(Connection):
-    """A connection that leaves the kernel. `result` has the fields of a `DialResult`, once there is one."""
+    """A connection that leaves the kernel. `result` has the fields of a `DialResult`, once there is one.
+
+    With a `report`, nothing connects: it tells the cluster about a call that has ended on the workstation.
+    """
 
     result: list[Any] | None = None
-    failure: str = ""
+    report: ExternalDial | None = None
 
 
 class NewConnection(NamedTuple):
@@ -220,17 +225,24 @@ class WorkstationSystem(OutgoingSystem):
     ) -> int:
         """Connect to a program of the workstation, to a forwarded port, or to the cluster."""
         local = sockets.local_route(self.task.pod, address, port)
-        if address == NAME_SERVER or (protocol != TCP and local is None):
-            self.once(lambda: _fail(Errno.ENETUNREACH, NO_NAMES if address == NAME_SERVER else ONLY_TCP), "connect")
+        if address == NAME_SERVER:
+            self.once(lambda: _fail(Errno.ENETUNREACH, NO_NAMES), "connect")
+        if protocol != TCP and local is None:
+            self._report(ExternalDial(address, port, None, Cause.DROPPED, Stop.NOT_SIMULATED, ONLY_TCP, protocol))
+            self.once(lambda: _fail(Errno.ENETUNREACH, ONLY_TCP), "connect")
         if local is not None and not self.once(lambda: protocol == TCP and self._is_forwarded(local), "forwarded"):
             return super().connect(address, port, protocol=protocol, timeout=timeout, tls=tls, source=source)
         return self._connect_outside(address, port, timeout, tls)
 
-    def report_failure(self, cause: Cause, host: str, verb: str = "") -> None:
+    def report_failure(self, cause: Cause, host: str, verb: str = "", *, stop: str = "", detail: str = "") -> None:
         """Pass a failure to the cluster, so that you can ask why. No name server is reachable from here."""
-        if cause and self._next >= len(self.process.results):
+        if cause:
             failure = Cause.NO_INTERNET if cause == Cause.DNS_TIMEOUT else cause
-            connection = Outgoing(TCP, "", f"{host}:0", self.kernel.now, True, failure=failure)
+            self._report(ExternalDial(host, 0, None, failure, stop, detail))
+
+    def _report(self, report: ExternalDial) -> None:
+        if self._next >= len(self.process.results):
+            connection = Outgoing(TCP, "", f"{report.address}:{report.port}", self.kernel.now, True, report=report)
             stream = outside.Stream(self.kernel, OpenFile(SOCKET))
             self.kernel.new_connections.append(NewConnection("", connection, stream, self.process, self.task))
 

@@ -1,23 +1,24 @@
 """Relays a program's connection to a forwarded port, or through the cluster's simulated network. No socket is opened."""
 
 import asyncio
-from contextlib import closing
+from contextlib import closing, suppress
 from functools import partial
 
 import orjson
 
 from core.lib.kube.errors import ApiError
-from core.lib.kube.streams import Connection, DialResult, End, ExternalDial, Open
+from core.lib.kube.failed_calls import Cause
+from core.lib.kube.stops import Stop
+from core.lib.kube.streams import NO_FAILURE, Connection, DialResult, End, ExternalDial, Open
 from core.linux.kernel import outside, sockets
 from core.linux.kernel.calls.replay import Blocked
 from core.linux.kernel.encoding import from_bytes, from_text, to_bytes
 from core.linux.kernel.errors import Errno
-from core.linux.network.addresses import MINIKUBE_ADDRESS, is_in_cluster, is_within
+from core.linux.network.addresses import INTERNAL_RANGE, MINIKUBE_ADDRESS, is_in_cluster, is_within
 from core.simulator.engine.streams.opening import LOCALHOST
 from core.terminal.workstation.kernel import NewConnection, WorkstationKernel
 from core.terminal.workstation.runner import Runner
 
-INTERNAL_RANGE = "10.0.0.0/8"  # of Pods and cluster IPs
 INTERNAL = (
     "Pod addresses and cluster IPs are reachable only inside the cluster; "
     "use kubectl port-forward, a node port, or kubectl exec in a Pod"
@@ -55,14 +56,12 @@ async def _open(
     address, _, number = new.connection.remote.rpartition(":")
     port = int(number)
     is_local = sockets.local_route(kernel.task.pod, address, port) is not None
-    if is_local and port in kernel.forwarded:
-        try:
-            return await kernel.forwarded[port](), DialResult()
-        except ApiError:  # kubectl accepts the connection, reports the error itself, and closes it
-            return None, DialResult()
-    dial = ExternalDial(LOCALHOST if is_local else address, port, new.connection.tls, new.connection.failure)
+    if is_local and port in kernel.forwarded and new.connection.report is None:
+        return await _open_forwarded(open_stream, kernel, port), DialResult()
+    forwarded = ", ".join(map(str, sorted(kernel.forwarded)))
+    dial = ExternalDial(LOCALHOST if is_local else address, port, new.connection.tls, detail=forwarded)
     try:
-        far = await open_stream(dial)
+        far = await open_stream(new.connection.report or dial)
     except ApiError as error:
         return None, DialResult(Errno.ECONNREFUSED, from_text(error.message.removeprefix("cluster-viz: ")))
     try:
@@ -75,6 +74,20 @@ async def _open(
         return far, result
     far.close()
     return None, _explain_timeout(address) if result.errno == Errno.ETIMEDOUT and not is_local else result
+
+
+async def _open_forwarded(open_stream: Open, kernel: WorkstationKernel, port: int) -> Connection | None:
+    """Connect through kubectl or docker. The cluster does not see a call to a container of docker, so report it."""
+    running = (each for each in kernel.containers.values() if each.status is None)
+    published = next((each.ports[port] for each in running if port in each.ports), None)
+    try:
+        far, report = await kernel.forwarded[port](), ExternalDial(LOCALHOST, port, failure=NO_FAILURE)
+    except ApiError:  # kubectl accepts the connection, reports the error itself, and closes it
+        far, report = None, ExternalDial(LOCALHOST, port, None, Cause.REFUSED, Stop.CLOSED_DOCKER_PORT, str(published))
+    if published is not None:
+        with suppress(ApiError):
+            (await open_stream(report)).close()
+    return far
 
 
 def _explain_timeout(address: str) -> DialResult | None:

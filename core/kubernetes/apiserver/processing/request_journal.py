@@ -13,7 +13,9 @@ from core.kubernetes.etcd import Transaction
 from core.lib.kube.errors import ApiError, NotAuthorized, StoreTimeout, TooManyRequests
 from core.lib.kube.failed_calls import TEXT_MAX, Cause, FailedCall, denied_call
 from core.lib.kube.objects import Obj
+from core.lib.kube.pods import phase_of
 from core.lib.kube.requests import Request, Waiting
+from core.lib.kube.stops import Stop
 from core.lib.language import noted
 
 CONTROLLER_TIMEOUT = 1.0  # wall seconds to wait for a controller's object; admission tries ten times, every 100 ms
@@ -28,6 +30,16 @@ def wait_reason(answer: Obj | ApiError) -> str:
     if isinstance(answer, StoreTimeout):
         return "etcd"
     return noted("a controller") if isinstance(answer, ApiError) and answer.premature else ""
+
+
+def _unstarted_pod(request: Request, pod: Obj | ApiError) -> FailedCall | None:
+    """Return the failure for a deleted Pod of `kubectl run -i` that could not start, as when `--rm` gives up on it."""
+    if isinstance(pod, ApiError) or request.options.get("dryRun") or phase_of(pod) != "Pending":
+        return None
+    if not any(each.get("stdinOnce") for each in pod.get("spec", {}).get("containers", ())):
+        return None
+    call = FailedCall(f"{request.namespace}/{request.name}", Cause.COMMAND_FAILED.value, "", calls=1, is_exec=True)
+    return call._replace(stop=Stop.POD_NOT_STARTED.value)
 
 
 class RequestJournal:
@@ -50,6 +62,8 @@ class RequestJournal:
         if self._denied in (key, ("*",)) and not isinstance(answer, ApiError):
             self._denied = ()
             return CallTyped()
+        if request.verb == "delete" and request.resource == "pods" and (unstarted := _unstarted_pod(request, answer)):
+            return CallTyped((unstarted,))
         call = denied_call("", answer.message) if isinstance(answer, NotAuthorized) else None
         if call is None or POD_NAME in (request.user.impersonator or request.user).extra:
             return None

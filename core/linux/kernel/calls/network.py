@@ -183,6 +183,7 @@ class NetworkCalls(DescriptorCalls):
         key = self.task.add_file(OpenFile(SOCKET, readable=True, writable=True, connection=connection))
         route = route or self._first_route(protocol, address, port, source, seed)
         times = [opened + round(each * SECOND) for each in attempts]
+        is_stopped = route.error is not None
         if (connects := opened + route.handshake) > self.kernel.now:
             route = route._replace(error=Errno.ETIMEDOUT)
             times = [min(connects, times[-1]) if protocol == TCP else connects]
@@ -190,20 +191,27 @@ class NetworkCalls(DescriptorCalls):
             route = route._replace(handshake=0)
         try:
             sockets.establish(self.kernel, self.task, key, route, lazy=self.process.lazy)
-        except SystemCallError as error:
+        except sockets.ConnectError as error:
             del self.task.state.open_files[key]
             later = [at for at in times if at > self.kernel.now and connection.mode != PROFILE]
             if error.errno == Errno.ETIMEDOUT and later:
                 if route.policy and later[-1] - opened > LONG_WAIT:
-                    sockets.count_failure(self.kernel, self.task, connection, route, error.errno)
+                    sockets.count_failure(self.kernel, self.task, connection, error, connection.weight)
+                elif connection.is_exec and is_stopped and opened == self.kernel.now:  # the user may press Ctrl-C
+                    sockets.count_failure(self.kernel, self.task, connection, error, 0)
                 self._block(wake=later[0])
             if error.errno == Errno.ECONNREFUSED and opened == self.kernel.now and self._is_about_to_run(route.pod):
                 self._block(wake=opened + 1)
             self._add_delay(connection.delay)
-            sockets.count_failure(self.kernel, self.task, connection, route, error.errno)
+            if route.service or route.pod_name or route.policy or not self._is_probe():
+                sockets.count_failure(self.kernel, self.task, connection, error, connection.weight)
             streams.count(self.kernel, self.task, connection, outcome_of(error.errno))
             raise
         return self._install(key, fd), route
+
+    def _is_probe(self) -> bool:
+        """Return whether this process runs a probe or a hook for the kubelet, which reports its failures."""
+        return self.process.lazy or (self.process.session < 0 and not self.process.is_thread)
 
     def _first_route(self, protocol: str, address: str, port: int, source: str, seed: int) -> Route:
         route = sockets.local_route(self.task.pod, address, port, source)
@@ -228,11 +236,12 @@ class NetworkCalls(DescriptorCalls):
         fields = self.once(read, "handshake")
         return None if fields is None else Certificate(*fields)
 
-    def report_failure(self, cause: Cause, host: str, verb: str = "") -> None:
+    def report_failure(self, cause: Cause, host: str, verb: str = "", *, stop: str = "", detail: str = "") -> None:
         """Count a failure that only the client sees."""
         if self._next >= len(self.process.results):
             call = FailedCall(self.task.pod.name, cause, host, verb=verb, is_exec=self.task.is_exec(self.process))
-            self.kernel.network.count_failure(call._replace(node=self.task.pod.node), self.process.weight)
+            call = call._replace(node=self.task.pod.node, stop=stop, stop_detail=detail)
+            self.kernel.network.count_failure(call, self.process.weight)
 
     def connect_time(self, fd: int) -> float:
         """Return the seconds since this process began to open a connection."""

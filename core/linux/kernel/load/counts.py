@@ -6,12 +6,14 @@ from http import HTTPStatus
 from math import floor
 
 from core.lib.kube.failed_calls import Cause, FailedCall, unrouted_call
-from core.linux.kernel.interfaces import CLOSED, REFUSED, Exchange, failed_connection, outcome_of
+from core.lib.kube.stops import Stop
+from core.linux.kernel.interfaces import CLOSED, REFUSED, TCP, Exchange, failed_connection, outcome_of
 from core.linux.kernel.load.model import Destination, Graph
 from core.linux.kernel.load.outcomes import latency_class
 from core.linux.kernel.load.system_rates import query_rates
-from core.linux.kernel.sockets import is_accepting
+from core.linux.kernel.sockets import is_accepting, unaccepted
 from core.linux.kernel.tables import KernelTables
+from core.linux.kernel.task import Pod
 from core.linux.kernel.traces import is_failure
 
 ROUNDING = 0.503  # round rates often give exactly half a request, which a microsecond must not decide
@@ -88,17 +90,17 @@ def failure_rates(kernel: KernelTables, graph: Graph) -> Iterator[tuple[FailedCa
         for step in handler.steps:
             rate = handler.served * step.reach * step.attempts * step.resolved
             for share, destination, callee in step.edges if rate else ():
-                if callee is None and (call := _failure_at(kernel, destination, handler.task.pod.name, step.call.data)):
+                if callee is None and (call := _failure_at(kernel, destination, handler.task.pod, step.call.data)):
                     yield call, rate * share
 
 
-def _failure_at(kernel: KernelTables, destination: Destination, client: str, request: str) -> FailedCall | None:
-    route = destination.route
+def _failure_at(kernel: KernelTables, destination: Destination, pod: Pod, request: str) -> FailedCall | None:
+    route, client = destination.route, pod.name
     if route.is_proxy and destination.status == HTTPStatus.NOT_FOUND:
-        return unrouted_call(client, request)
+        return unrouted_call(client, request)._replace(stop=Stop.NO_ROUTE)
     if route.error is not None:
         return failed_connection(client, route, outcome_of(route.error))
     if destination.outcome == CLOSED and not request:
-        return FailedCall(client, Cause.NO_TLS, route.service, route.pod_name, route.port)
+        return FailedCall(client, Cause.NO_TLS, route.service, route.pod_name, route.port, stop=Stop.PLAIN_PORT)
     is_refused = not is_accepting(kernel, route) if route.via else destination.outcome == REFUSED
-    return failed_connection(client, route, REFUSED) if is_refused else None
+    return failed_connection(client, unaccepted(kernel, pod, route, TCP), REFUSED) if is_refused else None

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from urllib.parse import urljoin
 
 from core.lib.kube.failed_calls import Cause
+from core.lib.kube.stops import DETAIL_MAX, Stop
 from core.lib.kubeadm import pki
 from core.linux.kernel.calls import System
 from core.linux.kernel.encoding import from_bytes, to_bytes
@@ -21,6 +22,12 @@ REDIRECTS = (301, 302, 303, 307, 308)
 FORM = "application/x-www-form-urlencoded"
 URL = re.compile(r"(?:([A-Za-z][A-Za-z0-9+.-]{0,15})://)?([^/?#]*)([^#]*)(?:#.*)?", re.DOTALL)
 UNTRUSTED, SELF_SIGNED, WRONG_NAME, EXPIRED = "untrusted", "self-signed", "wrong name", "expired"
+STOPS = {
+    UNTRUSTED: Stop.UNTRUSTED_ISSUER,
+    SELF_SIGNED: Stop.SELF_SIGNED,
+    WRONG_NAME: Stop.WRONG_HOST_NAME,
+    EXPIRED: Stop.EXPIRED_CERTIFICATE,
+}
 
 
 class Url(NamedTuple):
@@ -92,9 +99,18 @@ def head_lines(response: Response) -> list[str]:
 def verify(system: System, certificate: Certificate, host: str, trusted: str) -> str:
     """Return why a client that trusts the PEM text `trusted` rejects a certificate, or nothing."""
     problem = "" if certificate.is_public else _rejection(system, certificate, host, trusted)
-    if problem and system.task.is_exec(system.process):
-        system.report_failure(Cause.BAD_CERTIFICATE, host.lower())
+    if problem:
+        names = ", ".join(_names_in(certificate))[:DETAIL_MAX] if problem == WRONG_NAME else ""
+        system.report_failure(Cause.BAD_CERTIFICATE, host.lower(), stop=STOPS[problem], detail=names)
     return problem
+
+
+def _names_in(certificate: Certificate) -> Iterable[str]:
+    """Return the host names of a certificate whose chain is valid."""
+    if not certificate.chain:
+        return certificate.names
+    profile = pki.parse(certificate.chain).profile
+    return profile.hosts or [profile.common_name]
 
 
 def _rejection(system: System, certificate: Certificate, host: str, trusted: str) -> str:

@@ -6,9 +6,12 @@ from math import inf
 from core.journal.events import CallTyped, FailuresCounted
 from core.kubernetes.etcd import Transaction
 from core.lib.kube.failed_calls import LOOKUPS, Cause, FailedCall
+from core.linux.kernel.interfaces import ICMP
+from core.linux.programs import dns_messages
 
 ROWS_MAX, ROWS_PER_CLIENT = 60, 12  # in one entry
 LOOP_SECONDS = 5  # typed calls that follow each other sooner count as one command
+LOOKUP_SECONDS = 45  # for which a resolver can wait after a query has failed
 
 
 class FailureCounts:
@@ -20,31 +23,50 @@ class FailureCounts:
         self._start, self._end = inf, -inf
         self._typed: CallTyped | None = None
         self._last_typed, self._typed_at = FailedCall("", Cause.NONE, ""), -inf
+        self._queries: dict[str, tuple[FailedCall, float]] = {}  # each client's last failed DNS query, and its time
 
     def __bool__(self) -> bool:
         return bool(self._calls or self._typed)
 
     def add(self, call: FailedCall, calls: float, start: float, end: float) -> None:
         """Add the calls between two virtual times. Steady load can add a fraction."""
+        call = self._with_query(call, end)
         if call.is_exec:
-            self._add_typed(call, end)
+            self._add_typed(call, start, end)
         call = call._replace(node="")  # steady load reports the same calls without one
         if call not in self._calls:
-            if not call.cause or len(self._calls) >= ROWS_MAX or self._rows[call.client] >= ROWS_PER_CLIENT:
+            if not (call.cause and calls) or len(self._calls) >= ROWS_MAX or self._rows[call.client] >= ROWS_PER_CLIENT:
                 return
             self._rows[call.client] += 1
         self._calls[call] = self._calls.get(call, 0.0) + calls
         self._start, self._end = min(self._start, start), max(self._end, end)
 
-    def _add_typed(self, call: FailedCall, now: float) -> None:
-        """A loop keeps one endpoint's refusal. A successful lookup, which has no port, replaces only a failed one."""
+    def _with_query(self, call: FailedCall, now: float) -> FailedCall:
+        """Give a lookup that got no answer, or an error, what stopped its query."""
+        if call.port == dns_messages.PORT and call.stop:
+            self._queries.pop(call.client, None)
+            self._queries[call.client] = call, now
+            if len(self._queries) > ROWS_MAX:
+                del self._queries[next(iter(self._queries))]
+        elif call.cause in (Cause.DNS_TIMEOUT, Cause.DNS_ERROR) and call.client in self._queries:
+            query, sent = self._queries.pop(call.client)
+            if now - sent < LOOKUP_SECONDS:
+                stopped = call._replace(stop=query.stop, stop_detail=query.stop_detail)
+                return stopped._replace(policy=query.policy, address=query.address, pod=query.pod)
+        return call
+
+    def _add_typed(self, call: FailedCall, start: float, now: float) -> None:
+        """A loop keeps one endpoint's refusal. A successful lookup or ping has no port, and replaces only a failed one."""
         last, is_loop = self._last_typed, now - self._typed_at < LOOP_SECONDS
+        has_failed_call = last.cause and last.client == call.client and self._typed_at >= start
+        if call.cause == Cause.COMMAND_FAILED and has_failed_call:  # that call says more than the exit code
+            return
         is_other_endpoint = last.target and last.pod and call.target == last.target and call.pod != last.pod
         is_same_call = last.cause == Cause.BAD_CERTIFICATE and not call.status  # the client closes the connection
         if call.cause:
-            self._typed = CallTyped((call._replace(cause=str(call.cause), calls=1),))
+            self._typed = CallTyped((_stored(call, 1),))
         elif (is_loop and (is_other_endpoint or is_same_call) and not last.status) or not (
-            call.port or last.cause in LOOKUPS
+            call.port or last.cause in LOOKUPS or last.protocol == call.protocol == ICMP
         ):
             return
         elif last.cause or not is_loop:
@@ -53,7 +75,7 @@ class FailureCounts:
 
     def save(self, transaction: Transaction) -> None:
         """Write the counts, rounded to whole calls, and the result of the last typed call."""
-        rows = [call._replace(cause=str(call.cause), calls=round(calls)) for call, calls in self._calls.items()]
+        rows = [_stored(call, round(calls)) for call, calls in self._calls.items()]
         if whole := sorted(row for row in rows if row.calls):
             transaction.record(FailuresCounted(self._start, self._end, tuple(whole)))
         if self._typed:
@@ -62,3 +84,7 @@ class FailureCounts:
         self._calls.clear()
         self._rows.clear()
         self._start, self._end = inf, -inf
+
+
+def _stored(call: FailedCall, calls: int) -> FailedCall:
+    return call._replace(cause=str(call.cause), stop=str(call.stop), calls=calls)

@@ -23,6 +23,7 @@ from core.linux.kernel.task import LOOPBACK, Pod
 from core.linux.network.objects import Objects
 from core.linux.network.retransmission import handshake_time, segment_time
 from core.linux.network.servers import API
+from core.linux.network.stops import impairment_detail
 from core.linux.programs.http import Response
 from core.simulator.engine.nodes.impaired_lookups import faults_of_queried_services, injected_responses
 
@@ -65,14 +66,26 @@ def transit(
     if not (forward or back or queried):
         return None
     draw, response = chance(), ""
+    faults = forward + back + (queried or [])
     if queried is not None:
         response = injected_responses(client_out + queried, data, objects, draw)
     elif HTTP_REQUEST.match(data) and draw.random() < combined(shared + server_in).http_errors:
         response = HTTP_ERROR
     if connection.protocol != TCP:
-        return Transit(0, response)
+        return Transit(0, response, _culprits(faults, response) if response else "")
     seconds = _one_way_time(combined(forward), len(data), draw) + _one_way_time(combined(back), 0, draw)
-    return Transit(None if seconds == inf else microseconds(seconds), response)
+    culprits = _culprits(faults, response) if response or connection.is_exec else ""
+    return Transit(None if seconds == inf else microseconds(seconds), response, culprits)
+
+
+def _culprits(faults: list[Active], response: str) -> str:
+    """Return the faults that can have injected a response, or else those that can delay or lose data."""
+    links = ((fault, combined([fault])) for fault in faults)
+    if response:
+        return impairment_detail(
+            fault for fault, link in links if link.http_errors or link.dns_errors or link.dns_random
+        )
+    return impairment_detail(fault for fault, link in links if link.delay or link.loss or link.byte_time)
 
 
 def response_lag(links: Links, client: Pod, server: Pod, connection: Connection, size: int) -> int | None:

@@ -7,7 +7,6 @@ while the API server is down.
 import random
 from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from functools import partial
-from http import HTTPStatus
 from math import ceil
 from operator import is_
 
@@ -15,30 +14,31 @@ from core.kubernetes.apiserver.overload import WAIT_MIN
 from core.kubernetes.client import Informers
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Balancing, Rules
-from core.lib.impairments import Links
+from core.lib.impairments import APISERVER, Links
 from core.lib.impairments.links import combined
 from core.lib.kube import gateways
-from core.lib.kube.failed_calls import Cause, FailedCall, denied_call, unrouted_call
+from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.services import has_virtual_ip
+from core.lib.kube.stops import Stop
 from core.lib.kube.wellknown import API_SERVER_ADDRESS
 from core.linux.kernel.clock import microseconds
 from core.linux.kernel.errors import Errno
 from core.linux.kernel.interfaces import NO_INTERNET, TCP, Certificate, Cost, Exchange, Forward, Reply, Route, Transit
 from core.linux.kernel.limits import EDGES_MAX, ENDPOINTS_MAX
 from core.linux.kernel.load.branches import Decisions
-from core.linux.kernel.load_state import EXAMPLE, PROFILE
+from core.linux.kernel.load_state import PROFILE
 from core.linux.kernel.state import OUTSIDE, Connection, Process
 from core.linux.kernel.task import Pod, Task
-from core.linux.kernel.traces import status_of
 from core.linux.network import dns
-from core.linux.network.addresses import OUTSIDE_CLIENT, is_in_cluster, is_loopback
+from core.linux.network.addresses import CLUSTER_DNS, OUTSIDE_CLIENT, is_in_cluster, is_loopback
 from core.linux.network.ingress import Proxy
 from core.linux.network.objects import POLICIES, SLICES, Index, services_by_address, slices_by_service
 from core.linux.network.packet import send
 from core.linux.network.rules import Packet
-from core.linux.network.servers import API, GATEWAY, INGRESS, SERVERS
+from core.linux.network.servers import API, SERVERS
+from core.linux.network.stops import impairment_detail, ports_detail
 from core.linux.network.topology import Node, Walk, WalkResult
 from core.linux.programs.coredns.costs import lookup_cost
 from core.models import State, api_state, wire_of
@@ -47,6 +47,7 @@ from core.simulator.engine.nodes.api_costs import ApiCosts
 from core.simulator.engine.nodes.late_endpoints import LateEndpoints
 from core.simulator.engine.nodes.network_changes import NetworkChanges
 from core.simulator.engine.nodes.network_servers import BuiltinServers
+from core.simulator.engine.nodes.rejected_calls import PROXIES, rejected_call
 from core.simulator.engine.nodes.route_cache import RouteCache, Walked
 from core.simulator.engine.nodes.topology import DAEMONS, ClusterTopology, Sources
 
@@ -63,7 +64,6 @@ RESOURCES = (
     INGRESS_CLASSES,
     *gateways.RESOURCES,
 )
-PROXIES = (INGRESS.name, GATEWAY)
 ENTRY_NODES_MAX = 8
 LOCAL_DELAY, LINK_DELAY = 100, 400  # microseconds of a round trip on one node, and for each link between nodes
 ERRORS = {
@@ -149,18 +149,19 @@ class ClusterNetwork:
     def route_from_outside(self, address: str, port: int, draw: random.Random, protocol: str = TCP) -> Route:
         """Decide where a connection from outside leads: to a node or host port, a load balancer, an Ingress or a Gateway."""
         topology, packet = self._topology(), Packet(OUTSIDE_CLIENT, address, protocol, 0, port)
-        if (server := topology.server(address)) is not None and server.name in PROXIES:
-            error = None if (protocol, port) in server.ports else Errno.ECONNREFUSED
-            return Route(error, "", server.name, address, port, OUTSIDE_CLIENT, delay=LINK_DELAY, is_proxy=True)
-        if server is not None and server.name == API.name:
-            state = api_state(self.sources.states) if (protocol, port) in server.ports else None
-            error = None if state == State.RUNNING else Errno.ETIMEDOUT if state == State.PAUSED else Errno.ECONNREFUSED
-            return Route(error, "", server.name, address, port, OUTSIDE_CLIENT, delay=LINK_DELAY)
+        if (server := topology.server(address)) is not None and server.name in (*PROXIES, API.name):
+            is_proxy = server.name in PROXIES
+            route = Route(None, "", server.name, address, port, OUTSIDE_CLIENT, delay=LINK_DELAY, is_proxy=is_proxy)
+            if (protocol, port) not in server.ports:
+                return route.stopped(Errno.ECONNREFUSED, Stop.CLOSED_BUILTIN_PORT, ports_detail(server))
+            if is_proxy or (state := api_state(self.sources.states)) == State.RUNNING:
+                return route
+            return route.stopped(Errno.ETIMEDOUT if state == State.PAUSED else Errno.ECONNREFUSED, Stop.API_SERVER_DOWN)
         if (node := topology.node_of(address)) is not None and node.address == address:
             return self._route(node.name, packet, draw)
         service = self._service(address)
         if service is None or service["spec"].get("clusterIP") == address:
-            return Route(Errno.ETIMEDOUT, address=address, port=port)
+            return Route(address=address, port=port).stopped(Errno.ETIMEDOUT, *_unrouted(topology, address, service))
         return self._route(self._entry_node(service, draw), packet, draw)
 
     def route_to_service(self, namespace: str, name: str, port: int, draw: random.Random) -> Route:
@@ -168,7 +169,10 @@ class ClusterNetwork:
         service = self.objects.get("services", namespace, name)
         ports = [each["port"] for each in service["spec"].get("ports") or ()] if service is not None else []
         if service is None or not ports or not has_virtual_ip(service) or not self._running:
-            return Route(Errno.ETIMEDOUT, service=f"{namespace}/{name}")
+            route = Route(service=f"{namespace}/{name}")
+            if self._running:
+                return route.stopped(Errno.ETIMEDOUT, Stop.NO_SERVICE_RULE, route.service)
+            return route.stopped(Errno.ETIMEDOUT, Stop.NODE_DOWN)
         packet = Packet(OUTSIDE_CLIENT, service["spec"]["clusterIP"], TCP, 0, port or ports[0])
         return self._route(draw.choice(self._entry_nodes(service)), packet, draw)
 
@@ -179,9 +183,9 @@ class ClusterNetwork:
     def route_from_node(self, node: str, address: str, port: int, draw: random.Random) -> Route:
         """Decide where the connection of a process in a node's network namespace leads."""
         found = self._topology().node(node)
-        return (
-            self._route(node, Packet(found.address, address, TCP, 0, port), draw) if found else Route(Errno.ETIMEDOUT)
-        )
+        if found is None:
+            return Route().stopped(Errno.ETIMEDOUT, Stop.NODE_DOWN, node)
+        return self._route(node, Packet(found.address, address, TCP, 0, port), draw)
 
     @property
     def running_nodes(self) -> Sequence[str]:
@@ -218,7 +222,7 @@ class ClusterNetwork:
             connection.arrives = max(connection.arrives, microseconds(self.now())) + microseconds(wait)
         reply = self.servers.respond(connection, draw)
         is_sent = connection.mode != PROFILE and not isinstance(draw, Decisions)
-        if is_sent and isinstance(reply, Reply) and (call := _rejected_call(origin, connection, reply)):
+        if is_sent and isinstance(reply, Reply) and (call := rejected_call(origin, connection, reply)):
             node = origin.node if origin else ""
             self.count_failure(call._replace(is_exec=connection.is_exec, node=node), connection.weight)
         return reply
@@ -294,8 +298,12 @@ class ClusterNetwork:
             return self._route(start, Packet(source, address, TCP, 0, port), draw)
         topology = self._topology()
         node = topology.node_of(address)
-        if node is None or (source == API_SERVER_ADDRESS and wire_of(node.name) in self.sources.cuts):
-            return Route(Errno.ETIMEDOUT)
+        if node is None:
+            stop = Stop.UNKNOWN_ADDRESS if is_in_cluster(address) else Stop.NO_INTERNET
+            return Route(address=address, port=port).stopped(Errno.ETIMEDOUT, stop)
+        if source == API_SERVER_ADDRESS and wire_of(node.name) in self.sources.cuts:
+            ends = f"node/{node.name} {APISERVER}"
+            return Route(address=address, port=port).stopped(Errno.ETIMEDOUT, Stop.PARTITION, ends)
         return self._route(node.name, Packet(source, address, TCP, 0, port), draw)
 
     def _entry_node(self, service: Obj, draw: random.Random) -> str:
@@ -332,6 +340,8 @@ class ClusterNetwork:
         route = _route_of(topology, walk, walk.seen or walk.aimed or packet, topology.service_of(packet))
         if walk.faults and route.error != Errno.ETIMEDOUT:
             route = impaired_traffic.with_handshake(route, combined(walk.faults), packet.protocol, draw)
+            if route.error == Errno.ETIMEDOUT or not route.stop:
+                route = route._replace(stop=Stop.IMPAIRMENT, stop_detail=impairment_detail(walk.faults))
         if walk.portal is not None and not is_steady:
             turns, port = walk.portal[0].turns, str(walk.portal[1])
             turns[port] = turns.get(port, 0) + 1
@@ -367,23 +377,25 @@ class ClusterNetwork:
                 disk.notes.put(Balancing(recent, turns, disk.boot))
 
 
-def _rejected_call(origin: Pod | None, connection: Connection, reply: Reply) -> FailedCall | None:
-    client, status = origin.name if origin else "", status_of(reply.data)
-    if connection.builtin == API.name and status == HTTPStatus.FORBIDDEN:
-        return denied_call(client, reply.data)
-    if connection.builtin == API.name and status == HTTPStatus.UNAUTHORIZED and connection.is_exec:
-        return FailedCall(client, Cause.UNAUTHORIZED, "default/kubernetes", status=status)
-    if connection.builtin in PROXIES and status >= HTTPStatus.BAD_REQUEST and connection.mode != EXAMPLE:
-        return unrouted_call(client, connection.sent, status, connection.pod)
-    return None
+def _unrouted(topology: ClusterTopology, address: str, service: Obj | None) -> tuple[Stop, str]:
+    """Return why an address does not lead into the cluster. `service` has it as its cluster IP."""
+    if service is not None:
+        return Stop.CLUSTER_IP_FROM_OUTSIDE, str(key_of(service))
+    if address == CLUSTER_DNS:
+        return Stop.CLUSTER_IP_FROM_OUTSIDE, "kube-system/kube-dns"
+    if (pod := topology.pod(address)) is not None:
+        return Stop.POD_FROM_OUTSIDE, pod.name
+    return Stop.UNKNOWN_ADDRESS if is_in_cluster(address) else Stop.NO_INTERNET, ""
 
 
 def _route_of(topology: ClusterTopology, walk: Walk, last: Packet, service: str) -> Route:
     error, address = ERRORS.get(walk.verdict), last.destination
     if walk.verdict is WalkResult.UNREACHABLE and not is_in_cluster(address):
-        return Route(Errno.ENETUNREACH, service=service, notice=NO_INTERNET)
+        route = Route(address=address, port=last.port, service=service, notice=NO_INTERNET)
+        return route.stopped(Errno.ENETUNREACH, Stop(walk.stop), walk.stop_detail)
     if is_loopback(address) and last.port not in DAEMONS.values():  # the kernel has found no listener
-        return Route(Errno.ECONNREFUSED, address=address, port=last.port, service=service)
+        route = Route(address=address, port=last.port, service=service)
+        return route.stopped(Errno.ECONNREFUSED, Stop(walk.stop or Stop.CLOSED_LOCALHOST), walk.stop_detail)
     sandbox = topology.sandbox_at(address, last.protocol, last.port)
     if sandbox is not None and walk.verdict is WalkResult.REFUSED and walk.receiver == sandbox.pod:
         error = None  # the kernel looks for the listener itself
@@ -404,4 +416,6 @@ def _route_of(topology: ClusterTopology, walk: Walk, last: Packet, service: str)
         pod_name=name,
         is_proxy=builtin in PROXIES,
         policy=policy,
+        stop=walk.stop if error else "",
+        stop_detail=walk.stop_detail if error else "",
     )

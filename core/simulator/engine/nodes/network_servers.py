@@ -11,6 +11,7 @@ from core.lib.kube.errors import ApiError
 from core.lib.kube.ingresses import CONTROLLER_ADDRESS
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.requests import Request
+from core.lib.kube.stops import Stop
 from core.lib.kubeadm.pki import CERTIFICATE_BLOCK
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.encoding import from_bytes
@@ -38,6 +39,7 @@ BODY_MAX = 1 << 20  # at a Gateway
 QUESTION_MAX = 512
 TRIES, CONNECT_TIMEOUT = 3, 5_000_000  # proxy-next-upstream-tries, and proxy-connect-timeout in microseconds
 HTTPS = 443
+ONLY_PODS = "a simulated proxy forwards requests only to Pods"
 PROBE = "\r\nUser-Agent: kube-probe/"
 API_NAMES = ("kubernetes", "kubernetes.default", "kubernetes.default.svc", f"kubernetes.default.svc.{dns.DOMAIN}")
 PLAIN_HTTP = "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"
@@ -168,7 +170,7 @@ class BuiltinServers:
             is_trusted = has_expired or not self.api_certificate_error
             issuers = [authority.get("ca.crt", ""), self.node_authority] if is_trusted else [""]
             return Certificate(issuers, [*API_NAMES, *addresses], has_expired=has_expired)
-        if connection.builtin == INGRESS.name and _ingress_client(connection).expects_tls:
+        if connection.builtin == INGRESS.name and ingress_client(connection).expects_tls:
             return self._ingress_certificate(self._controller(connection)[0], connection.tls or "")
         if connection.builtin == GATEWAY:
             return self._gateway_certificate(connection)
@@ -198,7 +200,7 @@ class BuiltinServers:
         """Return the Gateway that a connection reaches, and the port of its listener."""
         if connection.accepted_by is None:
             return gateway.gateway_at(self.objects, _address(connection)), _port(connection)
-        is_tls = _ingress_client(connection).expects_tls
+        is_tls = ingress_client(connection).expects_tls
         return gateway.listener_behind_pod(self.objects, _port(connection), host, is_tls=is_tls)
 
     def _resolve(self, connection: Connection) -> Reply | None:
@@ -214,7 +216,7 @@ class BuiltinServers:
         return Reply("".join(each.encode() for each in responses))
 
     def _forward(self, connection: Connection, draw: random.Random) -> Reply | Forward | None:
-        client = _ingress_client(connection)
+        client = ingress_client(connection)
         proxy, task = self._controller(connection)
         if connection.accepted_by is not None and task is None:
             return Reply("")
@@ -246,7 +248,7 @@ class BuiltinServers:
         task = self._controller(connection)[1]
         if found is None or (connection.accepted_by and task is None):
             return Reply(gateway.page(404).encode(request.method) if task else "")
-        client, is_tls = _ingress_client(connection).address, connection.tls is not None
+        client, is_tls = ingress_client(connection).address, connection.tls is not None
         choice = self.gateways.choose(found, port, request, client, draw, is_tls=is_tls)
         if isinstance(choice, Response):
             return Reply(choice.encode(request.method))
@@ -266,7 +268,7 @@ class BuiltinServers:
     ) -> tuple[Route, int]:
         """Return a proxy's route to an endpoint of a backend, and the status to respond with if it fails."""
         endpoints = proxy.endpoints(backend)
-        route, status, waited = Route(Errno.ECONNREFUSED), 503, 0
+        route, status, waited = Route().stopped(Errno.ECONNREFUSED, Stop.NO_BACKEND, backend.service), 503, 0
         for _ in range(min(len(endpoints), TRIES)):
             bound = [each for each in endpoints if session_key(each[0]) == session] if session else ()
             address, port = draw.choice(bound or endpoints)
@@ -276,8 +278,8 @@ class BuiltinServers:
             waited += CONNECT_TIMEOUT * (status == 504)
             if route.error is None and self.is_accepting(route):
                 break
-        if route.builtin:  # the kernel forwards only to Pods
-            route = Route(Errno.ECONNREFUSED)
+        if route.builtin:
+            route = Route().stopped(Errno.ECONNREFUSED, Stop.NOT_SIMULATED, ONLY_PODS)
         route = route._replace(service=backend.service, handshake=route.handshake + waited, notice="", via=backend.via)
         return route, status
 
@@ -291,7 +293,8 @@ def _certificate_in(secret: Obj | None, host: str) -> Certificate:
     return Certificate(issuers, [host], is_self_signed="ca.crt" not in data, chain=chain)
 
 
-def _ingress_client(connection: Connection) -> Client:
+def ingress_client(connection: Connection) -> Client:
+    """Return what a proxy knows about the client of a connection."""
     direct = _port(connection) == HTTPS, connection.local.rpartition(":")[0]
     expects_tls, address = connection.accepted_by[2:] if connection.accepted_by else direct
     return Client(address, connection.tls is not None, expects_tls)

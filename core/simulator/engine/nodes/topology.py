@@ -25,7 +25,7 @@ from core.linux.network.dump import parse
 from core.linux.network.gateway import server_at
 from core.linux.network.objects import Objects, nodes_by_address
 from core.linux.network.servers import API, builtin_servers
-from core.linux.network.topology import Network, Node, Pod, Portal, Server
+from core.linux.network.topology import PARTITIONED, Network, Node, Pod, Portal, Server
 from core.models import State, api_state, wire_of
 
 DAEMONS = {"kubelet": serving.PORT, "kube-proxy": 10256}
@@ -99,11 +99,11 @@ class ClusterTopology(Network):
         return [node for node in self._nodes.values() if node is not None]
 
     def state_of(self, server: Server, node: Node) -> str:
-        """Return the state of a built-in server as a node sees it: running, stopped, or else silent."""
+        """Return the state of a built-in server as a node sees it: running, stopped, `PARTITIONED`, or else silent."""
         if server.name != API.name:
             return State.RUNNING
         is_cut = wire_of(node.name) in self.sources.cuts
-        return State.PAUSED if is_cut else api_state(self.sources.states)
+        return PARTITIONED if is_cut else api_state(self.sources.states)
 
     def sandbox_at(self, address: str, protocol: str, port: int) -> Sandbox | None:
         """Return the sandbox that has `address`. Of those in a node's own network, return the one that listens."""

@@ -12,10 +12,12 @@ from core.kubernetes.runtime.tasks import Tasks
 from core.lib.apimachinery.logoptions import container_meant
 from core.lib.kube.aliases import aliases_of
 from core.lib.kube.errors import ApiError, BadRequest, TooManyRequests, not_found
-from core.lib.kube.failed_calls import FailedCall
+from core.lib.kube.failed_calls import CONNECTIONS, Cause, FailedCall
 from core.lib.kube.ingresses import CONTROLLER_ADDRESS
 from core.lib.kube.pods import runtime_uid
+from core.lib.kube.stops import Stop
 from core.lib.kube.streams import (
+    NO_FAILURE,
     NO_HOST,
     Attach,
     Channel,
@@ -32,7 +34,7 @@ from core.linux.kernel.encoding import from_text
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.interfaces import Route
 from core.linux.kernel.task import Task
-from core.linux.network.addresses import MINIKUBE_ADDRESS
+from core.linux.network.addresses import INTERNAL_RANGE, MINIKUBE_ADDRESS, is_within
 from core.linux.network.published import INGRESS_PORTS, mapped_address, published_address
 from core.linux.programs.kubelet.runc import exec_error
 from core.simulator.engine.nodes.kubelets import Kubelets
@@ -141,7 +143,11 @@ class Opener:
             raise ApiError(CANNOT_UPGRADE.format(why=NO_RUNTIME))
 
     def _forward(self, target: PortForward) -> Stream:
-        self._reach(target.node, CANNOT_DIAL)
+        try:
+            self._reach(target.node, CANNOT_DIAL)
+        except ApiError:
+            self._count_forward(target, Stop.KUBELET_UNREACHABLE, target.node)
+            raise
         sandboxes = self.tasks.disks[target.node].sandboxes.of_pod(f"{target.namespace}/{target.pod}")
         sandbox = next((each for each in sandboxes if each.pod_uid == target.uid and each.is_ready(self.now())), None)
         if target.port is None:
@@ -151,12 +157,19 @@ class Opener:
             return Stream(target.node)
         words = {"port": target.port, "uid": target.uid, "sandbox": target.uid if sandbox is None else sandbox.id}
         if sandbox is None:
+            self._count_forward(target, Stop.FORWARDED_POD_GONE)
             raise ApiError(CANNOT_FORWARD.format(**words, why=SANDBOX_GONE.format(**words)))
         try:
             route = Route(None, sandbox.id, "", LOCALHOST, target.port, LOCALHOST, pod_name=sandbox.pod)
             return SocketStream(target.node, self._connect(route))
         except SystemCallError:
             raise ApiError(CANNOT_FORWARD.format(**words, why=REFUSED.format(**words))) from None
+
+    def _count_forward(self, target: PortForward, stop: Stop, detail: str = "") -> None:
+        """Report a forwarded connection that did not reach its Pod."""
+        if target.port is not None:
+            call = FailedCall("", Cause.REFUSED, "", f"{target.namespace}/{target.pod}", target.port, is_exec=True)
+            self.network.count_failure(call._replace(stop=stop, stop_detail=detail), 1)
 
     def _dial(self, target: Dial) -> Stream:
         route = self.network.route_from_api_server(target.address, target.port, self.tasks.kernel.outside.random())
@@ -170,13 +183,17 @@ class Opener:
         kernel = self.tasks.kernel
         objects = self.network.objects
         if target.failure:
-            self.network.count_failure(FailedCall("", target.failure, target.address, is_exec=True), 1)
+            self.network.count_failure(self._reported_call(target), 1)
             return FailedDial(DialResult(Errno.ECONNREFUSED))
+        unopened = FailedCall("", Cause.REFUSED, "", port=target.port, is_exec=True, address=LOCALHOST)
+        unopened = unopened._replace(stop=Stop.NOT_FORWARDED, stop_detail=target.detail)
         if target.address == LOCALHOST and (port := aliases_of(objects.get).ports.get(str(target.port))):
             target = ExternalDial(mapped_address(objects, port), port, target.tls)
             if not target.address:
+                self.network.count_failure(unopened, 1)
                 return FailedDial(DialResult(Errno.ECONNREFUSED, NOTHING_MAPPED.format(port=port)))
         if not (address := self._destination(target)):
+            self.network.count_failure(unopened, 1)
             return FailedDial(DialResult(Errno.ECONNREFUSED))
         route = self.network.route_from_outside(address, target.port, kernel.outside.random())
         try:
@@ -185,6 +202,19 @@ class Opener:
             return FailedDial(DialResult(error.errno, error.notice))
         certificate = sockets.handshake(kernel, kernel.outside, socket.file)
         return ExternalStream(socket, DialResult(certificate=None if certificate is None else list(certificate)))
+
+    def _reported_call(self, target: ExternalDial) -> FailedCall:
+        """Return a call that has ended on the workstation. No protocol leads from there to a Pod or a cluster IP."""
+        if target.failure == NO_FAILURE:
+            return FailedCall("", Cause.NONE, "", port=target.port, is_exec=True)
+        call = FailedCall("", target.failure, target.address, is_exec=True, stop=target.stop, stop_detail=target.detail)
+        if target.failure not in CONNECTIONS:
+            return call
+        call = call._replace(target="", address=target.address, port=target.port, protocol=target.protocol)
+        if is_within(target.address, INTERNAL_RANGE):
+            route = self.network.route_from_outside(target.address, target.port, self.tasks.kernel.outside.random())
+            return call._replace(stop=route.stop, stop_detail=route.stop_detail) if route.stop else call
+        return call
 
     def _destination(self, target: ExternalDial) -> str:
         """In minikube, one machine has the node ports and the ingress controller. Its address stands for both."""

@@ -8,7 +8,7 @@ import secrets
 from core.kubernetes.apiserver.http.streams.portforward import parse_port
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube.errors import BadRequest, Unavailable, not_found
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.streams import Dial
 from core.lib.kube.wellknown import SERVICE_NAME
 
@@ -17,6 +17,14 @@ INVALID = 'invalid {kind} request "{id}"'
 NO_PORT = 'no service port {port} found for service "{name}"'
 NO_ENDPOINTS = 'no endpoints available for service "{id}"'
 BAD_PORT = "error trying to reach service: dial tcp: lookup tcp/{port}: unknown port"
+
+
+class NoEndpoint(Unavailable):
+    """The proxy has found no endpoint for the `port` in the URL, of the Service `namespace/name`."""
+
+    def __init__(self, message: str, service: Obj, port: str) -> None:
+        super().__init__(message)
+        self.service, self.port = str(key_of(service)), port
 
 
 def locate(cache: WatchCache, resource: str, namespace: str, id: str) -> Dial:
@@ -46,11 +54,11 @@ def _of_pod(pod: Obj, port: str) -> tuple[str, int]:
 
 
 def _of_service(cache: WatchCache, service: Obj, port: str, id: str) -> tuple[str, int]:
-    meta = service["metadata"]
+    meta, asked = service["metadata"], port
     if number := parse_port(port):
         names = [each.get("name", "") for each in service["spec"].get("ports") or () if each["port"] == number]
         if not names:
-            raise Unavailable(NO_PORT.format(port=number, name=meta["name"]))
+            raise NoEndpoint(NO_PORT.format(port=number, name=meta["name"]), service, asked)
         port = names[0]
     ready = [
         (endpoint["addresses"][0], each["port"])
@@ -62,7 +70,7 @@ def _of_service(cache: WatchCache, service: Obj, port: str, id: str) -> tuple[st
         if (endpoint.get("conditions") or {}).get("ready") is not False and _is_pod(cache, meta["namespace"], endpoint)
     ]
     if not ready:
-        raise Unavailable(NO_ENDPOINTS.format(id=id))
+        raise NoEndpoint(NO_ENDPOINTS.format(id=id), service, asked)
     return secrets.choice(ready)
 
 

@@ -3,18 +3,21 @@
 from contextlib import closing
 from functools import partial
 
+from core.journal.events import CallTyped
 from core.kubernetes.apiserver.http import query
 from core.kubernetes.apiserver.http.incoming import Incoming
 from core.kubernetes.apiserver.http.paths import ResourcePath, split_proxy
 from core.kubernetes.apiserver.http.responses import TEXT, Answer, Deferred, Response, Upgrade
 from core.kubernetes.apiserver.http.streams import channels, portforward, proxy
-from core.kubernetes.apiserver.http.streams.locations import locate
+from core.kubernetes.apiserver.http.streams.locations import NoEndpoint, locate
 from core.kubernetes.apiserver.http.streams.socket import Send
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.apimachinery.logoptions import container_meant
 from core.lib.kube.errors import BadRequest, MethodNotAllowed, not_found
+from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import runtime_uid
+from core.lib.kube.stops import DETAIL_MAX, Stop
 from core.lib.kube.streams import CLUSTER_STREAMS_MAX, NO_HOST, STDERR, STDOUT, Attach, Exec, Open, PortForward
 from core.lib.kube.user_agents import AgentRule
 
@@ -94,7 +97,13 @@ async def _refuse_spdy(target: PortForward, open_stream: Open, send: Send) -> No
 
 
 def _proxy(server: ApiServer, incoming: Incoming, path: ResourcePath) -> Answer:
-    target = locate(server.cache, path.plural, path.namespace, path.name)
+    try:
+        target = locate(server.cache, path.plural, path.namespace, path.name)
+    except NoEndpoint as error:
+        call = FailedCall("", Cause.REFUSED.value, error.service, calls=1, is_exec=True, status=error.code)
+        call = call._replace(stop=Stop.NO_PROXY_PORT.value, stop_detail=error.port[:DETAIL_MAX])
+        server.record_typed(CallTyped((call,)))
+        raise
     if incoming.is_websocket:
         raise BadRequest(NO_UPGRADES)
     prefix, rest = split_proxy(incoming.raw_path)

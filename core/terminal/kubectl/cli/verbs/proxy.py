@@ -3,7 +3,9 @@
 import asyncio
 import re
 from functools import partial
+from http import HTTPStatus
 
+from core.journal.events import CallTyped
 from core.kubernetes.apiserver.access.attributes import Attributes
 from core.kubernetes.apiserver.access.impersonation import impersonate
 from core.kubernetes.apiserver.http.application import READING, KubernetesApplication
@@ -12,9 +14,11 @@ from core.kubernetes.apiserver.http.identity import Identities
 from core.kubernetes.apiserver.http.incoming import Incoming
 from core.kubernetes.apiserver.http.paths import segments
 from core.kubernetes.apiserver.http.resources import Write
-from core.kubernetes.apiserver.http.responses import Answer, of_text
+from core.kubernetes.apiserver.http.responses import Answer, Response, of_text
 from core.kubernetes.apiserver.http.router import Router
+from core.lib.kube.failed_calls import MESSAGE_MAX, TEXT_MAX, Cause, FailedCall, message_in
 from core.lib.kube.requests import User
+from core.lib.kube.stops import Stop
 from core.lib.kube.streams import Connection, Open
 from core.lib.language import tr
 from core.simulator.engine.clock import WallClock
@@ -29,6 +33,7 @@ from core.terminal.kubectl.process import Process
 from core.terminal.kubectl.threads import POOL, WRITE_POOL, in_thread
 
 REQUESTS_MAX = 2  # that one proxy has in the shared threads
+SERVICE_PROXY = re.compile(r"/services/[^/]+/proxy")
 REJECTED_PATH = re.compile(r"api/v1/namespaces/[^/]+/pods/[^/]+/(exec|attach)")
 
 
@@ -66,12 +71,32 @@ class ProxyApplication(KubernetesApplication):
         )
         self._router = ProxyRouter(call)
         self._slots = asyncio.Semaphore(REQUESTS_MAX)
+        self._server = call.client.entry.server
+        self._has_succeeded = False
 
     async def answer(self, incoming: Incoming) -> Answer:
         """Return the response to a request."""
         threads = POOL if incoming.method in READING else WRITE_POOL
         async with self._slots:
-            return await in_thread(partial(self._router.answer, incoming), threads)
+            answer = await in_thread(partial(self._router.answer, incoming), threads)
+            if isinstance(answer, Response) and (typed := self._typed_call(incoming, answer)):
+                await in_thread(partial(self._server.record_typed, typed), WRITE_POOL)
+            return answer
+
+    def _typed_call(self, incoming: Incoming, response: Response) -> CallTyped | None:
+        """Return the journal event for an error, and for the first success after one or after the start."""
+        had_succeeded, self._has_succeeded = self._has_succeeded, response.code < HTTPStatus.BAD_REQUEST
+        if self._has_succeeded:
+            return None if had_succeeded else CallTyped()
+        path, body = (
+            incoming.raw_path[:TEXT_MAX].decode("latin-1"),
+            response.body[:MESSAGE_MAX].decode(errors="replace"),
+        )
+        if response.code == HTTPStatus.SERVICE_UNAVAILABLE and SERVICE_PROXY.search(path):
+            return None  # the API server has recorded it
+        call = FailedCall("", Cause.HTTP_ERROR, "default/kubernetes", status=response.code, path=path)
+        call = call._replace(stop=Stop.BUILTIN_RESPONSE.value, stop_detail=message_in(body))
+        return CallTyped((call._replace(cause=str(call.cause), calls=1, is_exec=True),))
 
 
 class ProxyRouter(Router):
