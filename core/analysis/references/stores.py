@@ -2,11 +2,13 @@
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from posixpath import basename
 from typing import NamedTuple
 
-from core.kubernetes.runtime.images import PullError, resolve
+from core.kubernetes.runtime.images import Image, PullError, resolve
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import template_of
+from core.linux.programs.servers.standin import option
 
 STATELESS_VOLUMES = {"name", "configMap", "downwardAPI", "emptyDir", "image", "projected", "secret"}
 EMBEDDED_DATABASE = re.compile(
@@ -36,6 +38,38 @@ PRODUCTS = (
     Product(r"postgres(ql)?|postgis|pgvector|timescaledb|spilo|patroni|mssql", has_primary=True),
     Product("cassandra|scylla|clickhouse|couchdb|influxdb|meilisearch|neo4j|qdrant|solr"),
 )
+
+
+class Server(NamedTuple):
+    """What decides on the data directory of a server in the catalog. The default is the image's PGDATA or volume.
+
+    options    the command-line options that name it
+    overrides  searched in the arguments, mount paths and settings; if it is found, the directory is unknown
+    variables  a pattern for the variables that move it; if `is_set_by_variable`, their value is the directory
+    directory  the default, if the catalog does not have it
+    """
+
+    options: tuple[str, ...] = ()
+    overrides: str = NEVER
+    variables: str = ""
+    is_set_by_variable: bool = False
+    directory: str = ""
+
+
+MYSQL = Server(("--datadir",), r"^/etc/my|^--defaults-")
+SERVERS = {  # by program
+    "postgres": Server(("-D",), r"config[_-]file|data[_-]directory", "PGDATA", is_set_by_variable=True),
+    "mysqld": MYSQL,
+    "mariadbd": MYSQL,
+    "mongod": Server(("--dbpath",), r"^(?:--config|-f$)"),
+    "redis-server": Server(("--dir",), r"^--include|^--dir "),
+    "rabbitmq-server": Server((), "^/etc/rabbitmq", r"RABBITMQ_MNESIA_\w+", directory="/var/lib/rabbitmq/mnesia"),
+    "cassandra": Server((), r"^/etc/cassandra|^-D", r"CASSANDRA_CONF|JVM_\w+", directory="/var/lib/cassandra"),
+    "eswrapper": Server((), r"/config\b", r"path\.data|ES_\w*PATH\w+", directory="/usr/share/elasticsearch/data"),
+    "zkServer.sh": Server((), r"^/conf\b", "ZOO_DATA_DIR", is_set_by_variable=True, directory="/data"),
+}
+SAME_SERVER = {"mariadbd": ("mysqld",), "httpd": ("httpd-foreground",)}
+ABSOLUTE_PATH = re.compile(r"/[\w./-]+")
 VENDOR = r"(?:^|/)(?:(?:cp|mariadb|percona|server|redis|valkey)-)*"  # `flask-mysql` is an application
 EDITION = r"(?:[-/](?:server|community|enterprise|oss|ha|repmgr|stack|cluster|alpine|\d+))*"
 CLIENT = re.compile(r"(?:\b|_)(?:exporter|client|cli|agent|injector|operator|proxy|gateway|backup|mongos)$")
@@ -96,7 +130,7 @@ def _store_in(workload: Obj, container: Obj, configmaps: Sequence[Obj]) -> Store
     volumes = {each["name"]: each for each in template_of(workload)["spec"].get("volumes") or ()}
     text = "\n".join([name, container["name"], *settings_of(container, configmaps, volumes.values())])
     needs_majority = product.needs_majority and workload["kind"] == "StatefulSet"
-    directory = "" if IN_MEMORY.search(image) else _data_directory(container, text)
+    directory = "" if IN_MEMORY.search(image) else data_directory(container, text)
     mounts = [each for each in container.get("volumeMounts") or () if _overlaps(each["mountPath"], directory)]
     stateless = {key for key, each in volumes.items() if each.keys() <= STATELESS_VOLUMES}
     paths = tuple(each["mountPath"] for each in mounts if each["name"] not in stateless)
@@ -108,17 +142,47 @@ def _store_in(workload: Obj, container: Obj, configmaps: Sequence[Obj]) -> Store
     return Store(container["name"], needs_majority, has_primary, not (paths or is_expendable), volume, paths, directory)
 
 
-def _data_directory(container: Obj, settings: str) -> str:
-    """Return PGDATA or the image's volume, unless a command, a Secret or a configuration file could override it."""
-    is_configured = any(each["mountPath"].startswith("/etc/my") for each in container.get("volumeMounts") or ())
-    if _command(container) or is_configured or any(each.get("secretRef") for each in container.get("envFrom") or ()):
-        return ""
-    if variable := re.search(r"^PGDATA=(/[\w./-]+$)?", settings, re.M):
-        return variable[1] or ""
+def data_directory(container: Obj, settings: str) -> str:
+    """Return where a known server writes its data, or "" if a script, a Secret or a configuration file could decide."""
     try:
-        return next(reversed(resolve(container["image"]).volumes), "")
+        image = resolve(container["image"])
     except PullError:
         return ""
+    server, arguments = SERVERS.get(image.program), server_arguments(container, image)
+    if not image.known or server is None or arguments is None:
+        return ""
+    mounts = (each["mountPath"] for each in container.get("volumeMounts") or ())
+    if re.search(server.overrides, "\n".join([*arguments, *mounts, settings]), re.M):
+        return ""
+    if IN_MEMORY.search(image.program) and names_configuration(arguments):
+        return ""
+    if directory := option([image.program, *arguments], *server.options):
+        return directory if ABSOLUTE_PATH.fullmatch(directory) else ""
+    if server.variables and any(each.get("secretRef") for each in container.get("envFrom") or ()):
+        return ""
+    if server.variables and (variable := re.search(rf"^(?:{server.variables})=(.*)", settings, re.M)):
+        return variable[1] if server.is_set_by_variable and ABSOLUTE_PATH.fullmatch(variable[1]) else ""
+    if IN_MEMORY.search(image.program):
+        return container.get("workingDir") or image.working_dir
+    return dict(image.env).get("PGDATA") or server.directory or next(reversed(image.volumes), "")
+
+
+def server_arguments(container: Obj, image: Image) -> list[str] | None:
+    """Return the arguments of an image's own server, or None if the container runs something else, such as a script."""
+    if container.get("command"):
+        words = _command(container)
+        words = words[1:] if image.entrypoint and basename(words[0]) == basename(image.entrypoint[0]) else words
+    else:
+        words = _command(container) or list(image.cmd)
+    if words and words[0].startswith("-"):  # the entry point adds the server's name
+        return words
+    names = {image.program, *SAME_SERVER.get(image.program, ())}
+    return words[1:] if words and basename(words[0]) in names else None
+
+
+def names_configuration(arguments: Sequence[str]) -> bool:
+    """Return whether the arguments of `redis-server` name a configuration file, which can only come first."""
+    return bool(arguments) and not arguments[0].startswith("--")
 
 
 def _overlaps(path: str, other: str) -> bool:
