@@ -19,6 +19,7 @@ from core.analysis.why.mismatches import (
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
+from core.analysis.why.volume_obstacles import Obstacle, class_advice, obstacles_between, with_class_correction
 from core.kubernetes.controllers.volumes.binding import LOST, PENDING
 from core.kubernetes.controllers.volumes.forcedetach import UNMOUNT_WAIT
 from core.lib.kube import addons
@@ -27,6 +28,7 @@ from core.lib.kube.objects import Obj, annotations_of, is_deleting, is_true, key
 from core.lib.kube.pods import is_finished, node_of, phase_of
 from core.lib.kube.storage import (
     ATTACHMENTS,
+    CLAIMS,
     CLASSES,
     DISK_PROVISIONERS,
     NO_PROVISIONER,
@@ -39,7 +41,7 @@ from core.lib.kube.storage import (
     is_bound,
     multi_node_modes,
 )
-from core.lib.kube.volumematching import is_reserved_for, nearest, obstacles
+from core.lib.kube.volumematching import is_reserved_for, nearest
 from core.lib.language import marked, tr, trc
 from core.lib.language.durations import span
 
@@ -48,7 +50,6 @@ VOLUME_LOST = Symptom(marked("Why is it Lost?"), marked("{subject} is Lost"))
 NOT_FREE = Symptom(marked("Why can the Pod not use it?"), marked("{subject} is not available to the Pod that needs it"))
 CLOUD = "cloud-controller-manager"
 PHASE, CLASS = "status.phase", "spec.storageClassName"
-VOLUME_PATHS = {"resources.requests.storage": ("spec", "capacity"), "selector": ("metadata", "labels")}
 
 
 def why(view: View, claim: Subject) -> Answer | None:
@@ -74,9 +75,10 @@ def why(view: View, claim: Subject) -> Answer | None:
             subject=claim.first,
             volume=name,
         )
-        return answer(UNBOUND, reference_clause(view, broken) if broken else waits(text, f"volume/{name}"))
-    provisioner = (view.objects.get(CLASSES, "", class_of(obj)) or {}).get("provisioner")
-    is_blocked = broken and provisioner == NO_PROVISIONER and any(users(view, obj))
+        if broken:
+            return answer(UNBOUND, *_with_named_volume(view, claim, broken))
+        return answer(UNBOUND, waits(text, f"volume/{name}"))
+    is_blocked = broken and _needs_prepared_volume(view, obj)
     found = (
         without_class(view, claim)
         or (None if is_blocked else without_consumer(view, claim))
@@ -85,6 +87,18 @@ def why(view: View, claim: Subject) -> Answer | None:
     if broken and found.clauses[0].verdict == Verdict.FAILS:
         return replace(found, clauses=tuple(_with_volumes(view, claim, found.clauses[0], broken)))
     return found
+
+
+def cannot_be_bound(view: View, claim: Obj) -> bool:
+    """Return whether a claim fails for lack of a volume, rather than waits for a Pod or a provisioner."""
+    if not broken_references(view, Field.of(CLAIMS, claim).address, Kind.VOLUME):
+        return False
+    return not _lacks_consumer(view, claim) or _needs_prepared_volume(view, claim)
+
+
+def _needs_prepared_volume(view: View, claim: Obj) -> bool:
+    provisioner = (view.objects.get(CLASSES, "", class_of(claim)) or {}).get("provisioner")
+    return provisioner == NO_PROVISIONER and any(users(view, claim))
 
 
 def _lacks_consumer(view: View, claim: Obj) -> bool:
@@ -111,13 +125,33 @@ def _with_volumes(view: View, claim: Subject, failure: Clause, reference: Refere
         if phase_of(volume) == "Bound":
             field, advice = claim.field_at(), tr("A volume binds to only one claim. Create another volume.")
         yield with_field(view, fails(text, claim.address, CLASS), field, reference.desired, other, advice, reference)
-    for message, key, desired, found in obstacles(volume, claim.obj) if volume else ():
-        field = claim.field_at("spec", *key.split("."))
-        theirs = Field.of(VOLUMES, volume or {}, VOLUME_PATHS.get(key, field.path), found)
-        text = marked("The claim requests {key} {desired}, but the PersistentVolume {name} has {found}")
-        text = tr(text, key=field.path[-1], desired=desired or '""', name=theirs.name, found=found or '""')
-        clause = fails(text, claim.address, CLASS, message=message, cited=[theirs.address], fields=[theirs])
-        yield with_field(view, clause, field, desired, found, tr(ADVICE[Kind.VOLUME]), reference)
+    if volume:
+        yield from _obstacle_clauses(view, claim, list(obstacles_between(view, volume, claim.obj)), reference)
+
+
+def _with_named_volume(view: View, claim: Subject, reference: Reference) -> Iterator[Clause]:
+    """Compare a claim with the volume that it names. The binder then ignores its selector."""
+    volume = view.objects.get(VOLUMES, "", claim.obj["spec"]["volumeName"])
+    is_free = volume and (not claimed_by(volume) or is_reserved_for(volume, claim.obj))
+    found = list(obstacles_between(view, volume, claim.obj)) if volume and is_free else []
+    found = [each for each in found if each.message]
+    if not found:
+        yield reference_clause(view, reference)
+        return
+    text = reference.message.removesuffix(".")
+    yield fails(text, claim.address, "spec.volumeName", fields=[reference.source])
+    yield from _obstacle_clauses(view, claim, found, reference)
+
+
+def _obstacle_clauses(view: View, claim: Subject, found: list[Obstacle], reference: Reference) -> Iterator[Clause]:
+    for each in found:
+        theirs = each.found
+        clause = fails(each.text, claim.address, CLASS, message=each.message, cited=[theirs.address], fields=[theirs])
+        lacks_only_class = len(found) == 1 and each.is_defaulted
+        advice = class_advice(each) if lacks_only_class else tr(ADVICE[Kind.VOLUME])
+        field = claim.field_at(*each.field.path)
+        clause = with_field(view, clause, field, each.field.value, theirs.value, advice, reference)
+        yield with_class_correction(view, clause, claim.obj, each) if lacks_only_class else clause
 
 
 def without_class(view: View, claim: Subject) -> Answer | None:

@@ -104,7 +104,9 @@ def claim_template_field(view: View, field: Field) -> Field | None:
     for owner in view.objects.all("statefulsets.apps", field.namespace):
         for index, template in enumerate(owner["spec"].get("volumeClaimTemplates") or ()):
             is_origin = field.name.rpartition("-")[0] == f"{template['metadata']['name']}-{key_of(owner).name}"
-            if is_origin and template["spec"].get(field.path[1]) == claim["spec"].get(field.path[1]):
+            written = template["spec"].get(field.path[1])
+            is_defaulted = written is None and field.path[1] == "storageClassName"
+            if is_origin and (is_defaulted or written == claim["spec"].get(field.path[1])):
                 return Field.of("statefulsets.apps", owner, ("spec", "volumeClaimTemplates", index, *field.path))
     return None
 

@@ -111,7 +111,8 @@ CLAIMS: dict[str, tuple[list[Obj], dict[str, Any], str]] = {
     "names what is too small": (
         [make_claim(size="9Gi", volumeName="disk"), make_volume()],
         {},
-        "The volume does not match the claim: requested PV is too small. Found instead: 5Gi",
+        "The volume does not match the claim: requested PV is too small. [fails] The claim requests storage 9Gi, "
+        "but the PersistentVolume disk has 5Gi",
     ),
     "names what another has": (
         [make_claim(volumeName="disk"), make_volume(claimRef={"namespace": "default", "name": "logs"})],
