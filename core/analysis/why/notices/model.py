@@ -9,8 +9,14 @@ from core.analysis.why.answer import Clause
 class NoticeKind(StrEnum):
     """What has no effect. Each kind has one row in `table.py`."""
 
+    PASSED_OVER_VOLUME = "passed-over-volume"
     UNMOUNTED_VOLUME = "unmounted-volume"
     UNRESOLVED_PROBE = "unresolved-probe"
+    UNMOUNTED_CLAIM_TEMPLATE = "unmounted-claim-template"
+    REPLACED_CLAIM = "replaced-claim"
+    DATA_BESIDE_VOLUME = "data-beside-volume"
+    UNREAD_CONFIGURATION = "unread-configuration"
+    UNSERVED_FILES = "unserved-files"
 
 
 class Notice(NamedTuple):

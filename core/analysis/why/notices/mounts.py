@@ -6,8 +6,13 @@ from core.analysis.why.answer import holds
 from core.analysis.why.mismatches import path_text, with_field
 from core.analysis.why.notices.model import Notice, NoticeKind
 from core.analysis.why.notices.templates import Template, templates_of
+from core.analysis.why.subjects import address_of
 from core.analysis.why.view import View
-from core.lib.language import tr
+from core.lib.kube.objects import Key
+from core.lib.kube.storage import CLAIMS
+from core.lib.language import marked, tr
+
+REPLACED = marked("The Pods do not use the claim {claim}, because the claim template {name} replaces the volume {name}")
 
 
 def unmounted_volumes(view: View) -> Iterator[Notice]:
@@ -21,6 +26,34 @@ def unmounted_volumes(view: View) -> Iterator[Notice]:
                 advice = tr("Add {name} to the volumeMounts of the container that needs it, or remove it.", name=name)
                 clause = with_field(view, holds(text, template.panel, path_text(field.path)), field, name, "", advice)
                 yield Notice(NoticeKind.UNMOUNTED_VOLUME, template.panel, clause)
+
+
+def unmounted_claim_templates(view: View) -> Iterator[Notice]:
+    """Yield the claim templates of a StatefulSet that none of its containers mounts."""
+    for template in templates_of(view):
+        for index, claim in enumerate(template.claim_templates):
+            if (name := claim["metadata"]["name"]) not in _mounted_names(template):
+                field = template.source.root._replace(path=("spec", "volumeClaimTemplates", index), value=name)
+                text = tr("No container mounts the claim template {name}, so its volumes stay empty", name=name)
+                advice = tr("Use the name {name} in the volumeMounts of the container that writes the data.", name=name)
+                clause = with_field(view, holds(text, template.panel, path_text(field.path)), field, name, "", advice)
+                yield Notice(NoticeKind.UNMOUNTED_CLAIM_TEMPLATE, template.panel, clause)
+
+
+def replaced_claims(view: View) -> Iterator[Notice]:
+    """Yield the existing claims that a StatefulSet names in a volume, which a claim template of that name replaces."""
+    for template in templates_of(view):
+        replaced = {each["metadata"]["name"] for each in template.claim_templates}
+        for index, volume in enumerate(template.source.pod["spec"].get("volumes") or ()):
+            name, source = volume["name"], volume.get("persistentVolumeClaim") or {}
+            key = Key(template.source.root.namespace, source.get("claimName", ""))
+            is_generated = key.name.rpartition("-")[0] == f"{name}-{template.source.root.name}"
+            if name in replaced and not is_generated and view.objects.get(CLAIMS, *key):
+                field = template.source.field(("spec", "volumes", index), name)
+                text = tr(REPLACED, claim=key.name, name=name)
+                advice = tr("Remove the volume, or recreate the StatefulSet without that claim template.")
+                clause = with_field(view, holds(text, template.panel, path_text(field.path)), field, name, "", advice)
+                yield Notice(NoticeKind.REPLACED_CLAIM, template.panel, clause, (address_of(CLAIMS, key),))
 
 
 def _mounted_names(template: Template) -> set[str]:

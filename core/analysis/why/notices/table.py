@@ -11,7 +11,7 @@ from core.analysis.references.model import Field
 from core.analysis.references.table import object_versions
 from core.analysis.why.answer import Verdict
 from core.analysis.why.mismatches import editable_field
-from core.analysis.why.notices import mounts, probes
+from core.analysis.why.notices import configuration, databases, mounts, pages, probes, volumes
 from core.analysis.why.notices.model import Notice, NoticeKind
 from core.analysis.why.subjects import PANELS, address_of
 from core.analysis.why.view import View
@@ -23,8 +23,14 @@ from core.lib.language import language
 Row = Callable[[View], Iterable[Notice]]
 
 TABLE: dict[NoticeKind, Row] = {
+    NoticeKind.PASSED_OVER_VOLUME: volumes.passed_over_volumes,
     NoticeKind.UNMOUNTED_VOLUME: mounts.unmounted_volumes,
     NoticeKind.UNRESOLVED_PROBE: probes.unresolved_probes,
+    NoticeKind.UNMOUNTED_CLAIM_TEMPLATE: mounts.unmounted_claim_templates,
+    NoticeKind.REPLACED_CLAIM: mounts.replaced_claims,
+    NoticeKind.DATA_BESIDE_VOLUME: databases.data_beside_volumes,
+    NoticeKind.UNREAD_CONFIGURATION: configuration.unread_configuration,
+    NoticeKind.UNSERVED_FILES: pages.unserved_files,
 }
 """A row reads only objects other than Events and Leases, because nothing else invalidates the cache."""
 
@@ -62,7 +68,7 @@ def _cached_notices(view: View) -> tuple[Notice, ...]:
     """Views of the past and filtered views share nothing, so each keeps its own result."""
     version: object = None
     results: Results = view.derived.setdefault(Result, {})
-    if isinstance(view.objects, WatchCache) and not view.is_shared:
+    if isinstance(view.objects, WatchCache) and not (view.is_past or view.is_shared):
         results, version = _results.setdefault(view.objects, {}), object_versions(view.objects)
     result = results.get(language())
     if result is None or result.version != version:
