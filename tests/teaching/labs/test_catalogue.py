@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.notices.table import notices_of
 from core.journal.traffic import counted_between
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.loading.registry import builtin_folders
@@ -37,6 +38,8 @@ RESOURCES = {
     "workload": "deployments.apps",
 }
 FACT = re.compile(r"^(\w+): (?:right|wrong): said .*; was (.*)$", re.MULTILINE)
+INTENDED_NOTICES: dict[str, set[tuple[str, str]]] = {}
+"""The kind and subject of each notice that a lab's solution raises on purpose, by lab."""
 
 
 @pytest.mark.django_db(transaction=True)
@@ -46,9 +49,12 @@ def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> N
     onlooker = Onlooker(desk, monkeypatch)
     pictures = Pictures(path.parent.name)
     cluster_pictures = []
+    notices: set[tuple[str, str]] = set()
 
     def add_picture(moment: str) -> None:
-        pictures.add(desk.at.step, view_of(desk), moment)
+        view = view_of(desk)
+        pictures.add(desk.at.step, view, moment)
+        notices.update((each.kind, each.subject) for each in notices_of(replace(view, hidden={})))
         if desk.at.step.presentation.level in CLUSTER_LEVELS:
             cluster_pictures.append(picture_of(desk.on, desk.at.step))
 
@@ -69,6 +75,7 @@ def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> N
     outputs = [exchange.expected for exchange in transcript.parse(path.read_text()) if exchange.command]
     if path.stem == "solution":
         assert outputs[-1] == ["the end"], "a solution goes the whole way"
+        assert notices == INTENDED_NOTICES.get(path.parent.name, set())
         assert_graded_alike(desk)
         assert [*pictures.problems(), *problems_of(cluster_pictures)] == []
     elif path.stem.startswith("recover-"):
