@@ -118,7 +118,9 @@ class FailuresCounted(JournalEvent):
 @dataclass(frozen=True, slots=True)
 class CallTyped(JournalEvent):
     """A call that a user typed has ended. `failures` has its row and details, as in `traffic.failures`, unless it
-    succeeded. Of several calls within a second, the journal may keep only the last. These entries stay on the server."""
+    succeeded. One more column, which is empty there, has what a copy needs to repeat the call, as a JSON object: the name,
+    port, method, path, Host header and TLS settings, but no credentials, query string or body. Of several calls within a
+    second, the journal may keep only the last. These entries stay on the server."""
 
     kind = "traffic.typed"
     untold = True

@@ -60,6 +60,7 @@ class FailedCall(NamedTuple):
     groups  those of `user`, one on each line, if the request came from outside a Pod
     reason, about, detail, place, container   the fields of the `ServerReason`, if the server gave one
     stop    the `Stop` that ended the call, unless a server in a Pod did;  stop_detail  can come from a Secret
+    request the encoded `TypedRequest` of a typed call, if a copy of the cluster can repeat it
     """
 
     client: str
@@ -88,6 +89,7 @@ class FailedCall(NamedTuple):
     container: str = ""
     stop: str = ""
     stop_detail: str = ""
+    request: str = ""
 
     @property
     def server_reason(self) -> ServerReason | None:

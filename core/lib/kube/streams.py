@@ -56,6 +56,7 @@ class PortForward:
     uid: str
     node: str
     port: int | None = None
+    request: str = ""  # the encoded `TypedRequest` of the connection's client, if it is known
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,6 +86,7 @@ class ExternalDial:
     stop: str = ""  # the `Stop` of that failure
     detail: str = ""  # its `stop_detail`, or else the ports that the workstation forwards
     protocol: str = "tcp"  # of the failed call
+    request: str = ""  # the client's encoded `TypedRequest`
 
 
 @dataclass(frozen=True, slots=True)

@@ -65,11 +65,12 @@ def connect(
     weight: int = 1,
     mode: str = "",
     is_exec: bool = False,
+    typed: str = "",
 ) -> Stream:
     """Open a connection along `route`, as for `kubectl port-forward`. Raises SystemCallError."""
     local = f"{route.source}:{32768 + kernel.outside.state.last_key % 28000}"
     connection = Connection(protocol, local, f"{route.address}:{route.port}", kernel.now, True, weight, tls)
-    connection.mode, connection.is_exec = mode, is_exec
+    connection.mode, connection.is_exec, connection.typed = mode, is_exec, typed
     kernel.catch_up(kernel.pods.get(route.pod, kernel.outside.pod))
     stream = Stream(kernel, OpenFile(SOCKET, connection=connection))
     try:

@@ -147,7 +147,8 @@ def count_failure(kernel: KernelTables, task: Task, client: Connection, error: C
     if client.mode in (PROFILE, EXAMPLE) and client.protocol == TCP:
         return
     if call := failed_connection(task.pod.name, error.route, outcome_of(error.errno), is_exec=client.is_exec):
-        kernel.network.count_failure(call._replace(protocol=client.protocol, node=task.pod.node), calls)
+        call = call._replace(protocol=client.protocol, node=task.pod.node, request=client.typed)
+        kernel.network.count_failure(call, calls)
 
 
 def pass_to_builtin(kernel: KernelTables, client: Connection, route: Route) -> bool:

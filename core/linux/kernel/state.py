@@ -110,6 +110,7 @@ class Connection:
     arrives         the time from which the received data can be read, if an injected fault delays it
     header_changes  `Forward.removed` and `Forward.added`, until the response starts
     via, policy, port   those of its `Route`;  path, is_exec, stop, stop_detail  those of a `FailedCall`
+    typed           the `request` of a `FailedCall`
     owner           the pid whose trace it belongs to, or 0;  began  the client's own time when it connected
     mode            that of the client;  attempt  the number of the retry
     request         what it sent before the response, if it has an owner;  timeout, connect_timeout  the client's, in seconds
@@ -154,6 +155,7 @@ class Connection:
     subresponse: str = ""
     port: int = 0
     path: str = ""
+    typed: str = ""
     is_exec: bool = False
     reason: list[str] | None = None
     stop: str = ""

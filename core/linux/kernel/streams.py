@@ -6,6 +6,7 @@ The peer can be in the same task, in another Pod, or outside the cluster (`outsi
 from core.lib.kube.failed_calls import Cause, FailedCall, request_path
 from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.lib.kube.stops import Stop
+from core.lib.kube.typed_requests import TypedRequest
 from core.linux.kernel import traces
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.errors import Errno, SystemCallError
@@ -57,6 +58,8 @@ def send(kernel: KernelTables, task: Task, key: str, data: str) -> None:
     if (client := file.connection) is not None and client.is_client:
         if client.owner and client.answered is None:
             client.request = (client.request + data)[: traces.REQUEST_MAX + 1]
+        if client.typed and not client.path:
+            _describe_request(client, data)
         client.path = client.path or request_path(data)
         if client.mode != PROFILE and _is_intercepted(kernel, task, key, data):
             return
@@ -79,6 +82,14 @@ def _note_partition(one: Task, other: Task, *ends: OpenFile) -> None:
     for connection in (end.connection for end in ends if end.connection is not None):
         if connection.is_client:
             connection.stop, connection.stop_detail = Stop.PARTITION, f"node/{one.pod.node} node/{other.pod.node}"
+
+
+def _describe_request(client: Connection, data: str) -> None:
+    """Take a typed call's HTTP request from its first data, if its client has not described it."""
+    path = request_path(data)
+    request = TypedRequest.decode(client.typed) if path and not path.startswith(INTERNAL_PATHS) else None
+    if request and not request.method:
+        client.typed = request._replace(is_tls=client.tls is not None).with_message(data).encode()
 
 
 def _is_intercepted(kernel: KernelTables, task: Task, key: str, data: str) -> bool:
@@ -287,6 +298,8 @@ def count_rejection(kernel: KernelTables, task: Task, client: Connection, cause:
 
 def _call_of(task: Task, client: Connection, cause: Cause) -> FailedCall:
     call = FailedCall(task.pod.name, cause, client.service, client.pod, client.port, is_exec=client.is_exec)
+    if client.typed:
+        call = call._replace(request=client.typed)
     if cause and client.reason:
         call = call.with_reason(ServerReason(*client.reason))
     if client.stop:

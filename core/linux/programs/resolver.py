@@ -63,6 +63,7 @@ def resolve(system: System, name: str) -> list[str]:
 def find_host(system: System, name: str) -> Host | None:
     """Like `resolve`, with the host's names."""
     system.last_lookup = "", ""
+    system.note_destination(name)
     if is_address(name):
         return Host(name, (), [name])
     if not is_name(name):
@@ -84,6 +85,7 @@ def find_host(system: System, name: str) -> Host | None:
 def lookup_counter(system: System, name: str, names: Sequence[str]) -> Callable[[Sequence[Response]], None]:
     """Before you ask for `names`, get the function that takes the responses and reports a failed or a typed lookup."""
     recorded = len(system.process.results)
+    system.note_destination(f"{names[0]}." if len(names) == 1 else name)
 
     def count(responses: Sequence[Response]) -> None:
         # `once` would add a call that the stored processes of earlier releases have not recorded.

@@ -11,7 +11,8 @@ from core.lib.kube.streams import Attach, Connection, Exec, Open
 from core.models import Cluster
 from core.terminal.kubectl.downloads import Downloads
 
-Connect = Callable[[], Awaitable[Connection]]
+Connect = Callable[[str], Awaitable[Connection]]
+"""Opens the far end of a connection, given the encoded `TypedRequest` of its client."""
 """Opens the far end of one forwarded connection. Raises ApiError."""
 
 

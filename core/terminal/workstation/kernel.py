@@ -115,7 +115,8 @@ class OutgoingSystem(LimitedSystem):
         return self.connect(call.address, call.port, timeout=call.timeout, tls=call.tls), 0
 
     def _connect_outside(self, address: str, port: int, timeout: float | None, tls: str | None) -> int:
-        fd = self.once(lambda: self._open_outgoing(f"{address}:{port}", tls), "socket")
+        self.note_request(self._request._replace(address=address))  # for a certificate that the client then rejects
+        fd = self.once(lambda: self._open_outgoing(address, port, tls), "socket")
         try:
             self.once(lambda: self._await_connection(fd, min(timeout or SYN_RETRIES[-1], SYN_RETRIES[-1])), "connect")
         except SystemCallError:
@@ -123,9 +124,10 @@ class OutgoingSystem(LimitedSystem):
             raise
         return fd
 
-    def _open_outgoing(self, remote: str, tls: str | None) -> int:
+    def _open_outgoing(self, address: str, port: int, tls: str | None) -> int:
         fd, local = self._free_fd(), f"{self.address}:{FIRST_PORT + self.task.state.last_key % PORTS}"
-        connection = Outgoing(TCP, local, remote, self.kernel.now, True, tls=tls)
+        connection = Outgoing(TCP, local, f"{address}:{port}", self.kernel.now, True, tls=tls)
+        connection.typed = self.typed_request(address, port)
         key = self.task.add_file(OpenFile(SOCKET, readable=True, writable=True, connection=connection))
         stream = outside.Stream(self.kernel, OpenFile(SOCKET))
         streams.join(self.task, key, self.kernel.outside, stream.key)
@@ -238,7 +240,7 @@ class WorkstationSystem(OutgoingSystem):
         """Pass a failure to the cluster, so that you can ask why. No name server is reachable from here."""
         if cause:
             failure = Cause.NO_INTERNET if cause == Cause.DNS_TIMEOUT else cause
-            self._report(ExternalDial(host, 0, None, failure, stop, detail))
+            self._report(ExternalDial(host, 0, None, failure, stop, detail, request=self.typed_request()))
 
     def _report(self, report: ExternalDial) -> None:
         if self._next >= len(self.process.results):

@@ -54,12 +54,12 @@ async def _open(
 ) -> tuple[Connection | None, DialResult | None]:
     """Return the far end, and what the program is told. It is told nothing if its packets are dropped."""
     address, _, number = new.connection.remote.rpartition(":")
-    port = int(number)
+    port, typed = int(number), new.connection.typed
     is_local = sockets.local_route(kernel.task.pod, address, port) is not None
     if is_local and port in kernel.forwarded and new.connection.report is None:
-        return await _open_forwarded(open_stream, kernel, port), DialResult()
+        return await _open_forwarded(open_stream, kernel, port, typed), DialResult()
     forwarded = ", ".join(map(str, sorted(kernel.forwarded)))
-    dial = ExternalDial(LOCALHOST if is_local else address, port, new.connection.tls, detail=forwarded)
+    dial = ExternalDial(LOCALHOST if is_local else address, port, new.connection.tls, detail=forwarded, request=typed)
     try:
         far = await open_stream(new.connection.report or dial)
     except ApiError as error:
@@ -76,12 +76,12 @@ async def _open(
     return None, _explain_timeout(address) if result.errno == Errno.ETIMEDOUT and not is_local else result
 
 
-async def _open_forwarded(open_stream: Open, kernel: WorkstationKernel, port: int) -> Connection | None:
+async def _open_forwarded(open_stream: Open, kernel: WorkstationKernel, port: int, typed: str) -> Connection | None:
     """Connect through kubectl or docker. The cluster does not see a call to a container of docker, so report it."""
     running = (each for each in kernel.containers.values() if each.status is None)
     published = next((each.ports[port] for each in running if port in each.ports), None)
     try:
-        far, report = await kernel.forwarded[port](), ExternalDial(LOCALHOST, port, failure=NO_FAILURE)
+        far, report = await kernel.forwarded[port](typed), ExternalDial(LOCALHOST, port, failure=NO_FAILURE)
     except ApiError:  # kubectl accepts the connection, reports the error itself, and closes it
         far, report = None, ExternalDial(LOCALHOST, port, None, Cause.REFUSED, Stop.CLOSED_DOCKER_PORT, str(published))
     if published is not None:

@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.linux.kernel import sockets, streams, traces
-from core.linux.kernel.calls.descriptors import DescriptorCalls
 from core.linux.kernel.calls.replay import UPDATED
+from core.linux.kernel.calls.typed import TypedCalls
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.interfaces import TCP, Certificate, Route, outcome_of
@@ -36,7 +36,7 @@ class SocketInfo(NamedTuple):
     pid: int
 
 
-class NetworkCalls(DescriptorCalls):
+class NetworkCalls(TypedCalls):
     """A connection is a descriptor that you read, write and close. TLS is a mark on it, and encrypts nothing."""
 
     @property
@@ -178,6 +178,7 @@ class NetworkCalls(DescriptorCalls):
         local = f"{source or self.address}:{FIRST_PORT + seed % PORTS}"
         connection = Connection(protocol, local, f"{address}:{port}", opened, True, self.process.weight, tls)
         connection.is_exec = self.task.is_exec(self.process)
+        connection.typed = self.typed_request(address, port, protocol) if connection.is_exec else ""
         self._trace_connection(connection, limit)
         fd = self._free_fd()
         key = self.task.add_file(OpenFile(SOCKET, readable=True, writable=True, connection=connection))
@@ -240,7 +241,7 @@ class NetworkCalls(DescriptorCalls):
         """Count a failure that only the client sees."""
         if self._next >= len(self.process.results):
             call = FailedCall(self.task.pod.name, cause, host, verb=verb, is_exec=self.task.is_exec(self.process))
-            call = call._replace(node=self.task.pod.node, stop=stop, stop_detail=detail)
+            call = call._replace(node=self.task.pod.node, stop=stop, stop_detail=detail, request=self.typed_request())
             self.kernel.network.count_failure(call, self.process.weight)
 
     def connect_time(self, fd: int) -> float:

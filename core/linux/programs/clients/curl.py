@@ -157,6 +157,7 @@ class Transfer:
             raise Failure(22, f"The requested URL returned error: {response.status}")
 
     def _exchange(self, request: Request) -> Response:
+        self._note(request)
         system, fd = self.system, self._connect()
         self._trace("> ", [request.line, *(f"{name}: {value}" for name, value in request.headers), ""], "\r\n")
         if "E" in self.settings.options and self.url.server_name is not None:
@@ -181,6 +182,12 @@ class Transfer:
         self._trace("< ", [*head_lines(response), ""], "\r\n")
         self.heads += "".join(f"{line}\r\n" for line in (*head_lines(response), ""))
         return response
+
+    def _note(self, request: Request) -> None:
+        system, options = self.system, self.settings.options
+        ca_file = None if "k" in options else options.get("cacert", system.env.get("CURL_CA_BUNDLE", ""))
+        address = self.settings.fixed_address(self.url)
+        urls.note_request(system, self.url, request, ca_file=ca_file, follows="L" in options, address=address)
 
     def _with_certificate(self, request: Request, fd: int) -> Request:
         from core.linux.programs.clients.curl_certificate import certificate_header  # it loads the cryptography library

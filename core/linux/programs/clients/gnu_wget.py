@@ -148,11 +148,13 @@ class Client:
             self.log(f"{written}: {why}.\n", f"{written}: {why}.\n")
             raise Failure(FAILED)
         self.log(f"--{self._now()}--  {f'(try:{attempt:2})  ' * (attempt > 1)}{url}\n")
-        fd = self._connect(url)
         more = [("Accept", "*/*"), ("Accept-Encoding", "identity"), ("Connection", "Keep-Alive")]
         more += [basic_authorization(f"{options.get('user')}:{options.get('password')}")] * ("user" in options)
         request = request_of(options, url, "Wget/1.21.3", body, *more)
         request = replace(request, method=options.get("method", "HEAD" if "spider" in options else request.method))
+        ca_file = None if "insecure" in options else options.get("ca-certificate")
+        urls.note_request(system, url, request, ca_file=ca_file)
+        fd = self._connect(url)
         self.log("HTTP request sent, awaiting response... ")
         response, problem = None, "No data received.\n"
         try:

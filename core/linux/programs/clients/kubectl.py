@@ -72,6 +72,7 @@ def _proxy(system: System) -> None:
 def _dial(system: System, server: str) -> int:
     """Connect through the Pod's network, so that a NetworkPolicy applies. Raises ConnectionError with Go's message."""
     url = Url.parse(server)
+    system.note_destination(url.host, url.port)
     addresses, problem = look_up(system, url.host)
     if not addresses:
         raise ConnectionError(go_lookup_error(url.host, problem))

@@ -70,6 +70,7 @@ def main(system: System) -> int:
     low, high = port_number(first), port_number(last or first)
     if low is None or high is None or high < low:
         fail(system, f"port number invalid: {written}" if command.is_openbsd else f"bad port '{written}'")
+    system.note_destination(host, low if command.protocol == TCP else 0)
     addresses, problem = look_up(system, host)
     if not addresses:
         message = f'getaddrinfo for host "{host}" port {written}: {problem}'

@@ -2,20 +2,21 @@
 
 import base64
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from typing import NamedTuple
 from urllib.parse import urljoin
 
 from core.lib.kube.failed_calls import Cause
 from core.lib.kube.stops import DETAIL_MAX, Stop
+from core.lib.kube.typed_requests import TOKEN_FILE, TypedRequest, certificates_in
 from core.lib.kubeadm import pki
 from core.linux.kernel.calls import System
 from core.linux.kernel.encoding import from_bytes, to_bytes
 from core.linux.kernel.errors import SystemCallError
 from core.linux.kernel.interfaces import Certificate
 from core.linux.programs.clients.connecting import port_number
-from core.linux.programs.http import Headers, Response
+from core.linux.programs.http import Headers, Request, Response
 
 PORTS = {"http": 80, "https": 443}
 REDIRECTS = (301, 302, 303, 307, 308)
@@ -96,9 +97,25 @@ def head_lines(response: Response) -> list[str]:
     return [response.line, *(f"{name}: {value}" for name, value in response.headers)]
 
 
+def note_request(
+    system: System, url: Url, request: Request, *, ca_file: str | None, follows: bool = True, address: str = ""
+) -> None:
+    """Describe a typed request before its lookup. `ca_file` is None if the client accepts any certificate."""
+    if not system.is_typed:
+        return
+    is_tls = url.server_name is not None
+    noted = TypedRequest(url.host, url.port, address, is_tls=is_tls, follows_redirects=follows)
+    if is_tls and ca_file is not None:
+        noted = noted._replace(verifies=True, trusted=certificates_in(system.peek(ca_file)) if ca_file else "")
+    token = system.peek(TOKEN_FILE).strip() if request.header("Authorization") else ""
+    system.note_request(noted.with_message(request.encode(), token))
+
+
 def verify(system: System, certificate: Certificate, host: str, trusted: str) -> str:
     """Return why a client that trusts the PEM text `trusted` rejects a certificate, or nothing."""
-    problem = "" if certificate.is_public else _rejection(system, certificate, host, trusted)
+    problem = rejection(certificate, host, trusted, system.time)
+    if trusted and not (certificate.is_public or certificate.chain or certificate.issuers):
+        system.once(lambda: system.write_notice("the certificate of this server is not verified"), "notice")
     if problem:
         names = ", ".join(_names_in(certificate))[:DETAIL_MAX] if problem == WRONG_NAME else ""
         system.report_failure(Cause.BAD_CERTIFICATE, host.lower(), stop=STOPS[problem], detail=names)
@@ -113,15 +130,17 @@ def _names_in(certificate: Certificate) -> Iterable[str]:
     return profile.hosts or [profile.common_name]
 
 
-def _rejection(system: System, certificate: Certificate, host: str, trusted: str) -> str:
+def rejection(certificate: Certificate, host: str, trusted: str, now: Callable[[], float]) -> str:
+    """Return the same as `verify`, and report nothing."""
+    if certificate.is_public:
+        return ""
     issuers = filter(None, (issuer.replace("\r", "").strip(" \n") for issuer in certificate.issuers))
     trusts_issuer = any(issuer in trusted.replace("\r", "") for issuer in issuers)
     if certificate.chain:
         if trusts_issuer and certificate.is_self_signed:  # the CA of a Pod and that of a node stand for one CA
             trusted = "\n".join([trusted, *certificate.issuers])
-        return _verify_chain(certificate.chain, host, trusted, system.time())
+        return _verify_chain(certificate.chain, host, trusted, now())
     if trusted and not certificate.issuers:
-        system.once(lambda: system.write_notice("the certificate of this server is not verified"), "notice")
         return ""
     if certificate.has_expired:
         return EXPIRED

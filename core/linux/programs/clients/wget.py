@@ -10,6 +10,7 @@ from core.linux.programs.clients.urls import (
     basic_authorization,
     head_lines,
     merge_headers,
+    note_request,
     read_input,
     verify,
 )
@@ -80,9 +81,12 @@ def _fetch(system: System, options: Options, url: Url, timeout: float) -> Respon
         fail(system, f"can't open '{options.get('post-file')}': No such file or directory")
     is_announced = True
     for _ in range(REDIRECTS_MAX):
+        request = request_of(options, url, "Wget", body, ("Connection", "close"))
+        verifies = url.server_name and "insecure" not in options and system.peek("/etc/alpine-release")
+        note_request(system, url, request, ca_file="" if verifies else None)
         fd = _connect(system, options, url, timeout, is_announced=is_announced)
         try:
-            system.write(request_of(options, url, "Wget", body, ("Connection", "close")).encode(), fd)
+            system.write(request.encode(), fd)
             response = read_response(system, fd, timeout)
         except HttpError as error:
             fail(system, f"bad header line: {str(error).removeprefix('malformed first line: ')}")

@@ -7,6 +7,7 @@ from hashlib import sha256
 from core.lib.kube.failed_calls import Cause
 from core.lib.kube.leniencies import DATABASE_LOGINS
 from core.lib.kube.server_reasons import ReasonKind, ServerReason
+from core.lib.kube.typed_requests import TypedRequest
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.network import SYN_RETRIES
 from core.linux.kernel.encoding import to_bytes
@@ -93,6 +94,7 @@ def report_statements(system: System, address: str) -> None:
 
 def is_denied(system: System, address: str, user: str, password: str) -> bool:
     """In a client, return whether the server at `host:port` refuses a login. Raises FetchError if it cannot connect."""
+    _note_login(system, address, user, password)
     try:
         status = _log_in(system, address, f"{user}:{password}", {DENIED: ""}, SYN_RETRIES[-1])
     except web.FetchError as error:
@@ -102,6 +104,24 @@ def is_denied(system: System, address: str, user: str, password: str) -> bool:
     if status == VERIFIED:
         system.once(lambda: system.write_notice("the login succeeded, but the server runs no queries"), "notice")
     return status == DENIED
+
+
+def _note_login(system: System, address: str, user: str, password: str) -> None:
+    """Describe a typed login. In place of the password, name a container's variable that has it, the client's own first."""
+    if not system.is_typed:
+        return
+    host, port, *_ = web.split_url(address)
+    connection = TypedRequest(host or "localhost", port)
+    tasks = system.task, *system.kernel.tasks.values()
+    holders = ((task, name) for task in tasks for name, value in task.spec.env.items() if value == password)
+    if not password:
+        system.note_request(connection._replace(user=user))
+    elif holder := next(holders, None):
+        task, variable = holder
+        pod = "" if task is system.task else task.pod.name
+        system.note_request(connection._replace(user=user, password_in=variable, password_pod=pod))
+    else:
+        system.note_request(connection._replace(is_partial=True))
 
 
 def database_failure(system: System, variables: Mapping[str, str]) -> ServerReason | None:

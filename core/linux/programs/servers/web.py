@@ -141,6 +141,7 @@ def split_url(url: str) -> tuple[str, int, str, bool]:
 
 def dial(system: System, host: str, port: int, timeout: float, protocol: str = "tcp", tls: str | None = None) -> int:
     """Resolve a name and connect to it. Raises FetchError."""
+    system.note_destination(host or "localhost", port if protocol == "tcp" else 0)
     return connect(system, look_up(system, host, protocol), port, timeout, protocol, tls)
 
 

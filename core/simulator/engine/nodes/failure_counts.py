@@ -33,7 +33,7 @@ class FailureCounts:
         call = self._with_query(call, end)
         if call.is_exec:
             self._add_typed(call, start, end)
-        call = call._replace(node="")  # steady load reports the same calls without one
+        call = call._replace(node="", request="")  # steady load reports the same calls without these
         if call not in self._calls:
             if not (call.cause and calls) or len(self._calls) >= ROWS_MAX or self._rows[call.client] >= ROWS_PER_CLIENT:
                 return

@@ -224,7 +224,8 @@ class ClusterNetwork:
         is_sent = connection.mode != PROFILE and not isinstance(draw, Decisions)
         if is_sent and isinstance(reply, Reply) and (call := rejected_call(origin, connection, reply)):
             node = origin.node if origin else ""
-            self.count_failure(call._replace(is_exec=connection.is_exec, node=node), connection.weight)
+            call = call._replace(is_exec=connection.is_exec, node=node, request=connection.typed)
+            self.count_failure(call, connection.weight)
         return reply
 
     def certificate(self, connection: Connection) -> Certificate | None:

@@ -29,6 +29,7 @@ from core.lib.kube.streams import (
     PortForward,
     Target,
 )
+from core.lib.kube.typed_requests import TypedRequest
 from core.linux.kernel import outside, sockets
 from core.linux.kernel.encoding import from_text
 from core.linux.kernel.errors import Errno, SystemCallError
@@ -161,7 +162,7 @@ class Opener:
             raise ApiError(CANNOT_FORWARD.format(**words, why=SANDBOX_GONE.format(**words)))
         try:
             route = Route(None, sandbox.id, "", LOCALHOST, target.port, LOCALHOST, pod_name=sandbox.pod)
-            return SocketStream(target.node, self._connect(route))
+            return SocketStream(target.node, self._connect(route, typed=_forwarded_request(target)))
         except SystemCallError:
             raise ApiError(CANNOT_FORWARD.format(**words, why=REFUSED.format(**words))) from None
 
@@ -169,7 +170,8 @@ class Opener:
         """Report a forwarded connection that did not reach its Pod."""
         if target.port is not None:
             call = FailedCall("", Cause.REFUSED, "", f"{target.namespace}/{target.pod}", target.port, is_exec=True)
-            self.network.count_failure(call._replace(stop=stop, stop_detail=detail), 1)
+            call = call._replace(stop=stop, stop_detail=detail, request=_forwarded_request(target))
+            self.network.count_failure(call, 1)
 
     def _dial(self, target: Dial) -> Stream:
         route = self.network.route_from_api_server(target.address, target.port, self.tasks.kernel.outside.random())
@@ -181,12 +183,12 @@ class Opener:
 
     def _dial_from_outside(self, target: ExternalDial) -> Stream:
         kernel = self.tasks.kernel
-        objects = self.network.objects
+        objects, typed = self.network.objects, _dialed_request(target)
         if target.failure:
-            self.network.count_failure(self._reported_call(target), 1)
+            self.network.count_failure(self._reported_call(target)._replace(request=typed), 1)
             return FailedDial(DialResult(Errno.ECONNREFUSED))
         unopened = FailedCall("", Cause.REFUSED, "", port=target.port, is_exec=True, address=LOCALHOST)
-        unopened = unopened._replace(stop=Stop.NOT_FORWARDED, stop_detail=target.detail)
+        unopened = unopened._replace(stop=Stop.NOT_FORWARDED, stop_detail=target.detail, request=typed)
         if target.address == LOCALHOST and (port := aliases_of(objects.get).ports.get(str(target.port))):
             target = ExternalDial(mapped_address(objects, port), port, target.tls)
             if not target.address:
@@ -197,7 +199,7 @@ class Opener:
             return FailedDial(DialResult(Errno.ECONNREFUSED))
         route = self.network.route_from_outside(address, target.port, kernel.outside.random())
         try:
-            socket = self._connect(route, target.tls)
+            socket = self._connect(route, target.tls, typed)
         except SystemCallError as error:
             return FailedDial(DialResult(error.errno, error.notice))
         certificate = sockets.handshake(kernel, kernel.outside, socket.file)
@@ -226,11 +228,27 @@ class Opener:
         nodes = self.network.running_nodes
         return internal_ip(nodes[0]) if nodes and target.port not in INGRESS_PORTS else CONTROLLER_ADDRESS
 
-    def _connect(self, route: Route, tls: str | None = None) -> outside.Stream:
+    def _connect(self, route: Route, tls: str | None = None, typed: str = "") -> outside.Stream:
         kernel = self.tasks.kernel
         if (pod := kernel.pods.get(route.pod)) is not None:
             kernel.enter(pod, self.now())
-        return outside.connect(kernel, route, tls=tls, is_exec=True)
+        return outside.connect(kernel, route, tls=tls, is_exec=True, typed=typed)
+
+
+def _forwarded_request(target: PortForward) -> str:
+    """A kubectl on the user's own computer describes no request."""
+    request = TypedRequest.decode(target.request) or TypedRequest(LOCALHOST)
+    return request._replace(pod=f"{target.namespace}/{target.pod}", port=target.port or 0).encode()
+
+
+def _dialed_request(target: ExternalDial) -> str:
+    """A copy lacks the workstation's /etc/hosts, so keep the address. A failed lookup has none, and cannot be repeated."""
+    request = TypedRequest.decode(target.request)
+    if request is None:
+        return ""
+    if target.failure:
+        return request.encode() if request.address else ""
+    return request._replace(address=target.address).encode()
 
 
 def _path(target: Attach | Exec, container: str) -> str:

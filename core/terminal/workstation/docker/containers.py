@@ -176,7 +176,7 @@ class LocalContainer:
         if self.is_temporary:
             self.kernel.containers.pop(self.name, None)
 
-    async def _connect(self, port: int) -> LocalConnection:
+    async def _connect(self, port: int, typed: str) -> LocalConnection:
         route = Route(pod=self.id, address=ADDRESS, port=port, source=GATEWAY)
         try:
             socket = await self.runner.call(lambda: outside.connect(self.kernel, route))

@@ -48,6 +48,7 @@ def main(system: System) -> int:
 
 def connect(system: System, host: str, port: int, timeout: float | None = None) -> int:
     """Return a connection. Raises RedisError with the reason."""
+    system.note_destination(host, port)
     addresses = None
     with suppress(SystemCallError):
         addresses = resolve(system, host)

@@ -1,6 +1,7 @@
 """`kubectl port-forward`: connects ports on the workstation's loopback interface to ports of a Pod."""
 
 import asyncio
+from collections.abc import Sequence
 from contextlib import closing
 from dataclasses import replace
 from functools import partial
@@ -9,6 +10,7 @@ from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import node_of, phase_of
 from core.lib.kube.streams import Connection, End, Open, PortForward
+from core.lib.kube.typed_requests import TypedRequest
 from core.lib.language import marked, tr
 from core.terminal.kubectl.cli.invocation import Failed, Invocation, Output, UsageError
 from core.terminal.kubectl.cli.line import Refused
@@ -52,7 +54,9 @@ def port_forward(call: Invocation) -> Output:
         admit(call, "create", pod, "portforward", {})
     except ApiError as error:
         raise Failed(f"error: error upgrading connection: {error.message}") from None
-    yield partial(forward, PortForward(*key_of(pod), pod["metadata"]["uid"], node_of(pod)), ports, address=address)
+    tunnel = PortForward(*key_of(pod), pod["metadata"]["uid"], node_of(pod))
+    named = [(key_of(service).name, spec.rpartition(":")[2]) if service else ("", "") for spec in specs]
+    yield partial(forward, tunnel, ports, address=address, service_ports=named)
 
 
 def parse_ports(spec: str, pod: Obj, service: Obj | None) -> tuple[int, int]:
@@ -79,9 +83,17 @@ def parse_ports(spec: str, pod: Obj, service: Obj | None) -> tuple[int, int]:
 
 
 async def forward(
-    target: PortForward, ports: list[tuple[int, int]], process: Process, open_stream: Open, address: str = "127.0.0.1"
+    target: PortForward,
+    ports: list[tuple[int, int]],
+    process: Process,
+    open_stream: Open,
+    address: str = "127.0.0.1",
+    service_ports: Sequence[tuple[str, str]] = (),
 ) -> None:
-    """Listen until the connection to the kubelet breaks or the Pod refuses a connection. Raises Failed."""
+    """Listen until the connection to the kubelet breaks or the Pod refuses a connection. Raises Failed.
+
+    `service_ports` has the Service and its port that the command named for each of the `ports`.
+    """
     try:
         tunnel = await open_stream(target)
     except ApiError as error:
@@ -89,11 +101,14 @@ async def forward(
     lost = asyncio.Event()
     bound: dict[int, int] = {}
 
-    async def connect(position: int) -> Connection:
+    async def connect(position: int, typed: str = "") -> Connection:
         local, remote = bound[position], ports[position][1]
         await process.write(f"Handling connection for {local}\n".encode())
+        if service_ports and (request := TypedRequest.decode(typed)):
+            service, service_port = service_ports[position]
+            typed = request._replace(service=service, service_port=service_port).encode()
         try:
-            return await open_stream(replace(target, port=remote))
+            return await open_stream(replace(target, port=remote, request=typed))
         except ApiError as error:
             await process.write_error(BROKEN.format(local=local, remote=remote, why=error.message).encode())
             lost.set()

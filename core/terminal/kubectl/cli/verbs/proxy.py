@@ -50,7 +50,7 @@ async def _serve(call: Invocation, port: int, process: Process, open_stream: Ope
     address = "0.0.0.0" if call.command.value("address", "") == "0.0.0.0" else "127.0.0.1"
     application = ProxyApplication(call, open_stream)
 
-    async def connect() -> Connection:
+    async def connect(typed: str = "") -> Connection:
         return HttpConnection(application)
 
     try:
