@@ -133,9 +133,9 @@ def test_a_denied_user_gets_the_role_of_their_group():
     assert "may not list nodes at the cluster scope" in why(world)
 
 
-def test_the_search_says_that_a_copy_does_not_repeat_a_typed_call():
-    world = typed(play(cluster(), WEB, EXPOSE, policy("Ingress"), 70), "wget -T 3 web", 10)
-    assert "commands that you typed" in result_in(world).reason
+def test_an_incident_of_typed_calls_gets_a_fix():
+    world = typed(play(cluster(), WEB, EXPOSE, 70, policy("Ingress")), "wget -T 3 web", 10)
+    assert [each.title for each in result_in(world).fix.diff] == ["Delete NetworkPolicy default/deny"]
 
 
 def test_a_typed_call_does_not_prevent_a_fix():

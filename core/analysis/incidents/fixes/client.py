@@ -1,28 +1,39 @@
 """Collects what the search for a fix needs, and starts it. The real cluster is only read."""
 
-from collections.abc import Callable, Iterator
-from typing import cast
+from collections.abc import Callable, Iterator, Sequence
+from typing import NamedTuple, cast
 
 from core.analysis.incidents.changes import Action, ChangeLog
 from core.analysis.incidents.deadlines import created
+from core.analysis.incidents.detection import detect, failing
 from core.analysis.incidents.explanations import steps_of
 from core.analysis.incidents.fixes.calls import failed_calls, typed_calls
-from core.analysis.incidents.fixes.model import Progress, SearchResult
+from core.analysis.incidents.fixes.description import UNREPEATABLE
+from core.analysis.incidents.fixes.goals import CallGoal, NoticeGoal, WaitGoal, call_clauses, is_waiting, notice_key
+from core.analysis.incidents.fixes.model import Progress, SearchResult, Topic
 from core.analysis.incidents.fixes.operations import readers_of
 from core.analysis.incidents.fixes.proposals.table import propose_edit
+from core.analysis.incidents.fixes.repeats.model import repeat_of
 from core.analysis.incidents.fixes.restores import can_restore, restoring_edits
 from core.analysis.incidents.fixes.search import Inputs, search
-from core.analysis.incidents.grouping import CauseState, Incident, Origin, candidate_changes
+from core.analysis.incidents.fixes.typed_calls import subjects_on_path, workload_subject
+from core.analysis.incidents.fixes.verification import Goal
+from core.analysis.incidents.grouping import CauseState, Incident, Origin, candidate_changes, incidents
+from core.analysis.incidents.held_gaps import waiting_subjects
 from core.analysis.incidents.objects import workload_of
 from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.incidents.repairs import Protected, protected_objects
+from core.analysis.incidents.typed_call import CALL, last_failure
 from core.analysis.incidents.undo import can_undo
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.references.calls import pods_in
 from core.analysis.references.hosts import named_services
 from core.analysis.references.names import CONFIGMAPS, SECRETS
+from core.analysis.why.answer import Clause
 from core.analysis.why.mismatches import editable_field
+from core.analysis.why.notices.table import notices_of
 from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.language import language, tr
 from core.simulator.faults import NothingToDo
@@ -31,25 +42,133 @@ from core.simulator.jobs.protocol import JobFailed
 from core.simulator.jobs.requesters import requester_of
 from core.simulator.jobs.runner import state_of
 
+Results = Iterator[Progress | SearchResult]
 
-def find_fix(
-    view: ClusterView, incident: Incident, is_wanted: Callable[[], bool] = lambda: True
-) -> Iterator[Progress | SearchResult]:
+
+class Question(NamedTuple):
+    """What to search for outside an incident. `clauses` is the explanation, unless the subjects have it."""
+
+    topic: Topic
+    subjects: frozenset[str]
+    goal: Goal | None
+    clauses: Sequence[Clause] = ()
+
+
+def find_fix(view: ClusterView, incident: Incident, is_wanted: Callable[[], bool] = lambda: True) -> Results:
     """Yield the progress of a job, and then its result. Raises NothingToDo if the cause is hidden, and NoForecast."""
-    inputs = _inputs(view, incident)
+    yield from _run_job(view, _incident_inputs(view, incident), is_wanted)
+
+
+def find_fix_inline(view: ClusterView, incident: Incident) -> SearchResult:
+    """Search in this process, for tests and benchmarks. The copies stay in its database."""
+    return _run_inline(_incident_inputs(view, incident, view.now))
+
+
+def find_fix_for(view: ClusterView, address: str, is_wanted: Callable[[], bool] = lambda: True) -> Results:
+    """Like `find_fix`, for the explanation of a panel, or of the last typed call at `call/`.
+
+    If the subject belongs to an incident, this is that incident's search.
+    """
+    inputs = _inputs_for(view, address)
+    yield from _run_job(view, inputs, is_wanted) if isinstance(inputs, Inputs) else [inputs]
+
+
+def find_fix_for_inline(view: ClusterView, address: str) -> SearchResult:
+    """Like `find_fix_inline`, for any explanation."""
+    inputs = _inputs_for(view, address, view.now)
+    return _run_inline(inputs) if isinstance(inputs, Inputs) else inputs
+
+
+@isolating
+def can_have_fix(view: ClusterView, address: str) -> bool:
+    """Return whether an explanation offers a search: it belongs to an incident, or there is something to try."""
+    if view.is_past or not view.shows_commands:
+        return False
+    question, problems = _question(view, address), failing(view)
+    troubled = {each for problem in problems for each in (problem.subject, *problem.affected)}
+    if not _subjects_for(address, question).isdisjoint(troubled | waiting_subjects(problems)):
+        return True
+    if question is None or (question.topic == Topic.CALL and question.goal is None):
+        return False
+    if propose_edit(view, sorted(question.subjects), question.clauses):
+        return True
+    return question.topic == Topic.CALL and any(_outdated_pods(view, protected_objects(view, question.subjects)))
+
+
+def _run_job(view: ClusterView, inputs: Inputs, is_wanted: Callable[[], bool]) -> Results:
     try:
         yield from JobClient("fix", requester_of(view.cluster), is_wanted).results(lambda: (inputs,))
     except JobFailed as error:
         raise NoForecast(str(error)) from None
 
 
-def find_fix_inline(view: ClusterView, incident: Incident) -> SearchResult:
-    """Search in this process, for tests and benchmarks. The copies stay in its database."""
-    *_, result = search(_inputs(view, incident, view.now))
+def _run_inline(inputs: Inputs) -> SearchResult:
+    *_, result = search(inputs)
     return cast("SearchResult", result)
 
 
-def _inputs(view: ClusterView, incident: Incident, now: float | None = None) -> Inputs:
+def _question(view: ClusterView, address: str) -> Question | None:
+    """Return None if the subject has nothing that fails, waits, or has a notice with a correction."""
+    if address == CALL:
+        return _call_question(view)
+    subject = workload_subject(view, address)
+    progressing = {each.subject for each in detect(view) if address in (each.subject, *each.affected)}
+    notices = [each for each in notices_of(view, address) if each.clause.mismatch and each.clause.mismatch.correction]
+    if notices:
+        goal = NoticeGoal(notices[0].subject, frozenset(map(notice_key, notices)))
+        subjects = frozenset({*progressing, *(each.subject for each in notices)})
+        return Question(Topic.NOTICE, subjects, goal, [each.clause for each in notices])
+    if progressing:
+        return Question(Topic.WAIT, frozenset(progressing), None)
+    return Question(Topic.WAIT, frozenset({subject}), WaitGoal(subject)) if is_waiting(view, subject) else None
+
+
+def _call_question(view: ClusterView) -> Question | None:
+    """A call that cannot be repeated has no goal."""
+    if (failure := last_failure(view)) is None:
+        return None
+    clauses, repeat = call_clauses(view, failure.call), repeat_of(view, failure.call)
+    subjects = frozenset(subjects_on_path(view, failure.call, clauses))
+    return Question(Topic.CALL, subjects, CallGoal(repeat) if repeat else None, clauses)
+
+
+def _subjects_for(address: str, question: Question | None) -> frozenset[str]:
+    """Return the subjects whose incident is also that of this address."""
+    return question.subjects if question and question.topic == Topic.CALL else frozenset({address})
+
+
+def _inputs_for(view: ClusterView, address: str, now: float | None = None) -> Inputs | SearchResult:
+    """Return the result at once if there is nothing to try."""
+    if view.hidden:
+        raise NothingToDo(tr(CAUSE_HIDDEN))
+    question = _question(view, address)
+    for incident in incidents(view):
+        if any(map(incident.affects, _subjects_for(address, question))):
+            return _incident_inputs(view, incident, now)._replace(needs_goal=address == CALL)
+    if question is None:
+        return SearchResult(None, tr("There is nothing to fix here."))
+    if question.topic == Topic.CALL and question.goal is None:
+        return SearchResult(None, tr(UNREPEATABLE))
+    protected = protected_objects(view, question.subjects) if question.topic == Topic.CALL else {}
+    return Inputs(
+        state=state_of(view.cluster, now),
+        subjects=question.subjects,
+        calls=frozenset(),
+        is_typed=False,
+        fault=None,
+        changes=[],
+        recent=[],
+        cited=[],
+        proposal=propose_edit(view, sorted(question.subjects), question.clauses),
+        outdated=list(_outdated_pods(view, protected)),
+        callers=list(_earlier_callers(view, protected)),
+        language=language(),
+        topic=question.topic,
+        goal=question.goal,
+    )
+
+
+def _incident_inputs(view: ClusterView, incident: Incident, now: float | None = None) -> Inputs:
     if view.hidden or incident.cause_state == CauseState.HIDDEN:
         raise NothingToDo(tr(CAUSE_HIDDEN))
     subjects, cause = [problem.subject for problem in incident.problems], incident.cause
@@ -63,6 +182,9 @@ def _inputs(view: ClusterView, incident: Incident, now: float | None = None) -> 
     changes = [each for each in candidates if can_restore(each, affected) and restoring_edits(view.objects, [each])]
     clauses = [each for subject in subjects for _, answer in steps_of(view, subject) for each in answer.clauses]
     cited = [editable_field(view, field) for each in clauses for field in each.fields]
+    typed = _call_question(view)
+    if typed and not any(map(incident.affects, typed.subjects)):
+        typed = None
     return Inputs(
         state=state_of(view.cluster, now),
         subjects=frozenset(subjects),
@@ -72,10 +194,12 @@ def _inputs(view: ClusterView, incident: Incident, now: float | None = None) -> 
         changes=changes,
         recent=[each for each in changes if each.time >= (incident.healthy_at or 0.0)],
         cited=cited + [each.mismatch.field for each in clauses if each.mismatch],
-        proposal=propose_edit(view, subjects),
+        proposal=propose_edit(view, subjects) or (propose_edit(view, (), typed.clauses) if typed else None),
         outdated=list(_outdated_pods(view, protected)),
         callers=list(_earlier_callers(view, protected)),
         language=language(),
+        goal=typed.goal if typed else None,
+        has_lost_call=typed is not None and typed.goal is None,
     )
 
 

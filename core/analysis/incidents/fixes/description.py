@@ -5,8 +5,9 @@ from collections.abc import Collection, Sequence
 
 from core.analysis.incidents.fixes.calls import Call
 from core.analysis.incidents.fixes.kubectl import command_of
-from core.analysis.incidents.fixes.model import Edit, Fix, ObjectDiff, Operation, Verb
+from core.analysis.incidents.fixes.model import Edit, Fix, ObjectDiff, Operation, Topic, Verb
 from core.analysis.incidents.fixes.remedies import REMEDIES
+from core.analysis.incidents.fixes.repeats.model import Repeat
 from core.analysis.incidents.fixes.verification import Outcome, Result
 from core.analysis.why.formatting import short_list
 from core.lib.kube.masking import MASK
@@ -29,11 +30,65 @@ RESULTS = {
     Outcome.STOPS_WORKLOAD: marked("No fix found: the change that ends the incident removes or stops {message}."),
     Outcome.ADDS_PROBLEM: marked("No fix found: the change that ends the incident makes {message} fail."),
 }
+HARMS = {
+    Outcome.STOPS_WORKLOAD: marked("No fix found: on a copy of the cluster, the change removes or stops {message}."),
+    Outcome.ADDS_PROBLEM: marked("No fix found: on a copy of the cluster, the change makes {message} fail."),
+}
+RESULTS_BY_TOPIC = {
+    Topic.CALL: {
+        Outcome.ENDS: marked("The change was tried on a copy of the cluster, where nothing else began to fail."),
+        Outcome.ENDS_ANYWAY: marked("On a copy of the cluster, your call succeeded within {span} without any change."),
+        Outcome.CONTINUES: marked("No fix found: on copies of the cluster, your call failed after every try."),
+        **HARMS,
+    },
+    Topic.WAIT: {
+        Outcome.ENDS: marked("On a copy of the cluster, the wait ended within {span}, and nothing else began to fail."),
+        Outcome.ENDS_ANYWAY: marked("On a copy of the cluster, the wait ended within {span} without any change."),
+        Outcome.CONTINUES: marked("No fix found: on copies of the cluster, the wait continued after every try."),
+        **HARMS,
+    },
+    Topic.NOTICE: {
+        Outcome.ENDS: marked("On a copy of the cluster, the notice was gone, and nothing else began to fail."),
+        Outcome.ENDS_ANYWAY: marked("On a copy of the cluster, the notice was gone within {span} without any change."),
+        Outcome.CONTINUES: marked("No fix found: on copies of the cluster, the notice remained after every try."),
+        **HARMS,
+    },
+}
+"""The sentences that replace those for an incident."""
+UNREPEATABLE = marked("A copy cannot repeat the call that you typed, so that call has not been tested.")
+NOT_RECURRING = marked("The call that you typed did not fail on an unchanged copy, so that call has not been tested.")
+PARTIAL = marked(
+    "A copy cannot repeat your call in full, because cluster-viz records no query strings, headers, bodies or passwords."
+)
 
 
-def result_text(result: Result) -> str:
+def result_text(result: Result, topic: Topic = Topic.INCIDENT) -> str:
     """Say what has happened on a copy."""
-    return tr(RESULTS[result.outcome], span=span(result.seconds), message=result.message)
+    text = RESULTS_BY_TOPIC.get(topic, RESULTS).get(result.outcome, RESULTS[result.outcome])
+    return tr(text, span=span(result.seconds), message=result.message)
+
+
+def success_text(repeat: Repeat) -> str:
+    """Say which part of the typed call has succeeded on a changed copy."""
+    request = repeat.request
+    if request is None:
+        return tr("On the copy, the API server allowed your request.")
+    if request.is_partial:
+        return f"{tr(PARTIAL)} {tr('Without them, it succeeded on the copy.')}"
+    if request.user:
+        return tr("Your login succeeded on the copy.")
+    if request.method:
+        return tr("Your request succeeded on the copy.")
+    if request.port:
+        return tr("Your connection succeeded on the copy.")
+    return tr("Your DNS lookup succeeded on the copy.")
+
+
+def failure_text(repeat: Repeat, reasons: Sequence[str]) -> str:
+    """Say that the typed call has failed on a copy whose incident has ended, and why."""
+    if repeat.is_partial:
+        return f"{tr(PARTIAL)} {tr('Without them, it still failed on the copy.')}"
+    return " ".join([tr("The call that you typed still failed on the copy."), *reasons])
 
 
 def name_of(edit: Edit) -> str:
@@ -46,10 +101,10 @@ def callers_of(calls: Collection[Call]) -> list[str]:
     return sorted({call.caller.replace("/", " ", 1) for call in calls if call.caller})
 
 
-def fix_of(edits: Sequence[Edit], operations: Sequence[Operation], result: Result, calls: Collection[Call]) -> Fix:
-    """Return a successful try as a fix."""
+def fix_of(edits: Sequence[Edit], operations: Sequence[Operation], outcome: str, calls: Collection[Call]) -> Fix:
+    """Return a successful try as a fix. `outcome` says what has happened on its copy."""
     advice = (text for each in edits if (row := REMEDIES.get(each.remedy)) for text in (row.title, row.caveat) if text)
-    text = " ".join([*map(tr, dict.fromkeys(advice)), result_text(result)])
+    text = " ".join([*map(tr, dict.fromkeys(advice)), outcome])
     if callers := callers_of(calls):
         text += " " + tr("The calls from {callers} succeeded.", callers=short_list(callers))
     commands, note = tuple(map(command_of, operations)), ""

@@ -12,6 +12,15 @@ TRIES_MAX = 16
 SECONDS_MAX = 60  # of CPU time, after which no further try starts
 
 
+class Topic(StrEnum):
+    """What a search is about."""
+
+    INCIDENT = "incident"
+    CALL = "call"
+    WAIT = "wait"
+    NOTICE = "notice"
+
+
 class Edit(NamedTuple):
     """An object as it is now, and as it should be. None means that it does not exist."""
 
@@ -60,9 +69,9 @@ class ObjectDiff(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Fix:
-    """What has ended an incident on a copy. Show it only to those who can change the cluster.
+    """What has repaired a copy. Show it only to those who can change the cluster.
 
-    result      what happened on the copy
+    result      what happened on the copy, also to the call that the user typed
     operations  the edits, and the replacement of Pods that they need
     commands    the operations as shell lines; if there are none, `note` says why
     undo        the injected fault or the edit of a node's file to undo; such a fix has no operations

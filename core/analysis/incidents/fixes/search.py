@@ -1,4 +1,4 @@
-"""Chooses what to try on copies of a cluster, and returns the smallest change that ends an incident."""
+"""Chooses what to try on copies of a cluster, and returns the smallest change that repairs it."""
 
 import re
 from collections.abc import Callable, Generator, Iterator, Sequence
@@ -11,7 +11,18 @@ from core.analysis.incidents.changes import Action, Change
 from core.analysis.incidents.detection import detect
 from core.analysis.incidents.fixes.applying import perform
 from core.analysis.incidents.fixes.calls import Call
-from core.analysis.incidents.fixes.description import callers_of, fix_of, name_of, result_text
+from core.analysis.incidents.fixes.description import (
+    NOT_RECURRING,
+    PARTIAL,
+    UNREPEATABLE,
+    callers_of,
+    failure_text,
+    fix_of,
+    name_of,
+    result_text,
+    success_text,
+)
+from core.analysis.incidents.fixes.goals import CallGoal, call_clauses
 from core.analysis.incidents.fixes.model import (
     SECONDS_MAX,
     TRIES_MAX,
@@ -21,16 +32,19 @@ from core.analysis.incidents.fixes.model import (
     Operation,
     Progress,
     SearchResult,
+    Topic,
 )
 from core.analysis.incidents.fixes.operations import operation_for, pod_replacements
 from core.analysis.incidents.fixes.proposals.containers import ROLLOUT_REMEDIES
 from core.analysis.incidents.fixes.proposals.model import value_at
 from core.analysis.incidents.fixes.proposals.table import propose_edit
 from core.analysis.incidents.fixes.restores import merged, restoring_edits
-from core.analysis.incidents.fixes.verification import AHEAD, STEP, Outcome, Result, Verifier, view_of
+from core.analysis.incidents.fixes.typed_calls import is_fault_of_application
+from core.analysis.incidents.fixes.verification import AHEAD, STEP, Goal, Outcome, Result, Verifier, view_of
 from core.analysis.incidents.repairs import WITH_PODS, mounted_claims, stops_workload
 from core.analysis.incidents.undo import verify_undo
 from core.analysis.references.model import Field
+from core.analysis.why.answer import Clause, Verdict
 from core.analysis.why.formatting import short_list
 from core.analysis.why.similarity import is_near
 from core.lib.kube.errors import ApiError
@@ -43,6 +57,7 @@ from core.simulator.jobs.runner import Runner
 PATIENCE = 90  # virtual seconds after which a try fails, unless something is still progressing
 RESTART_HOLD = 270  # virtual seconds for which new Pods must stay healthy, if nothing else has changed
 PROPOSALS_MAX = 3
+REASONS_MAX = 2  # sentences that say why a copy still fails
 SELDOM_HARMFUL = re.compile(r"^metadata\.|\.annotations\.|\.env\[")
 AMOUNT = re.compile(r"\.requests\.|\.replicas$")
 T = TypeVar("T")
@@ -58,6 +73,9 @@ class Inputs(NamedTuple):
     cited     the fields that the explanations name
     outdated  the Pods that are older than the configuration that they read
     callers   the Pods that name a Service that was deleted after they had started
+    goal      what a copy must achieve besides; for an incident, the typed call that concerns it
+    needs_goal  whether the user has asked about the goal, so that nothing else is a fix
+    has_lost_call  whether a typed call concerns the incident, but cannot be repeated
     """
 
     state: Checkpoint
@@ -72,6 +90,10 @@ class Inputs(NamedTuple):
     outdated: list[Obj]
     callers: list[Obj]
     language: str
+    topic: Topic = Topic.INCIDENT
+    goal: Goal | None = None
+    needs_goal: bool = False
+    has_lost_call: bool = False
 
 
 class Attempt(NamedTuple):
@@ -96,15 +118,25 @@ def search(inputs: Inputs) -> Iterator[Progress | SearchResult]:
 
 
 class _Search:
+    """`call` is the typed call, if it fails on an unchanged copy. Otherwise, `untested` may say why it is not repeated."""
+
     def __init__(self, inputs: Inputs) -> None:
         self.deadline = process_time() + SECONDS_MAX
         self.inputs = inputs
-        self.verifier = Verifier(inputs.state, inputs.subjects, inputs.calls)
+        self.verifier = self._verifier(None if inputs.topic == Topic.INCIDENT else inputs.goal)
         self.view = self.verifier.view
         self.attempts: list[Attempt] = []
         self.gave_up = False
+        self.call: CallGoal | None = None
+        self.untested = tr(UNREPEATABLE) if inputs.has_lost_call else ""
 
     def run(self) -> Generator[Progress, None, SearchResult]:
+        if isinstance(self.inputs.goal, CallGoal):
+            self._reproduce(self.inputs.goal)
+        if self.untested and self.inputs.topic == Topic.CALL:
+            return SearchResult(None, self.untested)
+        if self.call and not self.verifier.goal and not self.verifier.has_recurred:  # only typed calls have failed
+            self.verifier = self._verifier(self.call)
         fault, rollback = self.inputs.fault, None
         if fault:
             found = (yield from self._propose()) if fault.action == Action.LOAD else None
@@ -114,17 +146,79 @@ class _Search:
         elif not (found := (yield from self._restart()) or (yield from self._propose(self._is_correction))):
             rollback = yield from self._restore()
             found = rollback or (yield from self._propose())
-        unaided = None if found and found.edits else self.verifier.unaided_recovery(AHEAD if found else PATIENCE)
+        may_end_later = self.inputs.topic == Topic.WAIT or (found and not found.edits)
+        if found and not may_end_later:
+            unaided = None
+        else:
+            unaided = self.verifier.unaided_recovery(AHEAD if may_end_later else PATIENCE)
         if found and not unaided:
-            fix = fix_of(found.edits, found.operations, found.result, self.verifier.calls)
-            return SearchResult(replace(fix, is_rollback=bool(rollback)), tries=len(self.attempts))
+            return (yield from self._complete(found, is_rollback=bool(rollback)))
         results = [each.result for each in self.attempts if each.edits]
         if not (unaided or results or self.gave_up):
             reason = tr("No fix found: no change can be reverted, and no edit is clearly right.")
+            if self.inputs.topic != Topic.INCIDENT:
+                reason = tr("No fix found: no edit is clearly right.")
             return SearchResult(None, reason, tries=len(self.attempts))
         results = results or [Result(Outcome.CONTINUES)]
         best = unaided or min(results, key=lambda each: (each.outcome == Outcome.REFUSED, len(each.problems)))
         return self._without_fix(best)
+
+    def _verifier(self, goal: Goal | None) -> Verifier:
+        return Verifier(self.inputs.state, self.inputs.subjects, self.inputs.calls, goal)
+
+    def _reproduce(self, goal: CallGoal) -> None:
+        """A call proves nothing unless it fails without a change. A part of a call must even fail as the whole did."""
+        copy, typed = Runner.restore(self.inputs.state), goal.repeat.call
+        failure = goal.failure(copy)
+        is_same = failure is not None and (failure.cause, failure.status) == (typed.cause, typed.status)
+        if goal.repeat.is_partial and not is_same:
+            self.untested = f"{tr(PARTIAL)} {tr('That call has not been tested.')}"
+        elif failure is None:
+            self.untested = tr(NOT_RECURRING if goal.is_met(copy) else UNREPEATABLE)
+        else:
+            self.call = goal
+
+    def _complete(self, found: Attempt, *, is_rollback: bool) -> Generator[Progress, None, SearchResult]:
+        """Repeat the typed call on a repaired copy. If it fails for a second reason, try to correct that one too."""
+        call, remark = self.call, self._success_text()
+        if call and not self.verifier.goal and not call.is_met(found.copy):
+            failure = call.failure(found.copy)
+            view = view_of(found.copy)
+            clauses = call_clauses(view, failure) if failure else []
+            is_own_fault = failure is not None and not call.repeat.is_partial and is_fault_of_application(view, failure)
+            if completed := (yield from self._correct_call(found, propose_edit(view, (), clauses))):
+                found = completed
+            elif is_own_fault or self.inputs.needs_goal:
+                return self._without_call(found, _reasons(clauses))
+            else:
+                remark = failure_text(call.repeat, _reasons(clauses))
+        fix = fix_of(found.edits, found.operations, result_text(found.result, self.inputs.topic), self.verifier.calls)
+        fix = replace(fix, result=f"{fix.result} {remark}".strip(), is_rollback=is_rollback)
+        return SearchResult(fix, tries=len(self.attempts))
+
+    def _success_text(self) -> str:
+        return success_text(self.call.repeat) if self.call else self.untested
+
+    def _correct_call(self, found: Attempt, proposal: Edit | None) -> Steps:
+        """Add corrections to a try that has ended the incident, until the typed call succeeds too."""
+        if proposal is None:
+            return None
+        without_call, self.verifier = self.verifier, self._verifier(self.call)
+        limit = PROPOSALS_MAX - len(found.edits)
+        completed = yield from self._add_proposals(list(found.edits), found.restarted, proposal, limit)
+        if not completed:
+            self.verifier = without_call
+        return completed
+
+    def _without_call(self, found: Attempt, reasons: Sequence[str]) -> SearchResult:
+        names = short_list([name_of(each.edit) for each in found.operations])
+        reason = tr(
+            "No fix found: on a copy of the cluster, a change of {object} ends the incident, but your call still fails.",
+            object=names,
+        )
+        if self.call and self.call.repeat.is_partial:
+            reason += f" {tr(PARTIAL)}"
+        return SearchResult(None, reason, tuple(reasons), len(self.attempts), self.gave_up)
 
     def _is_correction(self, edit: Edit) -> bool:
         """Return whether an edit completes the user's change. Any other adapts what worked, or guesses a known amount."""
@@ -139,33 +233,43 @@ class _Search:
         return is_new or edit.remedy in ROLLOUT_REMEDIES or any(path in earlier for path in edit.fields)
 
     def _without_fix(self, result: Result) -> SearchResult:
-        reason = result_text(result)
+        reason = result_text(result, self.inputs.topic)
         has_recurred = result.seconds > STEP or any(each.subject in self.inputs.subjects for each in detect(self.view))
-        if result.outcome == Outcome.ENDS_ANYWAY and (
-            self.inputs.is_typed or not (has_recurred or self.verifier.calls)
-        ):
+        is_only_typed = self.inputs.is_typed or not (has_recurred or self.verifier.calls)
+        if result.outcome == Outcome.ENDS_ANYWAY and is_only_typed and not self.verifier.goal:
             reason = tr(
-                "No fix found: the failure did not recur on a copy, which does not repeat commands that you typed."
+                "No fix found: the failure did not recur on a copy, which repeats only the last call that you typed."
             )
+            reason = f"{reason} {self.untested}".strip()
         elif self.gave_up:
             reason = tr(
                 "The search gave up at its limit of {tries} tries or {seconds} seconds of CPU time.",
                 tries=TRIES_MAX,
                 seconds=SECONDS_MAX,
             )
-        failing = [each.text for each in result.problems]
+        elif result.outcome == Outcome.CONTINUES and self.verifier.goal and self.call and self.call.repeat.is_partial:
+            reason += f" {tr(PARTIAL)}"
+        failing = [each.text for each in result.problems if each.name]
+        tried = next((each for each in self.attempts if each.result is result), None)
+        if (goal := self.verifier.goal) and tried and result.outcome == Outcome.CONTINUES:
+            failing += _reasons(goal.clauses(tried.copy))
         if result.outcome == Outcome.CONTINUES and not failing:
             failing = [tr("{caller}: calls do not succeed", caller=each) for each in callers_of(self.verifier.calls)]
         return SearchResult(None, reason, tuple(failing), len(self.attempts), self.gave_up)
 
     def _undo(self, fault: Change) -> SearchResult:
-        result = verify_undo(self.verifier, Runner.restore(self.inputs.state), fault)
+        copy = Runner.restore(self.inputs.state)
+        result = verify_undo(self.verifier, copy, fault)
         if result.outcome != Outcome.ENDS:
             return self._without_fix(result)
         diff = tuple(ObjectDiff(tr("Undo: {change}", change=each.summary)) for each in (fault, *fault.related))
         note = tr("Restore the file in a shell on the node.") if fault.edit else tr("kubectl cannot end this fault.")
         is_rollback = fault.action != Action.FAULT
-        return SearchResult(Fix(result_text(result), diff, note=note, undo=fault, is_rollback=is_rollback))
+        remark = self._success_text()
+        if self.call and not self.call.is_met(copy):  # the fault must end in any case
+            remark = failure_text(self.call.repeat, _reasons(self.call.clauses(copy)))
+        text = f"{result_text(result)} {remark}".strip()
+        return SearchResult(Fix(text, diff, note=note, undo=fault, is_rollback=is_rollback))
 
     def _restart(self) -> Steps:
         """The user may have corrected the mistake already. Any edit would then seem to help, if it replaces Pods."""
@@ -233,19 +337,30 @@ class _Search:
         return (yield from self._try(edits, [])) or (yield from self._try(edits, self.inputs.callers))
 
     def _propose(self, accepts: Callable[[Edit], bool] = bool) -> Steps:
+        is_incident = self.inputs.topic == Topic.INCIDENT
+        limit = max(PROPOSALS_MAX, len(self.inputs.subjects) * is_incident)  # several workloads can share a mistake
+        return self._add_proposals([], [], self.inputs.proposal, limit, accepts)
+
+    def _add_proposals(
+        self,
+        edits: list[Edit],
+        restarted: list[Obj],
+        proposal: Edit | None,
+        limit: int,
+        accepts: Callable[[Edit], bool] = bool,
+    ) -> Steps:
         """An edit can reveal the next mistake. Each try starts from the original state, with all edits so far."""
-        edits: list[Edit] = []
-        proposal = self.inputs.proposal
-        for _ in range(max(PROPOSALS_MAX, len(self.inputs.subjects))):  # several workloads can share a mistake
+        for _ in range(limit):
             original = self.view.objects.get(*proposal[:3]) if proposal else None  # only the copy may have it
             if not (proposal and original and accepts(proposal)):
                 break
             edits = merged([*edits, Edit(*proposal[:3], original, original), proposal])
-            found = yield from self._try(edits, [])
-            if found or not (attempt := self._attempt_with(edits, [])):
+            found = yield from self._try(edits, restarted)
+            if found or not (attempt := self._attempt_with(edits, restarted)):
                 return found
             subjects = self.inputs.subjects | {each.subject for each in attempt.result.problems}
-            proposal = propose_edit(view_of(attempt.copy), sorted(subjects))
+            clauses = self.verifier.goal.clauses(attempt.copy) if self.verifier.goal else []
+            proposal = propose_edit(view_of(attempt.copy), sorted(subjects), clauses)
         return None
 
     def _attempt_with(self, edits: list[Edit], restarted: list[Obj]) -> Attempt | None:
@@ -275,3 +390,11 @@ class _Search:
             return Attempt(edits, restarted, (), Result(Outcome.REFUSED, message=message), copy)
         result = self.verifier.verify(copy, patience=PATIENCE, hold=0 if edits else RESTART_HOLD)
         return Attempt(edits, restarted, operations, result, copy)
+
+
+def _reasons(clauses: Sequence[Clause]) -> list[str]:
+    """Return the sentences that are nearest to the root cause."""
+    telling = (
+        each.text for each in clauses if not each.is_implied and (each.verdict == Verdict.FAILS or each.mismatch)
+    )
+    return list(dict.fromkeys(telling))[-REASONS_MAX:]

@@ -6,15 +6,16 @@ from enum import StrEnum
 from functools import cached_property
 from itertools import count, islice
 from math import ceil
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
-from core.analysis.incidents.deadlines import NEVER
+from core.analysis.incidents.deadlines import NEVER, NOW
 from core.analysis.incidents.detection import detect
 from core.analysis.incidents.fixes.calls import TIMEOUT, Call, calls_in, is_repaired
 from core.analysis.incidents.objects import JOBS, workload_of
 from core.analysis.incidents.problem import Problem
 from core.analysis.incidents.repairs import protected_objects, stopped_workloads
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.answer import Clause
 from core.analysis.why.subjects import address_of
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj, is_deleting, is_true, key_of
@@ -63,16 +64,36 @@ class Sample(NamedTuple):
     calls: dict[Call, bool]
 
 
+class Goal(Protocol):
+    """What a copy must achieve, although `detect` sees no problem in its absence. `goals.py` has them."""
+
+    @property
+    def subject(self) -> str:
+        """The subject that has a problem for as long as the goal is not met."""
+
+    def is_met(self, copy: Runner) -> bool:
+        """Examine a copy. Its time can pass meanwhile."""
+
+    def clauses(self, copy: Runner) -> list[Clause]:
+        """Explain why a copy does not meet the goal, unless the explanation of the subject does."""
+
+
 def view_of(copy: Runner) -> ClusterView:
     """Return the view of a copy at its own time."""
     return ClusterView.bare(Cluster.read(copy.cluster.pk), copy.now())
 
 
 class Verifier:
-    """Judges copies of `state`, in which `subjects` have problems and `calls` have failed. `view` shows that state."""
+    """Judges copies of `state`, in which `subjects` have problems, `calls` have failed, and a `goal` is not met.
 
-    def __init__(self, state: Checkpoint, subjects: Collection[str], calls: Collection[Call] = ()) -> None:
-        self.state, self.subjects, self._failed_calls = state, subjects, calls
+    `view` shows that state.
+    """
+
+    def __init__(
+        self, state: Checkpoint, subjects: Collection[str], calls: Collection[Call] = (), goal: Goal | None = None
+    ) -> None:
+        self.state, self._failed_calls, self.goal = state, calls, goal
+        self.subjects = {*subjects, goal.subject} if goal else set(subjects)
         self.view = view_of(Runner.restore(state))
         self.protected = protected_objects(self.view, subjects)
         self._control_samples: list[Sample] = []
@@ -101,9 +122,14 @@ class Verifier:
         result = self._recovery(self._control(seconds), AHEAD)
         return result._replace(outcome=Outcome.ENDS_ANYWAY) if result.outcome == Outcome.ENDS else None
 
+    @property
+    def has_recurred(self) -> bool:
+        """Whether the unchanged copy has one of the problems, or makes one of the failed calls."""
+        return bool(self._onset_steps or self.calls)
+
     @cached_property
     def calls(self) -> set[Call]:
-        """The failed calls that the unchanged copy repeats. Nobody repeats one that a user has typed."""
+        """The failed calls that the unchanged copy repeats. Only a goal repeats one that a user has typed."""
         missing = set(self._failed_calls)
         for sample in self._control(TIMEOUT) if missing else ():
             missing -= sample.calls.keys()
@@ -199,9 +225,12 @@ class Verifier:
     def _samples(self, copy: Runner) -> Iterator[Sample]:
         """Run a copy one step further for each sample."""
         for _ in copy.steps(count(STEP, STEP), STEP_BUDGET):
+            unmet = self.goal if self.goal and not self.goal.is_met(copy) else None
             copy.save()
             view = view_of(copy)
-            problems = (*self._unproven_jobs(view), *reversed(detect(view)))
+            detected = detect(view)
+            of_goal = [_problem_of(unmet, detected)] if unmet else []
+            problems = (*of_goal, *self._unproven_jobs(view), *reversed(detected))
             yield Sample(view.now, {problem.subject: problem for problem in problems}, calls_in(view, STEP))
 
     def _unproven_jobs(self, view: ClusterView) -> Iterator[Problem]:
@@ -211,3 +240,9 @@ class Verifier:
             is_running = job.get("status", {}).get("ready")
             if before and not is_true(job, "Complete") and (is_true(before, "Failed") or not is_running):
                 yield Problem(address_of(JOBS, key_of(job)), f"Job {key_of(job)}", tr("not complete"), NEVER)
+
+
+def _problem_of(goal: Goal, detected: Iterable[Problem]) -> Problem:
+    """A goal is progressing for as long as anything else is, such as a server that starts slowly."""
+    warn_at = max((each.warn_at for each in detected if each.warn_at < NEVER), default=NOW)
+    return Problem(goal.subject, "", "", warn_at)

@@ -6,6 +6,7 @@ Start with: `wget.py`.
 PROGRAMS: dict[str, str] = {
     "ab": "ab:main",
     "curl": "curl:main",
+    "client/repeat": "repeat:main",
     "dig": "dig:main",
     "getent": "getent:main",
     "git": "git:main",
