@@ -8,7 +8,8 @@ from core.analysis.why.notices.model import Notice, NoticeKind
 from core.analysis.why.notices.templates import Template, templates_of
 from core.analysis.why.subjects import address_of
 from core.analysis.why.view import View
-from core.lib.kube.objects import Key
+from core.lib.kube.objects import Key, Obj, controller_of, labels_of
+from core.lib.kube.pods import containers_of
 from core.lib.kube.storage import CLAIMS
 from core.lib.language import marked, tr
 
@@ -18,9 +19,9 @@ REPLACED = marked("The Pods do not use the claim {claim}, because the claim temp
 def unmounted_volumes(view: View) -> Iterator[Notice]:
     """Yield the volumes that a Pod declares, but that none of its containers mounts."""
     for template in templates_of(view):
-        mounted = _mounted_names(template)
+        mounted = _mounted_names(template.source.pod)
         for index, volume in enumerate(template.source.pod["spec"].get("volumes") or ()):
-            if (name := volume["name"]) not in mounted:
+            if (name := volume["name"]) not in mounted and not _is_mounted_in_pod(view, template, name):
                 field = template.source.field(("spec", "volumes", index), name)
                 text = tr("No container mounts the volume {name}, so none can read or write its files", name=name)
                 advice = tr("Add {name} to the volumeMounts of the container that needs it, or remove it.", name=name)
@@ -32,7 +33,8 @@ def unmounted_claim_templates(view: View) -> Iterator[Notice]:
     """Yield the claim templates of a StatefulSet that none of its containers mounts."""
     for template in templates_of(view):
         for index, claim in enumerate(template.claim_templates):
-            if (name := claim["metadata"]["name"]) not in _mounted_names(template):
+            name = claim["metadata"]["name"]
+            if name not in _mounted_names(template.source.pod) and not _is_mounted_in_pod(view, template, name):
                 field = template.source.root._replace(path=("spec", "volumeClaimTemplates", index), value=name)
                 text = tr("No container mounts the claim template {name}, so its volumes stay empty", name=name)
                 advice = tr("Use the name {name} in the volumeMounts of the container that writes the data.", name=name)
@@ -56,7 +58,16 @@ def replaced_claims(view: View) -> Iterator[Notice]:
                 yield Notice(NoticeKind.REPLACED_CLAIM, template.panel, clause, (address_of(CLAIMS, key),))
 
 
-def _mounted_names(template: Template) -> set[str]:
-    containers = [container for _, container in template.source.containers()]
+def _is_mounted_in_pod(view: View, template: Template, name: str) -> bool:
+    """Admission can add a container that mounts the volume, so check one Pod of the template."""
+    labels = labels_of(template.source.pod).items()
+    pods = view.objects.all("pods", template.source.root.namespace)
+    own = (each for each in pods if controller_of(each) and labels <= labels_of(each).items())
+    pod = next(own, None) if labels and template.source.root.resource != "pods" else None
+    return pod is not None and name in _mounted_names(pod)
+
+
+def _mounted_names(pod: Obj) -> set[str]:
+    containers = [*containers_of(pod["spec"]), *(pod["spec"].get("ephemeralContainers") or ())]
     keys = "volumeMounts", "volumeDevices"
     return {entry["name"] for container in containers for key in keys for entry in container.get(key) or ()}

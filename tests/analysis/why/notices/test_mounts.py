@@ -89,6 +89,11 @@ QUIET = {
         workload(pod=f"volumes: [{CLAIM}], initContainers: [{{name: a, volumeMounts: [{{name: v, mountPath: /v}}]}}]")
     ],
     "device": [workload("web", "volumeDevices: [{name: v, devicePath: /dev/v}]", kind="StatefulSet", spec=TEMPLATE)],
+    "injected container": [
+        workload(pod=f"volumes: [{CLAIM}]"),
+        manifest("Pod", "web-0", "spec: {containers: [{name: agent, image: a, volumeMounts: [{name: v}]}]}")
+        | {"metadata": {"name": "web-0", "labels": {"app": "web"}, "ownerReferences": [{"controller": True}]}},
+    ],
     "no volume": [workload("db", "image: postgres")],
     "data directory": [mounting("postgres:16", "/var/lib/postgresql/data/")],
     "its parent": [mounting("mongo:7", "/data")],
