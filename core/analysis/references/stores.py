@@ -99,6 +99,13 @@ def store_of(workload: Obj, configmaps: Sequence[Obj] = ()) -> Store | None:
     return next(filter(None, stores), None)
 
 
+def moves_data(before: Obj, after: Obj) -> bool:
+    """Return whether an edit of a workload changes the mounts of a database, whose containers it then replaces."""
+    pairs = zip(template_of(before)["spec"]["containers"], template_of(after)["spec"]["containers"], strict=False)
+    changed = (old for old, new in pairs if old.get("volumeMounts") != new.get("volumeMounts"))
+    return any(data_directory({"image": each["image"]}, "") for each in changed)
+
+
 def is_idle(workload: Obj) -> bool:
     """Return whether all containers only sleep, as those of a toolbox do."""
     containers = template_of(workload)["spec"]["containers"]

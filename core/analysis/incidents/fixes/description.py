@@ -9,12 +9,17 @@ from core.analysis.incidents.fixes.model import Edit, Fix, ObjectDiff, Operation
 from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.incidents.fixes.repeats.model import Repeat
 from core.analysis.incidents.fixes.verification import Outcome, Result
+from core.analysis.references.stores import moves_data
 from core.analysis.why.formatting import short_list
 from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Key
+from core.lib.kube.resources import WORKLOADS
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
 
+LOSES_DATA = marked(
+    "The change replaces the containers of {object}, so data that is not on a volume is lost. Back it up first."
+)
 TITLES = {
     Verb.CREATE: marked("Create {object}"),
     Verb.PATCH: marked("Change {object}"),
@@ -107,12 +112,18 @@ def fix_of(edits: Sequence[Edit], operations: Sequence[Operation], outcome: str,
     text = " ".join([*map(tr, dict.fromkeys(advice)), outcome])
     if callers := callers_of(calls):
         text += " " + tr("The calls from {callers} succeeded.", callers=short_list(callers))
+    text = " ".join([text, *(tr(LOSES_DATA, object=name_of(each)) for each in edits if _loses_data(each))])
     commands, note = tuple(map(command_of, operations)), ""
     if any(edit.resource == "secrets" for edit in edits):
         commands, note = (), tr("The commands would show the values of a Secret. Apply this fix in the dashboard.")
     elif any(each.verb == Verb.REPLACE for each in operations):
         note = tr("kubectl replace discards later changes. If you edit the object first, find a fix again.")
     return Fix(text, tuple(map(_diff, operations)), commands, note, tuple(edits), tuple(operations))
+
+
+def _loses_data(edit: Edit) -> bool:
+    has_pods = edit.resource in (*WORKLOADS, "pods")
+    return bool(has_pods and edit.before and edit.after and moves_data(edit.before, edit.after))
 
 
 def _diff(operation: Operation) -> ObjectDiff:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from core.analysis.references.stores import NOT_DATA, SERVERS, STATELESS_VOLUMES, data_directory, settings_of
 from core.analysis.why.answer import holds
-from core.analysis.why.mismatches import path_text, with_field
+from core.analysis.why.mismatches import path_text, with_correction, with_field
 from core.analysis.why.notices.model import Notice, NoticeKind
 from core.analysis.why.notices.templates import Server, contains, servers_of
 from core.analysis.why.subjects import address_of
@@ -15,6 +15,7 @@ from core.lib.kube.storage import CLAIMS
 from core.lib.language import marked, tr
 
 OTHER_PURPOSE = re.compile(r"backup|dump|restore|import|export|script|archive|wal\b|mysql-files|^/(?:dev|proc|sys)\b")
+SUB_PATH = "pgdata"
 BESIDE = marked(
     "The container {container} keeps its data in {directory}, but the volume {name} is mounted at {path}, "
     "so the data is lost when the container is replaced"
@@ -22,18 +23,14 @@ BESIDE = marked(
 
 
 def data_beside_volumes(view: View) -> Iterator[Notice]:
-    """Yield the databases that mount a persistent volume, but have no volume at their data directory.
-
-    They get no correction, because any edit replaces the container, and thereby deletes its data.
-    """
+    """Yield the databases that mount a persistent volume, but have no volume at their data directory."""
     for server in servers_of(view):
         directory = _directory_of(view, server)
         if not directory or any(contains(each["mountPath"], directory) for each in server.mounts):
             continue
-        for index, mount in enumerate(server.mounts):
-            if _is_meant_for_data(server, mount):
-                yield _notice(view, server, index, directory)
-                break
+        misplaced = [index for index, mount in enumerate(server.mounts) if _is_meant_for_data(server, mount)]
+        if misplaced:
+            yield _notice(view, server, misplaced, directory)
 
 
 def _directory_of(view: View, server: Server) -> str:
@@ -68,16 +65,22 @@ def _is_meant_for_data(server: Server, mount: Obj) -> bool:
     return not NOT_DATA.search(mount["mountPath"]) and not OTHER_PURPOSE.search(f"{mount['mountPath']} {mount['name']}")
 
 
-def _notice(view: View, server: Server, index: int, directory: str) -> Notice:
-    template, field, name = server.template, server.mount_field(index), server.mounts[index]["name"]
-    text = tr(BESIDE, container=server.container["name"], directory=directory, name=name, path=field.value)
-    if server.image.program == "postgres":  # it refuses the root of a disk, which has lost+found
-        advice = tr("Set the variable PGDATA to {path}.", path=f"{field.value.rstrip('/')}/pgdata")
+def _notice(view: View, server: Server, misplaced: list[int], directory: str) -> Notice:
+    index, template = misplaced[0], server.template
+    field, mount = server.mount_field(index), server.mounts[index]
+    target = next((each for each in server.image.volumes if contains(each, directory)), directory)
+    has_sub_path = mount.get("subPath") or mount.get("subPathExpr")
+    is_refused = server.image.program == "postgres" and target == directory and not has_sub_path
+    if is_refused:  # initdb refuses the root of a disk, which has lost+found
+        advice = tr("Mount the volume with mountPath: {path} and subPath: {name}.", path=target, name=SUB_PATH)
     else:
-        advice = tr("Mount the volume at {directory}.", directory=directory)
+        advice = tr("Mount the volume at {directory}.", directory=target)
     advice += " " + tr("Back up the data first, because that change replaces the container.")
-    clause = holds(text, template.panel, path_text(field.path))
-    claim = (template.volumes[name].get("persistentVolumeClaim") or {}).get("claimName")
+    text = tr(BESIDE, container=server.container["name"], directory=directory, name=mount["name"], path=field.value)
+    clause = with_field(view, holds(text, template.panel, path_text(field.path)), field, field.value, directory, advice)
+    if len(misplaced) == 1:
+        more = [(server.mount_field(index, "subPath").path, SUB_PATH)] if is_refused else []
+        clause = with_correction(clause, field, target, *more)
+    claim = (template.volumes[mount["name"]].get("persistentVolumeClaim") or {}).get("claimName")
     related = (address_of(CLAIMS, Key(field.namespace, claim)),) if claim else ()
-    clause = with_field(view, clause, field, field.value, directory, advice)
     return Notice(NoticeKind.DATA_BESIDE_VOLUME, template.panel, clause, related)

@@ -58,7 +58,7 @@ NOTICED = {
     "postgres 18": ([mounting("postgres:18", "/var/lib/postgresql/data")], "data in /var/lib/postgresql/18/docker"),
     "postgres with a login": (
         [mounting("postgres:16", "/var/data", FROM_SECRET), secret("POSTGRES_PASSWORD")],
-        "Set the variable PGDATA to /var/data/pgdata. Back up the data first",
+        "mountPath: /var/lib/postgresql/data and subPath: pgdata. Back up the data first",
     ),
     "PGDATA elsewhere": (
         [mounting("postgres:16", "/var/lib/postgresql/data", "env: [{name: PGDATA, value: /pgdata}]")],
@@ -133,12 +133,24 @@ def test_a_mount_that_can_have_an_effect_is_not_named(objects: list[Obj]) -> Non
     assert noticed(view_with(objects)) == []
 
 
-def test_only_an_edit_that_loses_no_data_is_a_correction() -> None:
+def test_a_mount_with_one_plausible_place_has_a_correction() -> None:
     corrected = {}
     for name, (objects, _) in NOTICED.items():
         if correction := notices_of(view_with(objects))[0].clause.mismatch.correction:
             corrected[name] = [value for _, value in correction.values]
     assert corrected == {
+        "postgres": ["/var/lib/postgresql/data", "pgdata"],
+        "postgres 18": ["/var/lib/postgresql"],
+        "postgres with a login": ["/var/lib/postgresql/data", "pgdata"],
+        "PGDATA elsewhere": ["/pgdata", "pgdata"],
+        "mysql with an option": ["/var/lib/mysql"],
+        "mariadb below its directory": ["/var/lib/mysql"],
+        "mongo": ["/data/db"],
+        "redis": ["/data"],
+        "rabbitmq": ["/var/lib/rabbitmq/mnesia"],
+        "elasticsearch": ["/usr/share/elasticsearch/data"],
+        "cassandra": ["/var/lib/cassandra"],
+        "zookeeper": ["/data"],
         "nginx site": ["/etc/nginx/conf.d/default.conf", "a.conf"],
         "nginx suffix": ["/etc/nginx/conf.d/default.conf", "site"],
         "nginx main": ["/etc/nginx/nginx.conf", "nginx.conf"],
