@@ -1,6 +1,7 @@
 """The table that lists the kinds of notice, and the cache of its results."""
 
 from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
 from itertools import islice
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
@@ -72,8 +73,9 @@ def _cached_notices(view: View) -> tuple[Notice, ...]:
         results, version = _results.setdefault(view.objects, {}), object_versions(view.objects)
     result = results.get(language())
     if result is None or result.version != version:
+        current = replace(view)  # without what the rows have derived from older objects
         with unreadable.collecting() as skipped:
-            notices = tuple(notice for row in TABLE.values() for notice in _find(view, row))
+            notices = tuple(notice for row in TABLE.values() for notice in _find(current, row))
         result = results[language()] = Result(notices, version, skipped)
     for name, obj in result.skipped.items():
         unreadable.note(name, obj)

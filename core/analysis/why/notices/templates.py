@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from pathlib import PurePosixPath
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 from core.analysis.references.inputs import PODS, PodSource, template_of
 from core.analysis.references.model import Field
@@ -83,8 +83,14 @@ def contains(directory: str, path: str) -> bool:
     return PurePosixPath("/", path).is_relative_to(PurePosixPath("/", directory))
 
 
-def templates_of(view: View) -> Iterator[Template]:
-    """Yield the first templates of each resource."""
+def templates_of(view: View) -> list[Template]:
+    """Return the first templates of each resource. The rows share them, because finding them reads every Pod."""
+    if Template not in view.derived:
+        view.derived[Template] = list(_find_templates(view))
+    return cast("list[Template]", view.derived[Template])
+
+
+def _find_templates(view: View) -> Iterator[Template]:
     for resource in (*WORKLOADS, PODS):
         for obj in unreadable.select(_is_written_by_user, view.objects.all(resource))[:OBJECTS_MAX]:
             source = PodSource(Field.of(PODS, obj), obj) if resource == PODS else template_of(resource, obj)
