@@ -95,6 +95,13 @@ def can_have_fix(view: ClusterView, address: str) -> bool:
     return question.topic == Topic.CALL and any(_outdated_pods(view, protected_objects(view, question.subjects)))
 
 
+@isolating
+def incident_of(view: ClusterView, address: str) -> Incident | None:
+    """Return the incident whose search is also that of this explanation."""
+    subjects = _subjects_for(address, _call_question(view) if address == CALL else None)
+    return next((each for each in incidents(view) if any(map(each.affects, subjects))), None)
+
+
 def _run_job(view: ClusterView, inputs: Inputs, is_wanted: Callable[[], bool]) -> Results:
     try:
         yield from JobClient("fix", requester_of(view.cluster), is_wanted).results(lambda: (inputs,))
@@ -142,9 +149,8 @@ def _inputs_for(view: ClusterView, address: str, now: float | None = None) -> In
     if view.hidden:
         raise NothingToDo(tr(CAUSE_HIDDEN))
     question = _question(view, address)
-    for incident in incidents(view):
-        if any(map(incident.affects, _subjects_for(address, question))):
-            return _incident_inputs(view, incident, now)._replace(needs_goal=address == CALL)
+    if incident := incident_of(view, address):
+        return _incident_inputs(view, incident, now)._replace(needs_goal=address == CALL)
     if question is None:
         return SearchResult(None, tr("There is nothing to fix here."))
     if question.topic == Topic.CALL and question.goal is None:
