@@ -1,35 +1,61 @@
-"""Runs the search of `why --fix`, and prints its result."""
+"""Runs the searches of `why --fix`, and prints their results."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from django.core.management.base import OutputWrapper
 
-from core.analysis.incidents.fixes.client import find_fix
+from core.analysis.incidents.fixes.client import find_fix, find_fix_for, incident_of
 from core.analysis.incidents.fixes.model import Progress, SearchResult
 from core.analysis.incidents.grouping import Incident
 from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.management.commands._findings import Finding
 from core.simulator.faults import NothingToDo
 
 
-def search_with_progress(view: ClusterView, incident: Incident, stderr: OutputWrapper) -> SearchResult:
-    """Return the result for one incident. A refusal is a result too, so that the other incidents still get theirs."""
-    result = SearchResult(None)
-    stderr.write(f"Looking for a fix for {incident.problems[0].name}", str)
-    try:
-        for each in find_fix(view, incident):
+class Searches:
+    """Runs each search once, although a call or a notice can belong to an incident, and notices can share an object."""
+
+    def __init__(self, view: ClusterView, stderr: OutputWrapper) -> None:
+        self._view, self._stderr = view, stderr
+        self._results: dict[str, SearchResult] = {}
+
+    def result_of(self, finding: Finding) -> SearchResult:
+        """Return the result for a finding. A refusal is a result too, so that the others still get theirs."""
+        key = self._key_of(finding)
+        if key not in self._results:
+            self._stderr.write(f"Looking for a fix for {finding.name}", str)
+            try:
+                self._results[key] = self._search(finding.target)
+            except (NothingToDo, NoForecast) as error:
+                self._results[key] = SearchResult(None, str(error), gave_up=isinstance(error, NoForecast))
+        return self._results[key]
+
+    def distinct_results(self, findings: Iterable[Finding]) -> Iterator[tuple[str, SearchResult]]:
+        """Yield the result of each search, with the name of the first finding that needs it."""
+        for finding in findings:
+            if self._key_of(finding) not in self._results:
+                yield finding.name, self.result_of(finding)
+
+    def _key_of(self, finding: Finding) -> str:
+        target = finding.target
+        if isinstance(target, str):
+            target = incident_of(self._view, target) or target
+        return target if isinstance(target, str) else target.id
+
+    def _search(self, target: Incident | str) -> SearchResult:
+        result = SearchResult(None)
+        for each in find_fix_for(self._view, target) if isinstance(target, str) else find_fix(self._view, target):
             if isinstance(each, Progress):
-                stderr.write(f"  Try {each.number} of at most {each.limit}: {each.text}", str)
+                self._stderr.write(f"  Try {each.number} of at most {each.limit}: {each.text}", str)
             else:
                 result = each
-    except (NothingToDo, NoForecast) as error:
-        return SearchResult(None, str(error), gave_up=isinstance(error, NoForecast))
-    return result
+        return result
 
 
 def fix_fields(result: SearchResult) -> dict[str, Any]:
-    """Return the fields that `--fix` adds to an incident's JSON."""
+    """Return the fields that `--fix` adds to an entry of the JSON output."""
     fields = {"fix_search": {name: getattr(result, name) for name in ("reason", "still_failing", "tries", "gave_up")}}
     if (fix := result.fix) is None:
         return {"fix": None, **fields}
@@ -41,9 +67,9 @@ def fix_fields(result: SearchResult) -> dict[str, Any]:
     return {"fix": {**texts, "rollback": fix.is_rollback}, **fields}
 
 
-def fix_lines(incident: Incident, result: SearchResult) -> Iterator[str]:
+def fix_lines(name: str, result: SearchResult) -> Iterator[str]:
     """Yield the diff, what happened on the copy and the commands, or why there is no fix."""
-    yield f"Fix for {incident.problems[0].name}"
+    yield f"Fix for {name}"
     if (fix := result.fix) is None:
         yield f"  {result.reason}"
         yield from (f"  Still failing: {each}" for each in result.still_failing)
@@ -53,7 +79,8 @@ def fix_lines(incident: Incident, result: SearchResult) -> Iterator[str]:
     for title, rows in fix.diff:
         yield f"  {title}"
         for path, old, new in rows:
-            yield from (f"    {sign} {path}: {value}" for sign, value in (("-", old), ("+", new)) if value is not None)
+            values = {sign: value or '""' for sign, value in (("-", old), ("+", new)) if value is not None}
+            yield from (f"    {sign} {path}: {value}" for sign, value in values.items())
     yield f"  {fix.result}"
     if fix.note:
         yield f"  {fix.note}"

@@ -17,8 +17,15 @@ def one(request: HttpRequest, name: str, subject: str) -> JsonResponse:
     view, address = ClusterView.of(cluster_named(name)), named(subject)
     view = as_seen(view, visitor_of(request).rights(name))
     fields = {"subject": address, **told(view, address, reverse("stage", args=[name]))}
-    found = _incidents(view, address)
-    return JsonResponse(fields | {"incidents": found} if found else fields)
+    optional = {"incidents": _incidents(view, address), "notices": _notices(view, address)}
+    return JsonResponse(fields | {name: found for name, found in optional.items() if found})
+
+
+def _notices(view: ClusterView, address: str) -> list[dict[str, Any]]:
+    from core.analysis.why.notices.table import notices_of  # on first use, like the panels
+    from core.web.dashboard.object_notices import notice_fields
+
+    return [notice_fields(view, each) for each in notices_of(view, address)]
 
 
 def _incidents(view: ClusterView, address: str) -> list[dict[str, Any]]:
@@ -31,10 +38,10 @@ def _incidents(view: ClusterView, address: str) -> list[dict[str, Any]]:
 
 def told(view: ClusterView, address: str, dashboard_url: str) -> dict[str, Any]:
     """Explain the subject at `address`, with links below `dashboard_url`. Raises UnknownSubject and NothingThere."""
-    from core.analysis.incidents.explanations import explain
+    from core.analysis.incidents.explanations import explain_symptom
     from core.web.dashboard.inspect.explaining import linked  # on first use, like the panels
 
-    chain = explain(view, address)
+    chain = explain_symptom(view, address)
     if chain is None:
         return {"question": None, "clauses": [], "next": []}
     reasons, steps = linked(view, chain, address)
