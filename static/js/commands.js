@@ -3,7 +3,7 @@
 import { tr } from './language.js';
 
 export const token = () => document.cookie.match(/(?:^|; )csrftoken=([^;]+)/)?.[1] ?? '';
-const WORDS = ['verb', 'target', 'peer', 'speed', 'plugin', 'on', 'to', 'at', 'question', 'answer', 'fix']; // of a button's data: the words of its command
+const WORDS = ['verb', 'target', 'peer', 'speed', 'plugin', 'on', 'to', 'at', 'question', 'answer', 'fix', 'subject']; // of a button's data: the words of its command
 
 /** With `isDrawn`, the diagram shows the same, so only a screen reader gets the message. */
 export function say(message, tone = 'ok', isDrawn = false) {

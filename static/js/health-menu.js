@@ -1,4 +1,4 @@
-// The health menu in the top bar: injected faults first, each with the button that ends it, then the problems that the server reports.
+// The health menu in the top bar: injected faults first, each with the button that ends it, then the problems and notices that the server reports.
 import { html, inspectButton, setText } from './dom.js';
 import { report } from './incidents/report.js';
 import { tr, trc } from './language.js';
@@ -20,7 +20,7 @@ export class HealthMenu {
   draw(state) {
     const [faults, hidden] = [[...(report()?.faults ?? []), ...state.failures.map(failedThing)], isHidden(state)];
     if (!report() && !faults.length && !hidden) return false;
-    const { incidents = 0, problems = [], progressing = [], isUnknown } = report() ?? {};
+    const { incidents = 0, problems = [], progressing = [], notices = [], isUnknown } = report() ?? {};
     const unlisted = problems.filter(({ target }) => !faults.some((fault) => fault.target === target));
     const warnings = [...new Map(unlisted.map((problem) => [problem.subject, problem])).values()];
     const { text, tone } = healthLabel(faults.length, incidents, hidden || isUnknown, progressing.length);
@@ -36,6 +36,7 @@ export class HealthMenu {
       ...faults.map((fault) => [JSON.stringify(fault), () => faultItem(fault, this.fault)]),
       ...objects.slice(0, LISTED).map((object) => [object.subject, () => objectItem(object)]),
       ...notes.map((note) => [note, () => html('li', {}, note)]),
+      ...noticeItems(notices),
     ]);
     if (hasNewItems) window.htmx?.process(this.list);
     for (const { subject, symptom } of objects.slice(0, LISTED)) setText(this.items.get(subject).lastChild, symptom);
@@ -66,6 +67,21 @@ export function healthLabel(faultCount, incidentCount, hidden, progressingCount)
 
 function objectItem({ subject, name }) {
   return html('li', { class: 'health-object' }, inspectButton(subject, name, { class: 'link' }), html('span', { class: 'mute' }));
+}
+
+/** The [key, make] of the notices' heading and of each notice. They come last, so that they move no other item. */
+function noticeItems(notices) {
+  if (!notices.length) return [];
+  const heading = tr('Notices · {count}', { count: notices.length });
+  const more = notices.length > LISTED ? [tr('and {count} more', { count: notices.length - LISTED })] : [];
+  const line = (text, tag) => [`notices ${text}`, () => html('li', { class: 'health-notice' }, html(tag, {}, text))];
+  const item = (notice) => [JSON.stringify(notice), () => noticeItem(notice)];
+  return [line(heading, 'strong'), ...notices.slice(0, LISTED).map(item), ...more.map((text) => line(text, 'span'))];
+}
+
+function noticeItem({ subject, name, text }) {
+  const link = inspectButton(subject, name, { class: 'link' });
+  return html('li', { class: 'health-object health-notice' }, link, html('span', { class: 'mute' }, text));
 }
 
 // verb → its button

@@ -55,6 +55,7 @@ const ROWS = [
   [tr('Buttons that scale a workload'), shape('glyph', 'M20 14h9m10 0h9m-4.5 -4.5v9')],
   [tr('Red: broken, or work that a component cannot do'), (pen) => drawBox(pen, BOX, 'bad')],
   [tr('Object with an incident'), icon('incident', 'bad')],
+  [tr('Object with a notice'), icon('incident', 'plain')],
   [tr('Stand-in for an unknown image'), icon('stand-in')],
   [tr('Amber: waiting or out of date'), (pen) => drawBox(pen, BOX, 'wait')],
   [tr('Raft entry: committed, or not yet'), shape('cell', 'M22 6h9v16h-9z'), shape('cell waiting', 'M37 6h9v16h-9z')],

@@ -62,7 +62,7 @@ const snug = ({ x, y, width, height }) => ({ x: x + 3, y: y + 3, width: width - 
 
 /** A clip path that interrupts a ring at the badge and the port on a card's edge. */
 function withoutBadges() {
-  const badges = [...document.querySelectorAll('.app-incident > circle, .app-port')].map((badge) => badge.getBoundingClientRect());
+  const badges = [...document.querySelectorAll(':is(.app-incident, .app-notice) > circle, .app-port')].map((badge) => badge.getBoundingClientRect());
   const holes = spots(badges, layer.getBoundingClientRect()).map(({ x, y, width, height }) => `M${x} ${y}h${width}v${height}H${x}z`);
   return `path(evenodd, "M0 0H${innerWidth}V${innerHeight}H0z${holes.join('')}")`;
 }

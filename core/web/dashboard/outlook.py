@@ -32,6 +32,7 @@ from core.web.dashboard.incident_reports import (
     pane_context,
     pane_html,
 )
+from core.web.dashboard.object_notices import reported_notices
 from core.web.dashboard.time_links import seconds_on_clock
 
 SUBJECTS_MAX = 40
@@ -135,6 +136,8 @@ def _report(view: ClusterView, *, may_work: bool, seen: Sequence[float], track: 
     fields = outlook_fields(view, found) | health_fields(view, problems, found)
     if failure := last_failure(view):
         fields["typed_call"] = {"id": failure.seq, "title": failure.title}
+    if notices := reported_notices(view, {problem.subject for problem in overdue}):
+        fields["notices"] = notices
     context = pane_context(view, found, may_work=may_work, seen=track(view, found) if track else seen)
     if pane := pane_html(view.cluster, context):
         fields |= diagram_fields(context) | {"pane": pane, "at": seconds_on_clock(view.now, view.cluster.started)}

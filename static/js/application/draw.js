@@ -64,16 +64,36 @@ export function draw(svg, layout, scale, isSelected = () => false) {
     for (const [index, line] of lines.entries()) drawLine(front, index, line, cards, passOn);
     for (const [index, label] of layout.labels.entries()) drawLabel(top, index, label);
     for (const box of layout.cards) if (box.card.incident) drawIncident(top, box);
+    for (const box of layout.cards) if (!box.card.incident) drawNotice(top, box);
   });
   updateChildren(svg, picture);
 }
 
 /** @type {(layer: Pen, box: CardBox) => void} */
-function drawIncident(layer, { card, x: left, y, width, height }) {
+function drawIncident(layer, box) {
+  const { card, x, y, width, height } = box;
   const pen = layer.inside(idOf(card.id), { class: 'app-incident', role: 'img', 'data-tone': card.incident });
-  const x = card.badges ? left + width : left; // a workload has its port on the left
   pen.el('title', 'title', {}, tr('{name} has an incident', { name: card.name }));
   if (!card.badges) pen.rect('outline', x, y, width, height, RADIUS);
+  drawCornerMark(pen, box);
+}
+
+/**
+ * The mark is a button, because the notice can be on an object that is folded into the card.
+ * @type {(layer: Pen, box: CardBox) => void}
+ */
+function drawNotice(layer, box) {
+  const { id, notice } = box.card;
+  if (!notice) return;
+  const name = tr('{name} has a notice', { name: notice.name });
+  const pen = button(layer, idOf('notice', id), 'app-notice', [name], { 'data-opens': notice.subject });
+  pen.el('title', 'title', {}, `${name}\n${notice.text}`);
+  drawCornerMark(pen, box);
+}
+
+/** @type {(pen: Pen, box: CardBox) => void} */
+function drawCornerMark(pen, { card, x: left, y, width }) {
+  const x = card.badges ? left + width : left; // a workload has its port on the left
   pen.circle('disc', x, y, 11);
   drawIcon(pen, 'incident', { x: x - 7, y: y - 1, size: 14 }, '');
 }

@@ -9,6 +9,7 @@
  * @typedef {{id: string, kind: string, name: string, subject: string, subjects: string[], object: string, group: string,
  *   status: string, tone: string, count: number, can_open: boolean, is_open: boolean, is_missing: boolean, rows: Row[],
  *   icon?: string, workload?: string, suffix?: string, pods?: Replica[], marks?: Mark[], incident?: string,
+ *   notice?: import('../incidents/report.js').Notice,
  *   badges?: Badge[], slots?: Slots | null, is_affected?: boolean, size?: Size, note?: string, lines?: string[],
  *   request?: string, figures?: string[], is_subject?: boolean, widthMin?: number, isFolded?: boolean, isEdited?: boolean, below?: Card}} Card
  * @typedef {{kind: string, title: string, subject: string, tone: string, node_ports: number[]}} Badge

@@ -4,7 +4,7 @@
 import { asked, keepAsked } from '../address.js';
 import { on, setText } from '../dom.js';
 import { SMALLEST } from '../draw/letters.js';
-import { withFailures, withIncident } from '../incidents/figures.js';
+import { withFailures, withIncident, withNotice } from '../incidents/figures.js';
 import { incidentFocus } from '../incidents/focus.js';
 import { report } from '../incidents/report.js';
 import { CALL } from '../incidents/typed-call.js';
@@ -123,7 +123,7 @@ export class ApplicationView {
 
   onReport() {
     const percents = String(Object.entries(report()?.failures ?? {}).map(([key, { percent }]) => [key, percent]));
-    const reported = percents + JSON.stringify([report()?.marked, document.body.dataset.prediction]);
+    const reported = percents + JSON.stringify([report()?.marked, report()?.notices, document.body.dataset.prediction]);
     if (reported !== this.reported) this.fit();
     this.reported = reported;
     this.drawClusterIncident();
@@ -197,7 +197,7 @@ export class ApplicationView {
     const isPrediction = 'prediction' in document.body.dataset;
     const disclosed = isPrediction ? content.cards.map(withoutMarks) : content.cards;
     const cards = disclosed.map((card) => ({
-      ...(presented.hidesFields ? card : withIncident(card, isPrediction)),
+      ...(presented.hidesFields ? card : withNotice(withIncident(card, isPrediction))),
       is_open: this.opened.has(card.id),
       isEdited: this.rowsAtCursor(card).length > 0,
     }));

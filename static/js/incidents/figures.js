@@ -96,3 +96,12 @@ export function withIncident(card, isPrediction = false) {
   const incident = tones.includes('bad') ? 'bad' : tones.find(Boolean);
   return { ...card, incident, tone: incident && card.tone === 'wait' && card.icon !== 'Pod' ? incident : card.tone };
 }
+
+/**
+ * Gives a card the first notice on anything that it stands for, unless an exercise hides the causes.
+ * @param {import('../application/types.js').Card} card
+ */
+export function withNotice(card) {
+  const notices = 'hidesCauses' in document.body.dataset ? [] : report()?.notices;
+  return { ...card, notice: notices?.find(({ subject }) => card.subjects?.includes(subject)) };
+}

@@ -36,8 +36,9 @@ class ReportingConsumer(ClusterConsumer):
         """The page has loaded a lab's step, which can hide or reveal causes."""
         if self.broadcast and self.viewer:
             self.viewer.reports_steps = True
-            if '"problems":' in self.viewer.last_message:
-                _reporters[self.broadcast].invalidate(ROUTINE)
+            reporter, shown = _reporters[self.broadcast], self.viewer.last_message
+            if reporter.hides_causes or '"problems":' in shown or '"notices":' in shown:
+                reporter.invalidate(ROUTINE)
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         """Stop the reporter after its last viewer. Channels does not call `disconnect` after an error."""

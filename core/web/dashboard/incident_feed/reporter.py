@@ -71,6 +71,7 @@ class Reporter:
         self._times: IncidentTimes | None = None
         self._pause = inf
         self._is_drill = False
+        self.hides_causes = False  # the last report has no notices, even if the cluster has some
         self._changed = asyncio.Event()
         self.task = asyncio.create_task(self._keep_reporting())
         broadcast.on_batch = self._on_batch
@@ -128,6 +129,7 @@ class Reporter:
 
         view = ClusterView.of(Cluster.read(self._cluster_id))
         self._is_drill = EXPLANATIONS in view.hidden
+        self.hides_causes = bool(view.hidden)
         rights = [viewer.rights() & {Permission.WORK} for viewer in viewers]
         times = self._times = self._times or IncidentTimes()
         with translation.override(language()):  # for templates and numbers; a socket has no middleware that does this

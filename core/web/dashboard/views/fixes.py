@@ -1,4 +1,4 @@
-"""Finds a fix for an incident, and applies it.
+"""Finds a fix for an incident or any other explanation, and applies it.
 
 The page holds a fix as an encrypted token, so that any web process can apply it, and no client can read or alter it.
 """
@@ -6,6 +6,7 @@ The page holds a fix as an encrypted token, so that any web process can apply it
 import os
 import zlib
 from base64 import urlsafe_b64decode, urlsafe_b64encode
+from collections.abc import Iterable
 from dataclasses import replace
 from hashlib import sha256
 from typing import TYPE_CHECKING
@@ -35,7 +36,7 @@ from core.web.dashboard.actions import person
 from core.web.dashboard.views.commands import command
 
 if TYPE_CHECKING:
-    from core.analysis.incidents.fixes.model import Fix
+    from core.analysis.incidents.fixes.model import Fix, Progress, SearchResult
 
 NONCE_BYTES = 12
 TOKEN_SECONDS = 3600
@@ -45,32 +46,49 @@ TEMPLATE = "dashboard/incident_fix.html"
 @waits_for_job
 @command
 def find(request: HtmxHttpRequest, name: str) -> HttpResponse:
-    """Search for a fix of the incident `target` on copies of the cluster, and render the result."""
-    from core.analysis.incidents.fixes.client import find_fix  # on first use, like the panels
-    from core.analysis.incidents.fixes.model import Progress
+    """Search on copies of the cluster, for the incident `target` or the explanation of `subject`, and render the result."""
+    from core.analysis.incidents.fixes.client import (
+        find_fix,
+        find_fix_for,
+        incident_of,
+    )  # on first use, like the panels
     from core.analysis.incidents.story import story_of
+    from core.web.dashboard.fix_offers import mismatches_to_fix
     from core.web.dashboard.incident_reports import fixable_incident, mismatch_fields
 
     view = ClusterView.of(cluster_named(name))
-    incident = fixable_incident(view, request.POST.get("target", ""))
+    if address := request.POST.get("subject"):
+        mismatches, incident = mismatches_to_fix(view, address), incident_of(view, address)
+        result = _result_of(find_fix_for(view, address, is_connected))
+    else:
+        incident = fixable_incident(view, request.POST.get("target", ""))
+        mismatches = list(story_of(view, incident).mismatches)
+        result = _result_of(find_fix(view, incident, is_connected))
+    context = {"cluster": view.cluster, "result": result, "fix": result.fix, "token": "", "undo": ""}
+    if (fix := result.fix) is None:
+        context["mismatches"] = [mismatch_fields(view, each) for each in mismatches]
+    elif fix.operations:
+        context |= {"token": _token_of(view.cluster, fix), "script": "\n".join(fix.commands)}
+        if edit := next((each for each in fix.edits if each.before and each.after), None):
+            context["object"] = f"{edit.resource}/{Key(edit.namespace, edit.name)}"
+    elif incident and fix.undo and fix.undo == incident.cause and not fix.undo.edit:
+        context["undo"] = fix.undo.id
+    return render(request, TEMPLATE, context)
+
+
+def _result_of(search: Iterable["Progress | SearchResult"]) -> "SearchResult":
+    """Run a search to its end, and publish its progress for the page."""
+    from core.analysis.incidents.fixes.model import Progress
+
     try:
-        for value in find_fix(view, incident, is_connected):
+        for value in search:
             if isinstance(value, Progress):
                 positions.publish(value.number, positions.ATTEMPT)
             else:
                 result = value
     finally:
         positions.publish(0, positions.ATTEMPT)
-    context = {"cluster": view.cluster, "result": result, "fix": result.fix, "token": "", "undo": ""}
-    if (fix := result.fix) is None:
-        context["mismatches"] = [mismatch_fields(view, each) for each in story_of(view, incident).mismatches]
-    elif fix.operations:
-        context |= {"token": _token_of(view.cluster, fix), "script": "\n".join(fix.commands)}
-        if edit := next((each for each in fix.edits if each.before and each.after), None):
-            context["object"] = f"{edit.resource}/{Key(edit.namespace, edit.name)}"
-    elif fix.undo and fix.undo == incident.cause and not fix.undo.edit:
-        context["undo"] = fix.undo.id
-    return render(request, TEMPLATE, context)
+    return result
 
 
 @command

@@ -1,5 +1,7 @@
 """Serves the inspector's panels as htmx fragments. A subject that no longer exists gets a panel too, not an error."""
 
+from typing import TYPE_CHECKING
+
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
@@ -14,10 +16,14 @@ from core.web.common.access.visitor import visitor_of
 from core.web.common.found import UnknownCluster, cluster_named
 from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.inspect.action_bar import action_bar
+from core.web.dashboard.inspect.panel import Panel
 from core.web.dashboard.inspect.panel_access import as_seen, why_not
 from core.web.dashboard.inspect.panel_terms import PANEL_TERMS
 from core.web.dashboard.inspect.registry import ONLY_NOW, PANELS, TEMPLATES, panel_templates
 from core.web.dashboard.time_links import time_asked
+
+if TYPE_CHECKING:
+    from core.web.dashboard.fix_offers import FixOffer
 
 
 @require_GET
@@ -56,9 +62,20 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
     context["buttons"] = action_bar(panel)
     context["part"] = part_about(view, kind, subject)
     context["is_drill"] = EXPLANATIONS in view.hidden
+    context["fix_offer"] = _fix_offer(view, f"{kind}/{subject}", panel)
     response = render(request, panel_templates(template), context)
     response.headers["Cache-Control"] = "no-store"
     return response
+
+
+def _fix_offer(view: ClusterView, address: str, panel: Panel) -> "FixOffer | None":
+    """A panel that has a button to end its own fault needs no search."""
+    from core.web.dashboard.fix_offers import fix_offer  # on first use, like the panels
+    from core.web.dashboard.inspect.notice_rows import FURTHER_NOTICES, LEADING_NOTICES
+
+    is_explained = panel.reasons or LEADING_NOTICES in panel.rows or FURTHER_NOTICES in panel.rows
+    can_end_fault = any(act.impact_panel for act in panel.acts)
+    return fix_offer(view, address) if is_explained and not can_end_fault else None
 
 
 def requested_view(request: HttpRequest, cluster: Cluster) -> ClusterView:

@@ -11,13 +11,16 @@ from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.why.availability import panel_of
 from core.analysis.why.node import heartbeat
+from core.analysis.why.notices.table import notices_of
 from core.journal.terms import term
+from core.lib.kube.grouping import group_by
 from core.lib.kube.nodes import pressures
 from core.lib.kube.objects import key_of
 from core.lib.kube.taints import taints_of
 from core.lib.language import marked, tr
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.status import failure_text
+from core.web.dashboard.fix_offers import FixOffer, fix_offer
 from core.web.dashboard.inspect import last_work, traffic, unmet_references
 from core.web.dashboard.inspect.controller import facts as controllers
 from core.web.dashboard.inspect.controller.words import did
@@ -26,6 +29,7 @@ from core.web.dashboard.inspect.member import facts as members
 from core.web.dashboard.inspect.member.words import standing
 from core.web.dashboard.inspect.node.facts import registered
 from core.web.dashboard.inspect.node_pools import pool_acts, pools_in
+from core.web.dashboard.inspect.notice_rows import NoticeRow, notice_rows
 from core.web.dashboard.inspect.panel import Act, lifecycle
 from core.web.dashboard.inspect.pod.brief import brief
 from core.web.dashboard.inspect.request import facts as requests
@@ -43,6 +47,7 @@ from core.web.dashboard.inspect.workload import words as workload_words
 REQUESTS_SHOWN = 8
 PODS_SHOWN = 300
 DISKS_READ = 6  # for the last work of node components, each time the tables reload
+FIXES_OFFERED = 3  # for notices; each offer detects the problems again, and panels have the others
 ON_NODES = ("kubelet", "runtime", "kube-proxy")
 SIMULATED = marked(
     "Container processes are simulated: no real program runs, and their output and resource usage are generated."
@@ -88,6 +93,7 @@ def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, A
         "pods": [brief(pod, unheard) for pod in pods[:PODS_SHOWN]],
         "more_pods": max(0, len(pods) - PODS_SHOWN),
         "unmet_references": unmet_references.of_cluster(view, only),
+        "noticed_objects": noticed_objects(view, is_shown),
         "simulated": tr(SIMULATED),
         "services": [one for one in services.every(view) if is_shown(f"service/{one.key}")],
         "counted": counted,
@@ -107,6 +113,17 @@ def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, A
         "workers": workers(view),
         "requests": [(one, subject(one), took(one, status["clock"])) for one in requests.newest(view, REQUESTS_SHOWN)],
     }
+
+
+def noticed_objects(
+    view: ClusterView, is_shown: Callable[[str], bool]
+) -> list[tuple[tuple[NoticeRow, ...], FixOffer | None]]:
+    """Return the notices of each object, and its search for a fix."""
+    notices = [each for each in notices_of(view) if is_shown(each.subject)]
+    correctable = (each.subject for each in notices if each.clause.mismatch and each.clause.mismatch.correction)
+    offers = {address: fix_offer(view, address) for address in list(dict.fromkeys(correctable))[:FIXES_OFFERED]}
+    by_subject = group_by(notice_rows(view, notices), lambda row: row.subject)
+    return [(tuple(rows), offers.get(address)) for address, rows in by_subject.items()]
 
 
 class LastActions(NamedTuple):

@@ -1,0 +1,54 @@
+"""Decides which explanations offer *Find a fix*. Panels, the text view and the route that searches all ask here."""
+
+from typing import NamedTuple
+from zlib import crc32
+
+from core.analysis.incidents.detection import with_cached_reads
+from core.analysis.incidents.explanations import explain
+from core.analysis.incidents.fixes.client import can_have_fix, incident_of
+from core.analysis.incidents.grouping import CauseState
+from core.analysis.incidents.typed_call import CALL, explain_failure, last_failure
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
+from core.analysis.why.answer import Mismatch
+from core.lib.language import tr
+from core.simulator.faults import NothingToDo
+from core.web.common import hooks
+
+
+class FixOffer(NamedTuple):
+    """The address to search for, and the `key` in the ids of its elements, by which the page keeps the result."""
+
+    subject: str
+    key: str
+
+
+def fix_offer(view: ClusterView, address: str) -> FixOffer | None:
+    """Return the offer for an explanation, or None if it has none. For a visitor, `view` must come from `as_seen`."""
+    view = with_cached_reads(view)
+    if not can_have_fix(view, address) or _is_withheld(view, address):
+        return None
+    failure = last_failure(view) if address == CALL else None
+    call = (failure.call.client, failure.call.target, failure.call.cause) if failure else ()
+    identity = " ".join((address, *call))
+    return FixOffer(address, f"why-{crc32(identity.encode()):x}")
+
+
+def mismatches_to_fix(view: ClusterView, address: str) -> list[Mismatch]:
+    """Return the fields that an explanation names. Raises NothingToDo if an exercise hides it, and UnknownSubject."""
+    if view.hidden or _is_withheld(view, address):
+        raise NothingToDo(tr(CAUSE_HIDDEN))
+    if address != CALL:
+        chain = explain(view, address)
+    else:
+        chain = explain_failure(view, failure) if (failure := last_failure(view)) else None
+    clauses = chain.clauses if chain else ()
+    return list({each.mismatch.field: each.mismatch for each in clauses if each.mismatch}.values())
+
+
+def _is_withheld(view: ClusterView, address: str) -> bool:
+    """The incident pane offers no fix either for what an exercise has set up, or what a later step is about."""
+    incident = incident_of(view, address)
+    if incident is None:
+        return False
+    return incident.cause_state == CauseState.HIDDEN or bool(hooks.withheld_incidents(view.cluster, [incident]))
