@@ -18,6 +18,7 @@ from core.analysis.why.cronjob import CRONJOBS
 from core.analysis.why.endpoints import served_services
 from core.analysis.why.formatting import PODS_READY
 from core.analysis.why.ingress import broken_routes
+from core.analysis.why.missing_node import names_missing_node
 from core.analysis.why.ownership import controlled_by
 from core.analysis.why.rollout import LOOPS, REPLACE_IN_PLACE, SETS
 from core.analysis.why.slow_service import AUTOSCALERS
@@ -128,7 +129,9 @@ def _deadlines(view: ClusterView) -> Iterator[tuple[str, Obj, float | None]]:
             if not is_settled and workload_of(objects, resource, obj)[1] is obj:
                 yield resource, obj, _workload_warn_at(view, obj)
     yield from ((JOBS, job, _job_warn_at(objects, job)) for job in objects.all(JOBS))
-    yield from (("pods", pod, pod_warn_at(pod, view.now)) for pod in objects.all("pods"))
+    for pod in objects.all("pods"):
+        warn_at = pod_warn_at(pod, view.now)
+        yield "pods", pod, NOW if warn_at and names_missing_node(objects, pod) else warn_at
 
 
 def _do_controllers_work(view: ClusterView) -> bool:

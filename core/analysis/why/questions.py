@@ -22,6 +22,7 @@ from core.analysis.why import (
     job,
     leader,
     leftovers,
+    missing_node,
     namespace,
     node,
     node_scaling,
@@ -66,6 +67,7 @@ class Question(NamedTuple):
 
 QUESTIONS = (
     Question("pod pending", ("pods",), pending.why),
+    Question("node missing", ("pods",), missing_node.why),
     Question("pod status stale", ("pods",), stale_status.why),
     Question("runtime down", ("pods",), dead_runtime.why),
     Question("node starved", ("nodes", "pods"), starvation.why),
