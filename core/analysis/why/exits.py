@@ -10,9 +10,22 @@ from core.analysis.references.model import Field, Kind, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.containers import ContainerReport
+from core.analysis.why.corrections.commands import with_script
+from core.analysis.why.corrections.containers import (
+    with_executable_mode,
+    with_mebibytes,
+    with_scratch_volume,
+    with_variable_name,
+)
 from core.analysis.why.formatting import quoted, short_list
 from core.analysis.why.log_lines import LOOKUP_ERROR
-from core.analysis.why.mismatches import CORRECT_COMMAND, broken_references, reference_clause, with_field
+from core.analysis.why.mismatches import (
+    CORRECT_COMMAND,
+    broken_references,
+    reference_clause,
+    with_correction,
+    with_field,
+)
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.kubernetes.runtime.built.images import container_image
@@ -67,14 +80,16 @@ def causes(
         unset = fails(tr("The variable {name} is not set", name=name), pod.address, "env")
         defined = short_list(sorted(record.config.env)) if record else ""
         advice = tr("Set {name} in the container's environment.", name=name)
-        yield with_field(view, unset, pod.field_at(*container.path, "env"), name, defined, advice)
+        unset = with_field(view, unset, pod.field_at(*container.path, "env"), name, defined, advice)
+        yield with_variable_name(unset, pod, container, name)
     if container.command:
         text = container.command_sentence
         if "no such file" in log.lower() and (mounts := _mount_paths(container)):
             text = tr("{sentence}, and has volumes at {paths}", sentence=text, paths=short_list(mounts))
         found = tr("exit code {code}", code=container.last_end.get("exitCode"))
         field, advice = pod.field_at(*container.command_path), tr(CORRECT_COMMAND)
-        yield with_field(view, holds(text, pod.address, "command"), field, container.command, found, advice)
+        command = with_field(view, holds(text, pod.address, "command"), field, container.command, found, advice)
+        yield with_script(view, command, pod, container)
 
 
 def completed(view: View, pod: Subject, container: ContainerReport) -> Clause:
@@ -82,7 +97,8 @@ def completed(view: View, pod: Subject, container: ContainerReport) -> Clause:
     text = tr("{sentence}, which ends, but restartPolicy is Always", sentence=container.command_sentence)
     advice = tr("Run a command that stays in the foreground, or use a Job for work that ends.")
     values = tr("a process that keeps running"), tr("exit code {code}", code=0)
-    return with_field(view, fails(text, pod.address, "command"), pod.field_at(*container.command_path), *values, advice)
+    ends = with_field(view, fails(text, pod.address, "command"), pod.field_at(*container.command_path), *values, advice)
+    return with_script(view, ends, pod, container)
 
 
 def with_small_limit(view: View, pod: Subject, container: ContainerReport, failure: Clause) -> Clause:
@@ -92,7 +108,8 @@ def with_small_limit(view: View, pod: Subject, container: ContainerReport, failu
         return failure
     failure = failure._replace(text=f"{failure.text} {tr('Its memory limit is only {limit}.', limit=limit)}")
     advice = tr("Raise the memory limit, and check its unit: Mi is mebibytes, but m is thousandths of a byte.")
-    return with_field(view, failure, pod.field_at(*container.path, "resources", "limits", "memory"), limit, "", advice)
+    field = pod.field_at(*container.path, "resources", "limits", "memory")
+    return with_mebibytes(with_field(view, failure, field, limit, "", advice), pod, container)
 
 
 def security_field(pod: Subject, container: ContainerReport, name: str) -> Field:
@@ -134,7 +151,8 @@ def _read_only(view: View, pod: Subject, container: ContainerReport, record: Con
         advice = tr("Mount an emptyDir volume at each directory to which the program writes.")
     else:
         return
-    yield with_field(view, fails(text, pod.address, "securityContext"), field, path, tr("read-only"), advice)
+    failure = with_field(view, fails(text, pod.address, "securityContext"), field, path, tr("read-only"), advice)
+    yield failure if covering else with_scratch_volume(failure, pod, container, path)
 
 
 def _denied(view: View, pod: Subject, container: ContainerReport, record: Container, path: str) -> Iterator[Clause]:
@@ -155,11 +173,12 @@ def _denied(view: View, pod: Subject, container: ContainerReport, record: Contai
         mounts = (each for each in record.config.volume_mounts if PurePosixPath(path).is_relative_to(each.path))
         mount = max(mounts, key=lambda each: len(each.path), default=None)
         if container.last_end.get("exitCode") == 126:
-            yield with_field(view, clause, pod.field_at(*container.command_path), path, owner, tr(MAKE_EXECUTABLE))
+            clause = with_field(view, clause, pod.field_at(*container.command_path), path, owner, tr(MAKE_EXECUTABLE))
+            yield with_executable_mode(clause, pod, container)
         elif user.uid and mount and mount.kind == DISK and mount.group is None:
             group, field = str(user.gid or user.uid), pod.field_at("spec", "securityContext", "fsGroup")
             advice = tr("Set fsGroup to {group}, so that this user can write to the volume.", group=group)
-            yield with_field(view, clause, field, group, owner, advice)
+            yield with_correction(with_field(view, clause, field, group, owner, advice), field, int(group))
         elif user.uid:
             advice = tr(
                 "Run as the owner, or mount a volume there that this user can use: an emptyDir, or one with fsGroup."

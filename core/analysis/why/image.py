@@ -6,6 +6,7 @@ from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
 from core.analysis.why.containers import ContainerReport, reported
+from core.analysis.why.corrections.containers import with_pull_policy
 from core.analysis.why.kubelets import after_wait, sync_context_of, wait_for
 from core.analysis.why.mismatches import reference_clause, with_field
 from core.analysis.why.subjects import Subject
@@ -62,7 +63,8 @@ def _failure(view: View, pod: Subject, container: ContainerReport) -> Iterator[C
         fields.append(pod.field_at("spec", "imagePullSecrets"))
         fields += (found._replace(path=("data",)) for each in secrets for found in each.found)
     failure = fails(missing(pod, container), pod.address, f"spec.containers[{container.name}].image", fields=fields)
-    yield with_field(view, failure, pod.field_at(*container.path, key), container.spec.get(key, ""), "", advice)
+    failure = with_field(view, failure, pod.field_at(*container.path, key), container.spec.get(key, ""), "", advice)
+    yield with_pull_policy(failure, pod, container) if container.waiting["reason"] == NEVER else failure
     yield from (reference_clause(view, each) for each in secrets if each.missing)
 
 

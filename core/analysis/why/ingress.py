@@ -8,6 +8,7 @@ from itertools import product
 from core.analysis.references.model import Address, Field, Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, answer
+from core.analysis.why.corrections.routes import with_rewrite
 from core.analysis.why.formatting import NAMED_MAX, short_list
 from core.analysis.why.mismatches import CORRECT_NAME, field_text, nearest_names, reference_clause, wrong_field
 from core.analysis.why.subjects import Subject, address_of
@@ -162,5 +163,7 @@ def at_backend(view: View, call: FailedCall, path: str) -> Clause | None:
             note = rule._replace(path=("metadata", "annotations", REWRITE_TARGET))
             text = tr(NO_PATH, ingress=name, path=path or rule.value, name=service)
             fields = (note, rule) if rewrite else (rule, note)
-            return wrong_field(view, text, tr(REWRITE, name=REWRITE_TARGET), *fields)
+            return with_rewrite(
+                wrong_field(view, text, tr(REWRITE, name=REWRITE_TARGET), *fields), ingress, path or passed
+            )
     return None

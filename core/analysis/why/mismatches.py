@@ -9,6 +9,7 @@ from core.analysis.references.inputs import PODS, template_of
 from core.analysis.references.model import Address, Field, Kind, Path, Reference
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Clause, Correction, Mismatch, fails
+from core.analysis.why.corrections.kinds import to_other_kind
 from core.analysis.why.formatting import short_list
 from core.analysis.why.subjects import address_of
 from core.analysis.why.view import View
@@ -64,14 +65,17 @@ def with_reference(view: View, clause: Clause, reference: Reference | None, advi
         short_list(list(dict.fromkeys(filter(None, _found(view, reference)))), FOUND_MAX),
     )
     cited = tuple(dict.fromkeys(each.address for each in (missing, *reference.found) if each))
+    correction = None
     if missing and (other := _of_other_kind(view, reference.kind, missing)):
+        correction = to_other_kind(view, reference, other)
         found = f"{other['kind']} {missing.name}"
         advice = tr(KIND_ADVICE.get(other["kind"], OTHER_KIND), kind=other["kind"], version=other["apiVersion"])
     is_new = found and not re.search(rf" {re.escape(found)}[ ,.]", clause.text)
     text = f"{clause.text} {tr('Found instead: {values}.', values=found)}" if is_new else clause.text
     wanted = missing.name if missing else reference.desired
     clause = clause._replace(text=text, cited=(*clause.cited, *cited))
-    return with_field(view, clause, reference.source, wanted, found, advice or _advice(view, reference), reference)
+    clause = with_field(view, clause, reference.source, wanted, found, advice or _advice(view, reference), reference)
+    return clause._replace(mismatch=clause.mismatch and clause.mismatch._replace(correction=correction))
 
 
 def with_field(
@@ -94,6 +98,11 @@ def with_correction(clause: Clause, field: Field, value: Any, *more: tuple[Path,
         raise ValueError("only a clause with a mismatch can have a correction")
     correction = Correction(field.address, ((field.path, value), *more))
     return clause._replace(mismatch=clause.mismatch._replace(correction=correction))
+
+
+def with_advice(clause: Clause, advice: str) -> Clause:
+    """Replace the general advice of a clause's mismatch."""
+    return clause._replace(mismatch=clause.mismatch and clause.mismatch._replace(advice=advice))
 
 
 def claim_template_field(view: View, field: Field) -> Field | None:
@@ -142,6 +151,8 @@ def _advice(view: View, reference: Reference) -> str:
     if "/" in missing.name:
         return tr("Correct the name. It cannot contain a slash or specify a namespace.")
     name = field_text(view, missing)
+    if reference.kind == Kind.VOLUME:
+        return tr("Create {name}, or recreate the claim with another volumeName or without that field.", name=name)
     if missing.namespace:
         name = tr("{name} in the namespace {namespace}", name=name, namespace=missing.namespace)
     return tr(CORRECT_NAME, name=name)

@@ -8,8 +8,9 @@ from core.analysis.why import node_scaling, preemption
 from core.analysis.why.answer import Answer, Next, Verdict, answer, fails, holds, waits
 from core.analysis.why.availability import explained_by, panel_of, unavailability_of
 from core.analysis.why.formatting import ago, short_list
-from core.analysis.why.mismatches import broken_references, with_field, with_reference
+from core.analysis.why.mismatches import broken_references, with_correction, with_field, with_reference
 from core.analysis.why.scheduler_reasons import TAINTED, explained
+from core.analysis.why.similarity import is_typo
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import in_status
 from core.analysis.why.view import View
@@ -52,7 +53,10 @@ def not_considered(view: View, pod: Subject) -> Answer | None:
         text = marked("{subject} specifies the scheduler {name}, so the default scheduler ignores it")
         clause = fails(tr(text, subject=pod.first, name=name), pod.address, "spec.schedulerName")
         advice = tr("Remove schedulerName, or run that scheduler.")
-        return answer(PENDING, with_field(view, clause, pod.field_at("spec", "schedulerName"), name, ours, advice))
+        field = pod.field_at("spec", "schedulerName")
+        clause = with_field(view, clause, field, name, ours, advice)
+        means_default = name in ("default", "kube-scheduler") or is_typo(name, ours)
+        return answer(PENDING, with_correction(clause, field, None) if means_default else clause)
     return None
 
 
@@ -83,7 +87,8 @@ def unready_claim(view: View, pod: Subject) -> Answer | None:
             text = tr("Its PersistentVolumeClaim {claim} is being deleted", claim=name)
             return answer(PENDING, fails(text, address, fields=[Field.of(CLAIMS, claim)]), because=address)
         storage_class = view.objects.get(CLASSES, "", class_of(claim)) or {}
-        waits_for_pod = storage_class.get("volumeBindingMode") == WAITS_FOR_CONSUMER
+        names_volume = claim["spec"].get("volumeName")
+        waits_for_pod = storage_class.get("volumeBindingMode") == WAITS_FOR_CONSUMER and not names_volume
         if waits_for_pod and storage_class["provisioner"] == NO_PROVISIONER:
             waits_for_pod = not broken_references(view, (CLAIMS, *key), Kind.VOLUME)
         if not is_bound(claim) and (not waits_for_pod or SELECTED_NODE in annotations_of(claim)):

@@ -6,6 +6,7 @@ from itertools import product
 from core.analysis.references.inputs import LABELS
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause
+from core.analysis.why.corrections.policies import with_meant_rule
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import wrong_field
 from core.analysis.why.view import View
@@ -67,7 +68,8 @@ def blocked(view: View, client: Peer, server: Peer, protocol: str, port: int) ->
         elif miss.has_peer and not miss.has_port and server.pod and sentence == DROPS:
             advice += " " + tr("A NetworkPolicy applies to the Pod's port (targetPort), not to the Service's port.")
         text = ". ".join([text, detail, *labels])
-        return wrong_field(view, text, advice, field, *fields, found=found)
+        clause = wrong_field(view, text, advice, field, *fields, found=found)
+        return with_meant_rule(view, clause, miss, direction, (client, server), (protocol, port))
     return None
 
 

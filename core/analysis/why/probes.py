@@ -6,10 +6,11 @@ from collections.abc import Iterator
 from core.analysis.references.model import Kind, Path
 from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.containers import ContainerReport, command_text
+from core.analysis.why.corrections.commands import with_program
 from core.analysis.why.exits import FILE
 from core.analysis.why.formatting import quoted, short_list
 from core.analysis.why.log_lines import last_line
-from core.analysis.why.mismatches import ADVICE, broken_references, reference_clause, with_field
+from core.analysis.why.mismatches import ADVICE, broken_references, reference_clause, with_correction, with_field
 from core.analysis.why.subjects import Subject
 from core.analysis.why.unknown_image import port_assumption
 from core.analysis.why.view import View
@@ -77,13 +78,15 @@ def clauses(
         yield with_field(view, command, pod.field_at(*container.command_path), container.command, reason, advice)
     elif handler == "exec":
         advice = tr("Correct the probe's command, or provide what it checks.")
-        yield with_field(view, failure, pod.field_at(*path, "command"), wanted, reason, advice)
+        failure = with_field(view, failure, pod.field_at(*path, "command"), wanted, reason, advice)
+        yield with_program(view, failure, pod, (*path, "command"))
     elif status and status[1].startswith("4"):
         advice = " ".join(_path_advice(container, record if view.shows_commands else None, action, status[1]))
         yield with_field(view, failure, pod.field_at(*path, "path"), wanted, reason, advice)
     elif "HTTP response to HTTPS client" in message:
         advice = tr("Set the probe's scheme to HTTP.")
-        yield with_field(view, failure, pod.field_at(*path, "scheme"), "HTTPS", "HTTP", advice)
+        scheme = pod.field_at(*path, "scheme")
+        yield with_correction(with_field(view, failure, scheme, "HTTPS", "HTTP", advice), scheme, "HTTP")
     else:
         yield failure
         if not action.get("host"):

@@ -8,6 +8,8 @@ from core.analysis.gaps.workloads import LOOPS
 from core.analysis.why import exits, probes, slow_start
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, clause, fails, holds
 from core.analysis.why.containers import ContainerReport, reported
+from core.analysis.why.corrections.commands import with_program
+from core.analysis.why.corrections.containers import with_executable_mode, with_sub_path
 from core.analysis.why.formatting import ago, capitalized, quoted
 from core.analysis.why.held_work import controller_unavailability
 from core.analysis.why.kubelets import after_wait, sync_context_of, wait_for
@@ -208,10 +210,15 @@ def _with_start_field(view: View, pod: Subject, container: ContainerReport, fail
         if key == "command" and container.command.startswith("-"):
             advice = tr("Move the options to args, because command replaces the image's entrypoint.")
         advice = tr(exits.MAKE_EXECUTABLE) if "permission denied" in failure.message else advice
-        return with_field(view, failure, pod.field_at(*container.path, key), container.command, failure.message, advice)
+        field = pod.field_at(*container.path, key)
+        failure = with_field(view, failure, field, container.command, failure.message, advice)
+        if "permission denied" in failure.message:
+            return with_executable_mode(failure, pod, container)
+        return with_program(view, failure, pod, field.path)
     if "mount" in failure.message:
         advice = tr("Mount the volume at a directory, or select one of its files with subPath.")
-        return with_field(view, failure, pod.field_at(*container.path, "volumeMounts"), "", failure.message, advice)
+        failure = with_field(view, failure, pod.field_at(*container.path, "volumeMounts"), "", failure.message, advice)
+        return with_sub_path(view, failure, pod, container)
     return exits.with_small_limit(view, pod, container, failure)
 
 

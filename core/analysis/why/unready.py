@@ -5,6 +5,7 @@ from core.analysis.why import exits, impairments, probes, saturation, slow_start
 from core.analysis.why.addresses import without_address
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, waits
 from core.analysis.why.containers import ContainerReport, reported
+from core.analysis.why.corrections.containers import with_sidecar
 from core.analysis.why.formatting import quoted, short_list
 from core.analysis.why.kubelets import after_wait, sync_context_of, waits_of
 from core.analysis.why.log_lines import last_line
@@ -67,7 +68,7 @@ def partly_finished(view: View, pod: Subject, symptom: Symptom) -> Answer | None
     text = tr(OUTLIVED, name=finished[0], others=short_list(running))
     advice = tr("If {name} is a sidecar, move it to initContainers with restartPolicy: Always.", name=running[0])
     clause, field = waits(text, pod.address, "status.containerStatuses"), pod.field_at("spec", "containers")
-    return answer(symptom, with_field(view, clause, field, "", "", advice))
+    return answer(symptom, with_sidecar(view, with_field(view, clause, field, "", "", advice), pod, running))
 
 
 def latest_warning(view: View, pod: Subject, symptom: Symptom, reason: str = "") -> Answer | None:

@@ -86,7 +86,7 @@ CASES = {
     "user": (
         [MYSQL, WORDPRESS.format("right").replace("=root", "=blog"), visitor()],
         "",
-        ["Use the name in the server's MYSQL_USER"],
+        ["Set WORDPRESS_DB_USER to root"],
     ),
     "scope": (
         [READER.replace("get deploy", "get deploy -A"), BINDING, "k create role r --verb list --resource deploy"],

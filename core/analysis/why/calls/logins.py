@@ -4,6 +4,7 @@ from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Evidence, answer
+from core.analysis.why.corrections.logins import with_server_setting
 from core.analysis.why.mismatches import editable_field, field_text, wrong_field
 from core.analysis.why.policies import caller_name
 from core.analysis.why.symptoms import Symptom
@@ -46,7 +47,9 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer:
             "{caller} does not set {variable}, so it uses the default", variable=call.verb, caller=caller_name(caller)
         )
     field = source or editable_field(view, pod._replace(path=("spec", "containers")))
-    clause = wrong_field(view, text, tr(advice), field._replace(value=call.verb))
+    clause = with_server_setting(
+        view, wrong_field(view, text, tr(advice), field._replace(value=call.verb)), call, caller
+    )
     return answer(NO_LOGIN, clause._replace(evidence=Evidence(f"pod/{call.client}", "spec.containers")))
 
 

@@ -6,6 +6,7 @@ from core.analysis.references.calls import reference_of
 from core.analysis.references.model import Field
 from core.analysis.why import floods
 from core.analysis.why.answer import Answer, Clause, Mismatch, answer, fails
+from core.analysis.why.corrections.hosts import with_dns_policy, with_expansion, with_full_alias, with_subdomain
 from core.analysis.why.mismatches import editable_field, field_text, wrong_field
 from core.analysis.why.policies import blocked, caller_name, peer_of
 from core.analysis.why.request_paths import pods_of
@@ -78,7 +79,7 @@ def _own_resolver(view: View, caller: Obj) -> Answer | None:
     needed = "ClusterFirstWithHostNet" if is_on_host else "ClusterFirst"
     advice = tr("To resolve the names of Services, set dnsPolicy to {policy}.", policy=needed)
     fields = (Field.of("pods", caller, ("spec", name), policy) for name in ("dnsPolicy", "hostNetwork", "dnsConfig"))
-    return answer(UNRESOLVED, wrong_field(view, text, advice, *fields))
+    return answer(UNRESOLVED, with_dns_policy(wrong_field(view, text, advice, *fields), caller, needed))
 
 
 def _missed(view: View, call: FailedCall, caller: Obj, miss: Miss) -> Answer:
@@ -93,13 +94,14 @@ def _missed(view: View, call: FailedCall, caller: Obj, miss: Miss) -> Answer:
     if miss.reason == Reason.ALIAS:
         field = service._replace(path=("spec", "externalName"), value=miss.found)
         advice = tr("Use the full name of an existing Service: NAME.NAMESPACE.svc.cluster.local.")
-        return answer(UNRESOLVED, wrong_field(view, text, advice, field))
+        return answer(UNRESOLVED, with_full_alias(view, wrong_field(view, text, advice, field), field))
     if not host:
         return answer(UNRESOLVED, fails(tr(HIDDEN, **values), f"pod/{call.client}", "spec", fields=[service]))
     if "$" in host:
         text = tr("{caller} calls {host}, which contains an unexpanded variable", **values)
         advice = tr("Write it as $(NAME), and define NAME earlier in env. Values from a ConfigMap are never expanded.")
-        return answer(UNRESOLVED, wrong_field(view, text, advice, field._replace(path=field.path[:4])))
+        clause = wrong_field(view, text, advice, field._replace(path=field.path[:4]))
+        return answer(UNRESOLVED, with_expansion(clause, caller, field))
     if miss.reason == Reason.HOSTNAME:
         owner = host.partition(".")[0].rpartition("-")[0]
         replicas = Field("statefulsets.apps", service.namespace, owner, ("spec", "replicas"))
@@ -109,7 +111,8 @@ def _missed(view: View, call: FailedCall, caller: Obj, miss: Miss) -> Answer:
         field = editable_field(view, Field.of("pods", miss.pod, ("spec", "subdomain"), miss.found))
         field = field._replace(path=("spec", "serviceName")) if field.resource == "statefulsets.apps" else field
         advice = tr("Set {field} to {name}. You may have to recreate it.", field=field_text(view, field), **values)
-        return answer(UNRESOLVED, wrong_field(view, text, advice, field, found=service.name))
+        clause = wrong_field(view, text, advice, field, found=service.name)
+        return answer(UNRESOLVED, with_subdomain(view, clause, field, service.name))
     if miss.reason == Reason.SERVICE and view.versions(*service.address):
         text, miss = tr(DELETED, **values), miss._replace(found="")
     if miss.found:

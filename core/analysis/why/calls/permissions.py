@@ -5,6 +5,7 @@ from functools import partial
 from core.analysis.references.calls import reference_of
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Answer, answer, fails
+from core.analysis.why.corrections.permissions import with_meant_grant
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import wrong_field
 from core.analysis.why.policies import caller_name
@@ -62,7 +63,8 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     found = {"subjects": str(account), "metadata": namespace, "rules": permission}.get(part, "")
     if is_pod and part == "subjects" and account.name == "default" and _has_account_beside(view, misses[0], account):
         fields, found = fields[::-1], fields[0].value
-    return answer(DENIED, wrong_field(view, f"{text}. {detail}", advice, *fields, found=found))
+    clause = wrong_field(view, f"{text}. {detail}", advice, *fields, found=found)
+    return answer(DENIED, with_meant_grant(view, clause, misses[0], call, caller) if is_near else clause)
 
 
 def _has_account_beside(view: View, miss: NearMiss, account: Key) -> bool:
