@@ -13,6 +13,7 @@ from core.analysis.incidents.grouping import incidents
 from core.lib.kube.manifests import configuration_of, manifest_of
 from core.simulator.jobs.runner import Runner, state_of
 from core.terminal.kubectl.threads import in_thread
+from tests.support.analysis.incidents.corrections import check_proposals
 from tests.support.analysis.incidents.fix_cases import CASES, base, play
 from tests.support.terminal.kubectl.cli.comparison import comparing
 from tests.support.traffic.clusters import view_of
@@ -42,6 +43,7 @@ def test_the_commands_end_the_incident(name, tmp_path):
     steps, expected = CASES[name]
     world = play(base(), *steps, 60)
     view = view_of(world)
+    check_proposals(view)
     result = find_fix_inline(view, incidents(view)[0])
     assert result.fix, result
     titles = [each.title.replace("default/", "") for each in result.fix.diff]

@@ -9,6 +9,7 @@ from django.core.management import call_command
 from core.analysis.why.chains import ask
 from core.analysis.why.subjects import named
 from core.lib.kube.resources import REGISTRY
+from tests.support.analysis.incidents.corrections import agreed_proposal, named_correction
 from tests.support.analysis.why.asked import asked
 from tests.support.analysis.why.phrases import expected_phrases
 from tests.support.simulator.engine.faults import fault
@@ -289,6 +290,16 @@ def test_the_object_that_almost_fits_is_shown_with_what_decides():
     assert not lacking, "\n".join(map(str, lacking.items()))
 
 
+@pytest.mark.parametrize(
+    ("cases", "expected"), [(CASES, {"read-only", "unit", "script"}), (NEAR_MISSES, {"secret", "map", "kind", "probe"})]
+)
+def test_the_search_proposes_each_correction(cases, expected):
+    view = view_of(world_with(cases))
+    subjects = {name: [named(f"{kind}/{name}/web")] for name, (*_, kind, _) in cases.items()}
+    corrected = {name for name in cases if named_correction(view, subjects[name])}
+    assert {name for name in corrected if agreed_proposal(view, subjects[name])} == expected
+
+
 def test_a_crash_loop_has_one_explanation_in_every_phase():
     world, seen = world_with(CRASH_LOOPS), {name: set() for name in CRASH_LOOPS}
     for _ in range(16):
@@ -377,7 +388,7 @@ PHRASES = {
         "Recreate the volume with a node affinity that matches a node",
         "HTTP response to HTTPS client",
         "Set the probe's scheme to HTTP.",
-        "Mount the volume at a directory, or select one of its",
+        "To replace only this file, set the mount's subPath to default.conf",
         "Remove hostPort and use a Service, or run at most one",
     ],
 }

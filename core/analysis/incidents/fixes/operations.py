@@ -10,15 +10,16 @@ from core.analysis.incidents.objects import JOBS, pod_warn_at, workload_of
 from core.analysis.incidents.repairs import failing_objects
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.names import FIELDS
+from core.analysis.why.corrections.fields import value_at
 from core.lib.apimachinery.patches import apply_patch
-from core.lib.kube.edits import changed_fields
+from core.lib.kube.edits import changed_fields, reverted
 from core.lib.kube.errors import Invalid
 from core.lib.kube.objects import Obj, clone, controller_of, is_deleting, is_true, key_of
 from core.lib.kube.pods import container_statuses, is_finished, is_mirror, template_of
 from core.lib.kube.requests import DRY_RUN, PatchType, Request
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.secret_values import config_sources
-from core.lib.kube.storage import phase_of
+from core.lib.kube.storage import CLAIMS, phase_of
 from core.lib.kube.times import timestamp
 from core.lib.kube.wellknown import RESTARTED
 from core.terminal.kubectl.manifest.threeway import create_patch
@@ -85,10 +86,26 @@ def pod_replacements(
     reading = {(resource, *key_of(owner)) for resource, owner in owners}
     failing = {(resource, *key) for resource, key in failing_objects(subjects)}
     replaced = {each.edit[:3] for each in operations if each.verb != Verb.PATCH}
+    for edit in (each for each in edits.values() if each.resource == STATEFUL_SETS):
+        yield from (each for each in _claim_replacements(view, edit) if each.edit[:3] not in edits)
     for address in sorted((reading | failing | edits.keys()) - replaced):
         if workload := view.objects.get(*address):
             edit = edits.get(address) or Edit(*address, workload, workload)
             yield from _of_workload(view, edit, list(edits.values()), is_reading=address in reading)
+
+
+def _claim_replacements(view: ClusterView, edit: Edit) -> Iterator[Operation]:
+    """A StatefulSet reuses its claims, so those that are still Pending need the change of their template too."""
+    old, new = (
+        {each["metadata"]["name"]: each["spec"] for each in value_at(obj, ("spec", "volumeClaimTemplates")) or ()}
+        for obj in (edit.before, edit.after)
+    )
+    for name in sorted(old.keys() & new.keys()):
+        for claim in view.objects.all(CLAIMS, edit.namespace):
+            is_own = key_of(claim).name.rpartition("-")[0] == f"{name}-{edit.name}"
+            if is_own and phase_of(claim) == "Pending" and old[name] != new[name]:
+                after = claim | {"spec": reverted(new[name], old[name], claim["spec"])}
+                yield Operation(Verb.REPLACE, Edit(CLAIMS, *key_of(claim), claim, after), recreation_manifest(after))
 
 
 def _of_workload(view: ClusterView, edit: Edit, edits: list[Edit], *, is_reading: bool) -> Iterator[Operation]:

@@ -36,7 +36,6 @@ from core.analysis.incidents.fixes.model import (
 )
 from core.analysis.incidents.fixes.operations import operation_for, pod_replacements
 from core.analysis.incidents.fixes.proposals.containers import ROLLOUT_REMEDIES
-from core.analysis.incidents.fixes.proposals.model import value_at
 from core.analysis.incidents.fixes.proposals.table import propose_edit
 from core.analysis.incidents.fixes.restores import merged, restoring_edits
 from core.analysis.incidents.fixes.typed_calls import is_fault_of_application
@@ -45,6 +44,7 @@ from core.analysis.incidents.repairs import WITH_PODS, mounted_claims, stops_wor
 from core.analysis.incidents.undo import verify_undo
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause, Verdict
+from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.formatting import short_list
 from core.analysis.why.similarity import is_near
 from core.lib.kube.errors import ApiError

@@ -2,12 +2,11 @@
 
 import pytest
 
-from core.analysis.incidents.fixes.proposals.model import fields_in
-from core.analysis.incidents.fixes.proposals.table import propose_edit
 from core.analysis.why.similarity import is_near
 from core.analysis.why.subjects import address_of
 from core.lib.kube.objects import Key, Obj
 from core.terminal.kubectl.manifest.resources import row_of
+from tests.support.analysis.incidents.corrections import agreed_proposal, summary
 from tests.support.analysis.incidents.manifests import claim, client, create, manifest, policy, service, workload
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
@@ -176,7 +175,7 @@ SERVICES = {
         workload(container="ports: [{name: http, containerPort: 81}]"),
     ),
     "backend": ("Ingress name=web; Ingress number=80", ingress("web-svc", 81), *WEB),
-    "other-backend": (NONE, ingress("store", 80), *WEB),
+    "other-backend": (NONE, ingress("store", 8080), *WEB),
     "two-ports": (NONE, ingress("web", 81), service(ports="{name: a, port: 80}, {name: b, port: 82}")),
     "ingress-class": ("Ingress ingressClassName=nginx", ingress("web", 80, "ingressClassName: ngnix"), *WEB),
 }
@@ -208,12 +207,6 @@ GROUPS = {
 }
 
 
-def summary(before: Obj, after: Obj) -> str:
-    """Of a command, only the URL is shown."""
-    changed = sorted(set(fields_in(after)) - set(fields_in(before)))
-    return " ".join([after["kind"], *(f"{path[-1]}={max(str(value).split(), key=len)}" for path, value in changed)])
-
-
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("group", GROUPS)
 def test_only_the_one_plausible_edit_is_proposed(group: str) -> None:
@@ -228,7 +221,7 @@ def test_only_the_one_plausible_edit_is_proposed(group: str) -> None:
     while subjects:
         world.run(15)
         view = view_of(world)
-        for namespace, edit in {each: propose_edit(view, [subjects[each]]) for each in subjects}.items():
+        for namespace, edit in {each: agreed_proposal(view, [subjects[each]]) for each in subjects}.items():
             found[namespace].append(summary(edit.before, edit.after) if edit else NONE)
             if edit and len(found[namespace]) <= cases[namespace][0].count("; "):
                 world.api("update", *edit[:3], edit.after)

@@ -6,8 +6,10 @@ from contextlib import closing
 
 from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.support.analysis.incidents.clients import are_served
+from tests.support.analysis.incidents.corrections import check_proposals
 from tests.support.analysis.incidents.generator import Trial
 from tests.support.analysis.incidents.readers import why
+from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
 COLUMNS = (
@@ -45,6 +47,7 @@ def try_fix(world: World, searches: int = 2) -> tuple[str, list[str]]:
 
     If there were several incidents, search again, as a user would.
     """
+    check_proposals(view_of(world))
     found = json.loads(why(world, "--fix", "--json"))
     fixes = [each["fix"] for each in found if each["fix"]]
     commands = next((fix["commands"] for fix in fixes if fix["commands"]), [])

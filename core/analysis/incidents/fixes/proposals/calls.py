@@ -3,68 +3,62 @@
 import re
 from collections.abc import Iterator
 
-from core.analysis.incidents.fixes.proposals.model import Proposal, fields_in, user_objects, value_at
+from core.analysis.incidents.fixes.proposals.candidates import meant_services
+from core.analysis.incidents.fixes.proposals.model import Proposal, user_objects
 from core.analysis.incidents.fixes.proposals.names import near_object
 from core.analysis.incidents.fixes.proposals.services import exclusive_labels
+from core.analysis.incidents.fixes.proposals.texts import replaced_host
 from core.analysis.readmodel.failure_series import SERIES_SECONDS
 from core.analysis.references import access, selectors
 from core.analysis.references.calls import recent_failures
 from core.analysis.references.inputs import PODS, Inputs
-from core.analysis.references.model import Field, State
-from core.analysis.references.names import CONFIGMAPS, used_by
-from core.analysis.why.similarity import corrected_labels, is_near
-from core.lib.kube.failed_calls import FailedCall
+from core.analysis.references.model import State
+from core.analysis.why.corrections.fields import value_at
+from core.analysis.why.similarity import is_near
+from core.lib.kube.failed_calls import ABSOLUTE, FailedCall
 from core.lib.kube.masking import MASK
-from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import workload_of
 from core.lib.kube.services import selects
 from core.lib.kube.wellknown import NAMESPACE_NAME
+from core.linux.network.dns_misses import Miss, Reason, is_internal, why_unresolved
 
 HOST = re.compile(r"([\w-]+)(?:\.([\w-]+)(\.svc(?:\.cluster\.local)?)?)?")
 
 
 def near_host(inputs: Inputs, call: FailedCall, caller: Obj) -> Iterator[Proposal]:
     """Call the Service with a near name, or with the same name in another namespace, but not the caller's own."""
-    host = HOST.fullmatch(call.target)
-    if not host or MASK in inputs.view.secrets.masked(caller, call.target):
+    if MASK in inputs.view.secrets.masked(caller, call.target) or not is_internal(inputs.index, call.target):
         return
-    written, home = host[1], host[2] or key_of(caller).namespace
-    for service in () if inputs.get("services", home, written) else user_objects(inputs, "services"):
+    miss = why_unresolved(inputs.index, caller, call.target)
+    if miss.reason == Reason.DOMAIN or (miss.reason == Reason.SEARCH and call.verb == ABSOLUTE):
+        yield from replaced_host(inputs, caller, call.target, miss.found)
+    elif miss.reason == Reason.SERVICE and (host := HOST.fullmatch(call.target)):
+        for name in _near_hosts(inputs, caller, host) or _only_hosts(inputs, caller, host, miss):
+            yield from replaced_host(inputs, caller, call.target, name)
+
+
+def _near_hosts(inputs: Inputs, caller: Obj, host: re.Match[str]) -> list[str]:
+    written, home, names = host[1], host[2] or key_of(caller).namespace, []
+    for service in user_objects(inputs, "services"):
         namespace, name = key_of(service)
         if selects(service, caller):
             continue
         if name == written:
-            yield from _replace_host(inputs, caller, call.target, f"{name}.{namespace}{host[3] or ''}")
+            names.append(f"{name}.{namespace}{host[3] or ''}")
         elif namespace == home and is_near(written, name):
-            yield from _replace_host(inputs, caller, call.target, name + call.target.removeprefix(written))
+            names.append(name + host[0].removeprefix(written))
+    return names
 
 
-def _replace_host(inputs: Inputs, caller: Obj, old: str, new: str) -> Iterator[Proposal]:
-    """Replace a host in the Pod or in a ConfigMap. Outside a URL, a word that occurs twice need not be the host."""
-    pod = Field.of(PODS, caller).address
-    fields = [
-        (pod, *each) for each in fields_in(caller["spec"], ("spec",)) if {"command", "args", "value"} & {*each[0][-2:]}
-    ]
-    for resource, _, name in (each.rstrip("?").partition("/") for each in used_by(caller)):
-        if resource == CONFIGMAPS and (obj := inputs.get(resource, pod[1], name)):
-            fields += [(Field.of(resource, obj).address, *each) for each in fields_in(obj.get("data") or {}, ("data",))]
-    word = rf"{re.escape(old)}(?![\w.=@-]|://)"
-    in_url = re.compile(rf"(?:(?<=://)|(?<=@)){word}|(?<![\w./-]){word}(?=:\d)")
-    for pattern in (in_url, re.compile(rf"(?<![\w./$-]){word}")):
-        found = [(address, path, text) for address, path, text in fields if pattern.search(str(text))]
-        if found and (pattern is in_url or len(found) == 1):
-            for owner in {address for address, _, _ in found}:
-                yield Proposal(
-                    owner, {path: pattern.sub(new, text) for address, path, text in found if address == owner}
-                )
-            return
+def _only_hosts(inputs: Inputs, caller: Obj, host: re.Match[str], miss: Miss) -> list[str]:
+    """The explanation names the most similar Service, so another one would be a second candidate."""
+    names = meant_services(inputs, caller, miss.service)
+    return [name + host[0].removeprefix(host[1]) for name in names if miss.found in ("", name)]
 
 
 def refused_peer(inputs: Inputs, call: FailedCall, caller: Obj) -> Iterator[Proposal]:
-    """Replace a peer that matches no Pod with the caller.
-
-    Its labels must be near, unless the policies admit no one and refuse no one else. Any other refusal may be intended.
-    """
+    """Replace a peer that matches no Pod with the caller, if the policies admit no one and refuse no one else."""
     policies, namespace = call.policy.split(","), key_of(caller).namespace
     peers = [
         each
@@ -77,9 +71,9 @@ def refused_peer(inputs: Inputs, call: FailedCall, caller: Obj) -> Iterator[Prop
     for source in (each.source for each in peers if each.state == State.BROKEN):
         entry = value_at(inputs.get(*source.address), source.path)
         written = value_at(entry, ("podSelector", "matchLabels")) or {}
-        near, is_remote = corrected_labels(written, labels_of(caller)), namespace != source.namespace
-        is_meant = near or (is_only and is_remote == ("namespaceSelector" in entry))
-        if is_meant and (labels := exclusive_labels(inputs, caller, near or written)):
+        is_remote = namespace != source.namespace
+        is_meant = is_only and is_remote == ("namespaceSelector" in entry)
+        if is_meant and (labels := exclusive_labels(inputs, caller, written)):
             home = {"namespaceSelector": {"matchLabels": {NAMESPACE_NAME: namespace}}} if is_remote else {}
             yield Proposal(source.address, {source.path: {"podSelector": {"matchLabels": labels}, **home}})
 

@@ -5,12 +5,13 @@ from collections.abc import Iterator
 from contextlib import suppress
 from decimal import Decimal
 
-from core.analysis.incidents.fixes.proposals.model import Proposal, fields_in, value_at
+from core.analysis.incidents.fixes.proposals.model import Proposal
 from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PODS, Inputs, PodSource, started_at
 from core.analysis.references.model import Address, Field, Path, Reference, State
 from core.analysis.references.workloads import Workload
+from core.analysis.why.corrections.fields import fields_in, value_at
 from core.analysis.why.saturation import ONE_CORE, last_overloaded
 from core.analysis.why.similarity import is_near, is_typo
 from core.analysis.why.slow_service import AUTOSCALERS
@@ -81,13 +82,6 @@ def smaller_request(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
             yield Proposal(source.address, {source.path: write_like(amount * parse(unit), unit)})
 
 
-def memory_unit(inputs: Inputs, source: Field) -> Iterator[Proposal]:
-    """Read a memory limit such as `300m` or `300` as mebibytes."""
-    path = (*source.path, "resources", "limits", "memory")
-    if amount := re.fullmatch(r"(\d{2,4})m?", value_at(inputs.get(*source.address), path) or ""):
-        yield Proposal(source.address, {path: f"{amount[1]}Mi"})
-
-
 def cpu_request(inputs: Inputs, pod: PodSource) -> Iterator[Proposal]:
     """Request the CPU that a server may use, if that is enough for its load but its neighbors leave it less."""
     container, *sidecars = pod.pod["spec"]["containers"]
@@ -122,7 +116,7 @@ def probe_port(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
         with suppress(PullError):
             image = resolve(container["image"])
             ports = set(image.application.get("ports", ())) if image.known else set()
-    for port in ports if port_of(container, value_at(pod, source.path[:-1])) not in ports else ():
+    for port in main_ports(pod, ports) if port_of(container, value_at(pod, source.path[:-1])) not in ports else ():
         paths = _equal_probes(pod, source.path)
         yield declared_port(pod, source.value, port, Proposal(source.address, dict.fromkeys(paths, port)))
 
@@ -169,6 +163,16 @@ def listening_ports(inputs: Inputs, pod: Obj, container: str = "") -> set[int]:
     listeners = (each for name in names - {*unknown_containers(pod)} for each in inputs.listeners(pod, name) or ())
     ports = {each.port for each in listeners if each.protocol == "tcp" and each.address == ANY_ADDRESS}
     return ports if all(port and inputs.view.secrets.masked(pod, port) == str(port) for port in ports) else set()
+
+
+def main_ports(pod: Obj, listening: set[int]) -> set[int]:
+    """Return those of a server's open ports that the Pod declares, or all if it declares none of them."""
+    return listening & declared_numbers(pod) or listening
+
+
+def declared_numbers(pod: Obj) -> set[int]:
+    """Return each `containerPort` of a Pod."""
+    return {port["containerPort"] for each in pod["spec"]["containers"] for port in each.get("ports") or ()}
 
 
 def declared_port(pod: Obj, written: str, port: int, by_number: Proposal) -> Proposal:

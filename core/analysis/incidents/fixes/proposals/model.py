@@ -8,11 +8,13 @@ from typing import Any, NamedTuple
 from core.analysis.incidents.fixes.model import Edit
 from core.analysis.references.inputs import Inputs
 from core.analysis.references.model import Address, Field, Path
+from core.analysis.why.corrections.fields import end_of, value_at
 from core.analysis.why.mismatches import claim_template_field, editable_field
 from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.lib.kube.objects import Obj, clone, controller_of, key_of, labels_of
 
+DEFAULTED = ("storageClassName", "serviceAccountName", "serviceAccount")  # by admission, so a template can lack them
 SYSTEM_OBJECTS = {("services", "kubernetes"), ("serviceaccounts", "default"), ("configmaps", ROOT_CA)}
 
 
@@ -29,7 +31,7 @@ def edit_of(inputs: Inputs, proposal: Proposal) -> Edit | None:
     source = inputs.get(*proposal.address)
     if source is None or not proposal.values:
         return None
-    fields = {path: _origin(inputs, Field(*proposal.address, path)) for path in proposal.values}
+    fields = {path: _origin(inputs, source, Field(*proposal.address, path)) for path in proposal.values}
     address, *others = {field.address for field in fields.values()}
     before = inputs.get(*address)
     if others or before is None or address != owner_of(inputs, address):
@@ -43,13 +45,17 @@ def edit_of(inputs: Inputs, proposal: Proposal) -> Edit | None:
     return Edit(*address, before, after, proposal.remedy) if after != before else None
 
 
-def _origin(inputs: Inputs, field: Field) -> Field:
+def _origin(inputs: Inputs, source: Obj, field: Field) -> Field:
+    """Admission adds volumes, mounts and tolerations to a Pod, so its lists can end elsewhere than the template's."""
+    for length, step in enumerate(field.path):
+        if isinstance(step, int) and field.path[: length + 1] == end_of(source, field.path[:length]):
+            items = _origin(inputs, source, field._replace(path=field.path[:length]))
+            return items._replace(path=(*end_of(inputs.get(*items.address), items.path), *field.path[length + 1 :]))
     return claim_template_field(inputs.view, field) or editable_field(inputs.view, field)
 
 
 def _comes_from(value: Any, original: Any, field: Field) -> bool:
-    """Admission gives a claim the default class, which its template lacks."""
-    return value == original or (original is None and field.path[-1] == "storageClassName")
+    return bool(value == original or (original is None and field.path[-1] in DEFAULTED))
 
 
 def _set_value(obj: Obj, path: Path, value: Any) -> bool:
@@ -84,25 +90,6 @@ def owner_of(inputs: Inputs, address: Address) -> Address:
         seen.add(address)
         address = inputs.address_of(owner, address[1])
     return address
-
-
-def value_at(value: Any, path: Path) -> Any:
-    """Return the value of a field, or None if it is absent."""
-    try:
-        for step in path:
-            value = value[step]
-    except (LookupError, TypeError):
-        return None
-    return value
-
-
-def fields_in(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:
-    """Yield the path and value of each scalar field."""
-    if isinstance(value, dict | list):
-        for step, part in value.items() if isinstance(value, dict) else enumerate(value):
-            yield from fields_in(part, (*path, step))
-    else:
-        yield path, value
 
 
 def user_objects(inputs: Inputs, resource: str, namespace: str = "") -> Iterator[Obj]:

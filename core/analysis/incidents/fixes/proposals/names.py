@@ -1,16 +1,18 @@
-"""The rules for names of objects, keys, classes and node labels."""
+"""The rules for names of objects, keys and classes."""
 
 from collections.abc import Iterator
 
-from core.analysis.incidents.fixes.proposals.model import Proposal, fields_in, user_objects, value_at
+from core.analysis.incidents.fixes.proposals.candidates import keys_of, meant_keys, meant_objects
+from core.analysis.incidents.fixes.proposals.model import Proposal, user_objects
 from core.analysis.references.inputs import PODS, Inputs
 from core.analysis.references.model import Kind, Path, Reference
 from core.analysis.references.names import FIELDS, SECRETS
-from core.analysis.why.similarity import corrected_labels, is_near, is_typo
-from core.kubernetes.apiserver.access.bootstrap.objects import STORAGE_CLASSES
-from core.lib.kube.ingresses import INGRESS_CLASSES, IS_DEFAULT, NGINX_CLASS
-from core.lib.kube.objects import annotations_of, key_of, labels_of
-from core.lib.kube.storage import CLAIMS, CLASSES, VOLUMES, claims_of, class_of, default_class, phase_of
+from core.analysis.why.corrections.fields import fields_in, value_at
+from core.analysis.why.similarity import is_near, is_typo
+from core.lib.kube.gateways import GATEWAY_CLASSES
+from core.lib.kube.ingresses import INGRESS_CLASSES, NGINX_CLASS
+from core.lib.kube.objects import key_of
+from core.lib.kube.storage import CLAIMS, claims_of
 
 POD_FIELDS = FIELDS | {
     "imagePullSecrets": SECRETS,
@@ -19,8 +21,7 @@ POD_FIELDS = FIELDS | {
     "serviceAccount": "serviceaccounts",
 }
 NAME_FIELDS = ("name", "secretName", "claimName", "volumeName", "serviceAccountName", "serviceAccount")
-OTHER_KIND = {"configMapRef": "secretRef", "configMapKeyRef": "secretKeyRef", "configMap": "secret"}
-OTHER_KIND |= {new: old for old, new in OTHER_KIND.items()}
+CLASS_ANNOTATION = "metadata", "annotations", "kubernetes.io/ingress.class"
 INDIRECT = (Kind.VARIABLE, Kind.MOUNT, Kind.CLAIM)  # whose source has a name of its own
 
 
@@ -39,16 +40,13 @@ def near_object(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
             yield Proposal(reference.source.address, {path: name for path in names if names[path] == missing.name})
 
 
-def other_kind(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
-    """Read the Secret that has the name of a missing ConfigMap, or the reverse."""
-    source, missing, values = inputs.get(*reference.source.address), reference.missing, dict[Path, object]()
-    for (*holder, field, key), name in _names(inputs, reference, missing.resource).items() if missing else ():
-        other = OTHER_KIND.get(str(field))
-        if other and missing and name == missing.name and inputs.get(FIELDS[other], missing.namespace, name):
-            entry = dict(value_at(source, (*holder, field)))
-            entry["secretName" if other == "secret" and "sources" not in holder else "name"] = entry.pop(key)
-            values |= {(*holder, field): None, (*holder, other): entry}
-    yield Proposal(reference.source.address, values)
+def only_object(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Replace the name of a missing object with that of the one object that it can stand for."""
+    if (missing := reference.missing) and not reference.found:
+        names = _names(inputs, reference, missing.resource)
+        paths = [path for path in names if names[path] == missing.name]
+        for name in meant_objects(inputs, reference, missing):
+            yield Proposal(reference.source.address, dict.fromkeys(paths, name))
 
 
 def near_key(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
@@ -60,10 +58,9 @@ def near_key(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
     keys = {path: key for use in uses for path, key in fields_in(value_at(source, use), use) if path[-1] == "key"}
     paths = [path for path in keys if keys[path] == reference.desired] or [(*reference.source.path, "subPath")]
     obj = inputs.get(*target.address) or {}
-    for key in (*(obj.get("data") or ()), *(obj.get("binaryData") or ())):
-        is_similar = is_typo if key in keys.values() else is_near
-        if is_similar(reference.desired, key):
-            yield Proposal(reference.source.address, dict.fromkeys(paths, key))
+    near = [key for key in keys_of(obj) if (is_typo if key in keys.values() else is_near)(reference.desired, key)]
+    for key in near or meant_keys(inputs, reference, obj, keys.values()):
+        yield Proposal(reference.source.address, dict.fromkeys(paths, key))
 
 
 def _names(inputs: Inputs, reference: Reference, resource: str) -> dict[Path, str]:
@@ -78,43 +75,17 @@ def _names(inputs: Inputs, reference: Reference, resource: str) -> dict[Path, st
     return names
 
 
-def storage_class(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
-    """Use a near class. Use the default class only if that leaves no volume or class unused."""
-    source = reference.source
-    for owner in inputs.all("statefulsets.apps", source.namespace):
-        if source.name.rpartition("-")[0].endswith(f"-{key_of(owner).name}"):
-            return  # the mistake is in volumeClaimTemplates, which is immutable
-    unbound = {class_of(each) for each in inputs.all(VOLUMES) if phase_of(each) != "Bound"}
-    classes, default = {key_of(each).name for each in inputs.all(CLASSES)}, default_class(inputs.all(CLASSES))
-    names = [name for name in unbound or classes if is_near(source.value, name)]
-    unused = classes - {default, *(name for name, _, _ in STORAGE_CLASSES), *map(class_of, inputs.all(CLAIMS))}
-    if default and not (names or unbound or unused):
-        names = [default]
-    yield from (Proposal(source.address, {source.path: name}) for name in names)
-
-
 def controller_class(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
-    """Give an Ingress or a Gateway a near class, or else the default class if there is no other."""
-    source, classes = reference.source, inputs.all(reference.missing.resource) if reference.missing else []
-    assumed = [NGINX_CLASS] if reference.missing and reference.missing.resource == INGRESS_CLASSES else []
-    names = [name for name in (*assumed, *(key_of(each).name for each in classes)) if is_near(source.value, name)]
-    if not names and len(classes) == 1 and annotations_of(classes[0]).get(IS_DEFAULT) == "true":
-        names = [key_of(classes[0]).name]
-    if not source.value:
-        yield from found_object(inputs, reference)
-    elif value_at(inputs.get(*source.address), source.path):  # the class can also come from an annotation
-        yield from (Proposal(source.address, {source.path: name}) for name in names)
-
-
-def found_object(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
-    """Name the object that the reference has found instead."""
-    return (Proposal(reference.source.address, {reference.source.path: each.name}) for each in reference.found)
-
-
-def node_label(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
-    """Correct a typo in a `nodeSelector`."""
-    source = reference.source
-    selector = value_at(inputs.get(*source.address), source.path)
-    for node in inputs.all("nodes") if source.path[-1] == "nodeSelector" else ():
-        if labels := corrected_labels(selector, labels_of(node), is_typo):
-            yield Proposal(source.address, {source.path: labels})
+    """Use a near class, or else the only class of Ingresses or Gateways."""
+    source, missing = reference.source, reference.missing
+    if not source.value and not missing:
+        yield from (Proposal(source.address, {source.path: each.name}) for each in reference.found)
+    if not missing:
+        return
+    obj, classes = inputs.get(*source.address), [key_of(each).name for each in inputs.all(missing.resource)]
+    assumed = [NGINX_CLASS] if missing.resource == INGRESS_CLASSES else []
+    names = [name for name in (*assumed, *classes) if is_near(missing.name, name)]
+    if not names and missing.resource in (INGRESS_CLASSES, GATEWAY_CLASSES):
+        names = classes
+    paths = [path for path in (source.path, CLASS_ANNOTATION) if value_at(obj, path) == missing.name]
+    yield from (Proposal(source.address, dict.fromkeys(paths, name)) for name in names)

@@ -3,37 +3,57 @@
 import re
 from collections.abc import Iterator
 
-from core.analysis.incidents.fixes.proposals.containers import declared_port, listening_ports
-from core.analysis.incidents.fixes.proposals.model import Proposal, owner_of, value_at
+from core.analysis.incidents.fixes.proposals.containers import (
+    declared_numbers,
+    declared_port,
+    listening_ports,
+    main_ports,
+)
+from core.analysis.incidents.fixes.proposals.model import Proposal, owner_of
+from core.analysis.incidents.fixes.proposals.texts import texts_of
 from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PODS, Inputs, PodSource, template_of
 from core.analysis.references.model import Field, Reference
 from core.analysis.references.selectors import SELECTOR
+from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.request_paths import pods_of
-from core.analysis.why.similarity import corrected_labels, is_near, is_typo
+from core.analysis.why.similarity import corrected_labels, has_same_stem, is_near, is_typo
 from core.kubernetes.controllers.network.endpointutil import target_port
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
 from core.lib.kube.pods import is_finished, workload_of
 from core.lib.kube.resources import WORKLOADS
-from core.lib.kube.services import selector_of, selects
+from core.lib.kube.services import selector_of, selects, selects_labels
+
+LOOPBACK_SETTING = re.compile(r"(^|\b(?:listen|bind|host|address|addr)[ =]+)(?:127\.0\.0\.1|localhost)\b")
 
 
 def selector(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
-    """Select the workload with near labels, or the only one on the target port that has no Service."""
-    source = reference.source
-    service = inputs.get(*source.address) or {}
-    written, near = service["spec"]["selector"], set()
-    for pod in _pods(inputs, source.namespace):
-        if labels := corrected_labels(written, labels_of(pod), is_typo if _is_served(inputs, pod) else is_near):
+    """Correct a selector that matches no Pod."""
+    return meant_selector(inputs, inputs.get(*reference.source.address) or {})
+
+
+def meant_selector(inputs: Inputs, service: Obj) -> Iterator[Proposal]:
+    """Select the workload with near labels or the Service's name, or the only one on its port that has no Service."""
+    source, written, near = Field.of("services", service), selector_of(service) or {}, set()
+    pods = _pods(inputs, source.namespace)
+    for pod in pods:
+        is_similar = is_typo if _is_served(inputs, pod) else is_near
+        if labels := corrected_labels(written, labels_of(pod), is_similar, by_value=True):
             near.add(workload_of(pod))
             yield Proposal(source.address, {SELECTOR: labels})
+    namesakes = {} if near else {workload_of(pod): pod for pod in pods if _is_namesake(inputs, pod, service)}
+    for pod in namesakes.values():
+        labels = exclusive_labels(inputs, pod, written)
+        yield Proposal(source.address, {SELECTOR: labels} if labels else {})
     unserved = _unserved(inputs, service)
     if len(unserved) == 1 and near.isdisjoint(unserved):
         (pod,) = unserved.values()
-        services = filter(selector_of, inputs.all("services", source.namespace))
-        rivals = [each for each in services if not pods_of(inputs.view, each) and _listens(inputs, pod, each)]
-        if len(rivals) == 1 and (labels := exclusive_labels(inputs, pod, written)):
+        others = (each for each in inputs.all("services", source.namespace) if key_of(each) != key_of(service))
+        rivals = (each for each in others if selector_of(each) and not pods_of(inputs.view, each))
+        if not any(_listens(inputs, pod, each) for each in rivals) and (
+            labels := exclusive_labels(inputs, pod, written)
+        ):
             yield Proposal(source.address, {SELECTOR: labels})
 
 
@@ -45,11 +65,22 @@ def only_listener(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
         yield Proposal(source.address, {})
     for pod in pods_of(inputs.view, service):
         taken = {target_port(each, pod) for each in service["spec"]["ports"]}
-        for port in listening_ports(inputs, pod):
+        listening = listening_ports(inputs, pod)
+        for port in listening & {value_at(service, (*source.path[:-1], "port"))} or main_ports(pod, listening):
             if port in taken:
                 yield Proposal(source.address, {})
             else:
                 yield declared_port(pod, source.value, port, Proposal(source.address, {source.path: port}))
+
+
+def any_address(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Make a server that a Service selects listen on all addresses, if it listens only on the loopback address."""
+    for found in reference.found:
+        pod = inputs.get(*found.address) or {}
+        if re.fullmatch(r"127\.0\.0\.1:\d+", found.value):
+            places = [each for each in texts_of(inputs, pod) if LOOPBACK_SETTING.search(each.text)]
+            for place in places:
+                yield Proposal(place.address, {place.path: LOOPBACK_SETTING.sub(r"\g<1>0.0.0.0", place.text)})
 
 
 def only_service_port(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
@@ -81,6 +112,16 @@ def _unserved(inputs: Inputs, service: Obj) -> dict[str, Obj]:
     }
 
 
+def _is_namesake(inputs: Inputs, pod: Obj, service: Obj) -> bool:
+    """A StatefulSet names its Service. The selector may also have been copied from the workload's own labels."""
+    owner, name = inputs.get(*owner_of(inputs, Field.of(PODS, pod).address)) or pod, key_of(service).name
+    if value_at(owner, ("spec", "serviceName")) == name:
+        return True
+    has_labels = bool(selector_of(service)) and selects_labels(service, labels_of(owner))
+    is_free = not _is_served(inputs, pod) and not _calls(inputs, pod, service)
+    return is_free and (has_labels or has_same_stem(name, key_of(owner).name))
+
+
 def _calls(inputs: Inputs, pod: Obj, service: Obj) -> bool:
     settings = settings_of(inputs.view, PodSource(Field.of(PODS, pod), pod))
     return any(re.search(rf"://{key_of(service).name}(?![\w-])", text) for _, text, _ in settings)
@@ -88,8 +129,7 @@ def _calls(inputs: Inputs, pod: Obj, service: Obj) -> bool:
 
 def _listens(inputs: Inputs, pod: Obj, service: Obj) -> bool:
     targets = {target_port(each, pod) for each in service["spec"].get("ports") or ()}
-    declared = {port["containerPort"] for each in pod["spec"]["containers"] for port in each.get("ports") or ()}
-    return bool(targets) and targets <= (listening_ports(inputs, pod) or declared)
+    return bool(targets) and targets <= (listening_ports(inputs, pod) or declared_numbers(pod))
 
 
 def _is_served(inputs: Inputs, pod: Obj) -> bool:

@@ -1,0 +1,81 @@
+"""The rules for a claim that gets no volume."""
+
+from collections.abc import Iterator
+
+from core.analysis.incidents.fixes.proposals.model import Proposal
+from core.analysis.references.inputs import PODS, Inputs
+from core.analysis.references.model import Kind, Reference
+from core.analysis.references.table import references_of
+from core.analysis.why.similarity import is_near
+from core.kubernetes.apiserver.access.bootstrap.objects import STORAGE_CLASSES
+from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.storage import (
+    CLAIMS,
+    CLASSES,
+    VOLUMES,
+    claimed_by,
+    claims_of,
+    class_of,
+    default_class,
+    multi_node_modes,
+    phase_of,
+)
+from core.lib.kube.volumematching import obstacles
+
+CLASS = "spec", "storageClassName"
+
+
+def storage_class(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Use a near class. Use the default class only if that leaves no volume or class unused."""
+    source = reference.source
+    unbound = {class_of(each) for each in inputs.all(VOLUMES) if phase_of(each) != "Bound"}
+    classes, default = {key_of(each).name for each in inputs.all(CLASSES)}, default_class(inputs.all(CLASSES))
+    names = [name for name in unbound or classes if is_near(source.value, name)]
+    unused = classes - {default, *(name for name, _, _ in STORAGE_CLASSES), *map(class_of, inputs.all(CLAIMS))}
+    if default and not (names or unbound or unused):
+        names = [default]
+    yield from (Proposal(source.address, {source.path: name}) for name in names)
+
+
+def class_of_volume(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Use the class of the volume that differs in nothing else, unless there are more such claims than volumes."""
+    claim, volumes = inputs.get(*reference.source.address) or {}, _free_volumes(inputs)
+    if reference.source.resource != CLAIMS or any(class_of(each) == class_of(claim) for each in volumes):
+        return
+    named = claim["spec"].get("volumeName")
+    fitting = [each for each in volumes if _fits_but_for_class(each, claim) and named in (None, key_of(each).name)]
+    broken = (each.source for each in references_of(inputs.view, Kind.VOLUME) if each.is_problem)
+    failing = filter(None, (inputs.get(*source.address) for source in broken))
+    rivals = [each for each in failing if any(_fits_but_for_class(volume, each) for volume in fitting)]
+    if named or len(rivals) <= len(fitting):
+        yield from (Proposal(reference.source.address, {CLASS: class_of(each)}) for each in fitting)
+
+
+def volume_name(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Name the only volume that fits. If no volume is free, remove the name, so that the class provisions one."""
+    source, claim = reference.source, inputs.get(*reference.source.address) or {}
+    if not reference.missing or phase_of(claim) != "Pending":  # a Lost claim has had data
+        return
+    volumes = _free_volumes(inputs)
+    for volume in volumes:
+        if not any(obstacles(volume, claim)):
+            yield Proposal(source.address, {source.path: key_of(volume).name})
+    if not volumes and inputs.get(CLASSES, "", class_of(claim)):
+        yield Proposal(source.address, {source.path: None})
+
+
+def access_mode(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Ask for a volume on one node, if the class provisions no other kind and only one Pod uses the claim."""
+    source, claim = reference.source, inputs.get(*reference.source.address) or {}
+    users = [pod for pod in inputs.all(PODS, source.namespace) if source.name in claims_of(pod).values()]
+    is_dynamic = inputs.get(CLASSES, "", class_of(claim)) and not (reference.missing or _free_volumes(inputs))
+    if is_dynamic and multi_node_modes(claim) and len(users) == 1:
+        yield Proposal(source.address, {("spec", "accessModes"): ["ReadWriteOnce"]})
+
+
+def _free_volumes(inputs: Inputs) -> list[Obj]:
+    return [each for each in inputs.all(VOLUMES) if not claimed_by(each) and not is_deleting(each)]
+
+
+def _fits_but_for_class(volume: Obj, claim: Obj) -> bool:
+    return all(field == CLASS[-1] for _, field, _, _ in obstacles(volume, claim))
