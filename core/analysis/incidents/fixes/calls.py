@@ -59,7 +59,7 @@ def failed_calls(view: ClusterView, subjects: Collection[str]) -> frozenset[Call
 
 
 def typed_calls(view: ClusterView) -> set[Call]:
-    """Return the calls that have failed only in `kubectl exec`. A copy finishes such a call, but does not repeat it."""
+    """Return the calls that have failed only in `kubectl exec`. A copy finishes such a call, and makes no more."""
     failures = list(_failures(view, TIMEOUT))
     return {call for call, _ in failures} - {call for call, failure in failures if not failure.is_exec}
 

@@ -1,29 +1,27 @@
 """Collects what the search for a fix needs, and starts it. The real cluster is only read."""
 
-from collections.abc import Callable, Iterator, Sequence
-from typing import NamedTuple, cast
+from collections.abc import Callable, Iterator
+from typing import cast
 
 from core.analysis.incidents.changes import Action, ChangeLog
 from core.analysis.incidents.deadlines import created
-from core.analysis.incidents.detection import detect, failing
+from core.analysis.incidents.detection import failing
 from core.analysis.incidents.explanations import steps_of
 from core.analysis.incidents.fixes.calls import failed_calls, typed_calls
 from core.analysis.incidents.fixes.description import UNREPEATABLE
-from core.analysis.incidents.fixes.goals import CallGoal, NoticeGoal, WaitGoal, call_clauses, is_waiting, notice_key
+from core.analysis.incidents.fixes.goals import CallGoal
 from core.analysis.incidents.fixes.model import Progress, SearchResult, Topic
 from core.analysis.incidents.fixes.operations import readers_of
 from core.analysis.incidents.fixes.proposals.table import propose_edit
-from core.analysis.incidents.fixes.repeats.model import repeat_of
+from core.analysis.incidents.fixes.questions import call_question, incident_subjects, question_at
 from core.analysis.incidents.fixes.restores import can_restore, restoring_edits
 from core.analysis.incidents.fixes.search import Inputs, search
-from core.analysis.incidents.fixes.typed_calls import subjects_on_path, workload_subject
-from core.analysis.incidents.fixes.verification import Goal
 from core.analysis.incidents.grouping import CauseState, Incident, Origin, candidate_changes, incidents
 from core.analysis.incidents.held_gaps import waiting_subjects
 from core.analysis.incidents.objects import workload_of
 from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.incidents.repairs import Protected, protected_objects
-from core.analysis.incidents.typed_call import CALL, last_failure
+from core.analysis.incidents.typed_call import CALL
 from core.analysis.incidents.undo import can_undo
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
@@ -31,9 +29,7 @@ from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.references.calls import pods_in
 from core.analysis.references.hosts import named_services
 from core.analysis.references.names import CONFIGMAPS, SECRETS
-from core.analysis.why.answer import Clause
 from core.analysis.why.mismatches import editable_field
-from core.analysis.why.notices.table import notices_of
 from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.language import language, tr
 from core.simulator.faults import NothingToDo
@@ -43,15 +39,6 @@ from core.simulator.jobs.requesters import requester_of
 from core.simulator.jobs.runner import state_of
 
 Results = Iterator[Progress | SearchResult]
-
-
-class Question(NamedTuple):
-    """What to search for outside an incident. `clauses` is the explanation, unless the subjects have it."""
-
-    topic: Topic
-    subjects: frozenset[str]
-    goal: Goal | None
-    clauses: Sequence[Clause] = ()
 
 
 def find_fix(view: ClusterView, incident: Incident, is_wanted: Callable[[], bool] = lambda: True) -> Results:
@@ -84,21 +71,27 @@ def can_have_fix(view: ClusterView, address: str) -> bool:
     """Return whether an explanation offers a search: it belongs to an incident, or there is something to try."""
     if view.is_past or not view.shows_commands:
         return False
-    question, problems = _question(view, address), failing(view)
+    question, problems = question_at(view, address), failing(view)
     troubled = {each for problem in problems for each in (problem.subject, *problem.affected)}
-    if not _subjects_for(address, question).isdisjoint(troubled | waiting_subjects(problems)):
+    if not incident_subjects(address, question).isdisjoint(troubled | waiting_subjects(problems)):
         return True
     if question is None or (question.topic == Topic.CALL and question.goal is None):
         return False
     if propose_edit(view, sorted(question.subjects), question.clauses):
         return True
-    return question.topic == Topic.CALL and any(_outdated_pods(view, protected_objects(view, question.subjects)))
+    if not isinstance(question.goal, CallGoal):
+        return False
+    call = question.goal.repeat.call
+    is_deleted = bool(call.client) and view.objects.get("pods", *call.client.partition("/")[::2]) is None
+    if is_deleted and call.policy:  # only a copy has a Pod that a policy's peers can be compared with
+        return True
+    return any(_outdated_pods(view, protected_objects(view, question.subjects)))
 
 
 @isolating
 def incident_of(view: ClusterView, address: str) -> Incident | None:
     """Return the incident whose search is also that of this explanation."""
-    subjects = _subjects_for(address, _call_question(view) if address == CALL else None)
+    subjects = incident_subjects(address, call_question(view) if address == CALL else None)
     return next((each for each in incidents(view) if any(map(each.affects, subjects))), None)
 
 
@@ -114,41 +107,11 @@ def _run_inline(inputs: Inputs) -> SearchResult:
     return cast("SearchResult", result)
 
 
-def _question(view: ClusterView, address: str) -> Question | None:
-    """Return None if the subject has nothing that fails, waits, or has a notice with a correction."""
-    if address == CALL:
-        return _call_question(view)
-    subject = workload_subject(view, address)
-    progressing = {each.subject for each in detect(view) if address in (each.subject, *each.affected)}
-    notices = [each for each in notices_of(view, address) if each.clause.mismatch and each.clause.mismatch.correction]
-    if notices:
-        goal = NoticeGoal(notices[0].subject, frozenset(map(notice_key, notices)))
-        subjects = frozenset({*progressing, *(each.subject for each in notices)})
-        return Question(Topic.NOTICE, subjects, goal, [each.clause for each in notices])
-    if progressing:
-        return Question(Topic.WAIT, frozenset(progressing), None)
-    return Question(Topic.WAIT, frozenset({subject}), WaitGoal(subject)) if is_waiting(view, subject) else None
-
-
-def _call_question(view: ClusterView) -> Question | None:
-    """A call that cannot be repeated has no goal."""
-    if (failure := last_failure(view)) is None:
-        return None
-    clauses, repeat = call_clauses(view, failure.call), repeat_of(view, failure.call)
-    subjects = frozenset(subjects_on_path(view, failure.call, clauses))
-    return Question(Topic.CALL, subjects, CallGoal(repeat) if repeat else None, clauses)
-
-
-def _subjects_for(address: str, question: Question | None) -> frozenset[str]:
-    """Return the subjects whose incident is also that of this address."""
-    return question.subjects if question and question.topic == Topic.CALL else frozenset({address})
-
-
 def _inputs_for(view: ClusterView, address: str, now: float | None = None) -> Inputs | SearchResult:
     """Return the result at once if there is nothing to try."""
     if view.hidden:
         raise NothingToDo(tr(CAUSE_HIDDEN))
-    question = _question(view, address)
+    question = question_at(view, address)
     if incident := incident_of(view, address):
         return _incident_inputs(view, incident, now)._replace(needs_goal=address == CALL)
     if question is None:
@@ -188,7 +151,7 @@ def _incident_inputs(view: ClusterView, incident: Incident, now: float | None = 
     changes = [each for each in candidates if can_restore(each, affected) and restoring_edits(view.objects, [each])]
     clauses = [each for subject in subjects for _, answer in steps_of(view, subject) for each in answer.clauses]
     cited = [editable_field(view, field) for each in clauses for field in each.fields]
-    typed = _call_question(view)
+    typed = call_question(view)
     if typed and not any(map(incident.affects, typed.subjects)):
         typed = None
     return Inputs(

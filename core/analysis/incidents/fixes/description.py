@@ -10,6 +10,7 @@ from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.incidents.fixes.repeats.model import Repeat
 from core.analysis.incidents.fixes.verification import Outcome, Result
 from core.analysis.references.stores import moves_data
+from core.analysis.why.answer import Clause, Verdict
 from core.analysis.why.formatting import short_list
 from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Key
@@ -20,6 +21,7 @@ from core.lib.language.durations import span
 LOSES_DATA = marked(
     "The change replaces the containers of {object}, so data that is not on a volume is lost. Back it up first."
 )
+REASONS_MAX = 2  # sentences that say why a copy still fails
 TITLES = {
     Verb.CREATE: marked("Create {object}"),
     Verb.PATCH: marked("Change {object}"),
@@ -41,7 +43,7 @@ HARMS = {
 }
 RESULTS_BY_TOPIC = {
     Topic.CALL: {
-        Outcome.ENDS: marked("The change was tried on a copy of the cluster, where nothing else began to fail."),
+        Outcome.ENDS: marked("Nothing else began to fail."),
         Outcome.ENDS_ANYWAY: marked("On a copy of the cluster, your call succeeded within {span} without any change."),
         Outcome.CONTINUES: marked("No fix found: on copies of the cluster, your call failed after every try."),
         **HARMS,
@@ -69,6 +71,9 @@ PARTIAL = marked(
 
 def result_text(result: Result, topic: Topic = Topic.INCIDENT) -> str:
     """Say what has happened on a copy."""
+    has_only_problems = bool(result.problems) and all(each.name for each in result.problems)
+    if topic in (Topic.CALL, Topic.NOTICE) and result.outcome == Outcome.CONTINUES and has_only_problems:
+        return tr("No fix found: on copies of the cluster, something else failed after every try.")
     text = RESULTS_BY_TOPIC.get(topic, RESULTS).get(result.outcome, RESULTS[result.outcome])
     return tr(text, span=span(result.seconds), message=result.message)
 
@@ -79,7 +84,7 @@ def success_text(repeat: Repeat) -> str:
     if request is None:
         return tr("On the copy, the API server allowed your request.")
     if request.is_partial:
-        return f"{tr(PARTIAL)} {tr('Without them, it succeeded on the copy.')}"
+        return f"{tr(PARTIAL)} {tr('The part that it repeated succeeded.')}"
     if request.user:
         return tr("Your login succeeded on the copy.")
     if request.method:
@@ -92,8 +97,14 @@ def success_text(repeat: Repeat) -> str:
 def failure_text(repeat: Repeat, reasons: Sequence[str]) -> str:
     """Say that the typed call has failed on a copy whose incident has ended, and why."""
     if repeat.is_partial:
-        return f"{tr(PARTIAL)} {tr('Without them, it still failed on the copy.')}"
+        return f"{tr(PARTIAL)} {tr('The part that it repeated still failed.')}"
     return " ".join([tr("The call that you typed still failed on the copy."), *reasons])
+
+
+def reasons_in(clauses: Sequence[Clause]) -> list[str]:
+    """Return the sentences of an explanation that are nearest to its root cause."""
+    telling = (each for each in clauses if not each.is_implied and (each.verdict == Verdict.FAILS or each.mismatch))
+    return list(dict.fromkeys(each.text for each in telling))[-REASONS_MAX:]
 
 
 def name_of(edit: Edit) -> str:

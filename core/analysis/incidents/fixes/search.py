@@ -12,13 +12,13 @@ from core.analysis.incidents.detection import detect
 from core.analysis.incidents.fixes.applying import perform
 from core.analysis.incidents.fixes.calls import Call
 from core.analysis.incidents.fixes.description import (
-    NOT_RECURRING,
     PARTIAL,
     UNREPEATABLE,
     callers_of,
     failure_text,
     fix_of,
     name_of,
+    reasons_in,
     result_text,
     success_text,
 )
@@ -37,13 +37,13 @@ from core.analysis.incidents.fixes.model import (
 from core.analysis.incidents.fixes.operations import operation_for, pod_replacements
 from core.analysis.incidents.fixes.proposals.containers import ROLLOUT_REMEDIES
 from core.analysis.incidents.fixes.proposals.table import propose_edit
+from core.analysis.incidents.fixes.reproduction import Reproduction, reproduce
 from core.analysis.incidents.fixes.restores import merged, restoring_edits
-from core.analysis.incidents.fixes.typed_calls import is_fault_of_application
+from core.analysis.incidents.fixes.typed_calls import outweighs_repair, propose_for_call
 from core.analysis.incidents.fixes.verification import AHEAD, STEP, Goal, Outcome, Result, Verifier, view_of
 from core.analysis.incidents.repairs import WITH_PODS, mounted_claims, stops_workload
 from core.analysis.incidents.undo import verify_undo
 from core.analysis.references.model import Field
-from core.analysis.why.answer import Clause, Verdict
 from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.formatting import short_list
 from core.analysis.why.similarity import is_near
@@ -57,7 +57,6 @@ from core.simulator.jobs.runner import Runner
 PATIENCE = 90  # virtual seconds after which a try fails, unless something is still progressing
 RESTART_HOLD = 270  # virtual seconds for which new Pods must stay healthy, if nothing else has changed
 PROPOSALS_MAX = 3
-REASONS_MAX = 2  # sentences that say why a copy still fails
 SELDOM_HARMFUL = re.compile(r"^metadata\.|\.annotations\.|\.env\[")
 AMOUNT = re.compile(r"\.requests\.|\.replicas$")
 T = TypeVar("T")
@@ -123,16 +122,17 @@ class _Search:
     def __init__(self, inputs: Inputs) -> None:
         self.deadline = process_time() + SECONDS_MAX
         self.inputs = inputs
-        self.verifier = self._verifier(None if inputs.topic == Topic.INCIDENT else inputs.goal)
+        reproduction = Reproduction(untested=tr(UNREPEATABLE) if inputs.has_lost_call else "")
+        if isinstance(inputs.goal, CallGoal):
+            reproduction = reproduce(inputs.state, inputs.goal)
+        self.call, self.untested = reproduction.goal, reproduction.untested
+        self.proposal = inputs.proposal or reproduction.proposal
+        self.verifier = self._verifier(None if inputs.topic == Topic.INCIDENT else self.call or inputs.goal)
         self.view = self.verifier.view
         self.attempts: list[Attempt] = []
         self.gave_up = False
-        self.call: CallGoal | None = None
-        self.untested = tr(UNREPEATABLE) if inputs.has_lost_call else ""
 
     def run(self) -> Generator[Progress, None, SearchResult]:
-        if isinstance(self.inputs.goal, CallGoal):
-            self._reproduce(self.inputs.goal)
         if self.untested and self.inputs.topic == Topic.CALL:
             return SearchResult(None, self.untested)
         if self.call and not self.verifier.goal and not self.verifier.has_recurred:  # only typed calls have failed
@@ -166,35 +166,25 @@ class _Search:
     def _verifier(self, goal: Goal | None) -> Verifier:
         return Verifier(self.inputs.state, self.inputs.subjects, self.inputs.calls, goal)
 
-    def _reproduce(self, goal: CallGoal) -> None:
-        """A call proves nothing unless it fails without a change. A part of a call must even fail as the whole did."""
-        copy, typed = Runner.restore(self.inputs.state), goal.repeat.call
-        failure = goal.failure(copy)
-        is_same = failure is not None and (failure.cause, failure.status) == (typed.cause, typed.status)
-        if goal.repeat.is_partial and not is_same:
-            self.untested = f"{tr(PARTIAL)} {tr('That call has not been tested.')}"
-        elif failure is None:
-            self.untested = tr(NOT_RECURRING if goal.is_met(copy) else UNREPEATABLE)
-        else:
-            self.call = goal
-
     def _complete(self, found: Attempt, *, is_rollback: bool) -> Generator[Progress, None, SearchResult]:
         """Repeat the typed call on a repaired copy. If it fails for a second reason, try to correct that one too."""
-        call, remark = self.call, self._success_text()
-        if call and not self.verifier.goal and not call.is_met(found.copy):
-            failure = call.failure(found.copy)
-            view = view_of(found.copy)
-            clauses = call_clauses(view, failure) if failure else []
-            is_own_fault = failure is not None and not call.repeat.is_partial and is_fault_of_application(view, failure)
-            if completed := (yield from self._correct_call(found, propose_edit(view, (), clauses))):
-                found = completed
-            elif is_own_fault or self.inputs.needs_goal:
-                return self._without_call(found, _reasons(clauses))
-            else:
-                remark = failure_text(call.repeat, _reasons(clauses))
-        fix = fix_of(found.edits, found.operations, result_text(found.result, self.inputs.topic), self.verifier.calls)
-        fix = replace(fix, result=f"{fix.result} {remark}".strip(), is_rollback=is_rollback)
-        return SearchResult(fix, tries=len(self.attempts))
+        call = self.call
+        if call is None or self.verifier.goal or call.is_met(found.copy):
+            return self._with_fix(found, self._success_text(), is_rollback=is_rollback)
+        failure, view = call.failure(found.copy), view_of(found.copy)
+        if failure and (completed := (yield from self._correct_call(found, propose_for_call(view, failure)))):
+            return self._with_fix(completed, self._success_text(), is_rollback=is_rollback)
+        reasons = reasons_in(call_clauses(view, failure)) if failure else []
+        is_incomplete = failure is not None and not call.repeat.is_partial and outweighs_repair(view, failure)
+        if is_incomplete or self.inputs.needs_goal:
+            return self._without_call(found, reasons)
+        return self._with_fix(found, failure_text(call.repeat, reasons), is_rollback=is_rollback)
+
+    def _with_fix(self, found: Attempt, about_call: str, *, is_rollback: bool) -> SearchResult:
+        about_copy = result_text(found.result, self.inputs.topic)
+        sentences = (about_call, about_copy) if self.inputs.topic == Topic.CALL else (about_copy, about_call)
+        fix = fix_of(found.edits, found.operations, " ".join(sentences).strip(), self.verifier.calls)
+        return SearchResult(replace(fix, is_rollback=is_rollback), tries=len(self.attempts))
 
     def _success_text(self) -> str:
         return success_text(self.call.repeat) if self.call else self.untested
@@ -252,7 +242,7 @@ class _Search:
         failing = [each.text for each in result.problems if each.name]
         tried = next((each for each in self.attempts if each.result is result), None)
         if (goal := self.verifier.goal) and tried and result.outcome == Outcome.CONTINUES:
-            failing += _reasons(goal.clauses(tried.copy))
+            failing += reasons_in(goal.clauses(tried.copy))
         if result.outcome == Outcome.CONTINUES and not failing:
             failing = [tr("{caller}: calls do not succeed", caller=each) for each in callers_of(self.verifier.calls)]
         return SearchResult(None, reason, tuple(failing), len(self.attempts), self.gave_up)
@@ -267,7 +257,7 @@ class _Search:
         is_rollback = fault.action != Action.FAULT
         remark = self._success_text()
         if self.call and not self.call.is_met(copy):  # the fault must end in any case
-            remark = failure_text(self.call.repeat, _reasons(self.call.clauses(copy)))
+            remark = failure_text(self.call.repeat, reasons_in(self.call.clauses(copy)))
         text = f"{result_text(result)} {remark}".strip()
         return SearchResult(Fix(text, diff, note=note, undo=fault, is_rollback=is_rollback))
 
@@ -339,7 +329,7 @@ class _Search:
     def _propose(self, accepts: Callable[[Edit], bool] = bool) -> Steps:
         is_incident = self.inputs.topic == Topic.INCIDENT
         limit = max(PROPOSALS_MAX, len(self.inputs.subjects) * is_incident)  # several workloads can share a mistake
-        return self._add_proposals([], [], self.inputs.proposal, limit, accepts)
+        return self._add_proposals([], [], self.proposal, limit, accepts)
 
     def _add_proposals(
         self,
@@ -390,11 +380,3 @@ class _Search:
             return Attempt(edits, restarted, (), Result(Outcome.REFUSED, message=message), copy)
         result = self.verifier.verify(copy, patience=PATIENCE, hold=0 if edits else RESTART_HOLD)
         return Attempt(edits, restarted, operations, result, copy)
-
-
-def _reasons(clauses: Sequence[Clause]) -> list[str]:
-    """Return the sentences that are nearest to the root cause."""
-    telling = (
-        each.text for each in clauses if not each.is_implied and (each.verdict == Verdict.FAILS or each.mismatch)
-    )
-    return list(dict.fromkeys(telling))[-REASONS_MAX:]

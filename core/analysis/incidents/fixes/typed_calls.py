@@ -1,10 +1,13 @@
-"""Decides what a typed call has to do with an incident, and whether the user may simply have mistyped it."""
+"""Relates a failed typed call to the cluster: what lies on its path, what to edit, and whether it may be mistyped."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
+from core.analysis.incidents.detection import failing
+from core.analysis.incidents.fixes.goals import call_clauses
+from core.analysis.incidents.fixes.model import Edit
+from core.analysis.incidents.fixes.proposals.table import propose_edit
 from core.analysis.incidents.objects import workload_of
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.references.calls import reference_of
 from core.analysis.references.model import Address
 from core.analysis.why.answer import Clause
 from core.analysis.why.calls.question import service_of
@@ -24,12 +27,10 @@ def subjects_on_path(view: ClusterView, call: FailedCall, clauses: Iterable[Clau
     The caller is among them only if its typed calls have failed often enough to be its problem.
     """
     addresses = [_address("services", service_of(view, call)), _address("pods", call.pod)]
-    if (request := TypedRequest.decode(call.request)) and request.service:
-        addresses.append(("services", request.pod.partition("/")[0], request.service))
     if call.via.startswith("Ingress/"):
         addresses.append(_address(INGRESSES, call.via.partition("/")[2]))
-    if call.cause == Cause.NO_RULE:
-        addresses += [field.address for field in reference_of(view, call).found]
+    if request := TypedRequest.decode(call.request):
+        addresses += _named_by(view, request)
     subjects = set()
     for clause in clauses:
         addresses += [field.address for field in clause.fields]
@@ -43,6 +44,12 @@ def subjects_on_path(view: ClusterView, call: FailedCall, clauses: Iterable[Clau
     return subjects - ({""} if is_own_server else {"", caller})
 
 
+def propose_for_call(view: ClusterView, call: FailedCall) -> Edit | None:
+    """Return the first edit that is the only plausible one for a mistake on a call's path."""
+    clauses = call_clauses(view, call)
+    return propose_edit(view, sorted(subjects_on_path(view, call, clauses)), clauses)
+
+
 def workload_subject(view: ClusterView, subject: str) -> str:
     """Return the workload of a Pod, because a fix can replace the Pod. Return any other subject as it is."""
     word, _, key = subject.partition("/")
@@ -53,7 +60,17 @@ def workload_subject(view: ClusterView, subject: str) -> str:
     return address_of(resource, key_of(owner))
 
 
-def is_fault_of_application(view: ClusterView, call: FailedCall) -> bool:
+def outweighs_repair(view: ClusterView, call: FailedCall) -> bool:
+    """Return whether a call that fails on a repaired copy shows that the repair is incomplete.
+
+    It does not if another incident is in its way, because each of the two would then prevent the fix of the other.
+    """
+    troubled = {each.subject for each in failing(view)}
+    path = subjects_on_path(view, call, call_clauses(view, call))
+    return _is_fault_of_application(view, call) and troubled.isdisjoint(path)
+
+
+def _is_fault_of_application(view: ClusterView, call: FailedCall) -> bool:
     """Return whether a call that was addressed correctly is not served.
 
     Any other failure can come from a mistyped name, port, path or password, or from a refusal that is intended.
@@ -65,6 +82,15 @@ def is_fault_of_application(view: ClusterView, call: FailedCall) -> bool:
         return False
     ports = service["spec"].get("ports") or ()
     return bool(call.pod or call.via) or any(call.port in (each["port"], each.get("nodePort")) for each in ports)
+
+
+def _named_by(view: ClusterView, request: TypedRequest) -> Iterator[Address]:
+    """Yield the Service of a `kubectl port-forward`, and the Ingresses that have a rule for the Host header."""
+    yield "services", request.pod.partition("/")[0], request.service
+    host = request.authority.partition(":")[0].lower()
+    for ingress in view.objects.all(INGRESSES):
+        if any(rule.get("host") == host for rule in ingress["spec"].get("rules") or ()):
+            yield INGRESSES, *key_of(ingress)
 
 
 def _address(resource: str, key: str) -> Address:

@@ -243,6 +243,6 @@ class Verifier:
 
 
 def _problem_of(goal: Goal, detected: Iterable[Problem]) -> Problem:
-    """A goal is progressing for as long as anything else is, such as a server that starts slowly."""
+    """Return a problem without a name. It is progressing while anything else is, such as a server that starts slowly."""
     warn_at = max((each.warn_at for each in detected if each.warn_at < NEVER), default=NOW)
     return Problem(goal.subject, "", "", warn_at)

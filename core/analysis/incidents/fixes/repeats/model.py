@@ -13,15 +13,17 @@ from core.lib.kube.typed_requests import TypedRequest
 class Repeat(NamedTuple):
     """A failed call that can be repeated.
 
-    request  what it asked for; None for a denied API request, which `call` describes
-    caller   the last version of the Pod that made it
-    server   the Pod that it reached through `kubectl port-forward`, or by that Pod's IP address
+    request   what it asked for; None for a denied API request, which `call` describes
+    caller    the last version of the Pod that made it
+    server    the Pod that it reached through `kubectl port-forward`, or by that Pod's IP address
+    password  of a login, once the job has read it from another Pod's variable
     """
 
     call: FailedCall
     request: TypedRequest | None
     caller: Obj | None = None
     server: Obj | None = None
+    password: str | None = None
 
     @property
     def is_partial(self) -> bool:

@@ -41,6 +41,17 @@ def repeat_call(copy: Runner, repeat: Repeat) -> Failed | None:
     return next((each for each in failures if each is not None), None)
 
 
+def with_password(unchanged: Runner, repeat: Repeat) -> Repeat:
+    """Read a password that the user typed out from the Pod that has it. Without it, only the connection is left."""
+    request = repeat.request
+    if request is None or not request.password_pod:
+        return repeat
+    for task in unchanged.host.tasks.kernel.tasks.values():
+        if task.pod.name == request.password_pod and request.password_in in task.spec.env:
+            return repeat._replace(password=task.spec.env[request.password_in])
+    return repeat._replace(request=request._replace(user="", is_partial=True))
+
+
 def _review_access(copy: Runner, repeat: Repeat) -> Failed | None:
     """Only ask whether an API request is allowed, because the request itself could change the copy."""
     call = _with_current_account(copy, repeat)
@@ -89,7 +100,7 @@ def _send(copy: Runner, repeat: Repeat, request: TypedRequest) -> Failed | None:
     transport = partial(from_task, copy, task) if task else partial(from_outside, copy, repeat)
     request = _at_current_address(copy, repeat, request)
     for _ in range(REDIRECTS_MAX + 1):
-        if (message := _message_of(copy, task, request)) is None:
+        if (message := _message_of(copy, task, repeat, request)) is None:
             return Failed(was_sent=False)
         if (reply := transport(request, message)) is None:
             return Failed()
@@ -108,11 +119,11 @@ def _at_current_address(copy: Runner, repeat: Repeat, request: TypedRequest) -> 
     return request._replace(address=pod["status"].get("podIP", "")) if pod else request
 
 
-def _message_of(copy: Runner, task: Task | None, request: TypedRequest) -> str | None:
+def _message_of(copy: Runner, task: Task | None, repeat: Repeat, request: TypedRequest) -> str | None:
     """Return what the client sends, or None if the copy lacks the password or the token."""
     headers = [("Host", request.authority or request.host), ("Connection", "close")]
     if request.user:
-        password = _password_of(copy, task, request)
+        password = _password_of(task, repeat, request.password_in)
         login = Request("POST", logins.LOGIN_PATH, headers, f"{request.user}:{password}")
         return None if password is None else login.encode()
     if request.uses_token:
@@ -122,14 +133,11 @@ def _message_of(copy: Runner, task: Task | None, request: TypedRequest) -> str |
     return Request(request.method, request.path, headers).encode() if request.method else ""
 
 
-def _password_of(copy: Runner, task: Task | None, request: TypedRequest) -> str | None:
-    """Another Pod's variable stands for a password that the user has typed out."""
-    if not request.password_in:
-        return ""
-    holders = [task] if task else []
-    if request.password_pod:
-        holders = [each for each in copy.host.tasks.kernel.tasks.values() if each.pod.name == request.password_pod]
-    return next((each.spec.env[request.password_in] for each in holders if request.password_in in each.spec.env), None)
+def _password_of(task: Task | None, repeat: Repeat, variable: str) -> str | None:
+    """Read a variable of the client's own container each time, because a fix can change it."""
+    if repeat.password is not None or not variable:
+        return repeat.password or ""
+    return task.spec.env.get(variable) if task else None
 
 
 def _token_of(copy: Runner, task: Task | None) -> str:
