@@ -5,28 +5,32 @@ from collections.abc import Iterator
 
 from core.analysis.references.model import Kind, Path
 from core.analysis.why.answer import Clause, fails, holds
+from core.analysis.why.calls.question import explain_call
 from core.analysis.why.containers import ContainerReport, command_text
 from core.analysis.why.corrections.commands import with_program
 from core.analysis.why.exits import FILE
 from core.analysis.why.formatting import quoted, short_list
 from core.analysis.why.log_lines import last_line
 from core.analysis.why.mismatches import ADVICE, broken_references, reference_clause, with_correction, with_field
+from core.analysis.why.servers import question as servers
+from core.analysis.why.servers.model import Finding
+from core.analysis.why.similarity import is_near
 from core.analysis.why.subjects import Subject
 from core.analysis.why.unknown_image import port_assumption
 from core.analysis.why.view import View
 from core.kubernetes.kubelet import prober
-from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.records import Container
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import node_of
+from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.lib.language import marked, tr, trc
 from core.linux.kernel.state import ANY_PORT
 from core.linux.kernel.task import ANY_ADDRESS
-from core.linux.programs.servers.web import GRPC_HEALTH
 
 FAILING = marked("The {kind} probe of container {name} ({action}) is failing: {reason}")
 KILLED = marked("The kubelet killed container {name} because its {kind} probe failed ({action}): {reason}")
 QUOTED_ACTION = re.compile(r'(?<=^Get ")[^"]*|(?<=^command\stimed\sout:\s").*(?=")')
+HEALTH_PATH = re.compile(r"(?:health|read[iy]|live|ping|status)\w*/?$")
 SHORT = {
     # part of a probe's message → its summary
     "connection refused": marked("connection refused"),
@@ -50,6 +54,7 @@ def clauses(
     handler = next((each for each in prober.HANDLER_TYPES if each in probe), "exec")
     action, path = probe.get(handler, {}), (*container.path, f"{kind}Probe", handler)
     report = record.task.reports.get(kind, {}) if record and record.task else {}
+    server_reason = next(iter(report.get("reason") or ()), "")
     status = re.search(r"statuscode: (\d+)", message)
     reason = f"HTTP {status[1]}" if status else next((tr(SHORT[part]) for part in SHORT if part in message), "")
     message = view.secrets.masked_output(pod.obj, message.rpartition("\n")[2])
@@ -80,13 +85,19 @@ def clauses(
         advice = tr("Correct the probe's command, or provide what it checks.")
         failure = with_field(view, failure, pod.field_at(*path, "command"), wanted, reason, advice)
         yield with_program(view, failure, pod, (*path, "command"))
-    elif status and status[1].startswith("4"):
-        advice = " ".join(_path_advice(container, record if view.shows_commands else None, action, status[1]))
-        yield with_field(view, failure, pod.field_at(*path, "path"), wanted, reason, advice)
     elif "HTTP response to HTTPS client" in message:
-        advice = tr("Set the probe's scheme to HTTP.")
-        scheme = pod.field_at(*path, "scheme")
-        yield with_correction(with_field(view, failure, scheme, "HTTPS", "HTTP", advice), scheme, "HTTP")
+        yield _wrong_scheme(view, pod, container, kind, failure, "HTTP")
+    elif server_reason == ReasonKind.EXPECTS_TLS:
+        yield _wrong_scheme(view, pod, container, kind, failure, "HTTPS")
+    elif finding := _finding(view, pod, report, action):
+        if status and finding.blames_request:
+            failure = _wrong_path(view, pod, container, kind, failure, status[1], finding)
+        elif server_reason == ReasonKind.DELAYED:
+            field, advice = pod.field_at(*path[:-1], "timeoutSeconds"), tr("Raise the probe's timeoutSeconds.")
+            failure = with_field(view, failure, field, str(probe.get("timeoutSeconds", "")), "", advice)
+        yield from (failure, *finding.clauses)
+    elif status and status[1] in ("401", "404") and server_reason != ReasonKind.NO_INDEX:
+        yield _wrong_path(view, pod, container, kind, failure, status[1], None)
     else:
         yield failure
         if not action.get("host"):
@@ -95,18 +106,71 @@ def clauses(
             yield from last_line(view, view.disk(node_of(pod.obj)), record)
 
 
-def _path_advice(container: ContainerReport, record: Container | None, action: Obj, status: str) -> Iterator[str]:
+def _finding(view: View, pod: Subject, report: Obj, action: Obj) -> Finding | None:
+    """Return the explanation of the reason that the server gave to the last failed check."""
+    if not report.get("reason"):
+        return None
+    path = "/" + (action.get("path") or "").partition("?")[0].removeprefix("/")
+    return servers.of_probe(view, pod, ServerReason(*report["reason"]), path, explain_call)
+
+
+def _equal_probes(container: ContainerReport, kind: str) -> list[str]:
+    """Return the fields of the probes that send the same request as this one."""
+    action = container.spec[f"{kind}Probe"]["httpGet"]
+    return [key for key, probe in container.spec.items() if key.endswith("Probe") and probe.get("httpGet") == action]
+
+
+def _wrong_scheme(
+    view: View, pod: Subject, container: ContainerReport, kind: str, failure: Clause, needed: str
+) -> Clause:
+    field = pod.field_at(*container.path, f"{kind}Probe", "httpGet", "scheme")
+    written = container.spec[f"{kind}Probe"]["httpGet"].get("scheme", "")
+    clause = with_field(view, failure, field, written, needed, tr("Set the probe's scheme to {scheme}.", scheme=needed))
+    others = (key for key in _equal_probes(container, kind) if key != f"{kind}Probe")
+    return with_correction(
+        clause, field, needed, *(((*container.path, key, "httpGet", "scheme"), needed) for key in others)
+    )
+
+
+def _wrong_path(
+    view: View,
+    pod: Subject,
+    container: ContainerReport,
+    kind: str,
+    failure: Clause,
+    status: str,
+    finding: Finding | None,
+) -> Clause:
+    """Name the probe's path. The correction covers each probe that sends this request, and what that path needs."""
+    action, equal = container.spec[f"{kind}Probe"]["httpGet"], _equal_probes(container, kind)
     if status == "401":
-        yield tr("This path requires a login. Point the probe at one that does not.")
+        advice = tr("This path requires a login. Point the probe at one that does not.")
     else:
-        yield tr("Point the probe at a path that the container serves, or provide that page.")
-    responses = container_image(record.config).application.get("responses", ()) if record else ()
-    served = {each.get("path", "*") for each in responses if each.get("status", 200) == 200}
-    if paths := sorted(served - {"*", GRPC_HEALTH, action.get("path")}):
-        yield tr("The image has responses for {paths}.", paths=short_list(paths))
-    equal = [key for key, probe in container.spec.items() if key.endswith("Probe") and probe.get("httpGet") == action]
+        advice = tr("Point the probe at a path that the container serves, or provide that page.")
     if len(equal) > 1:
-        yield tr("Change each probe that sends this request: {probes}.", probes=short_list(sorted(equal)))
+        advice += " " + tr("Change each probe that sends this request: {probes}.", probes=short_list(sorted(equal)))
+    field = pod.field_at(*container.path, f"{kind}Probe", "httpGet", "path")
+    wanted = _action_text("httpGet", action if view.shows_commands else action | {"path": "…", "host": ""})
+    clause = with_field(view, failure, field, wanted, f"HTTP {status}", advice)
+    paths = {key: _meant_path(action.get("path", "/"), key, finding.paths if finding else ()) for key in equal}
+    if finding is None or not all(paths.values()):
+        return clause
+    edits = [((*container.path, key, "httpGet", "path"), path) for key, path in paths.items()]
+    needed = [each.mismatch for each in finding.clauses if each.mismatch]
+    for correction in (each.correction for each in needed):
+        if correction is None or correction.address != field.address:
+            return clause
+        edits += correction.values
+    return with_correction(clause, field._replace(path=edits[0][0]), edits[0][1], *edits[1:])
+
+
+def _meant_path(written: str, probe: str, paths: tuple[str, ...]) -> str:
+    """Return the only served path with a near name, or else the only health check, or else the root."""
+    checks = [each for each in paths if HEALTH_PATH.search(each)]
+    for_kind = [each for each in checks if ("read" in each) == (probe == "readinessProbe")]
+    near = [each for each in paths if is_near(written, each) and each != "/"]
+    candidates = near or for_kind or checks or [each for each in paths if each == "/"]
+    return candidates[0] if len(candidates) == 1 and "*" not in candidates[0] else ""
 
 
 def _shares_file(container: ContainerReport, action: Obj) -> bool:

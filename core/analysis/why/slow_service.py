@@ -10,7 +10,7 @@ from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
 from core.analysis.why.autoscaler import next_check
 from core.analysis.why.calls import logins
 from core.analysis.why.calls.lookups import with_obstacle
-from core.analysis.why.calls.question import calls_from, calls_to, explain_first, results
+from core.analysis.why.calls.question import calls_from, calls_to, explain_fully, explain_served, results
 from core.analysis.why.held_work import can_happen
 from core.analysis.why.saturation import Server
 from core.analysis.why.subjects import Subject, address_of
@@ -20,6 +20,7 @@ from core.journal.events import EdgeCount
 from core.journal.traffic import SLOW_MILLIS, is_failing, is_troubled, sum_of_edges
 from core.journal.traffic_text import latency_text
 from core.kubernetes.controllers.workloads.autoscaler.behavior import TOO_MANY
+from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj, condition, is_deleting, key_of
 from core.lib.kube.pods import is_ready, workload_of
 from core.lib.language import marked, tr, trc
@@ -49,14 +50,14 @@ def why(view: View, service: Subject) -> Answer | None:
     lookups = [*request_examples.failed_lookup(view, service), *request_paths.dns_faults(view, pods)]
     lookups, failures = (lookups, calls_to(view, service, pods)) if total.failed else ([], [])
     own = calls_from(view, pods, LOOKUP_REASONS if lookups else logins.REASONS)
-    recorded = explain_first(view, [*(call for call in failures if not call.policy), *own])
+    recorded = explain_fully(view, [*(call for call in failures if not call.policy), *own])
     recorded = recorded or routing.misrouted_requests(view, service) or answer(symptom)
     causes += [*kept_connections.unreachable(connections), *uneven, *lookups]
     is_explained = total.policy or lookups or (uneven and server is not None and server.lacks_cpu)
     further = [] if is_explained else _further_cause(view, service, pods, server, total)
     if not further:
         causes += recorded.clauses
-        causes = causes or [*request_examples.own_behavior(view, service, is_failing=symptom is FAILING)]
+        causes = causes or _own_behavior(view, service, pods, failures, is_failing=symptom is FAILING)
         further = [] if causes else [*_unready(pods)]
     because = further[0].evidence.subject if further else recorded.because
     steps = [*causes, *further] or results(view, failures[:1])
@@ -65,6 +66,21 @@ def why(view: View, service: Subject) -> Answer | None:
     )
     is_waiting = not further and server is not None and server.lacks_workers
     return with_obstacle(view, pods[0], found) if pods and (lookups or is_waiting) and not recorded.clauses else found
+
+
+def _own_behavior(
+    view: View, service: Subject, pods: list[Obj], failures: list[FailedCall], *, is_failing: bool
+) -> list[Clause]:
+    """Continue what an example shows with the server's reason, or with its call to an address that nothing has."""
+    shown = [*request_examples.own_behavior(view, service, is_failing=is_failing)]
+    if not is_failing:
+        return shown
+    if served := explain_served(view, failures):
+        first, *others = served.clauses
+        return [first._replace(fields=tuple(field for each in shown for field in each.fields)), *others]
+    direct = (call for call in calls_from(view, pods, (Cause.REFUSED, Cause.DROPPED)) if not call.target)
+    onward = explain_fully(view, direct)
+    return [*shown, *(onward.clauses if onward else ())]
 
 
 def time_spent(view: View, service: Subject) -> Answer | None:

@@ -244,7 +244,7 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
             kernel.network.count_failure(_call_of(task, connection, Cause.NONE)._replace(protocol=ICMP), 0)
         elif is_typed and connection.path and connection.answered is None:
             count_rejection(kernel, task, connection, Cause.NO_RESPONSE)
-        elif connection.reason and connection.head.startswith(("-", "+")) and not connection.path:  # Redis
+        elif connection.reason and connection.head.startswith(("-", "+")):  # Redis
             count_rejection(kernel, task, connection, Cause.REJECTED)
         elif is_typed and is_answered and traces.status_of(connection.head) < traces.FIRST_ERROR:
             kernel.network.count_failure(_call_of(task, connection, Cause.NONE), 0)

@@ -9,10 +9,12 @@ from core.analysis.references.calls import LOOKUP_REASONS, NO_RULE, caller_of, p
 from core.analysis.why import endpoints, ingress, target_port
 from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, holds
 from core.analysis.why.calls import connections, logins, lookups, permissions
-from core.analysis.why.containers import reported
+from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.floods import API
 from core.analysis.why.held_work import without_empty_promises
 from core.analysis.why.request_paths import dead_endpoints, injected_faults, pods_of
+from core.analysis.why.servers import question as servers
+from core.analysis.why.servers.addresses import with_address_origin
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.journal.traffic import LATE_MAX
@@ -39,10 +41,12 @@ RESULTS: dict[str, str] = {
     Cause.DROPPED: marked("{server} did not respond."),
     Cause.HTTP_ERROR: marked("{server} itself responded to {path} with HTTP {status}."),
     Cause.NO_RULE: NO_RULE,
+    Cause.REJECTED: marked("{server} rejected a command."),
     Cause.NO_RESPONSE: marked("{server} accepted the connection, but sent no response before it ended."),
     Cause.UNAUTHORIZED: marked("The API server rejects the token or client certificate as invalid or expired."),
     Cause.BAD_CERTIFICATE: marked("The client rejects the server's certificate. Check its issuer, names and dates."),
 }
+CLIENT_ERRORS = (1, 6, 8, 22)  # the exit codes of wget and of curl --fail after an error response
 SERIES_MAX = 12  # of one client that are examined
 Why = Callable[[View, Subject], Answer | None]
 
@@ -51,20 +55,33 @@ def why(view: View, subject: Subject) -> Answer | None:
     """Explain the lasting failure of the calls from a Pod or a workload, or to a Service."""
     if subject.kind == "services":
         lasting = sorted(each.call for series in view.failure_series.values() for each in series if each.is_lasting)
-        return explain_first(view, (call for call in lasting if service_of(view, call) == str(subject.key)))
+        calls = (call for call in lasting if service_of(view, call) == str(subject.key))
+        return explain_fully(view, calls)
     pods = [subject.obj] if subject.kind == "pods" else pods_in(view, f"{subject.obj.get('kind')}/{subject.key}")
-    return next((found for pod in pods for _, found in lasting_failures(view, pod)), None)
+    return explain_fully(view, (call for pod in pods for call, _ in lasting_failures(view, pod)))
 
 
 def explain_call(view: View, call: FailedCall) -> Answer:
     """Return what is known about one failed call."""
-    found = explain_first(view, [call])
+    found = servers.explain(view, call, explain_call) or explain_first(view, [call])
     service = view.objects.get("services", *call.target.partition("/")[::2]) if call.cause in CONNECTIONS else None
     subject = Subject(f"service/{call.target}", "services", obj=service or {})
     if service and not found and not call.status and call.cause != Cause.NO_RESPONSE:
         found = target_port.why(view, subject) if call.pod else endpoints.why(view, subject)
     found = without_empty_promises(view, replace(found or _at_server(view, call), call=call))
-    return ingress.with_shadowed_rule(view, call.target, found) if call.via else found
+    return ingress.with_shadowed_rule(view, call.target, found) if call.via else with_address_origin(view, found)
+
+
+def explain_fully(view: View, calls: Iterable[FailedCall]) -> Answer | None:
+    """Like `explain_first`, but add the server's reason or the caller's setting, which detection does not need."""
+    found = explain_first(view, calls)
+    served = servers.explain(view, found.call, explain_call) if found and found.call else None
+    return served or (found and with_address_origin(view, found))
+
+
+def explain_served(view: View, calls: Iterable[FailedCall]) -> Answer | None:
+    """Explain the first of these calls for which a server gave a reason."""
+    return next(filter(None, (servers.explain(view, call, explain_call) for call in calls)), None)
 
 
 def _at_server(view: View, call: FailedCall) -> Answer:
@@ -79,7 +96,7 @@ def _at_server(view: View, call: FailedCall) -> Answer:
     for own in (each for each in onward_calls if is_passed_on and each.cause != Cause.NO_RESPONSE):
         onward = explain_call(view, own)
         return replace(onward, clauses=(*clauses, *onward.clauses))
-    return answer(connections.UNCONNECTED, *clauses)
+    return servers.with_script(view, call, answer(connections.UNCONNECTED, *clauses))
 
 
 def results(view: View, calls: Iterable[FailedCall]) -> Iterator[Clause]:
@@ -116,12 +133,18 @@ def with_calls(why: Why) -> Why:
             return found
         has_exited = is_finished(pod.obj) or any(each.last_end for each in containers)
         calls = [each.call for each in _series_of(view, pod.obj) if has_exited or each.is_ongoing]
-        cause = explain_first(view, calls)
+        own = (each.call for each in view.failure_series.get(str(pod.key), ()) if has_exited and not each.call.is_exec)
+        cause = explain_fully(view, calls) or explain_served(view, own if _has_client_error(containers) else ())
         if not cause and any(call.cause == Cause.NO_INTERNET for call in calls):
             return _without_internet(pod, found)
         return replace(found, clauses=(*found.clauses, *cause.clauses), because=cause.because) if cause else found
 
     return continued
+
+
+def _has_client_error(containers: list[ContainerReport]) -> bool:
+    """A server's own failed call does not end it, but that of a script can."""
+    return any(each.last_end.get("exitCode") in CLIENT_ERRORS and each.command for each in containers)
 
 
 def _without_internet(pod: Subject, found: Answer) -> Answer:
@@ -157,7 +180,7 @@ def service_of(view: View, call: FailedCall) -> str:
     """Return the Service that a connection or a login was for, as `namespace/name`. A DNS query counts for its client."""
     if call.cause in logins.REASONS:
         return str(service_key(call.target, call.client.partition("/")[0]))
-    if call.cause not in CONNECTIONS or call.port == dns_messages.PORT:
+    if call.cause not in (*CONNECTIONS, Cause.REJECTED) or call.port == dns_messages.PORT:
         return ""
     server = None if call.target else view.objects.get("pods", *call.pod.partition("/")[::2])
     if server is None:

@@ -102,4 +102,5 @@ def serve_root(system: System, request: Request, root: str, indexes: list[str], 
             path = index
         return file_response(system, path, TYPES.get(path.rpartition(".")[2], "application/octet-stream"))
     except SystemCallError as error:
+        path += "index.html" * path.endswith("/")
         return Unserved(403 if error.errno == Errno.EACCES else 404, file_reason(system, path, root, error))

@@ -1,0 +1,118 @@
+"""Finds the part of an nginx configuration that would have served a request, but that nginx does not use."""
+
+from collections.abc import Iterator, Mapping
+from posixpath import basename
+
+from core.analysis.why.answer import Clause, fails
+from core.analysis.why.mismatches import with_correction, with_field
+from core.analysis.why.servers import addresses, settings
+from core.analysis.why.servers.model import Unserved
+from core.analysis.why.servers.settings import FILLED_IN, TEMPLATES, Origin
+from core.lib.language import tr
+from core.linux.kernel.encoding import to_text
+from core.linux.programs.servers.nginx.config import Block
+from core.linux.programs.servers.nginx.syntax import Directive, parse, walk
+
+MAIN, DEFAULT_SERVER = "/etc/nginx/nginx.conf", "/etc/nginx/conf.d/default.conf"
+SIZE_MAX = 64 << 10  # of a file that is parsed
+
+
+def _loaded(request: Unserved) -> Mapping[str, str | None]:
+    """Return the files as nginx has read them, with None for those of the image. Another server has none."""
+    processes = request.record.task.processes if request.record and request.record.task else ()
+    return next((each.state["loaded"]["files"] for each in processes if "files" in each.state.get("loaded", ())), {})
+
+
+def _origins(request: Unserved) -> dict[str, Origin]:
+    return settings.files_of(request.view, request.pod, request.container)
+
+
+def loaded_origins(request: Unserved) -> list[Origin]:
+    """Return the files from ConfigMaps and Secrets that nginx has read."""
+    loaded = _loaded(request)
+    return [each for path, each in _origins(request).items() if path in loaded]
+
+
+def _directives(origin: Origin) -> list[Directive]:
+    return list(walk(parse((origin.text or "")[:SIZE_MAX], origin.file)))
+
+
+def location_paths(request: Unserved) -> Iterator[str]:
+    """Yield the paths for which the user's configuration has a location of their own."""
+    for directive in (each for origin in loaded_origins(request) for each in _directives(origin)):
+        modifier, path = Block(directive).selector if directive.name == "location" else ("~", "")
+        inner = directive.block or ()
+        is_served = any(
+            each.name == "proxy_pass" or (each.name, each.args[:1]) == ("return", ["200"]) for each in inner
+        )
+        if is_served and not modifier.startswith("~") and path.startswith("/"):
+            yield path
+
+
+def outdated_configuration(request: Unserved) -> Clause | None:
+    """nginx reads its files only when it starts or reloads."""
+    loaded = _loaded(request)
+    for origin in loaded_origins(request):
+        if origin.text is not None and (text := loaded[origin.file]) is not None and to_text(text) != origin.text:
+            clause = fails(tr("nginx has not reloaded {file}", file=origin.file), *request.proof)
+            return addresses.outdated(request.view, clause, origin)
+    return None
+
+
+def unused_configuration(request: Unserved) -> Clause | None:
+    """Explain a request that the image's own server got, although the user has written one that serves it."""
+    loaded = _loaded(request)
+    if not loaded or (stale := outdated_configuration(request)):
+        return stale if loaded else None
+    if loaded.get(request.reason.place.rpartition(":")[0], "") is not None:
+        return None
+    for path, origin in _origins(request).items():
+        directives = _directives(origin)
+        if not any(each.name == "server" and each.block for each in directives) or not _serves(
+            directives, request.path
+        ):
+            continue
+        is_filled_in = FILLED_IN + path.removeprefix(TEMPLATES).removesuffix(".template") in loaded
+        return (
+            _other_server(request, origin) if path in loaded or is_filled_in else _unread(request, origin, directives)
+        )
+    return None
+
+
+def _serves(directives: list[Directive], path: str) -> bool:
+    selectors = [Block(each).selector for each in directives if each.name == "location"]
+    return not (path and selectors) or any(path.startswith(prefix) or "~" in modifier for modifier, prefix in selectors)
+
+
+def _other_server(request: Unserved, origin: Origin) -> Clause:
+    text = tr(
+        "The image's server in {default} got the request, and not the one in {file}, whose listen or server_name differs",
+        default=DEFAULT_SERVER,
+        file=origin.file,
+    )
+    advice = tr(
+        "Mount your file at {path} to replace the image's server, or send the request to your server's port and name.",
+        path=DEFAULT_SERVER,
+    )
+    field = request.pod.field_at(*request.container.path, "volumeMounts")
+    return with_field(
+        request.view, fails(text, *request.proof, cited=[origin.field.address]), field, origin.file, "", advice
+    )
+
+
+def _unread(request: Unserved, origin: Origin, directives: list[Directive]) -> Clause:
+    is_main = any(each.name == "http" for each in directives)
+    text = tr("nginx does not read {file}, so it runs with the configuration of its image", file=origin.file)
+    clause = fails(text, *request.proof, cited=[origin.field.address])
+    mounts = enumerate(request.container.spec.get("volumeMounts") or ())
+    _, index, mount = max(
+        (len(each["mountPath"]), i, each) for i, each in mounts if origin.file.startswith(each["mountPath"].rstrip("/"))
+    )
+    entry = (*request.container.path, "volumeMounts", index)
+    field, wanted = request.pod.field_at(*entry, "mountPath"), MAIN if is_main else DEFAULT_SERVER
+    advice = tr("Mount the file at {path}, with subPath.", path=wanted)
+    clause = with_field(request.view, clause, field, mount["mountPath"], wanted, advice)
+    siblings = [each for each in _origins(request) if each.startswith(mount["mountPath"].rstrip("/"))]
+    if len(siblings) > 1:  # they would vanish
+        return clause
+    return with_correction(clause, field, wanted, ((*entry, "subPath"), mount.get("subPath") or basename(origin.file)))

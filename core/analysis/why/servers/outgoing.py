@@ -1,0 +1,184 @@
+"""A server has failed because its own call has: finds that call, and the setting that has its address."""
+
+import re
+from collections.abc import Iterator
+
+from core.analysis.readmodel.failure_series import SERIES_ENTRIES_MAX
+from core.analysis.why.answer import Clause, fails, holds
+from core.analysis.why.calls import logins
+from core.analysis.why.formatting import quoted
+from core.analysis.why.servers import addresses, settings
+from core.analysis.why.servers.model import Finding, Unserved
+from core.analysis.why.servers.settings import Origin
+from core.journal.events import FailuresCounted
+from core.lib.kube.failed_calls import CONNECTIONS, LOOKUPS, Cause, FailedCall
+from core.lib.kube.server_reasons import NO_RESOLVER, ReasonKind
+from core.lib.kube.stops import Stop
+from core.lib.language import tr
+from core.linux.network.addresses import is_loopback
+from core.linux.network.dns_misses import service_key
+from core.linux.programs.dns_messages import PORT as DNS_PORT
+from core.linux.programs.dns_messages import is_address
+
+TARGET = re.compile(r"([^/]*):(\d*)[^/]*(.*)", re.DOTALL)
+ADDRESS = re.compile(r"\d+(?:\.\d+){3}")
+STATUS = re.compile(r"(?:HTTP )?([45]\d\d)\b")
+DATABASE_PORTS = (3306, 5432, 6379, 27017)
+
+
+def explain(request: Unserved) -> Finding:
+    """Name the call, say where its address comes from, and continue with the reason why it failed."""
+    reason, parts = request.reason, TARGET.fullmatch(request.reason.about)
+    host, port, path = (parts[1], int(parts[2] or 0), parts[3]) if parts else (reason.about, 0, "")
+    values = {"name": request.name, "target": request.shown(reason.about)}
+    if reason.kind == ReasonKind.CALL_PENDING:
+        first = fails(tr("Container {name} was still waiting for its call to {target}", **values), *request.proof)
+    else:
+        error = quoted(request.view.secrets.masked_output(request.pod.obj, request.shown(reason.detail.rstrip("."))))
+        first = fails(
+            tr("Container {name} called {target}, which failed: {error}", error=error, **values), *request.proof
+        )
+    origin = _origin(request, host)
+    if reason.detail == NO_RESOLVER or not (host and port):
+        return Finding((first, *_unusable(request, origin)))
+    own = next(_own_calls(request, host, port, path), None) or _unrecorded_call(request, host, port)
+    onward, finding = request.follow(own) if own else (None, None)
+    later = onward.clauses if onward else ()
+    is_named = origin and any(origin.field in each.fields for each in later)
+    has_arrived = finding is not None or (own is not None and own.cause in logins.REASONS)
+    source = [] if is_named or has_arrived else [*_source(request, origin, host)]
+    if own and origin and finding and finding.blames_request and not own.via:
+        return Finding((first, *later, _wrong_request(request, origin, own, finding)))
+    if own and origin and (other := _database_of_other_name(request, origin, own, port, later)):
+        return Finding((first, *source, *later, other))
+    because = onward.because if onward else _troubled_service(request, host)
+    return Finding((first, *source, *later), because=because)
+
+
+def _origin(request: Unserved, host: str) -> Origin | None:
+    """A template or a `$(NAME)` can take the host from another variable than the server names."""
+    where = request.view, request.pod, request.container
+    named, pattern = settings.at_place(*where, request.reason.place), settings.word_pattern(host)
+    if named and (named.text is None or pattern.search(named.text) or "$" not in named.text):
+        return named
+    others = settings.containing(*where, pattern) if host and request.reason.place else []
+    return next((each for each in others if each.variable), named)
+
+
+def _source(request: Unserved, origin: Origin | None, host: str) -> Iterator[Clause]:
+    address, shown = request.shown(host), (request.pod.address, "spec.containers")
+    if origin is None:
+        if request.reason.place.startswith("$"):
+            name = request.reason.place.split(" ")[0][1:]
+            text = tr("The Pod does not set {name}, so the image's default applies", name=name)
+            yield holds(text, *shown)
+        return
+    clause = holds(tr(addresses.COMES_FROM, address=address, origin=origin.label), *shown)
+    has_host = origin.text is None or "$" in origin.text or settings.word_pattern(host).search(origin.text)
+    yield addresses.outdated(request.view, clause, origin) if origin.is_stored and not has_host else clause
+
+
+def _unusable(request: Unserved, origin: Origin | None) -> Iterator[Clause]:
+    """The server could not even try to connect."""
+    view, place = request.view, request.reason.place
+    if request.reason.detail == NO_RESOLVER:
+        text = tr("nginx needs a resolver directive to look up a host that a variable in proxy_pass holds")
+        advice = tr(
+            "Write the host in proxy_pass without a variable, or add a resolver and use the Service's full name."
+        )
+        origin = settings.at_place(view, request.pod, request.container, place)
+    else:
+        text = tr("The address in {origin} has no host or no valid port", origin=origin.label if origin else place)
+        advice = tr("Set it to the name and the port of a Service.")
+    clause = fails(text, request.pod.address, "spec.containers")
+    unset = Origin(request.pod.field_at(*request.container.path, "env"), None)
+    yield settings.with_origin(view, clause, origin or unset, advice)
+
+
+def _own_calls(request: Unserved, host: str, port: int, path: str) -> Iterator[FailedCall]:
+    """Yield the server's recorded calls that had this destination and this result, newest first."""
+    status, client = STATUS.match(request.reason.detail), str(request.pod.key)
+    for past in request.view.journal(FailuresCounted, most=SERIES_ENTRIES_MAX):
+        for call in past.event.failures:
+            is_same = call.status == (int(status[1]) if status else 0) and call.path in ("", path)
+            if (call.client == client and not call.is_exec and is_same and _leads_to(request, call, host, port)) or (
+                call.client == client and status and call.cause == Cause.NO_RULE
+            ):
+                yield call
+
+
+def _leads_to(request: Unserved, call: FailedCall, host: str, port: int) -> bool:
+    detail = request.reason.detail
+    is_unresolved = "lookup" in detail or "not found" in detail or request.reason.kind == ReasonKind.CALL_PENDING
+    if call.cause in LOOKUPS or call.port == DNS_PORT != port:
+        return is_unresolved and (call.port == DNS_PORT or call.target == host.lower().removesuffix("."))
+    if call.cause not in (*CONNECTIONS, Cause.REJECTED):
+        return call.target == host and "denied" in detail  # a database has refused the login
+    known = {host, *ADDRESS.findall(detail)} | ({"127.0.0.1"} if host == "localhost" else set())
+    service = request.view.objects.get("services", *call.target.partition("/")[::2]) or {}
+    server = request.view.objects.get("pods", *call.pod.partition("/")[::2]) or {}
+    reached = {call.address, service.get("spec", {}).get("clusterIP"), server.get("status", {}).get("podIP")}
+    is_named = call.target == str(service_key(host, request.pod.key.namespace))
+    is_headless = bool(server) and not call.target and not is_address(host)
+    is_rejection = call.cause == Cause.REJECTED
+    has_same_result = is_rejection == bool(re.match(r"[A-Z]{3,} (?!\d)", detail))
+    has_port = bool(call.pod and call.target) or call.port == port  # a Service maps it to its Pod's
+    return has_same_result and has_port and (is_named or is_headless or not known.isdisjoint(reached))
+
+
+def _unrecorded_call(request: Unserved, host: str, port: int) -> FailedCall | None:
+    """A call that is still waiting has no record yet, but an address that nothing has will never answer."""
+    address = next(iter(ADDRESS.findall(f"{host} {request.reason.detail}")), "")
+    if request.reason.kind != ReasonKind.CALL_PENDING or not address or is_loopback(address):
+        return None
+    if addresses.is_in_use(request.view, address):
+        return None
+    return FailedCall(str(request.pod.key), Cause.DROPPED, "", port=port, address=address, stop=Stop.UNKNOWN_ADDRESS)
+
+
+def _database_of_other_name(
+    request: Unserved, origin: Origin, call: FailedCall, port: int, later: tuple[Clause, ...]
+) -> Clause | None:
+    """No Service has a near name, but only one has this kind of database. A port of HTTP would prove nothing."""
+    view, has_match = request.view, any(each.mismatch and each.mismatch.found for each in later)
+    was_deleted = view.versions("services", *service_key(call.target, request.pod.key.namespace))
+    is_unknown = call.cause == Cause.NO_SUCH_NAME and not (has_match or was_deleted)
+    names = addresses.services_on(view, request.pod, port) if is_unknown and port in DATABASE_PORTS else []
+    if len(names) != 1:
+        return None
+    text = tr("Only the Service {name} has port {port}", name=names[0], port=port)
+    advice = tr("If you meant that Service, change the host name to {name}.", name=names[0])
+    clause = settings.with_origin(
+        view, fails(text, request.pod.address, "spec.containers"), origin, advice, found=names[0]
+    )
+    return settings.with_replacement(clause, origin, settings.word_pattern(call.target), names[0])
+
+
+def _troubled_service(request: Unserved, host: str) -> str:
+    """A Service that was only too slow has no failed call."""
+    key = service_key(host, request.pod.key.namespace)
+    return f"service/{key}" if request.view.objects.get("services", *key) else ""
+
+
+def _wrong_request(request: Unserved, origin: Origin, call: FailedCall, finding: Finding) -> Clause:
+    """The other server works, but not for the request that this one sends."""
+    view, shown = request.view, (request.pod.address, "spec.containers")
+    clause = fails(tr("This call is set up in {origin}", origin=origin.label), *shown)
+    if call.reason in (ReasonKind.NO_LOGIN, ReasonKind.WRONG_LOGIN):
+        return settings.with_origin(view, clause, origin, tr("Give this call the login that the other server accepts."))
+    path, lines = call.path, (origin.text or "").split("\n")
+    line = lines[origin.line - 1] if 0 < origin.line <= len(lines) else ""
+    bare = re.search(r"proxy_pass\s+\w+://[^\s/;$]+(?=\s*;)", line)
+    locations = re.findall(r"location\s+(?:\^~\s+)?(/[^\s{]+)\s*\{", "\n".join(lines[: origin.line]))
+    prefix = locations[-1] if locations and path.startswith(locations[-1]) else ""
+    if not (bare and prefix and "/" + path.removeprefix(prefix).removeprefix("/") in finding.paths):
+        advice = tr("Make the server send a request that the other one serves, or check that it calls the right one.")
+        return settings.with_origin(view, clause, origin, advice)
+    advice = tr("End the URL in proxy_pass with a slash, so that nginx removes {prefix} from the path.", prefix=prefix)
+    clause = settings.with_origin(view, clause, origin, advice)
+    is_enough = prefix.endswith("/") or path == prefix  # otherwise, the path would start with two slashes
+    return (
+        settings.with_replacement(clause, origin, re.compile(re.escape(bare[0])), f"{bare[0]}/")
+        if is_enough
+        else clause
+    )

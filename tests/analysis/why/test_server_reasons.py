@@ -1,0 +1,186 @@
+"""A server's reason reaches the explanation of a probe, of steady load and of a script, and the search for a fix."""
+
+from dataclasses import replace
+
+import pytest
+
+from core.analysis.incidents.explanations import explain
+from core.analysis.incidents.fixes.client import find_fix_for_inline
+from core.analysis.readmodel.secret_filter import SecretFilter
+from core.analysis.why.calls.question import explain_call
+from core.journal.events import FailuresCounted
+from tests.support.analysis.incidents.readers import why
+from tests.support.analysis.why.servers import (
+    CURL,
+    NGINX,
+    ROOT,
+    app,
+    container,
+    corrections_of,
+    described,
+    manifest,
+    mount,
+    nginx,
+    pages,
+    run,
+    script,
+    shared,
+    started,
+    text_of,
+    typed_failure,
+    wordpress,
+)
+from tests.support.traffic.clusters import view_of
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+READ_ONLY_WRITER = script(
+    "writer", "while true; do date > /html/index.html; sleep 5; done", mount("/html", readOnly=True)
+)
+WRONG_PATH = "Point the probe at a path"
+PODINFO = "ghcr.io/stefanprodan/podinfo:6.7.0"
+
+
+def probe(path, port=80):
+    return {"httpGet": {"path": path, "port": port}, "periodSeconds": 5}
+
+
+def deployed(objects):
+    """Run each Pod as a Deployment."""
+    for obj in objects:
+        name = obj["metadata"]["name"]
+        if obj["kind"] == "Pod":
+            template = {"metadata": {"labels": {"app": name}}, "spec": obj["spec"]}
+            obj = manifest(
+                "Deployment", name, "apps/v1", spec={"selector": {"matchLabels": {"app": name}}, "template": template}
+            )
+        yield obj
+
+
+def explained(world, address="pod/default/web"):
+    chain = explain(view_of(world), address)
+    print(text_of(chain), corrections_of(chain))
+    return chain
+
+
+@pytest.mark.parametrize("kind", ["readinessProbe", "livenessProbe"])
+def test_a_probe_of_a_missing_page_blames_its_writer(kind):
+    text = text_of(explained(started(shared(READ_ONLY_WRITER, **{kind: probe("/")}), 90)))
+    assert f"needs the file {ROOT}/index.html" in text
+    assert "can't create /html/index.html: Read-only file system" in text
+    assert "volumeMounts[0].readOnly" in text
+    assert WRONG_PATH not in text
+    assert "httpGet.path" not in text
+
+
+def test_a_wrong_path_and_a_missing_page_get_one_fix():
+    probes = {"readinessProbe": probe("/healthz"), "livenessProbe": probe("/healthz")}
+    world = started([*deployed(shared(READ_ONLY_WRITER, **probes))], 120)
+    text = text_of(explained(world, "deployment/default/web"))
+    assert WRONG_PATH in text
+    assert "Set readOnly to false" in text
+    fixed = why(world, "--fix")
+    print(fixed)
+    assert "readOnly: false" in fixed
+    assert fixed.count("path: /\n") == 2
+
+
+@pytest.mark.parametrize(
+    ("server", "path"),
+    [
+        (container("web", NGINX, readinessProbe=probe("/healthz")), "/"),
+        (container("web", PODINFO, readinessProbe=probe("/health", 9898)), "/healthz"),
+        (container("web", PODINFO, readinessProbe=probe("/actuator", 9898)), "/readyz"),
+    ],
+)
+def test_a_wrong_path_is_corrected_to_one_that_is_served(server, path):
+    chain = explained(started(app(server), 30))
+    assert WRONG_PATH in chain.advice
+    assert [value for each in corrections_of(chain) for _, value in each.values] == [path]
+
+
+def test_a_probe_that_a_directive_rejects_keeps_its_path():
+    objects = nginx("allow 127.0.0.1;\ndeny all;")
+    objects[-1]["spec"]["containers"][0]["readinessProbe"] = probe("/")
+    text = text_of(explained(started(objects, 30)))
+    assert "“deny all” in line 4" in text
+    assert WRONG_PATH not in text
+
+
+def test_a_probe_follows_the_servers_own_call():
+    objects = wordpress("10.64.7.211")
+    objects[-1]["spec"]["containers"][0]["readinessProbe"] = probe("/")
+    text = text_of(explained(started(objects, 60)))
+    assert text.count("comes from the variable WORDPRESS_DB_HOST") == 1
+    assert "Use db instead" in text
+
+
+def test_a_foreign_cluster_ip_is_replaced_by_the_services_name():
+    world = started([*deployed(wordpress("10.64.7.211"))], 60)
+    text = text_of(typed_failure(world, f"{CURL} web"))
+    print(text)
+    assert "No Service or Pod has" in text
+    assert "containers[0].env[0].value in Deployment web" in text
+    found = find_fix_for_inline(view_of(world), "call/")
+    assert [value for fix in found.fixes for edit in fix.edits for value in edit.values.values()] == ["db"]
+
+
+@pytest.mark.parametrize(
+    ("objects", "expected"),
+    [
+        (pages({"Index.html": ""}, mount(ROOT)), "its key is Index.html"),
+        (nginx("location / {\nproxy_pass http://10.64.7.211;\nproxy_connect_timeout 1;\n}"), "comes from line 4"),
+    ],
+)
+def test_steady_load_gets_the_reason(objects, expected):
+    load = described('load = [{url = "http://web/", users = 200, pause = 1}]', name="users")
+    world = started([*objects, *load], 40)
+    assert expected in text_of(explained(world, "service/default/web"))
+    entries = view_of(world).journal(FailuresCounted, most=1000)
+    assert max(len(each.event.failures) for each in entries) <= 4
+
+
+def test_a_script_that_exits_after_an_error_response_gets_the_reason():
+    job = manifest(
+        "Pod", "job", spec={"containers": [script("job", "sleep 10; wget -O- web")], "restartPolicy": "Never"}
+    )
+    world = started([*nginx("deny all;"), job], 30)
+    assert "“deny all” in line 3" in text_of(explained(world, "pod/default/job"))
+
+
+def test_the_client_cannot_read_the_reason():
+    response = run(started(shared(READ_ONLY_WRITER)), "kubectl exec client -- curl -si web")
+    assert "403 Forbidden" in response
+    assert not any(word in response for word in ("index", ROOT, "no-"))
+
+
+def test_a_file_that_exists_by_now_is_not_blamed():
+    world = started(shared())
+    text = text_of(typed_failure(world, f"{CURL} web; kubectl exec web -- touch {ROOT}/index.html"))
+    assert text.endswith("was missing, but container web has it now. ")
+
+
+def test_a_secret_stays_out_of_the_reason():
+    secret = manifest("Secret", "s", stringData={"API": "hunter2", "PAGE": "swordfish"})
+    from_secret = {"envFrom": [{"secretRef": {"name": "s"}}]}
+    caller = described('responses = [{calls = [{url = "http://$API/$PAGE"}]}]', **from_secret)
+    world = started([secret, *caller, *app(container("a", NGINX), name="hunter2")])
+    chain = typed_failure(world, f"{CURL} web")
+    print(text_of(chain))
+    assert "looks for the file" in text_of(chain)
+    assert "swordfish" not in str(chain)
+    assert "hunter2:80" not in str(chain)
+    events = [each.event for each in view_of(world).journal(FailuresCounted, most=9)]
+    assert "swordfish" in str(events)
+    assert "swordfish" not in str([SecretFilter(world.cluster.pk).journal_event(each) for each in events])
+
+
+@pytest.mark.parametrize("restriction", [{"hidden": {"etcd": "exercise"}}, {"is_shared": True}])
+def test_an_exercise_or_a_visitor_gets_no_reason(restriction):
+    world = started(shared(READ_ONLY_WRITER, readinessProbe=probe("/")), 30)
+    run(world, f"{CURL} $(kubectl get pod web -o jsonpath='{{.status.podIP}}'); sleep 1")
+    call = view_of(world).journal(FailuresCounted, most=1)[0].event.failures[0]
+    view = replace(view_of(world), **restriction)
+    assert call.reason
+    assert "index.html" not in str(explain_call(view, call).clauses)
+    assert "index.html" not in text_of(explain(view, "pod/default/web"))
+    assert WRONG_PATH not in text_of(explain(view, "pod/default/web"))
