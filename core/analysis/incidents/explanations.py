@@ -69,7 +69,9 @@ def notices_beside(chain: Chain | None, notices: Iterable[Notice]) -> list[Notic
 def for_display(view: ClusterView, chain: Chain) -> Chain:
     """Leave out implied clauses. Add the advice, unless the subject has recovered or an exercise hides anything."""
     needs_advice = not view.hidden and worst(chain.clauses) != Verdict.HOLDS
-    advice = dict.fromkeys(each.mismatch.advice for each in chain.clauses if each.mismatch and needs_advice)
+    advice = dict.fromkeys(
+        each.mismatch.advice if each.mismatch else each.advice for each in chain.clauses if needs_advice
+    )
     clauses = tuple(each for each in chain.clauses if not each.is_implied)
     return replace(chain, clauses=clauses, advice=" ".join(filter(None, advice)))
 

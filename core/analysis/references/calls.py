@@ -80,8 +80,13 @@ def failure_references(view: ClusterView, seconds: float = WINDOW) -> Iterator[t
 
 def caller_of(view: ClusterView, call: FailedCall) -> Obj | None:
     """Return the Pod that made a call, or its last version."""
-    key = call.client.partition("/")[::2]
-    if (pod := view.objects.get("pods", *key)) or not call.client:
+    return last_version(view, call.client)
+
+
+def last_version(view: ClusterView, name: str) -> Obj | None:
+    """Return the Pod `namespace/name`, also if it has been deleted."""
+    key = name.partition("/")[::2]
+    if (pod := view.objects.get("pods", *key)) or not name:
         return pod
     return next((each.obj for each in view.versions("pods", *key) if each.obj), None)
 

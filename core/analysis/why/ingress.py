@@ -97,7 +97,7 @@ def _clause(view: View, reference: Reference) -> Clause:
 def unrouted(view: View, call: FailedCall, caller: Obj | None = None) -> Answer | None:
     """Explain a request to which the proxy itself responds, by the closest rule."""
     url = call.target or call.path
-    if (rule := closest_rule(ListedObjects(view.objects.all), url)) is None:
+    if (rule := closest_rule(ListedObjects(view.objects.all), url, call.stop_detail)) is None:
         return None
     field = Field.of(rule.resource, rule.obj, rule.path, rule.text)
     subject = address_of(rule.resource, key_of(rule.obj))

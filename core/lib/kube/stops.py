@@ -60,7 +60,7 @@ class Stop(StrEnum):
     EXPIRED_CERTIFICATE = "expired-certificate"
 
     # An Ingress controller, a Gateway, or another built-in server
-    NO_ROUTE = "no-route"
+    NO_ROUTE = "no-route"  # the resource whose rules the proxy reads
     NO_BACKEND = "no-backend"  # the Service, if the rule leads to one
     SOURCE_RANGE = "source-range"
     LOGIN_REQUIRED = "login-required"

@@ -27,11 +27,15 @@ class RouteRule(NamedTuple):
     has_path: bool = False  # only known for an Ingress
 
 
-def closest_rule(objects: ListedObjects, url: str) -> RouteRule | None:
-    """Return the rule that is most like a host and path, whether or not a controller serves it."""
+def closest_rule(objects: ListedObjects, url: str, resource: str = "") -> RouteRule | None:
+    """Return the rule that is most like a host and path, whether or not a controller serves it.
 
-    def closeness(rule: RouteRule) -> tuple[bool, bool, float]:
-        return rule.has_host, rule.has_host and rule.has_path, SequenceMatcher(None, rule.text, url).ratio()
+    With a `resource`, its rules come before those of the other kind of route.
+    """
+
+    def closeness(rule: RouteRule) -> tuple[bool, bool, bool, float]:
+        similarity = SequenceMatcher(None, rule.text, url).ratio()
+        return rule.resource == resource, rule.has_host, rule.has_host and rule.has_path, similarity
 
     return max(_rules(objects, *url.partition("/")[::2]), key=closeness, default=None)
 

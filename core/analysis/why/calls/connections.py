@@ -9,7 +9,7 @@ from core.analysis.why.calls import stale_routes
 from core.analysis.why.calls.lookups import unanswered
 from core.analysis.why.endpoints import written
 from core.analysis.why.formatting import short_list
-from core.analysis.why.mismatches import wrong_field
+from core.analysis.why.mismatches import with_correction, wrong_field
 from core.analysis.why.policies import caller_name
 from core.analysis.why.request_paths import pods_of, policy_clause
 from core.analysis.why.symptoms import Symptom
@@ -23,7 +23,7 @@ from core.lib.kube.services import selector_of, selects
 from core.lib.language import marked, tr
 from core.linux.kernel.task import ANY_ADDRESS
 from core.linux.network.addresses import is_loopback
-from core.linux.network.objects import SLICES, ListedObjects, nodes_by_address, services_by_address, slices_by_service
+from core.linux.network.objects import SLICES, ListedObjects, slices_by_service
 from core.linux.programs import dns_messages
 
 UNCONNECTED = Symptom(marked("Why do connections fail?"), marked("{subject} has failing connections"))
@@ -50,7 +50,7 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     elif call.pod:
         clause = _at_pod(view, call, caller, server, service) if server and is_ready(server) else None
     else:
-        clause = _at_service(view, call, caller, service) if service else _at_address(view, call, caller)
+        clause = _at_service(view, call, caller, service) if service else None
     return answer(UNCONNECTED, clause) if clause else None
 
 
@@ -70,7 +70,30 @@ def _at_service(view: View, call: FailedCall, caller: Obj, service: Obj) -> Clau
     listed = short_list([f"{each.port}/{each.protocol.upper()}" for each in ports])
     advice = tr("Change either the Service's port or the port that {caller} calls.", **values)
     field = Field.of("services", service, ("spec", "ports"), listed)
-    return wrong_field(view, tr(NO_PORT, ports=listed, **values), advice, field, found=asked)
+    text = tr(NO_PORT, ports=listed, **values)
+    if (index := _with_wrong_protocol(view, call, service)) is not None:
+        advice = tr("Set the protocol of the Service's port to {protocol}.", protocol=call.protocol.upper())
+        protocol = field._replace(path=("spec", "ports", index, "protocol"))
+        return with_correction(wrong_field(view, text, advice, field, found=asked), protocol, call.protocol.upper())
+    for port in service["spec"].get("ports") or ():
+        if call.port != port["port"] and call.port in (port.get("targetPort"), port.get("nodePort")):
+            name = "targetPort" if call.port == port.get("targetPort") else "nodePort"
+            text += ". " + tr("The called port is its {field}, which does not work at this address", field=name)
+            break
+    if call.is_exec and len(ports) == 1 and ports[0].protocol == call.protocol:
+        advice = tr("Call port {number}, or change the Service's port.", number=ports[0].port)
+    return wrong_field(view, text, advice, field, found=asked)
+
+
+def _with_wrong_protocol(view: View, call: FailedCall, service: Obj) -> int | None:
+    """Return the index of the called port, if the Service's Pods serve it only with the call's protocol."""
+    pods = pods_of(view, service)[:1]
+    for index, port in enumerate(service["spec"].get("ports") or ()):
+        number = port.get("targetPort")
+        protocols = {each.protocol for pod in pods for each in listeners_of(view, pod) if each.port == number}
+        if port["port"] == call.port and protocols == {call.protocol}:
+            return index
+    return None
 
 
 def _at_pod(view: View, call: FailedCall, caller: Obj, server: Obj, service: Obj | None) -> Clause | None:
@@ -100,22 +123,3 @@ def _at_pod(view: View, call: FailedCall, caller: Obj, server: Obj, service: Obj
     advice = tr("If {pod} is not one of its servers, narrow the selector or change that Pod's labels.", **values)
     text = tr(SELECTED, labels=field.value, name=field.name, **values)
     return wrong_field(view, text, advice, field, Field.of("pods", server), *labels)
-
-
-def _at_address(view: View, call: FailedCall, caller: Obj) -> Clause | None:
-    """Explain a typed address that leads to no Service or Pod."""
-    objects, port = ListedObjects(view.objects.all), view.secrets.masked(caller, call.port)
-    for service in objects.find("services", services_by_address, call.address):
-        text = tr("A cluster IP works only inside the cluster. Use a node port, an Ingress or kubectl port-forward")
-        return fails(text, f"service/{key_of(service)}", "spec.type")
-    for node in objects.find("nodes", nodes_by_address, call.address) if call.cause == Cause.REFUSED else ():
-        ports = (each for service in view.objects.all("services") for each in service_ports(service, ()))
-        listed = short_list([f"{each.node_port} ({each.name})" for each in ports if each.node_port]) or "–"
-        text = tr(
-            "Port {port} of the node is closed. The Services have these node ports: {ports}", port=port, ports=listed
-        )
-        return fails(text, f"node/{key_of(node).name}")
-    if call.client and is_loopback(call.address):
-        text = tr("In a Pod, localhost is that Pod itself, and it does not listen on port {port}", port=port)
-        return fails(text, f"pod/{call.client}")
-    return None

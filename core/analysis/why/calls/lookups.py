@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
-from core.analysis.references.calls import reference_of
+from core.analysis.references.calls import LOOKUP_REASONS, reference_of
 from core.analysis.references.model import Field
 from core.analysis.why import floods
-from core.analysis.why.answer import Answer, Clause, Mismatch, answer, fails
+from core.analysis.why.answer import Answer, Clause, Mismatch, answer, fails, holds
 from core.analysis.why.corrections.hosts import with_dns_policy, with_expansion, with_full_alias, with_subdomain
 from core.analysis.why.mismatches import editable_field, field_text, wrong_field
 from core.analysis.why.policies import blocked, caller_name, peer_of
@@ -21,7 +21,7 @@ from core.linux.network.objects import ListedObjects
 from core.linux.network.pod_files import is_cluster_first
 from core.linux.network.route_misses import closest_rule
 from core.linux.network.servers import DNS
-from core.linux.programs.dns_messages import PORT
+from core.linux.programs.dns_messages import PORT, is_address
 
 UNRESOLVED = Symptom(marked("Why do its DNS lookups fail?"), marked("{subject} cannot resolve a host name"))
 PROOF = "DNS"
@@ -31,6 +31,12 @@ HIDDEN = marked(
 )
 OUTSIDE = marked("Only Pods use the cluster's DNS. Call a Service from a Pod, or add an Ingress's host to /etc/hosts")
 DELETED = marked("{caller} calls {host}, but the Service {name} has been deleted")
+RESOLVES = marked(
+    "The Services give this name an address now. Repeat the lookup. If it still fails, check which DNS server "
+    "the client asks, and that server's configuration"
+)
+ADDRESS_ALIAS = marked("The Service {name} has externalName: {found}, which DNS takes for a host name, not an address")
+OUTSIDE_ALIAS = marked("The Service {name} is an alias for {found}, but the simulated cluster has no internet access")
 TEXTS = {
     Reason.SEARCH: marked("{caller} asks for exactly {host}, without the search domains of /etc/resolv.conf"),
     Reason.SERVICE: marked("{caller} calls {host}, but the namespace {namespace} has no Service {name}"),
@@ -59,6 +65,28 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     is_repaired = miss.reason == Reason.SEARCH and (call.verb != ABSOLUTE or miss.found == call.target)
     is_external = miss.reason == Reason.ALIAS and not is_internal(objects, miss.found)
     return _own_resolver(view, caller) or (None if is_repaired or is_external else _missed(view, call, caller, miss))
+
+
+def remaining(view: View, call: FailedCall, caller: Obj) -> Answer:
+    """Explain a lookup for which `explain` finds nothing wrong with the objects."""
+    objects, subject = ListedObjects(view.objects.all), f"pod/{call.client}" if call.client else ""
+    result = fails(tr(LOOKUP_REASONS[call.cause]).removesuffix("."), subject)
+    if call.cause not in UNKNOWN_NAME:
+        text = tr("The query reached the DNS server, so check that server's configuration and log")
+        has_pods = view.status.get("layout") == "kubeadm"
+        return answer(UNRESOLVED, result, holds(text, subject), because=floods.DNS if has_pods else "")
+    if not (call.client and is_internal(objects, call.target)):
+        text = tr("The name is outside the cluster, and the simulated cluster has no internet access")
+        return answer(UNRESOLVED, fails(text, subject))
+    miss = why_unresolved(objects, caller, call.target)
+    if miss.reason != Reason.ALIAS:
+        return answer(UNRESOLVED, fails(tr("The lookup found no address"), subject), holds(tr(RESOLVES), subject))
+    names = {"name": miss.service.name, "found": miss.found}
+    field = Field("services", *miss.service, ("spec", "externalName"), miss.found)
+    if is_address(miss.found):
+        advice = tr("To give an IP address a name, use a Service without a selector, and an EndpointSlice.")
+        return answer(UNRESOLVED, wrong_field(view, tr(ADDRESS_ALIAS, **names), advice, field))
+    return answer(UNRESOLVED, fails(tr(OUTSIDE_ALIAS, **names), f"service/{miss.service}", "spec.externalName"))
 
 
 def unanswered(view: View, caller: Obj) -> Answer | None:

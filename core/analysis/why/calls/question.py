@@ -9,6 +9,8 @@ from core.analysis.references.calls import LOOKUP_REASONS, NO_RULE, caller_of, p
 from core.analysis.why import endpoints, ingress, target_port
 from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, holds
 from core.analysis.why.calls import connections, logins, lookups, permissions
+from core.analysis.why.calls.stops import table as stops
+from core.analysis.why.calls.stops.stopped_call import StoppedCall
 from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.floods import API
 from core.analysis.why.held_work import without_empty_promises
@@ -23,6 +25,7 @@ from core.lib.kube.failed_calls import CONNECTIONS, Cause, FailedCall
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.language import marked, tr
+from core.linux.kernel.interfaces import ICMP, UDP
 from core.linux.kernel.processes import OOM_KILLED
 from core.linux.kernel.traces import SERVER_ERROR
 from core.linux.network.dns_misses import service_key
@@ -47,6 +50,9 @@ RESULTS: dict[str, str] = {
     Cause.BAD_CERTIFICATE: marked("The client rejects the server's certificate. Check its issuer, names and dates."),
 }
 CLIENT_ERRORS = (1, 6, 8, 22)  # the exit codes of wget and of curl --fail after an error response
+NEED_STOP = (Cause.REFUSED, Cause.DROPPED, Cause.NO_TLS)
+"""Only a call from an earlier release has one of these causes and no stop."""
+FORGOTTEN = marked("The cluster no longer has a record of the Pod that made the call. Repeat the call from another Pod")
 SERIES_MAX = 12  # of one client that are examined
 Why = Callable[[View, Subject], Answer | None]
 
@@ -63,11 +69,7 @@ def why(view: View, subject: Subject) -> Answer | None:
 
 def explain_call(view: View, call: FailedCall) -> Answer:
     """Return what is known about one failed call."""
-    found = servers.explain(view, call, explain_call) or explain_first(view, [call])
-    service = view.objects.get("services", *call.target.partition("/")[::2]) if call.cause in CONNECTIONS else None
-    subject = Subject(f"service/{call.target}", "services", obj=service or {})
-    if service and not found and not call.status and call.cause != Cause.NO_RESPONSE:
-        found = target_port.why(view, subject) if call.pod else endpoints.why(view, subject)
+    found = servers.explain(view, call, explain_call) or _as_recorded(view, call) or _by_objects(view, call)
     found = without_empty_promises(view, replace(found or _at_server(view, call), call=call))
     return ingress.with_shadowed_rule(view, call.target, found) if call.via else with_address_origin(view, found)
 
@@ -82,6 +84,38 @@ def explain_fully(view: View, calls: Iterable[FailedCall]) -> Answer | None:
 def explain_served(view: View, calls: Iterable[FailedCall]) -> Answer | None:
     """Explain the first of these calls for which a server gave a reason."""
     return next(filter(None, (servers.explain(view, call, explain_call) for call in calls)), None)
+
+
+def _as_recorded(view: View, call: FailedCall) -> Answer | None:
+    """Explain a call that no server in a Pod has decided, also if the cluster has changed since."""
+    is_stopped = call.stop in stops.EXAMINERS
+    if (caller := _caller(view, call)) is None:
+        return answer(connections.UNCONNECTED, fails(tr(FORGOTTEN), "")) if is_stopped else None
+    if call.cause in LOOKUP_REASONS:
+        found = explain_first(view, [call])
+        return found or (_at_query(view, call, caller) if is_stopped else lookups.remaining(view, call, caller))
+    if call.cause == Cause.FORBIDDEN:
+        denied = fails(tr("The API server denied the request, because no role allowed it"), "apiserver/")
+        return explain_first(view, [call]) or answer(permissions.DENIED, denied, holds(tr(stops.CHANGED), ""))
+    return stops.explain(StoppedCall(view, call, caller)) if is_stopped else None
+
+
+def _at_query(view: View, call: FailedCall, caller: Obj) -> Answer:
+    """Explain a lookup by what stopped its query."""
+    query = call._replace(cause=Cause.DROPPED, target="", port=dns_messages.PORT, protocol=UDP)
+    found = stops.explain(StoppedCall(view, query, caller))
+    result = fails(tr(LOOKUP_REASONS[call.cause]).removesuffix("."), f"pod/{call.client}" if call.client else "")
+    return replace(found, symptom=lookups.UNRESOLVED, clauses=(result, *found.clauses))
+
+
+def _by_objects(view: View, call: FailedCall) -> Answer | None:
+    """Explain a call without a stop: a server's response, or a call that an earlier release has recorded."""
+    found = explain_first(view, [call])
+    service = view.objects.get("services", *call.target.partition("/")[::2]) if call.cause in CONNECTIONS else None
+    subject = Subject(f"service/{call.target}", "services", obj=service or {})
+    if service and not found and not call.status and call.cause != Cause.NO_RESPONSE:
+        return target_port.why(view, subject) if call.pod else endpoints.why(view, subject)
+    return found
 
 
 def _at_server(view: View, call: FailedCall) -> Answer:
@@ -103,12 +137,15 @@ def results(view: View, calls: Iterable[FailedCall]) -> Iterator[Clause]:
     """Say which server each call reached and what came back, for when no object explains that."""
     for call in calls:
         subject, caller = f"pod/{call.pod or call.client}" if call.pod or call.client else "", _caller(view, call)
+        if caller and call.stop in stops.EXAMINERS and call.cause not in LOOKUP_REASONS:
+            yield StoppedCall(view, call, caller).fact(subject)
+            continue
         if caller and call.cause in RESULTS:
             address, path = (view.secrets.masked(caller, each) for each in (call.address, call.path))
             server = (call.pod or call.target).partition("/")[2] or address or tr("Ingress controller")
             text = tr(RESULTS[call.cause], server=server, path=path or "…", status=call.status)
             yield fails(text.removesuffix("."), subject)
-        if not (caller and (call.status or call.cause in (Cause.NO_INTERNET, Cause.BAD_CERTIFICATE))):
+        if not caller or (call.cause in NEED_STOP and not call.status):
             yield holds(tr("The call failed, but the current objects do not show why"), subject)
 
 
@@ -199,9 +236,21 @@ def explain_first(view: View, calls: Iterable[FailedCall]) -> Answer | None:
     """Explain the first of these calls whose reason still holds."""
     for call in calls:
         caller = _caller(view, call)
-        if caller and call.cause in EXPLAINERS and (found := EXPLAINERS[call.cause](view, call, caller)):
+        if caller and (found := _current_reason(view, call, caller)):
             return replace(found, call=call) if view.objects.get("pods", *key_of(caller)) else found
     return None
+
+
+def _current_reason(view: View, call: FailedCall, caller: Obj) -> Answer | None:
+    if _led_nowhere(call) or (call.cause == Cause.BAD_CERTIFICATE and call.stop):
+        return stops.own_mistake(StoppedCall(view, call, caller))
+    return EXPLAINERS[call.cause](view, call, caller) if call.cause in EXPLAINERS else None
+
+
+def _led_nowhere(call: FailedCall) -> bool:
+    """Return whether a connection other than a DNS query met no Service, Pod, proxy or policy."""
+    has_object = call.target or call.pod or call.via or call.policy
+    return call.cause in (Cause.REFUSED, Cause.DROPPED) and not has_object and call.port != dns_messages.PORT
 
 
 def _caller(view: View, call: FailedCall) -> Obj | None:
@@ -211,8 +260,13 @@ def _caller(view: View, call: FailedCall) -> Obj | None:
 
 
 def _is_optional(view: View, call: FailedCall, pod: Obj) -> bool:
-    """A server is judged by its responses and its health check, because it may work without a name that it looks up."""
-    if call.cause not in lookups.UNKNOWN_NAME:
+    """A server is judged by its responses and its health check, because it may work without a host that it calls.
+
+    A ping, and a datagram to an unknown address, can get no response and do no harm.
+    """
+    if call.protocol == ICMP or (call.protocol == UDP and _led_nowhere(call)):
+        return True
+    if call.cause not in lookups.UNKNOWN_NAME and not (_led_nowhere(call) and not call.is_exec):
         return False
     is_checked = all({"httpGet", "grpc"} & set(each.get("readinessProbe") or ()) for each in pod["spec"]["containers"])
     return (is_checked and is_ready(pod)) or any(path.pod == call.client for path in view.recent_traffic.paths)

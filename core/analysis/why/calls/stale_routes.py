@@ -55,10 +55,10 @@ def _names_of_destination(view: View, call: FailedCall) -> set[str]:
     if call.pod:
         versions = (each.obj for each in view.versions("pods", *call.pod.partition("/")[::2]) if each.obj)
         return {call.pod, *((pod.get("status") or {}).get("podIP", "") for pod in versions)}
-    return {call.address, _listed_pods(view, call.target).get(call.address, "")}
+    return {call.address, listed_pods(view, call.target).get(call.address, "")}
 
 
-def _listed_pods(view: View, service: str) -> dict[str, str]:
+def listed_pods(view: View, service: str) -> dict[str, str]:
     """Return the Pods in a Service's EndpointSlices, by their addresses."""
     slices = ListedObjects(view.objects.all).find(SLICES, slices_by_service, service)
     backends = (listed_backend(each, endpoint) for each in slices for endpoint in each.get("endpoints") or ())
@@ -67,7 +67,7 @@ def _listed_pods(view: View, service: str) -> dict[str, str]:
 
 def _in_the_past(view: View, call: FailedCall, node: str, symptom: Symptom) -> Answer | None:
     """Past rules are not recorded. But current rules would have led the call to one of the listed Pods."""
-    listed = _listed_pods(view, call.target)
+    listed = listed_pods(view, call.target)
     if not listed or call.address in listed or call.pod in listed.values():
         return None
     for idle, cause in routing.idle_proxies(view):

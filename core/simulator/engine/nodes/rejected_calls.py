@@ -11,6 +11,8 @@ from core.lib.kube.failed_calls import (
     request_path,
     unrouted_call,
 )
+from core.lib.kube.gateways import HTTP_ROUTES
+from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.stops import DETAIL_MAX, Stop
 from core.linux.kernel.interfaces import Reply
 from core.linux.kernel.load_state import EXAMPLE
@@ -25,13 +27,11 @@ NOTICE, NOT_SIMULATED = "cluster-viz: ", " is not simulated"
 INGRESS_STOPS: dict[int, Stop] = {
     HTTPStatus.UNAUTHORIZED: Stop.LOGIN_REQUIRED,
     HTTPStatus.FORBIDDEN: Stop.SOURCE_RANGE,
-    HTTPStatus.NOT_FOUND: Stop.NO_ROUTE,
     HTTPStatus.REQUEST_ENTITY_TOO_LARGE: Stop.BODY_TOO_LARGE,
     HTTPStatus.SERVICE_UNAVAILABLE: Stop.INVALID_ACCESS_SETTING,
 }
 """The controller has one reason for each of these statuses. A request that it has forwarded does not end here."""
 GATEWAY_STOPS: dict[int, Stop] = {
-    HTTPStatus.NOT_FOUND: Stop.NO_ROUTE,
     HTTPStatus.REQUEST_ENTITY_TOO_LARGE: Stop.BODY_TOO_LARGE,
     HTTPStatus.INTERNAL_SERVER_ERROR: Stop.NO_BACKEND,
 }
@@ -64,6 +64,8 @@ def _stop_at_proxy(connection: Connection, status: int, body: str) -> tuple[Stop
         return Stop.NOT_SIMULATED, body.removeprefix(NOTICE).strip()[:DETAIL_MAX]
     if connection.builtin == GATEWAY and NOT_SIMULATED in body:
         return Stop.NOT_SIMULATED, message_in(body)
+    if status == HTTPStatus.NOT_FOUND:
+        return Stop.NO_ROUTE, HTTP_ROUTES if connection.builtin == GATEWAY else INGRESSES
     if connection.builtin == GATEWAY:
         return GATEWAY_STOPS.get(status, Stop.MALFORMED_REQUEST), ""
     client = ingress_client(connection)

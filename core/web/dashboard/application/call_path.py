@@ -7,7 +7,10 @@ from core.analysis.incidents.typed_call import explain_failure, last_failure
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.calls import masked_for, reference_of
 from core.lib.kube.failed_calls import LOOKUPS, Cause, FailedCall
+from core.lib.kube.objects import Key
+from core.lib.kube.stops import Stop
 from core.lib.language import tr
+from core.linux.network.addresses import INTERNAL_RANGE, is_loopback, is_within
 from core.linux.network.objects import POLICIES
 from core.linux.network.topology import WalkResult
 from core.web.dashboard.application.cards import Cards
@@ -19,6 +22,14 @@ from core.web.dashboard.application.traffic import RESOURCES, failure_ends
 
 LABELS: dict[str, str] = {Cause.NO_SUCH_NAME: "NXDOMAIN", Cause.REFUSED: WalkResult.REFUSED}
 LABELS |= dict.fromkeys((Cause.DROPPED, Cause.DNS_TIMEOUT), WalkResult.TIMEOUT)
+UNREACHABLE = (Stop.POD_FROM_OUTSIDE, Stop.CLUSTER_IP_FROM_OUTSIDE, Stop.UNUSED_POD_ADDRESS, Stop.NO_INTERNET)
+DESTINATIONS: dict[str, str] = {
+    Stop.POD_FROM_OUTSIDE: "pods",
+    Stop.CLUSTER_IP_FROM_OUTSIDE: "services",
+    Stop.SERVICE_PING: "services",
+    Stop.CLOSED_NODE_PORT: "nodes",
+}
+"""The resource of the object that a stop's detail names."""
 
 
 def call_document(view: ClusterView) -> Document | None:
@@ -33,7 +44,7 @@ def call_document(view: ClusterView) -> Document | None:
         path[1] = cards.of(fields[0].address)
     edges = [Edge(one.id, other.id, state="active") for one, other in pairwise(path)]
     edges[-1].state = "broken"
-    edges[-1].label = tr(LABELS[call.cause]) if call.cause in LABELS else str(call.status or "")
+    edges[-1].label = _label(call)
     document = Document([*path], edges, notes=[tr("the path of your last call")])
     for field in fields[-1:]:
         card = sender if field.address == ("pods", *call.client.split("/")) else cards.of(field.address)
@@ -45,9 +56,19 @@ def call_document(view: ClusterView) -> Document | None:
     return grouped(document)
 
 
+def _label(call: FailedCall) -> str:
+    """Return the outcome as the client has reported it."""
+    if call.cause == Cause.COMMAND_FAILED:
+        return tr("exit code {code}", code=call.status) if call.status else ""
+    is_internal = not (call.client or call.node) and is_within(call.address, INTERNAL_RANGE)
+    if call.cause not in LOOKUPS and not call.status and (call.stop in UNREACHABLE or is_internal):
+        return tr("unreachable")
+    return str(call.status or (tr(LABELS[call.cause]) if call.cause in LABELS else ""))
+
+
 def _sender(call: FailedCall) -> Card:
     namespace, _, name = call.client.partition("/")
-    if name or call.node:
+    if (name or call.node) and call.cause != Cause.COMMAND_FAILED:
         return Card("sender", "Pod" if name else "Node", shortened(name or call.node), group=namespace)
     return Card("sender", "Client", shortened(call.user.rpartition(":")[2]) or tr("Terminal"), icon="users")
 
@@ -59,8 +80,19 @@ def _stops(cards: Cards, call: FailedCall, sender: Card) -> list[Card]:
         row, server = failure_ends(call, reference_of(cards.view, call))
         sender.rows.append(row)
         return [server]
+    if call.cause == Cause.COMMAND_FAILED:
+        return [cards.of(("pods", *Key.parse(call.client)))]
+    if call.stop in DESTINATIONS and not call.target:
+        namespace, _, name = call.stop_detail.rpartition("/")
+        return [cards.of((DESTINATIONS[call.stop], namespace, name))]
     last = (POLICIES, call.policy.partition(",")[0]) if call.policy else ("pods", call.pod)
     objects = (RESOURCES.get(kind, ""), proxy), ("services", call.target), last
     stops = [cards.of((resource, *key.partition("/")[::2])) for resource, key in objects if "/" in key]
-    address = masked_for(cards.view, call, call.target or call.path or f"{call.address}:{call.port}")
+    address = masked_for(cards.view, call, call.target or _address_of(call))
     return stops or [Card("server/", tr("Address"), shortened(address), icon="Service")]
+
+
+def _address_of(call: FailedCall) -> str:
+    """A ping has no port, and a request that a proxy has rejected has only its URL."""
+    host = "localhost" if is_loopback(call.address) else call.address
+    return f"{host}:{call.port}" if host and call.port else host or call.path
