@@ -8,10 +8,15 @@ from core.analysis.references.names import SECRETS
 from core.kubernetes.controllers.workloads.autoscaler.calculator import CalculationError, calculate_requests
 from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
 from core.lib.kube.objects import Obj, annotations_of, controller_of, key_of, labels_of
-from core.lib.kube.resources import CRDS, WORKLOADS
-from core.lib.language import phrase
+from core.lib.kube.resources import CRDS, WORKLOADS, Resource
+from core.lib.language import Phrase, phrase
 
 RELEASE_NAME, RELEASE_NAMESPACE = "meta.helm.sh/release-name", "meta.helm.sh/release-namespace"
+NO_GROUP = phrase("scaleTargetRef has no apiVersion, so it lacks the API group “{group}” of the {kind} {name}.")
+OTHER_GROUP = phrase(
+    "scaleTargetRef has the apiVersion {version}, but the {kind} {name} is in the API group “{group}”."
+)
+MISSPELLED_KIND = phrase("scaleTargetRef has the kind {written}, but the kind of {name} is spelled {kind}.")
 
 
 def owners(inputs: Inputs) -> Iterator[Reference]:
@@ -29,11 +34,32 @@ def owners(inputs: Inputs) -> Iterator[Reference]:
 
 
 def scale_targets(inputs: Inputs) -> Iterator[Reference]:
-    """Yield the workload of each autoscaler."""
+    """Yield the workload of each autoscaler. A broken reference finds the one that its `apiVersion` or case excludes."""
     for autoscaler in inputs.sources(AUTOSCALERS):
         entry = autoscaler["spec"]["scaleTargetRef"]
         source = Field.of(AUTOSCALERS, autoscaler, ("spec", "scaleTargetRef"), f"{entry['kind']} {entry['name']}")
-        yield inputs.by_name(Kind.SCALE_TARGET, source, inputs.address_of(entry, source.namespace))
+        reference = inputs.by_name(Kind.SCALE_TARGET, source, inputs.address_of(entry, source.namespace))
+        if reference.missing and (meant := _meant_target(inputs, entry, source.namespace)):
+            reason = _why_passed_over(entry, meant)
+            reference = reference._replace(missing=None, found=(Field(meant.name, source.namespace, entry["name"]),))
+            reference = reference.unmet(reason)
+        yield reference
+
+
+def _meant_target(inputs: Inputs, entry: Obj, namespace: str) -> Resource | None:
+    """Return the scalable resource that `kind` stands for in any API group or spelling, if it has the named object."""
+    for row in inputs.view.registry.by_name.values():
+        is_named = entry["kind"].lower() in (row.singular, row.plural, *row.short_names)
+        if is_named and "scale" in row.subresources and inputs.get(row.name, namespace, entry["name"]):
+            return row
+    return None
+
+
+def _why_passed_over(entry: Obj, meant: Resource) -> Phrase:
+    version, names = entry.get("apiVersion", ""), {"kind": meant.kind, "name": entry["name"], "group": meant.group}
+    if version.rpartition("/")[0] == meant.group:
+        return MISSPELLED_KIND.format(written=entry["kind"], **names)
+    return OTHER_GROUP.format(version=version, **names) if version else NO_GROUP.format(**names)
 
 
 def metrics(inputs: Inputs) -> Iterator[Reference]:

@@ -5,12 +5,12 @@ import re
 from dataclasses import replace
 from itertools import pairwise
 
-from core.analysis.references.model import Field, Kind
+from core.analysis.references.model import Field, Kind, Reference
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.analysis.why.availability import explained_by
 from core.analysis.why.formatting import ago, capitalized, quoted, short_list
 from core.analysis.why.held_work import controller_unavailability
-from core.analysis.why.mismatches import broken_references, with_field, with_reference
+from core.analysis.why.mismatches import OTHER_KIND, broken_references, with_correction, with_field, with_reference
 from core.analysis.why.rollout import LOOPS
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
@@ -130,6 +130,8 @@ def _failure(view: View, scaler: Subject, kind: str, found: Obj) -> Clause:
             is_known = view.registry.find(reference.missing.resource)
             advice = "" if is_known else tr("Correct the apiVersion and kind of the scale target.")
             return with_reference(view, fails(text, *shown, message=message), reference, advice)
+        if needed == Kind.SCALE_TARGET:
+            return _passed_over(view, reference, fails(reference.message.removesuffix("."), *shown, message=message))
         if not (field := reference.found[0]).path:
             text = tr("The metric names a container that {pod} does not have", pod=field.name)
             return with_field(view, fails(text, *shown), reference.source, "", "", tr("Correct the container's name."))
@@ -148,6 +150,18 @@ def _failure(view: View, scaler: Subject, kind: str, found: Obj) -> Clause:
             )
             return with_field(view, failure, scaler.field_at("spec", "metrics", index), metric["type"], "", advice)
     return failure
+
+
+def _passed_over(view: View, reference: Reference, failure: Clause) -> Clause:
+    """The workload exists, but the reference has another API group, or misspells its kind."""
+    source, meant = reference.source, view.registry.by_name[reference.found[0].resource]
+    written = view.find(*source.address)["spec"]["scaleTargetRef"]
+    right = {"apiVersion": meant.api_version, "kind": meant.kind}
+    key = "apiVersion" if written["kind"] == meant.kind else "kind"
+    advice = tr(OTHER_KIND, kind=meant.kind, version=meant.api_version)
+    field = source._replace(path=(*source.path, key))
+    clause = with_field(view, failure, field, written.get(key, ""), right[key], advice, reference)
+    return with_correction(clause, source, written | right)
 
 
 def _conflict(view: View, scaler: Subject, failure: Clause) -> Clause:
