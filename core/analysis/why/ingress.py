@@ -3,40 +3,38 @@
 from collections.abc import Iterator
 from dataclasses import replace
 from http import HTTPStatus
-from itertools import product
 
 from core.analysis.references.model import Address, Field, Kind, Reference, State
 from core.analysis.references.table import references_of
+from core.analysis.why import route_rules
 from core.analysis.why.answer import Answer, Clause, answer
 from core.analysis.why.corrections.routes import with_rewrite
 from core.analysis.why.formatting import NAMED_MAX, short_list
 from core.analysis.why.mismatches import CORRECT_NAME, field_text, nearest_names, reference_clause, wrong_field
+from core.analysis.why.route_parents import refusing_gateway
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_WORKING, Symptom
 from core.analysis.why.view import View
-from core.lib.kube.addons import INGRESS
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
 from core.lib.kube.ingress_annotations import PREFIX
-from core.lib.kube.ingresses import INGRESSES, REWRITE_TARGET, backend_fields
+from core.lib.kube.ingresses import INGRESSES, REWRITE_TARGET
 from core.lib.kube.objects import Obj, annotations_of, key_of
 from core.lib.kube.users import users_of
 from core.lib.language import marked, tr
 from core.linux.kernel.limits import STRING_MAX
 from core.linux.network.ingress_rules import is_too_large, settings_of
 from core.linux.network.objects import ListedObjects
-from core.linux.network.route_misses import closest_rule, controllers, missed_rule
+from core.linux.network.route_misses import closest_rule, empty_host, missed_rule
 
 NO_BACKEND = Symptom(marked("Why does a route have no backend?"), marked("{subject} has a route without a backend"))
 UNROUTED = Symptom(marked("Why do requests get status 404?"), marked("{subject} has requests that match no rule"))
-NO_RULE = marked("No rule matches {request}. The closest is {route} (pathType: {kind}) in the {name}")
 NO_PATH = marked(
     "The Ingress {ingress} passes the path {path} on to {name}, which has no such path and responds with 404"
 )
 MISSED = marked("{path} goes to {name}, which responds with 404. The rule {route} (pathType: {kind}) does not match it")
 ELSEWHERE = marked("It is in the namespace {other}, but must be in {namespace}")
 REWRITE = marked("Set the annotation {name} to a path that the server has, or change the rule's path.")
-SHADOWS = marked("The Ingress {other} also has a rule for {route}, but the older Ingress {name} sends it to {service}")
 TOO_LARGE = marked("The ingress controller rejected the request's body as too large. The Ingress {name} allows {limit}")
 ROUTES = (INGRESSES, HTTP_ROUTES, GATEWAYS)
 
@@ -51,19 +49,12 @@ def why(view: View, route: Subject) -> Answer | None:
 
 def with_shadowed_rule(view: View, service: str, found: Answer) -> Answer:
     """Begin an answer with the rule by which a Service gets the requests that a newer Ingress sends elsewhere."""
-    objects, (namespace, _, name) = ListedObjects(view.objects.all), service.partition("/")
-    rules = ((each, *field) for each in view.objects.all(INGRESSES, namespace) for field in backend_fields(each))
-    for ingress, path, route, _backend in (each for each in rules if each[3].get("name") == name):
-        proxies = controllers(objects, has_builtin=INGRESS not in view.cluster.missing_addons)
-        for proxy, is_exact in product(proxies, (False, True)):
-            backends = list(proxy.backends_for(route, is_exact=is_exact))
-            others = [key_of(each.ingress or {}) for each in backends if each.service != service]
-            if others and backends[0].ingress == ingress and others[0] != key_of(ingress):
-                names = {"name": key_of(ingress), "other": others[0], "route": route, "service": name}
-                advice = tr("If {other} should serve {route}, delete the Ingress {name} or its rule.", **names)
-                clause = wrong_field(view, tr(SHADOWS, **names), advice, Field.of(INGRESSES, ingress, path[:-1], route))
-                return found if clause in found.clauses else replace(found, clauses=(clause, *found.clauses))
-    return found
+    namespace, _, name = service.partition("/")
+    ingresses = view.objects.all(INGRESSES, namespace)
+    proxies = route_rules.proxies_of(view, ListedObjects(view.objects.all)) if ingresses else []
+    shadows = (shadow for each in ingresses for shadow in route_rules.shadowed_rules(view, proxies, each))
+    clause = next((clause for backend, _, clause in shadows if backend == name), None)
+    return replace(found, clauses=(clause, *found.clauses)) if clause and clause not in found.clauses else found
 
 
 def broken_routes(view: View, sources: list[Address] | None = None) -> list[Reference]:
@@ -78,6 +69,8 @@ def broken_routes(view: View, sources: list[Address] | None = None) -> list[Refe
 
 
 def _clause(view: View, reference: Reference) -> Clause:
+    if reference.kind == Kind.PARENT and (refusal := refusing_gateway(view, reference)):
+        return refusal
     text, missing = f"{field_text(view, reference.source)}: {reference.message.removesuffix('.')}", reference.missing
     if missing and missing.namespace and reference.found:
         other = short_list([each.namespace for each in reference.found])
@@ -96,8 +89,15 @@ def _clause(view: View, reference: Reference) -> Clause:
 
 def unrouted(view: View, call: FailedCall, caller: Obj | None = None) -> Answer | None:
     """Explain a request to which the proxy itself responds, by the closest rule."""
-    url = call.target or call.path
-    if (rule := closest_rule(ListedObjects(view.objects.all), url, call.stop_detail)) is None:
+    url, objects = call.target or call.path, ListedObjects(view.objects.all)
+    proxies = route_rules.proxies_of(view, objects)
+    rule = closest_rule(objects, url, call.stop_detail, proxies)
+    is_matched = rule is not None and rule.has_host and rule.has_path and not rule.taken_by
+    for proxy in () if call.status or is_matched or call.stop_detail == HTTP_ROUTES else proxies:
+        if empty := empty_host(proxy, url.partition("/")[0]):
+            because = address_of(INGRESSES, key_of(empty.ingress))
+            return answer(UNROUTED, route_rules.host_without_paths(view, empty), because=because)
+    if rule is None:
         return None
     field = Field.of(rule.resource, rule.obj, rule.path, rule.text)
     subject = address_of(rule.resource, key_of(rule.obj))
@@ -111,23 +111,23 @@ def unrouted(view: View, call: FailedCall, caller: Obj | None = None) -> Answer 
     for reference in references_of(view, *kinds, sources=[field.address]):
         if rule.has_host and reference.state == State.BROKEN:
             return answer(NO_BACKEND if call.status else UNROUTED, _clause(view, reference), because=subject)
-    if call.status or (rule.has_host and rule.has_path):
-        return None
-    request, name = view.secrets.masked(caller, url) if caller else url, field_text(view, field._replace(path=()))
-    text = tr(NO_RULE, request=request, route=rule.text, kind=rule.path_type, name=name)
-    advice = tr("Correct the rule's host, path or pathType, or the client's URL.")
-    if not rule.has_host:
-        field = field._replace(path=(*rule.path[:3], "host") if rule.resource == INGRESSES else ("spec", "hostnames"))
-        advice = tr("The request's Host header must match the rule's host. Correct one of them.")
-    return answer(UNROUTED, wrong_field(view, text, advice, field, found=request), because=subject)
+    if call.status == HTTPStatus.INTERNAL_SERVER_ERROR and is_matched and rule.resource == HTTP_ROUTES:
+        clause = route_rules.rule_without_backends(view, rule.obj, int(rule.path[2]))
+        return clause and answer(NO_BACKEND, clause, because=subject)
+    request = view.secrets.masked(caller, url) if caller else url
+    clause = None if call.status else route_rules.passed_over(view, rule, request)
+    return clause and answer(UNROUTED, clause, because=subject)
 
 
 def broken_certificates(view: View, host: str) -> Iterator[Clause]:
-    """Yield what is wrong with the TLS Secrets that Ingresses name for a host."""
+    """Yield what is wrong with the TLS Secrets that Ingresses name for a host, or with the hosts that they are for."""
     for reference in (each for each in references_of(view, Kind.TLS) if each.is_problem):
         entries = view.find(*reference.source.address)["spec"].get("tls") or ()
         if any(each.get("secretName") == reference.source.value and host in each.get("hosts", ()) for each in entries):
             yield _clause(view, reference)
+    for proxy in route_rules.proxies_of(view, ListedObjects(view.objects.all)):
+        for ingress in () if proxy.tls_of(host) else proxy.rules_for(host)[1]:
+            yield from route_rules.unused_tls_hosts(view, proxy, ingress)
 
 
 def unrouted_users(view: View, ingress: Subject) -> Answer | None:
@@ -153,17 +153,18 @@ def at_backend(view: View, call: FailedCall, path: str) -> Clause | None:
         if reference.is_problem and not call.pod:
             return _clause(view, reference)
         passed = "/" + reference.source.value.partition("/")[2]
-        missed = missed_rule(ListedObjects(view.objects.all), reference.source.value, path)
+        objects = ListedObjects(view.objects.all)
+        missed = missed_rule(objects, reference.source.value, path, route_rules.proxies_of(view, objects))
         if call.status == HTTPStatus.NOT_FOUND and missed and not rewrite:
             text = tr(MISSED, path=path, name=service, route=missed.text, kind=missed.path_type)
             advice = tr("Exact matches the whole path, and Prefix whole segments. Correct the rule or the URL.")
-            return wrong_field(view, text, advice, Field.of(INGRESSES, missed.obj, missed.path, missed.text))
+            clause = wrong_field(view, text, advice, Field.of(INGRESSES, missed.obj, missed.path, missed.text))
+            return route_rules.with_path_mistake(clause, missed, path)
         if call.status == HTTPStatus.NOT_FOUND and (rewrite or passed != "/"):
             rule = reference.source._replace(path=(*reference.source.path[:-1], "path"), value=rewrite or passed)
             note = rule._replace(path=("metadata", "annotations", REWRITE_TARGET))
             text = tr(NO_PATH, ingress=name, path=path or rule.value, name=service)
             fields = (note, rule) if rewrite else (rule, note)
-            return with_rewrite(
-                wrong_field(view, text, tr(REWRITE, name=REWRITE_TARGET), *fields), ingress, path or passed
-            )
+            clause = wrong_field(view, text, tr(REWRITE, name=REWRITE_TARGET), *fields)
+            return route_rules.with_ignored_rewrite(with_rewrite(clause, ingress, path or passed), ingress)
     return None

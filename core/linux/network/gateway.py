@@ -206,11 +206,12 @@ class GatewayProxy:
             if count >= MATCHES_MAX or patterns > PATTERNS_MAX:
                 raise TooMuchWork(f"A host can have {MATCHES_MAX} matches and {PATTERNS_MAX} regular expressions")
             is_better = (best is None or candidate.rank > best.rank) and match["method"] in ("", request.method)
-            if is_better and all(value is not None and self._compare(each, value) for each, value in pairs):
+            if is_better and all(value is not None and self.compare(each, value) for each, value in pairs):
                 best = candidate
         return best
 
-    def _compare(self, comparison: Obj, value: str) -> bool:
+    def compare(self, comparison: Obj, value: str) -> bool:
+        """Return whether a path, header or parameter of a request matches. Raises TooMuchWork."""
         wanted = comparison["value"]
         if comparison["type"] == "PathPrefix":
             return f"{value}/".startswith(f"{wanted.rstrip('/')}/")

@@ -88,11 +88,9 @@ class Proxy:
             return page(400)
         if len(request.target) > TARGET_MAX:
             return page(414)
-        pattern, ingresses = next(
-            ((each, found) for each in (*host_patterns(host), "") if (found := self._serving(each))), ("", [])
-        )
+        pattern, ingresses = self.rules_for(host)
         try:
-            backend = self._match(pattern, ingresses, request, draw) or self._default(ingresses, request.target)
+            backend = self._match(pattern, ingresses, request, draw) or self.default_backend(ingresses, request.target)
         except TimeoutError:
             return notice(TOO_SLOW)
         except NotImplementedError as gap:
@@ -103,6 +101,15 @@ class Proxy:
         if backend is None and not pattern and request.path == "/healthz":
             return Response(200)
         return backend or page(404)
+
+    def rules_for(self, host: str) -> tuple[str, list[Obj]]:
+        """Return the `host` of the only rules that count for a request's host, and the Ingresses that have them."""
+        return next(((each, found) for each in (*host_patterns(host), "") if (found := self._serving(each))), ("", []))
+
+    def match_path(self, entry: Obj, asked: str, *, is_regex: bool) -> Sequence[str] | None:
+        """Return the groups that an entry of `paths` captures, or None if it does not match. Raises TimeoutError."""
+        path = from_text(entry.get("path") or "/")
+        return self._search(path, asked) if is_regex else compare_path(path, entry, asked)
 
     def tls_of(self, host: str) -> tuple[str, Obj] | None:
         """Return the namespace and the `tls` entry that covers a host."""
@@ -143,11 +150,10 @@ class Proxy:
     def _match(
         self, host: str, ingresses: Sequence[Obj], request: Request, draw: random.Random | None
     ) -> Backend | None:
-        notes = [annotations_of(each) for each in ingresses]
-        uses_regex = any(each.get(REWRITE_TARGET) or each.get(USE_REGEX) in TRUE for each in notes)
+        is_regex = uses_regex(ingresses)
         paths = sorted(_paths(host, ingresses), key=lambda each: (-len(each[0]), each[1].get("pathType") != "Exact"))
         for path, entry, ingress in paths:
-            groups = self._search(path, request.path) if uses_regex else compare_path(path, entry, request.path)
+            groups = self.match_path(entry, request.path, is_regex=is_regex)
             if groups is not None:
                 target = from_text(annotations_of(ingress).get(REWRITE_TARGET, ""))
                 rewritten = _rewrite(target, groups, request) if target and target != path else request.target
@@ -170,7 +176,8 @@ class Proxy:
         is_chosen = self.endpoints(canary) and ingress_rules.prefers_canary(settings, request, draw, self._contains)
         return canary if is_chosen else main
 
-    def _default(self, ingresses: Sequence[Obj], target: str) -> Backend | None:
+    def default_backend(self, ingresses: Sequence[Obj], target: str) -> Backend | None:
+        """Return where a request goes that matches no path of these Ingresses."""
         for each in (*ingresses, *self._serving(DEFAULT_BACKEND)):
             if each["spec"].get("defaultBackend"):
                 return _backend(each, each["spec"]["defaultBackend"], target)
@@ -230,6 +237,11 @@ def page(status: int, *headers: tuple[str, str]) -> Response:
 def notice(message: str, status: int = 500) -> Response:
     """Return a response that names a limit of the simulator."""
     return Response(status, (("Content-Type", "text/plain"),), f"cluster-viz: {message}\n")
+
+
+def uses_regex(ingresses: Iterable[Obj]) -> bool:
+    """Return whether the paths of a host, which these Ingresses share, are regular expressions."""
+    return any(each.get(REWRITE_TARGET) or each.get(USE_REGEX) in TRUE for each in map(annotations_of, ingresses))
 
 
 def host_patterns(host: str) -> list[str]:

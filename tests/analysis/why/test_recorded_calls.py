@@ -137,7 +137,7 @@ TYPED = {
         [WEB, "k expose deploy web --name docs --port 80", ingress("/*=web:80") + " --rule a.example/docs=docs:80"],
         f"{OUTSIDE}/docs/a",
         "to web, which responds with 404. The rule a.example/docs (pathType: Exact) does not match it. "
-        "Exact matches the whole path, and Prefix whole segments",
+        "Exact matches only the whole path. If the rule should also cover the paths below /docs, use Prefix",
     ),
     "host": ([WEB, ingress("/=web:80")], "curl 198.51.100.1", "Host header must match"),
     "route path": ([WEB, *gateway("web")], f"curl {GATEWAY}/b", "/a (pathType: PathPrefix) in the HTTPRoute x"),
@@ -167,7 +167,7 @@ TYPED = {
     "UDP policy": (
         ["k run a --image=busybox -- nc -lu -p 81", policy(ingress=[{"ports": [{"port": 81}]}])],
         f"echo a | k exec -i client -- nc -u -w1 {POD_IP} 81",
-        "to a. Its spec.ingress allows any address on port 81/TCP, but not Pods with run=client on port 81/UDP",
+        "to a. In the NetworkPolicy x, ingress[0] has port 81 for TCP, but the call uses UDP",
     ),
     "UDP port": ([WEB], "echo a | k exec -i client -- nc -u -w1 web 80", "has no port 80/UDP"),
     "bad token": ([], f"{CURL} -H 'Authorization: Bearer a' https://kubernetes/api", "as invalid or expired"),
