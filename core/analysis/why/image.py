@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
@@ -9,12 +10,13 @@ from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.corrections.containers import with_pull_policy
 from core.analysis.why.kubelets import after_wait, sync_context_of, wait_for
 from core.analysis.why.mismatches import reference_clause, with_field
+from core.analysis.why.pull_secrets import passed_over
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import in_status
 from core.analysis.why.view import View
 from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.rules.images import latest_pull
-from core.kubernetes.runtime.images import ASSUMED, ERR_IMAGE_PULL, INVALID_IMAGE_NAME, ONLY_KNOWN
+from core.kubernetes.runtime.images import ASSUMED, ERR_IMAGE_PULL, INVALID_IMAGE_NAME, ONLY_KNOWN, full_name
 from core.kubernetes.runtime.references import BadReference, parse_reference
 from core.lib.kube.pods import node_of
 from core.lib.kube.podsummary import summary
@@ -23,7 +25,8 @@ from core.lib.language import tr, trc, trn
 NEVER = "ErrImageNeverPull"
 REASONS = frozenset({ERR_IMAGE_PULL, INVALID_IMAGE_NAME, NEVER, "ImagePullBackOff"})
 """The waiting reasons of a container that lacks its image."""
-DENIED = ("pull access denied", "401 Unauthorized")
+UNAUTHORIZED = "401 Unauthorized"
+DENIED = ("pull access denied", UNAUTHORIZED)
 
 
 def why(view: View, pod: Subject) -> Answer | None:
@@ -63,6 +66,10 @@ def _failure(view: View, pod: Subject, container: ContainerReport) -> Iterator[C
         fields.append(pod.field_at("spec", "imagePullSecrets"))
         fields += (found._replace(path=("data",)) for each in secrets for found in each.found)
     failure = fails(missing(pod, container), pod.address, f"spec.containers[{container.name}].image", fields=fields)
+    source, needs_login = PodSource(pod.field_at(), pod.obj), UNAUTHORIZED in container.waiting.get("message", "")
+    if needs_login and (skipped := passed_over(view, source, full_name(container.spec["image"]))):
+        yield from (failure, *skipped)
+        return
     failure = with_field(view, failure, pod.field_at(*container.path, key), container.spec.get(key, ""), "", advice)
     yield with_pull_policy(failure, pod, container) if container.waiting["reason"] == NEVER else failure
     yield from (reference_clause(view, each) for each in secrets if each.missing)
