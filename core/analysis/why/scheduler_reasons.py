@@ -11,6 +11,7 @@ from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import ADD_LABEL, FOUND_MAX, replica_fields, with_field
 from core.analysis.why.node_capacity import blocked_rollout, insufficient_resource, lost_nodes
 from core.analysis.why.subjects import Subject
+from core.analysis.why.tolerations import NearToleration, all_taints, near_toleration, with_toleration_corrected
 from core.analysis.why.view import View
 from core.kubernetes.scheduler.diagnosis import Diagnosis, Outcome
 from core.kubernetes.scheduler.framework import Rule
@@ -149,5 +150,15 @@ def tainted(
             advice = tr("Add a toleration with the taint's key, value and effect, or remove the taint.")
             if written:
                 clause = clause._replace(text=f"{clause.text} {tr('It tolerates only {taints}.', taints=written)}")
+            if near := _near_toleration(view, pod, names[0]):
+                clause, advice = clause._replace(text=f"{clause.text} {near.text}."), near.advice
             clause = with_field(view, clause, own, written, taint, advice, None if outcome.passed else reference)
+            if near:
+                clause = with_toleration_corrected(clause, PodSource(pod.field_at(), pod.obj), near)
         yield clause
+
+
+def _near_toleration(view: View, pod: Subject, node: str) -> NearToleration | None:
+    tolerations = pod.obj["spec"].get("tolerations") or ()
+    taint = taints.first_untolerated(taints.taints_of(view.find("nodes", "", node)), tolerations)
+    return near_toleration(pod.obj, taint, all_taints(view)) if taint else None

@@ -56,3 +56,11 @@ def first_untolerated(
         if taint["effect"] in effects and not any(tolerates(toleration, taint) for toleration in tolerations):
             return taint
     return None
+
+
+def excluding_field(toleration: Obj, taint: Obj) -> str:
+    """Return the only field in which a toleration misses a taint. It is empty if there is none, or more than one."""
+    if tolerates(toleration, taint):
+        return ""
+    fields = ("effect", "value", "key")
+    return next((name for name in fields if tolerates(toleration | {name: taint.get(name)}, taint)), "")
