@@ -46,6 +46,7 @@ class PodBackend(builtin.Backend):
         super().__init__(cast("Process", pod))  # the verbs that need the rest of the protocol are refused
         self.pod, self._engine, self._server = pod, engine, ""
         self._pod_name, self._is_exec = pod_name, is_exec
+        self._counted = ""  # the message of the last denial
 
     async def run(self) -> int:
         """Return the exit status."""
@@ -80,6 +81,7 @@ class PodBackend(builtin.Backend):
 
     def _count_denial(self, response: Obj | ApiError) -> None:
         if isinstance(response, ApiError) and (call := denied_call(self._pod_name, response.message)):
+            self._counted = response.message
             self._engine.network.count_failure(call._replace(is_exec=self._is_exec), 1)
 
     async def call(self, function: Callable[[], T]) -> T:
@@ -117,7 +119,12 @@ class PodBackend(builtin.Backend):
         self._server = credentials.server
         await self._connect()
         command = await main.resolve_files(files, replace(command, credentials=credentials))
-        return await builtin.run(self.process, command, self)
+        try:
+            return await builtin.run(self.process, command, self)
+        except ApiError as error:
+            if error.message != self._counted:  # a request for a log goes to neither `read` nor `submit`
+                self._count_denial(error)
+            raise
 
     async def _connect(self) -> None:
         if error := await self.pod.perform("connect", from_text(self._server)):
