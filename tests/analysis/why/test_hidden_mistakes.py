@@ -128,7 +128,7 @@ def test_a_few_typed_calls_do_not_hide_a_closed_port():
 def test_a_denied_user_gets_the_role_of_their_group():
     world = play(cluster(), "create role r --verb get --resource pods", "create rolebinding b --role r --group dev")
     on_workstation(world, "kubectl get pods --as jane --as-group dev")
-    assert "The account jane may not list pods in the namespace default. Its Role r allows only" in why(world)
+    assert "The account jane may not list pods in the namespace default. In the Role r, rules[0]" in why(world)
     on_workstation(world, "kubectl get nodes --as jane")
     assert "may not list nodes at the cluster scope" in why(world)
 

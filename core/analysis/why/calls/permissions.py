@@ -5,7 +5,7 @@ from functools import partial
 from core.analysis.references.calls import reference_of
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Answer, answer, fails
-from core.analysis.why.corrections.permissions import with_meant_grant
+from core.analysis.why.calls.near_grants import ALLOW, excluding_field
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import wrong_field
 from core.analysis.why.policies import caller_name
@@ -29,7 +29,7 @@ BIND = marked(
 )
 CLUSTER_WIDE = marked("This may be intended. If it is not, use a ClusterRole and a ClusterRoleBinding.")
 ADVICE = {
-    "rules": marked("This may be intended. If it is not, allow “{permission}” in the role {name}."),
+    "rules": ALLOW,
     "roleRef": marked("Create that role, or recreate the binding with the right roleRef."),
     "subjects": marked(
         "This may be intended. If it is not, correct the Pod's serviceAccountName or the binding's subjects."
@@ -55,6 +55,9 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
         fields.append(Field.of("pods", caller, ("spec", "serviceAccountName"), account.name))
     in_namespace, in_cluster, bind = (LOCAL, GLOBAL, BIND) if is_pod else (USER_LOCAL, USER_GLOBAL, USER_BIND)
     text = tr(in_namespace if call.namespace else in_cluster, namespace=namespace, **values)
+    if near := excluding_field(view, call, caller, account, misses, permission):
+        clause = near._replace(text=f"{text}. {near.text}", fields=tuple(dict.fromkeys((*near.fields, *fields))))
+        return answer(DENIED, clause)
     if not fields:
         return answer(DENIED, fails(f"{text}. {detail}. {tr(bind, **values)[:-1]}", "apiserver/"))
     part = str(fields[0].path[0])
@@ -63,8 +66,7 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     found = {"subjects": str(account), "metadata": namespace, "rules": permission}.get(part, "")
     if is_pod and part == "subjects" and account.name == "default" and _has_account_beside(view, misses[0], account):
         fields, found = fields[::-1], fields[0].value
-    clause = wrong_field(view, f"{text}. {detail}", advice, *fields, found=found)
-    return answer(DENIED, with_meant_grant(view, clause, misses[0], call, caller) if is_near else clause)
+    return answer(DENIED, wrong_field(view, f"{text}. {detail}", advice, *fields, found=found))
 
 
 def _has_account_beside(view: View, miss: NearMiss, account: Key) -> bool:

@@ -310,7 +310,7 @@ PERMISSIONS = {
     "singular": ("Role 0=pods", *lists("pods", "apiGroups: [''], resources: [pod]")),
     "other-resource": (NONE, *lists("secrets", "apiGroups: [''], resources: [pods]")),
     "account": (
-        "Deployment serviceAccount=lister serviceAccountName=lister",
+        "Deployment serviceAccountName=lister",
         *lists("pods", "apiGroups: [''], resources: [pods]", ""),
     ),
 }
