@@ -9,6 +9,14 @@ from core.analysis.why.answer import Clause
 from core.analysis.why.corrections.policies import with_meant_rule
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import wrong_field
+from core.analysis.why.policy_rules import (
+    joined_selectors,
+    left_out_rules,
+    other_protocol,
+    rules_in,
+    service_port_clause,
+    service_ports,
+)
 from core.analysis.why.view import View
 from core.kubernetes.apiserver.tables.columns import selector_text
 from core.lib.kube.objects import Obj, key_of, labels_of
@@ -23,6 +31,7 @@ from core.linux.network.policy import (
     INGRESS,
     NearMiss,
     Peer,
+    admits,
     decide,
     label_keys,
     nearest_rule,
@@ -67,9 +76,32 @@ def blocked(view: View, client: Peer, server: Peer, protocol: str, port: int) ->
             advice = tr(SELECT_NAMESPACE, label=f"kubernetes.io/metadata.name={key_of(other.pod).namespace}")
         elif miss.has_peer and not miss.has_port and server.pod and sentence == DROPS:
             advice += " " + tr("A NetworkPolicy applies to the Pod's port (targetPort), not to the Service's port.")
-        text = ". ".join([text, detail, *labels])
-        clause = wrong_field(view, text, advice, field, *fields, found=found)
+        clause = wrong_field(view, ". ".join([text, detail, *labels]), advice, field, *fields, found=found)
+        is_public = str(shown) == str(port)
+        if is_public and (mistake := _mistake(view, miss, direction, client, server, protocol, port)):
+            fields_of_both = tuple(dict.fromkeys((*mistake.fields, *clause.fields)))
+            mismatch = mistake.mismatch and mistake.mismatch._replace(found=found)
+            return clause._replace(text=f"{text}. {mistake.text}", mismatch=mismatch, fields=fields_of_both)
         return with_meant_rule(view, clause, miss, direction, (client, server), (protocol, port))
+    return None
+
+
+def _mistake(
+    view: View, miss: NearMiss, direction: str, client: Peer, server: Peer, protocol: str, port: int
+) -> Clause | None:
+    """Return the entry of the nearest rule that was written for this connection, but misses it."""
+    if miss.number < 0:
+        return left_out_rules(view, miss.policy, EGRESS if direction == INGRESS else INGRESS)
+    objects, other = ListedObjects(view.objects.all), client if direction == INGRESS else server
+    for at in rules_in(miss.policy, direction) if miss.has_pod else ():
+        if not admits(objects, at.peers, key_of(miss.policy).namespace, other):
+            clause = joined_selectors(view, at, other) if at.number == miss.number and miss.has_port else None
+        else:
+            ports = service_ports(view, at, server.pod) if server.pod else ()
+            clause = next((service_port_clause(view, at, each) for each in ports if each.target == port), None)
+            clause = clause or other_protocol(view, at, protocol, port)
+        if clause:
+            return clause
     return None
 
 

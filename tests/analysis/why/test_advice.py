@@ -97,7 +97,7 @@ def test_a_job_with_a_server_needs_a_sidecar():
     ("rule", "advice"),
     [
         ("from: [{namespaceSelector: {matchLabels: {a: b}}}]", "or select it with kubernetes.io/metadata.name=default"),
-        ("ports: [{port: 9000}]", "applies to the Pod's port (targetPort), not to the Service's port"),
+        ("ports: [{port: 9000}]", "but a policy applies to the Pod's port, which is 80"),
     ],
 )
 def test_the_advice_for_a_policy_names_the_part_that_misses(rule, advice):

@@ -9,10 +9,8 @@ from core.analysis.why.corrections.fields import end_of
 from core.analysis.why.mismatches import with_correction
 from core.analysis.why.similarity import corrected_labels
 from core.analysis.why.view import View
-from core.kubernetes.controllers.network.endpointutil import target_port
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.selectors import matches
-from core.lib.kube.services import selects
 from core.lib.kube.wellknown import NAMESPACE_NAME
 from core.linux.network.objects import POLICIES
 from core.linux.network.policy import EGRESS, FIELDS, NearMiss, Peer, port_ranges, rules_of
@@ -38,8 +36,6 @@ def with_meant_rule(
         values = list(_peers(view, policy, direction, other.pod, server, port)) or list(_dns(policy))
     else:
         values = list(_peers(view, policy, direction, other.pod, server, port))
-        if miss.has_peer and server.pod:
-            values += _service_ports(view, policy, direction, server.pod, port)
     if len(values) != 1:
         return clause
     return with_correction(clause, Field.of(POLICIES, policy, values[0][0]), values[0][1])
@@ -58,26 +54,9 @@ def _selection(policy: Obj, direction: str, pod: Obj) -> Values:
 def _dns(policy: Obj) -> Values:
     """A policy that allows some connections must let the Pod look up their names. One without rules is meant to block."""
     rules = [rule for rule, _ in rules_of(policy, EGRESS)]
-    entries = [(number, each) for number, rule in enumerate(rules) for each in rule.get("ports") or ()]
-    for_dns = [(number, each) for number, each in entries if each.get("port") == DNS_PORT]
-    if rules and not for_dns:
+    has_dns = any(each.get("port") == DNS_PORT for rule in rules for each in rule.get("ports") or ())
+    if rules and not has_dns:
         yield end_of(policy, ("spec", "egress")), DNS_RULE
-    elif all(each.get("protocol") != "UDP" for _, each in for_dns):
-        for number, each in for_dns:
-            yield end_of(policy, ("spec", "egress", number, "ports")), each | {"protocol": "UDP"}
-
-
-def _service_ports(view: View, policy: Obj, direction: str, server: Obj, port: tuple[str, int]) -> Values:
-    """Replace the port of a Service with the Pod's port to which it forwards."""
-    services = (each for each in view.objects.all("services", key_of(server).namespace) if selects(each, server))
-    targets = [
-        (each["port"], target_port(each, server)) for service in services for each in service["spec"].get("ports") or ()
-    ]
-    mistaken = {written for written, target in targets if target == port[1]} - {target for _, target in targets}
-    for number, (rule, _) in enumerate(rules_of(policy, direction)):
-        for index, entry in enumerate(rule.get("ports") or ()):
-            if entry.get("port") in mistaken and "endPort" not in entry:
-                yield ("spec", FIELDS[direction][0], number, "ports", index, "port"), port[1]
 
 
 def _peers(view: View, policy: Obj, direction: str, pod: Obj | None, server: Peer, port: tuple[str, int]) -> Values:
