@@ -117,6 +117,11 @@ class Inputs:
             rows = ((self._read(self._rows, pod, name) or {}).get("task") or {}).get("listeners")
         return None if rows is None else [Listener(**each) for each in rows]
 
+    def published(self, pod: Obj, name: str, key: str) -> Any:
+        """Return a value that the server in a running container has published, or None."""
+        processes = ((self._read(self._rows, pod, name) or {}).get("task") or {}).get("processes") or ()
+        return next((each["state"][key] for each in processes if key in each.get("state", ())), None)
+
     def _read(self, rows_of: Callable[[str], Mapping[str, str | None]], pod: Obj, name: str) -> Any:
         node, status = node_of(pod), container_statuses(pod).get(name, {})
         if not self.reads_nodes or self.view.is_past or f"node/{node}" in self.view.hidden or not started_at(pod, name):

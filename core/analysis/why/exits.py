@@ -6,6 +6,7 @@ from contextlib import suppress
 from pathlib import PurePosixPath
 
 from core.analysis.references.configuration import ANY_KEY
+from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Clause, fails, holds
@@ -27,6 +28,7 @@ from core.analysis.why.mismatches import (
     with_field,
 )
 from core.analysis.why.subjects import Subject
+from core.analysis.why.variables import environment_of, misnamed_clause, misnamed_variables
 from core.analysis.why.view import View
 from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.cgroups import is_too_small_to_start
@@ -81,7 +83,7 @@ def causes(
         defined = short_list(sorted(record.config.env)) if record else ""
         advice = tr("Set {name} in the container's environment.", name=name)
         unset = with_field(view, unset, pod.field_at(*container.path, "env"), name, defined, advice)
-        yield with_variable_name(unset, pod, container, name)
+        yield _with_near_name(view, unset, pod, container, record, name) if record else unset
     if container.command:
         text = container.command_sentence
         if "no such file" in log.lower() and (mounts := _mount_paths(container)):
@@ -121,6 +123,17 @@ def security_field(pod: Subject, container: ContainerReport, name: str) -> Field
 def _mount_paths(container: ContainerReport) -> list[str]:
     mounts = container.spec.get("volumeMounts") or ()
     return [each["mountPath"] for each in mounts if not each["name"].startswith("kube-api-access-")]
+
+
+def _with_near_name(
+    view: View, unset: Clause, pod: Subject, container: ContainerReport, record: Container, name: str
+) -> Clause:
+    environment = environment_of(view, PodSource(pod.field_at(), pod.obj), container.path, container.spec)
+    for variable, meant in misnamed_variables(environment, container_image(record.config).application):
+        if meant.partition("_")[2] == name.partition("_")[2]:
+            near = misnamed_clause(view, environment, variable, meant)
+            return unset._replace(text=f"{unset.text} {near.text}", mismatch=near.mismatch)
+    return with_variable_name(unset, pod, container, name)
 
 
 def _required_variables(record: Container, log: str) -> list[str]:

@@ -4,7 +4,7 @@ from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Evidence, answer
-from core.analysis.why.corrections.logins import with_server_setting
+from core.analysis.why.calls.near_logins import near_login
 from core.analysis.why.mismatches import editable_field, field_text, wrong_field
 from core.analysis.why.policies import caller_name
 from core.analysis.why.symptoms import Symptom
@@ -47,15 +47,16 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer:
             "{caller} does not set {variable}, so it uses the default", variable=call.verb, caller=caller_name(caller)
         )
     field = source or editable_field(view, pod._replace(path=("spec", "containers")))
-    clause = with_server_setting(
-        view, wrong_field(view, text, tr(advice), field._replace(value=call.verb)), call, caller
-    )
+    clause = wrong_field(view, text, tr(advice), field._replace(value=call.verb))
+    if near := near_login(view, call, caller):
+        fields = tuple(dict.fromkeys((*near.fields, *clause.fields)))
+        clause = near._replace(text=f"{clause.text} {near.text}", fields=fields, cited=(*clause.cited, *near.cited))
     return answer(NO_LOGIN, clause._replace(evidence=Evidence(f"pod/{call.client}", "spec.containers")))
 
 
 def _source(view: View, pod: PodSource, variable: str) -> Field | None:
     for path, container in pod.containers():
-        for index, each in enumerate(container.get("env") or ()):
+        for index, each in reversed(list(enumerate(container.get("env") or ()))):
             if each["name"] == variable and not each.get("valueFrom"):
                 return editable_field(view, pod.field((*path, "env", index)))
     references = references_of(view, Kind.VARIABLE, sources=[pod.root.address], reads_nodes=False)

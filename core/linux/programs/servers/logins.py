@@ -1,6 +1,6 @@
 """Logins to the stand-in of an SQL server, which knows the accounts that its variables created with the data directory."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from hashlib import sha256
 
@@ -46,6 +46,31 @@ def postgres_accounts_of(env: Mapping[str, str]) -> str:
     if env.get("POSTGRES_HOST_AUTH_METHOD") == "trust" or not env.get("POSTGRES_PASSWORD"):
         return ""
     return _line(env.get("POSTGRES_USER") or "postgres", env.get("POSTGRES_PASSWORD", "").partition("\n")[0])
+
+
+def ignored_variables(env: Mapping[str, str], lines: Sequence[str], *, is_postgres: bool) -> list[str]:
+    """Return the variables that are set, but would create other accounts than the `lines` of a data directory."""
+    stored = dict(line.rpartition(":")[::2] for line in lines if not line.startswith(DATABASE_MARK))
+    current = (postgres_accounts_of(env) if is_postgres else accounts_of(env, is_complete=True)).splitlines()
+    is_complete = is_postgres or any(line.startswith(DATABASE_MARK) for line in lines)
+    changed = []
+    for number, line in enumerate(current):
+        if line in lines:
+            continue
+        if line.startswith(DATABASE_MARK):
+            changed += ["DATABASE"] * is_complete
+        elif line.rpartition(":")[0] not in stored:
+            changed += ["USER"] * is_complete
+        else:
+            changed.append("PASSWORD" if is_postgres or number else "ROOT_PASSWORD")
+    return [name for part in changed if (name := variable_for(env, part, is_postgres=is_postgres)) in env]
+
+
+def variable_for(env: Mapping[str, str], part: str, *, is_postgres: bool = False) -> str:
+    """Return the server's variable for a part of a login, such as `USER`."""
+    if is_postgres:
+        return f"POSTGRES_{part}"
+    return f"MARIADB_{part}" if env.get(f"MARIADB_{part}") else f"MYSQL_{part}"
 
 
 def read_accounts(system: System, directory: str, file: str = ACCOUNTS_FILE) -> list[str]:

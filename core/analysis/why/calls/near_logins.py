@@ -1,0 +1,131 @@
+"""The account or database that a refused login was meant for, and the variable that misses it."""
+
+from collections.abc import Iterator
+
+from core.analysis.why.answer import Clause
+from core.analysis.why.databases import Running, ignored_clause, running_containers
+from core.analysis.why.mismatches import field_text, with_correction, wrong_field
+from core.analysis.why.request_paths import pods_of
+from core.analysis.why.variables import misnamed_clause, misnamed_variables
+from core.analysis.why.view import View
+from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.objects import Obj, key_of
+from core.lib.language import marked, tr
+from core.linux.network.dns_misses import service_key
+from core.linux.programs.servers.logins import variable_for
+
+PARTS: dict[str, str] = {
+    Cause.NO_SUCH_USER: "USER",
+    Cause.NO_SUCH_DATABASE: "DATABASE",
+    Cause.WRONG_PASSWORD: "PASSWORD",
+}
+NOT_CREATED = {
+    "USER": marked("{server} does not set {name}, so it has created only the user root"),
+    "DATABASE": marked("{server} does not set {name}, so it has created no database"),
+    "PASSWORD": marked("{server} does not set {name}"),
+}
+CREATE = marked("Set {name} for {server}. The server reads it only while its data directory is empty.")
+CREATE_USER = marked(
+    "Set MYSQL_USER and MYSQL_PASSWORD for {server}, which reads them only while its data directory is empty, "
+    "or log in as root."
+)
+LITERAL = marked("{server} has {name}={value}")
+STORED = marked("{server} takes {name} from {source}")
+WHITESPACE = marked("The two passwords differ only in a line break or a space at the end")
+USE = marked("Give {variable} the same value as the server's {name}.")
+
+
+def near_login(view: View, call: FailedCall, caller: Obj) -> Clause | None:
+    """Compare the client's variable `call.verb` with the server's. A client without one, such as psql, has no values."""
+    containers = (each for pod in _servers(view, call, caller) for each in running_containers(view, pod))
+    server = next((each for each in containers if each.is_database), None)
+    client = next(
+        (each for each in running_containers(view, caller) if call.verb and "database" in each.application), None
+    )
+    if client:
+        for variable, meant in misnamed_variables(client.environment, client.application):
+            if meant == call.verb:
+                return misnamed_clause(view, client.environment, variable, meant)
+    if server is None:
+        return None
+    part = PARTS[call.cause]
+    if client is None:
+        changed = (name for name in server.ignored if name.endswith(part))
+        return next((ignored_clause(view, server, name) for name in changed), None)
+    if part == "PASSWORD" and client.values.get(client.application["database"]["user"], "root") == "root":
+        part = "ROOT_PASSWORD"
+    return _compared(view, client, call.verb, server, part)
+
+
+def _servers(view: View, call: FailedCall, caller: Obj) -> Iterator[Obj]:
+    """A host is a Service, or `POD.SERVICE`."""
+    for host in (call.target, call.target.partition(".")[2]):
+        key = service_key(host, key_of(caller).namespace) if host else None
+        if key and (service := view.objects.get("services", *key)):
+            yield from pods_of(view, service)[:1]
+
+
+def _compared(view: View, client: Running, variable: str, server: Running, part: str) -> Clause | None:
+    name = variable_for(server.values, part)
+    if name in server.ignored:
+        return ignored_clause(view, server, name)
+    if name not in server.values:
+        return _not_created(view, client, variable, server, part)
+    own, theirs = client.environment.last(variable), server.environment.last(name)
+    if theirs is None or client.values.get(variable) == server.values[name]:
+        return None
+    if part == "USER" and _has_only_root_password(client, server):
+        return _as_root(view, client, variable, server)
+    names = {"server": server.name, "name": name, "variable": variable}
+    is_password, literal = part.endswith("PASSWORD"), theirs.entry.get("value", "")
+    field = (own.key if own else None) or client.environment.place_of(variable)
+    others = theirs.field, *filter(None, [theirs.key])
+    if is_password and client.values.get(variable, "").strip() == server.values[name].strip():
+        advice = tr("Use exactly the same value. To encode it without a line break, run echo -n.")
+        return wrong_field(view, tr(WHITESPACE), advice, field, *others)
+    if literal and not is_password:
+        text = tr(LITERAL, value=literal, **names)
+    else:
+        text = tr(STORED, source=field_text(view, theirs.key or theirs.field), **names)
+    clause = wrong_field(view, text, tr(USE, **names), field._replace(value=variable), *others)
+    is_reachable = theirs.key.namespace == field.namespace if theirs.key else not is_password and "$(" not in literal
+    has_other_source = own and own.key and not (theirs.key and theirs.key.address == own.key.address)
+    if not is_reachable or (has_other_source and not is_password):  # the client's own key may be what is wrong
+        return clause
+    return with_correction(clause, client.environment.place_of(variable), theirs.entry | {"name": variable})
+
+
+def _not_created(view: View, client: Running, variable: str, server: Running, part: str) -> Clause | None:
+    name = variable_for(server.values, part)
+    for written, meant in misnamed_variables(server.environment, server.application):
+        if meant.partition("_")[2] == part:
+            return misnamed_clause(view, server.environment, written, meant)
+    if part not in NOT_CREATED:
+        return None
+    names, field = {"server": server.name, "name": name}, server.environment.place_of(name)
+    advice = tr(CREATE_USER if part == "USER" else CREATE, **names)
+    clause = wrong_field(view, tr(NOT_CREATED[part], **names), advice, field._replace(value=name))
+    own, password = client.environment.last(variable), client.values.get(client.application["database"]["password"])
+    has_same_password = password and password == server.values.get(variable_for(server.values, "PASSWORD"))
+    if own is None and part == "DATABASE":
+        return with_correction(clause, field, {"name": name, "value": client.application["database_name"]["default"]})
+    if part == "USER" and _has_only_root_password(client, server):
+        root = _as_root(view, client, variable, server)
+        return root._replace(text=f"{clause.text} {root.text}")
+    is_copyable = own and (own.key.namespace == field.namespace if own.key else part != "PASSWORD")
+    if own and is_copyable and (part != "USER" or has_same_password):
+        return with_correction(clause, field, own.entry | {"name": name})
+    return clause
+
+
+def _has_only_root_password(client: Running, server: Running) -> bool:
+    password = client.values.get(client.application["database"]["password"])
+    root, user = (server.values.get(variable_for(server.values, part)) for part in ("ROOT_PASSWORD", "PASSWORD"))
+    return bool(password) and password == root != user
+
+
+def _as_root(view: View, client: Running, variable: str, server: Running) -> Clause:
+    field, own = client.environment.place_of(variable), client.environment.last(variable)
+    text = tr("The password of {client} is that of the user root on {server}", client=client.name, server=server.name)
+    clause = wrong_field(view, text, tr("Set {variable} to root.", variable=variable), field._replace(value=variable))
+    return clause if own and own.key else with_correction(clause, field, {"name": variable, "value": "root"})
