@@ -17,6 +17,22 @@ class NoticeKind(StrEnum):
     DATA_BESIDE_VOLUME = "data-beside-volume"
     UNREAD_CONFIGURATION = "unread-configuration"
     UNSERVED_FILES = "unserved-files"
+    SPLIT_RULE = "split-rule"
+    SHADOWED_RULE = "shadowed-rule"
+    UNUSED_TLS_HOST = "unused-tls-host"
+    DETACHED_ROUTE = "detached-route"
+    UNUSED_PULL_SECRET = "unused-pull-secret"
+    MISSED_ACCOUNT = "missed-account"
+    MISSED_ROLE = "missed-role"
+    UNKNOWN_RESOURCE = "unknown-resource"
+    LEFT_OUT_RULES = "left-out-rules"
+    SPLIT_SELECTORS = "split-selectors"
+    SERVICE_PORT = "service-port"
+    MISSED_TAINT = "missed-taint"
+    UNREAD_VARIABLE = "unread-variable"
+    LATE_VARIABLE = "late-variable"
+    OVERRIDDEN_VARIABLE = "overridden-variable"
+    UNEXPANDED_VARIABLE = "unexpanded-variable"
 
 
 class Notice(NamedTuple):

@@ -12,7 +12,20 @@ from core.analysis.references.model import Field
 from core.analysis.references.table import object_versions
 from core.analysis.why.answer import Verdict
 from core.analysis.why.mismatches import editable_field
-from core.analysis.why.notices import configuration, databases, mounts, pages, probes, volumes
+from core.analysis.why.notices import (
+    access,
+    configuration,
+    databases,
+    mounts,
+    pages,
+    policies,
+    probes,
+    pull_secrets,
+    routes,
+    tolerations,
+    variables,
+    volumes,
+)
 from core.analysis.why.notices.model import Notice, NoticeKind
 from core.analysis.why.subjects import PANELS, address_of
 from core.analysis.why.view import View
@@ -32,6 +45,22 @@ TABLE: dict[NoticeKind, Row] = {
     NoticeKind.DATA_BESIDE_VOLUME: databases.data_beside_volumes,
     NoticeKind.UNREAD_CONFIGURATION: configuration.unread_configuration,
     NoticeKind.UNSERVED_FILES: pages.unserved_files,
+    NoticeKind.SPLIT_RULE: routes.split_rules,
+    NoticeKind.SHADOWED_RULE: routes.shadowed_rules,
+    NoticeKind.UNUSED_TLS_HOST: routes.unused_tls_hosts,
+    NoticeKind.DETACHED_ROUTE: routes.detached_routes,
+    NoticeKind.UNUSED_PULL_SECRET: pull_secrets.unused_pull_secrets,
+    NoticeKind.MISSED_ACCOUNT: access.missed_accounts,
+    NoticeKind.MISSED_ROLE: access.missed_roles,
+    NoticeKind.UNKNOWN_RESOURCE: access.unknown_resources,
+    NoticeKind.LEFT_OUT_RULES: policies.left_out_rules,
+    NoticeKind.SPLIT_SELECTORS: policies.split_selectors,
+    NoticeKind.SERVICE_PORT: policies.service_ports,
+    NoticeKind.MISSED_TAINT: tolerations.missed_taints,
+    NoticeKind.UNREAD_VARIABLE: variables.unread_variables,
+    NoticeKind.LATE_VARIABLE: variables.late_variables,
+    NoticeKind.OVERRIDDEN_VARIABLE: variables.overridden_variables,
+    NoticeKind.UNEXPANDED_VARIABLE: variables.unexpanded_variables,
 }
 """A row reads only objects other than Events and Leases, because nothing else invalidates the cache."""
 

@@ -1,0 +1,87 @@
+"""Notices about bindings and roles that grant less than they were meant to."""
+
+from collections.abc import Iterator
+
+from core.analysis.references.model import Field
+from core.analysis.why.bindings import ACCOUNTS, account_in, binding_field, misplaced_role, wrong_subject
+from core.analysis.why.notices.model import Notice, NoticeKind
+from core.analysis.why.notices.templates import OBJECTS_MAX, templates_of
+from core.analysis.why.role_rules import mistake_clause, rule_mistakes
+from core.analysis.why.subjects import address_of
+from core.analysis.why.view import View
+from core.kubernetes.apiserver.access.authorization import (
+    BINDINGS,
+    CLUSTER_BINDINGS,
+    CLUSTER_ROLES,
+    ROLES,
+    role_key,
+    subjects_of,
+)
+from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
+from core.lib.kube.objects import Key, Obj, key_of, labels_of
+from core.lib.kube.requests import SERVICE_ACCOUNT, service_account
+
+
+def missed_accounts(view: View) -> Iterator[Notice]:
+    """Yield the subjects that stand for no ServiceAccount, although a workload uses one of that name without the role.
+
+    An account that does not exist anywhere may still be created, and `default` exists in every namespace.
+    """
+    bindings = [*_written(view, BINDINGS), *_written(view, CLUSTER_BINDINGS)]
+    users = _workloads_by_account(view) if bindings else {}
+    granted = {(name, each["roleRef"]["name"]) for each in bindings for (_, name), _ in subjects_of(each)}
+    for binding in bindings:
+        for number, subject in enumerate(binding.get("subjects") or ()):
+            name, role = subject["name"].replace("/", ":").rpartition(":")[2], binding["roleRef"]["name"]
+            meant = [key for key in users if key.name == name and (service_account(*key).name, role) not in granted]
+            if len(meant) == 1 and name != "default" and _is_unmatched(view, binding, subject, meant[0]):
+                clause = wrong_subject(view, binding, number, meant[0])
+                related = address_of(ACCOUNTS, meant[0]), *users[meant[0]]
+                yield Notice(NoticeKind.MISSED_ACCOUNT, _panel(binding_field(binding)), clause, related)
+
+
+def _is_unmatched(view: View, binding: Obj, subject: Obj, account: Key) -> bool:
+    """A user or a group is no object, so it counts only beside the account, or if no namespace sets it apart."""
+    if subject["kind"] == "ServiceAccount":
+        return view.objects.get(ACCOUNTS, *account_in(binding, subject)) is None
+    is_valid = (
+        subject["name"].startswith(SERVICE_ACCOUNT) or subject["name"] == f"system:serviceaccounts:{account.name}"
+    )
+    return not is_valid and key_of(binding).namespace in ("", account.namespace)
+
+
+def _workloads_by_account(view: View) -> dict[Key, list[str]]:
+    panels: dict[Key, list[str]] = {}
+    for template in templates_of(view):
+        account = Key(template.source.root.namespace, template.source.pod["spec"].get("serviceAccountName", ""))
+        if view.objects.get(ACCOUNTS, *account):
+            panels.setdefault(account, []).append(template.panel)
+    return panels
+
+
+def missed_roles(view: View) -> Iterator[Notice]:
+    """Yield the bindings whose role exists only with the other kind, or in another namespace."""
+    for binding in (*_written(view, BINDINGS), *_written(view, CLUSTER_BINDINGS)):
+        is_missing = view.objects.get(*role_key(binding["roleRef"], key_of(binding).namespace)) is None
+        if is_missing and (clause := misplaced_role(view, binding)):
+            yield Notice(NoticeKind.MISSED_ROLE, _panel(binding_field(binding)), clause)
+
+
+def unknown_resources(view: View) -> Iterator[Notice]:
+    """Yield the entries of roles that misspell a resource, or have the wrong API group for it."""
+    for resource in (ROLES, CLUSTER_ROLES):
+        for role in (each for each in _written(view, resource) if not each.get("aggregationRule")):
+            field = Field.of(resource, role)
+            for mistake in rule_mistakes(view, role):
+                yield Notice(NoticeKind.UNKNOWN_RESOURCE, _panel(field), mistake_clause(view, field, mistake))
+
+
+def _written(view: View, resource: str) -> list[Obj]:
+    """Leave out the objects that the cluster came with."""
+    return [each for each in view.objects.all(resource) if BOOTSTRAPPING.keys().isdisjoint(labels_of(each))][
+        :OBJECTS_MAX
+    ]
+
+
+def _panel(field: Field) -> str:
+    return address_of(field.resource, Key(field.namespace, field.name))

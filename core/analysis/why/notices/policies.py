@@ -1,0 +1,70 @@
+"""Notices about the rules of NetworkPolicies that allow something else than they were written for."""
+
+from collections.abc import Iterator
+
+from core.analysis.why import policy_rules
+from core.analysis.why.answer import Clause
+from core.analysis.why.notices.model import Notice, NoticeKind
+from core.analysis.why.notices.templates import OBJECTS_MAX
+from core.analysis.why.policies import peer_of
+from core.analysis.why.policy_rules import RuleAt
+from core.analysis.why.subjects import address_of
+from core.analysis.why.unknown_image import listeners_of
+from core.analysis.why.view import View
+from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import is_ready, workload_of
+from core.linux.network.objects import POLICIES, ListedObjects
+from core.linux.network.policy import FIELDS, INGRESS, admits, named_ports, port_ranges
+
+
+def left_out_rules(view: View) -> Iterator[Notice]:
+    """Yield the rules of a direction that `policyTypes` lacks."""
+    for policy in view.objects.all(POLICIES)[:OBJECTS_MAX]:
+        for direction in FIELDS:
+            if clause := policy_rules.left_out_rules(view, policy, direction):
+                yield _notice(NoticeKind.LEFT_OUT_RULES, policy, clause)
+
+
+def split_selectors(view: View) -> Iterator[Notice]:
+    """Yield the pairs of selectors that a dash has split."""
+    objects = ListedObjects(view.objects.all)
+    for at in _active_rules(view):
+        if clause := policy_rules.split_selectors(view, objects, at):
+            yield _notice(NoticeKind.SPLIT_SELECTORS, at.policy, clause)
+
+
+def service_ports(view: View) -> Iterator[Notice]:
+    """Yield the rules that have a Service's port, which none of their Pods has, instead of its target port."""
+    objects = ListedObjects(view.objects.all)
+    for at in (each for each in _active_rules(view) if each.rule.get("ports")):
+        servers = list({workload_of(pod): pod for pod in _servers(view, objects, at) if is_ready(pod)}.values())
+        found = {each.port: (pod, each) for pod in servers for each in policy_rules.service_ports(view, at, pod)}
+        for server, port in found.values():
+            allowed = any(first <= port.target <= last for _, first, last in port_ranges(at.rule, peer_of(server)))
+            if not allowed and not any(_has_port(view, pod, port.port) for pod in servers):
+                yield _notice(NoticeKind.SERVICE_PORT, at.policy, policy_rules.service_port_clause(view, at, port))
+
+
+def _servers(view: View, objects: ListedObjects, at: RuleAt) -> list[Obj]:
+    """An egress rule without selectors also covers servers outside the cluster, whose ports are unknown."""
+    if at.direction == INGRESS:
+        return policy_rules.selected_pods(view, at.policy)
+    if not at.peers or any(each.get("ipBlock") for each in at.peers):
+        return []
+    namespace = key_of(at.policy).namespace
+    return [pod for pod in objects.list_all("pods") if admits(objects, at.peers, namespace, peer_of(pod))]
+
+
+def _has_port(view: View, pod: Obj, port: int) -> bool:
+    is_declared = any(number == port for _, _, number in named_ports(peer_of(pod)))
+    return is_declared or view.is_past or any(each.port == port for each in listeners_of(view, pod))
+
+
+def _active_rules(view: View) -> Iterator[RuleAt]:
+    for policy in view.objects.all(POLICIES)[:OBJECTS_MAX]:
+        for direction in policy["spec"]["policyTypes"]:
+            yield from policy_rules.rules_in(policy, direction)
+
+
+def _notice(kind: NoticeKind, policy: Obj, clause: Clause) -> Notice:
+    return Notice(kind, address_of(POLICIES, key_of(policy)), clause)
