@@ -101,6 +101,22 @@ def failure_text(repeat: Repeat, reasons: Sequence[str]) -> str:
     return " ".join([tr("The call that you typed still failed on the copy."), *reasons])
 
 
+def incomplete_text(repeat: Repeat, operations: Sequence[Operation]) -> str:
+    """Say that the repair of an incident is no fix, because the typed call still fails."""
+    text = tr(
+        "No fix found: on a copy of the cluster, a change of {object} ends the incident, but your call still fails.",
+        object=short_list([name_of(each.edit) for each in operations]),
+    )
+    return f"{text} {tr(PARTIAL)}" if repeat.is_partial else text
+
+
+def untried_text(topic: Topic) -> str:
+    """Say that there was nothing to try. Only an incident can be rolled back."""
+    if topic == Topic.INCIDENT:
+        return tr("No fix found: no change can be reverted, and no edit is clearly right.")
+    return tr("No fix found: no edit is clearly right.")
+
+
 def reasons_in(clauses: Sequence[Clause]) -> list[str]:
     """Return the sentences of an explanation that are nearest to its root cause."""
     telling = (each for each in clauses if not each.is_implied and (each.verdict == Verdict.FAILS or each.mismatch))

@@ -17,10 +17,12 @@ from core.analysis.incidents.fixes.description import (
     callers_of,
     failure_text,
     fix_of,
+    incomplete_text,
     name_of,
     reasons_in,
     result_text,
     success_text,
+    untried_text,
 )
 from core.analysis.incidents.fixes.goals import CallGoal, call_clauses
 from core.analysis.incidents.fixes.model import (
@@ -146,22 +148,21 @@ class _Search:
         elif not (found := (yield from self._restart()) or (yield from self._propose(self._is_correction))):
             rollback = yield from self._restore()
             found = rollback or (yield from self._propose())
-        may_end_later = self.inputs.topic == Topic.WAIT or (found and not found.edits)
-        if found and not may_end_later:
-            unaided = None
-        else:
-            unaided = self.verifier.unaided_recovery(AHEAD if may_end_later else PATIENCE)
+        unaided = self._unaided_recovery(found)
         if found and not unaided:
             return (yield from self._complete(found, is_rollback=bool(rollback)))
         results = [each.result for each in self.attempts if each.edits]
         if not (unaided or results or self.gave_up):
-            reason = tr("No fix found: no change can be reverted, and no edit is clearly right.")
-            if self.inputs.topic != Topic.INCIDENT:
-                reason = tr("No fix found: no edit is clearly right.")
-            return SearchResult(None, reason, tries=len(self.attempts))
+            return SearchResult(None, untried_text(self.inputs.topic), tries=len(self.attempts))
         results = results or [Result(Outcome.CONTINUES)]
         best = unaided or min(results, key=lambda each: (each.outcome == Outcome.REFUSED, len(each.problems)))
         return self._without_fix(best)
+
+    def _unaided_recovery(self, found: Attempt | None) -> Result | None:
+        """A wait can end by itself much later, and so can a problem that new Pods have ended."""
+        if self.inputs.topic == Topic.WAIT or (found and not found.edits):
+            return self.verifier.unaided_recovery(AHEAD)
+        return None if found else self.verifier.unaided_recovery(PATIENCE)
 
     def _verifier(self, goal: Goal | None) -> Verifier:
         return Verifier(self.inputs.state, self.inputs.subjects, self.inputs.calls, goal)
@@ -177,7 +178,8 @@ class _Search:
         reasons = reasons_in(call_clauses(view, failure)) if failure else []
         is_incomplete = failure is not None and not call.repeat.is_partial and outweighs_repair(view, failure)
         if is_incomplete or self.inputs.needs_goal:
-            return self._without_call(found, reasons)
+            reason = incomplete_text(call.repeat, found.operations)
+            return SearchResult(None, reason, tuple(reasons), len(self.attempts), self.gave_up)
         return self._with_fix(found, failure_text(call.repeat, reasons), is_rollback=is_rollback)
 
     def _with_fix(self, found: Attempt, about_call: str, *, is_rollback: bool) -> SearchResult:
@@ -199,16 +201,6 @@ class _Search:
         if not completed:
             self.verifier = without_call
         return completed
-
-    def _without_call(self, found: Attempt, reasons: Sequence[str]) -> SearchResult:
-        names = short_list([name_of(each.edit) for each in found.operations])
-        reason = tr(
-            "No fix found: on a copy of the cluster, a change of {object} ends the incident, but your call still fails.",
-            object=names,
-        )
-        if self.call and self.call.repeat.is_partial:
-            reason += f" {tr(PARTIAL)}"
-        return SearchResult(None, reason, tuple(reasons), len(self.attempts), self.gave_up)
 
     def _is_correction(self, edit: Edit) -> bool:
         """Return whether an edit completes the user's change. Any other adapts what worked, or guesses a known amount."""

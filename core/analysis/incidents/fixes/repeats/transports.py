@@ -8,7 +8,7 @@ from typing import NamedTuple
 from core.analysis.incidents.fixes.repeats.model import Repeat
 from core.analysis.incidents.fixes.repeats.origins import best_of, successor_of
 from core.lib.kube.errors import ApiError
-from core.lib.kube.objects import key_of
+from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import node_of, runtime_uid
 from core.lib.kube.services import selects
 from core.lib.kube.streams import STDERR, DialResult, ExternalDial, PortForward
@@ -22,8 +22,6 @@ from core.linux.programs.clients.repeat import PROGRAM, RESPONSE_SECONDS
 from core.linux.programs.http import END_OF_HEAD, HttpError, Response, parse_response
 from core.simulator.engine.streams.kinds import SocketStream
 from core.simulator.jobs.runner import Runner
-from core.terminal.kubectl.cli.invocation import Failed
-from core.terminal.kubectl.cli.verbs.forwarding import parse_ports
 
 FIRST_WAIT, WAIT_MAX = 0.02, 2.0  # virtual seconds between two looks at a call that has not ended
 LOOKUP_SECONDS = 15
@@ -60,7 +58,7 @@ def from_outside(copy: Runner, repeat: Repeat, request: TypedRequest, message: s
     try:
         target = _forwarded_port(copy, repeat, request) if request.pod else dial
         stream = copy.host.streams.open(target) if target else None
-    except (ApiError, Failed):
+    except ApiError:
         return None
     if not isinstance(stream, SocketStream):
         return None
@@ -79,15 +77,26 @@ def from_outside(copy: Runner, repeat: Repeat, request: TypedRequest, message: s
 
 
 def _forwarded_port(copy: Runner, repeat: Repeat, request: TypedRequest) -> PortForward | None:
-    """Choose the Pod and its port as a new `kubectl port-forward` would. Raises Failed."""
+    """Choose the Pod and its port as a new `kubectl port-forward` would."""
     namespace, port = request.pod.partition("/")[0], request.port
     pod = successor_of(copy, repeat.server) if repeat.server else None
     if request.service:
         service = next((each for each in copy.all("services", namespace) if key_of(each).name == request.service), None)
         selected = [each for each in copy.all("pods", namespace) if service and selects(service, each)]
         pod = pod if pod in selected else best_of(selected)
-        port = parse_ports(request.service_port, pod, service)[1] if pod else port
-    return PortForward(*key_of(pod), runtime_uid(pod), node_of(pod), port) if pod else None
+        port = _target_port(request.service_port, pod, service) if pod and service else 0
+    return PortForward(*key_of(pod), runtime_uid(pod), node_of(pod), port) if pod and port else None
+
+
+def _target_port(written: str, pod: Obj, service: Obj) -> int:
+    """Return 0 if kubectl would reject the port. Its modules are slow to load, and few searches need them."""
+    from core.terminal.kubectl.cli.invocation import Failed
+    from core.terminal.kubectl.cli.verbs.forwarding import parse_ports
+
+    try:
+        return parse_ports(written, pod, service)[1]
+    except Failed:
+        return 0
 
 
 def _wait(copy: Runner, has_ended: Callable[[], bool], seconds: float) -> None:
