@@ -295,3 +295,41 @@ def test_the_inputs_reach_a_job_and_hidden_causes_refuse(monkeypatch):
     assert not can_have_fix(hidden, CALL)
     with pytest.raises(NothingToDo):
         find_fix_for_inline(hidden, CALL)
+
+
+def stray_dash(port):
+    backend = {"service": {"name": "web", "port": {"number": port}}}
+    rules = [{"host": "a.example.org"}, {"http": {"paths": [{"path": "/", "pathType": "Prefix", "backend": backend}]}}]
+    return manifest("networking.k8s.io/v1", "Ingress", "site", spec={"rules": rules})
+
+
+def service_port_policy():
+    rule = {"ports": [{"port": 8080}]}
+    return ["expose deploy web --name=front --port=8080 --target-port=80", policy("Ingress", ingress=[rule]), 5]
+
+
+def wordpress_without_user():
+    account = "--env=MYSQL_ROOT_PASSWORD=r --env=MYSQL_DATABASE=wordpress --env=MYSQL_USER=wp --env=MYSQL_PASSWORD=pw"
+    values = {"WORDPRESS_DB_HOST": "mysql", "WORDPRESS_DB_PASSWORD": "pw"}
+    blog = workload("Deployment", "blog", image="wordpress", env=[{"name": k, "value": v} for k, v in values.items()])
+    return [f"run mysql --image=mysql:8.4 {account} --port=3306 --expose", blog, "expose deploy blog --port=80", 70]
+
+
+@pytest.mark.parametrize(
+    ("line", "steps", "title"),
+    [
+        (f"{EXEC} curl -f -m 2 front:8080", service_port_policy(), POLICY),
+        (f"{EXEC} curl -fL blog", wordpress_without_user(), "Change Deployment default/blog"),
+        ("curl -f -H 'Host: a.example.org' localhost", [stray_dash(80), 20], "Change Ingress default/site"),
+        ("curl -f -H 'Host: a.example.org' localhost", [stray_dash(81), 70], "Change Ingress default/site"),
+    ],
+    ids=["policy with the Service's port", "WordPress without its user", "stray dash", "stray dash and wrong port"],
+)
+def test_a_named_correction_makes_the_call_succeed(line, steps, title):
+    world = after(line, *steps)
+    assert can_have_fix(view_of(world), CALL)
+    result = for_incident(world) if incidents(view_of(world)) else for_call(world)
+    assert titles(result) == [title]
+    assert SUCCEEDED in result.fix.result
+    apply_fix(result.fix, client_of(world).send)
+    assert on_workstation(play(world, 40), line).status == 0
