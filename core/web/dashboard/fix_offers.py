@@ -1,19 +1,25 @@
 """Decides which explanations offer *Find a fix*. Panels, the text view and the route that searches all ask here."""
 
 from typing import NamedTuple
+from weakref import WeakKeyDictionary
 from zlib import crc32
 
 from core.analysis.incidents.detection import with_cached_reads
 from core.analysis.incidents.explanations import explain
 from core.analysis.incidents.fixes.client import can_have_fix, incident_of
 from core.analysis.incidents.grouping import CauseState
-from core.analysis.incidents.typed_call import CALL, explain_failure, last_failure
+from core.analysis.incidents.typed_call import CALL, Failure, explain_failure, last_failure
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
+from core.analysis.references.table import object_versions
 from core.analysis.why.answer import Mismatch
+from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.language import tr
 from core.simulator.faults import NothingToDo
 from core.web.common import hooks
+
+KEPT_SECONDS = 5  # of cluster time, because a wait can become an incident without a change of an object
+DECISIONS_MAX = 32  # of one cluster
 
 
 class FixOffer(NamedTuple):
@@ -23,15 +29,39 @@ class FixOffer(NamedTuple):
     key: str
 
 
+class Decision(NamedTuple):
+    """Whether an explanation offers the search, and the `version` of the cluster for which that holds."""
+
+    version: object
+    is_offered: bool
+
+
+_decisions: WeakKeyDictionary[WatchCache, dict[str, Decision]] = WeakKeyDictionary()
+"""By cluster and address. An open panel is requested every second, and a decision needs the cluster's incidents."""
+
+
 def fix_offer(view: ClusterView, address: str) -> FixOffer | None:
     """Return the offer for an explanation, or None if it has none. For a visitor, `view` must come from `as_seen`."""
-    view = with_cached_reads(view)
-    if not can_have_fix(view, address) or _is_withheld(view, address):
+    if view.is_past or not view.shows_commands or not isinstance(view.objects, WatchCache):
         return None
     failure = last_failure(view) if address == CALL else None
+    step = view.cluster.run.step if hasattr(view.cluster, "run") else None
+    version = object_versions(view.objects), failure and failure.seq, step, view.now // KEPT_SECONDS
+    decisions = _decisions.setdefault(view.objects, {})
+    known = decisions.get(address)
+    if known is None or known.version != version:
+        if len(decisions) >= DECISIONS_MAX:
+            decisions.clear()
+        view = with_cached_reads(view)
+        known = decisions[address] = Decision(version, can_have_fix(view, address) and not _is_withheld(view, address))
+    return FixOffer(address, _key_of(address, failure)) if known.is_offered else None
+
+
+def _key_of(address: str, failure: Failure | None) -> str:
+    """A call keeps its key, and so its result, if you repeat it and it fails in the same way."""
     call = (failure.call.client, failure.call.target, failure.call.cause) if failure else ()
     identity = " ".join((address, *call))
-    return FixOffer(address, f"why-{crc32(identity.encode()):x}")
+    return f"why-{crc32(identity.encode()):x}"
 
 
 def mismatches_to_fix(view: ClusterView, address: str) -> list[Mismatch]:
