@@ -66,6 +66,19 @@ function onResponse({ target, response, text }) {
   if (output) reveal(output);
 }
 
+/** @param {HTMLElement} panel Its heading takes the keyboard's focus from a search that a repair has removed. */
+function bindPanel(panel) {
+  let hadFocus = false;
+  panel.addEventListener('htmx:before:swap', () => {
+    hadFocus = Boolean(document.activeElement?.closest('#inspector > :is(.fix-search, .fix-result)'));
+  });
+  panel.addEventListener('htmx:after:swap', ({ target }) => {
+    if (target !== panel) return;
+    restoreSearches();
+    if (hadFocus && document.activeElement === document.body) panel.querySelector('h2')?.focus();
+  });
+}
+
 export function bindSearches() {
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
   store(navigation?.type === 'navigate' ? {} : storedResults()); // the user, the language or the cluster may have changed
@@ -79,7 +92,7 @@ export function bindSearches() {
     if (sourceElement.dataset.progress) running.set(target.id, sourceElement.nextElementSibling);
   });
   onRequest('htmx:finally:request', onResponse);
-  document.getElementById('inspector')?.addEventListener('htmx:after:swap', restoreSearches);
+  bindPanel(/** @type {HTMLElement} */ (document.getElementById('inspector')));
   document.addEventListener('deed', forgetExplanations);
   // htmx drops a second request only from the same element.
   const isBusy = (/** @type {Event} */ { target }) =>
