@@ -9,7 +9,8 @@ import pytest
 from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
 
-from core.models import Cluster, LabRun
+from core.analysis.readmodel.secrecy import CAUSES
+from core.models import ChaosExperiment, Cluster, LabRun
 from core.web.common.access.rights import Permission
 from core.web.dashboard import outlook
 from core.web.dashboard.feed.broadcast import Subscriber
@@ -20,6 +21,7 @@ from core.web.dashboard.incident_feed.times import IncidentTimes
 from core.web.dashboard.notice_consumer import NoticeConsumer
 from core.web.dashboard.routing import websocket_application
 from core.web.dashboard.socket_guard import guarded
+from tests.support.analysis.why.fix_offers import ignored_volume
 from tests.support.analysis.why.outlook import inject, web_cluster
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time, responses_of
@@ -122,6 +124,25 @@ async def test_the_report_of_a_paused_lab_expires_only_with_a_step_that_its_page
         assert reporter._pause == lifetime
         await socket.receive("step tracked ")
         assert reporter._pause == ROUTINE
+
+
+async def test_notices_appear_when_a_step_stops_hiding_its_cause(monkeypatch):
+    world = await sync_to_async(ignored_volume)()
+    experiment = await ChaosExperiment.objects.acreate(cluster=world.cluster, began=world.now, hides=[CAUSES])
+    reporter = Reporter(SimpleNamespace(server=SimpleNamespace(cluster_id=world.cluster.pk)))
+    reporter.task.cancel()
+    socket = NoticeConsumer()
+    socket.broadcast, socket.viewer = object(), Viewer(Subscriber(), frozenset)
+    monkeypatch.setitem(consumer._reporters, socket.broadcast, reporter)
+    reporter.viewers.add(socket.viewer)
+    with in_virtual_time(world):
+        await reporter._report()
+        assert ('"notices":' in socket.viewer.last_message, reporter._pause) == (False, inf)
+        await experiment.adelete()
+        await socket.receive("step tracked ")
+        assert reporter._pause == ROUTINE
+        await reporter._report()
+    assert ('"notices":' in socket.viewer.last_message, reporter._pause) == (True, inf)
 
 
 def test_heartbeats_and_successful_requests_need_no_report():
