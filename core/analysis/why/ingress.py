@@ -69,7 +69,7 @@ def broken_routes(view: View, sources: list[Address] | None = None) -> list[Refe
 
 
 def _clause(view: View, reference: Reference) -> Clause:
-    if reference.kind == Kind.PARENT and (refusal := refusing_gateway(view, reference)):
+    if reference.kind == Kind.PARENT and not view.hidden and (refusal := refusing_gateway(view, reference)):
         return refusal
     text, missing = f"{field_text(view, reference.source)}: {reference.message.removesuffix('.')}", reference.missing
     if missing and missing.namespace and reference.found:

@@ -150,7 +150,7 @@ def tainted(
             advice = tr("Add a toleration with the taint's key, value and effect, or remove the taint.")
             if written:
                 clause = clause._replace(text=f"{clause.text} {tr('It tolerates only {taints}.', taints=written)}")
-            if near := _near_toleration(view, pod, names[0]):
+            if near := None if view.hidden else _near_toleration(view, pod, names[0]):
                 clause, advice = clause._replace(text=f"{clause.text} {near.text}."), near.advice
             clause = with_field(view, clause, own, written, taint, advice, None if outcome.passed else reference)
             if near:

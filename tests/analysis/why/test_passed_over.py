@@ -1,9 +1,12 @@
 """An explanation names the candidate that a lookup passed over, and its correction ends the failure."""
 
+from dataclasses import replace
+
 import pytest
 
 from core.analysis.incidents.explanations import explain, explain_symptom
 from core.analysis.incidents.typed_call import explain_failure, last_failure
+from core.analysis.readmodel.secrecy import CAUSES
 from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Clause
@@ -281,6 +284,14 @@ def test_a_password_that_changed_after_the_initialization_is_ignored() -> None:
     assert_says(login_clauses(world), expected, False)
 
 
+def test_a_typed_login_learns_of_the_line_break_in_the_password_of_its_server() -> None:
+    world = with_blog({"MYSQL_ROOT_PASSWORD": "other/user"}, {})
+    assert "Access denied" in run(world, "k exec deploy/db -- mysql -h db -uroot -phunter2 -e exit; sleep 1").output
+    failure = last_failure(view := view_of(world))
+    assert failure is not None
+    assert_says(explain_call(view, failure.call).clauses, "MYSQL_ROOT_PASSWORD ends with a line break", False)
+
+
 IMAGE = "private.example.com:5000/app:1"
 NAMED = {"imagePullSecrets": [{"name": "regcred"}]}
 REGCRED, PRIVATE = registry_secret("private.example.com:5000"), deployment("app", IMAGE, NAMED)
@@ -344,6 +355,16 @@ def test_a_failing_pod_names_what_was_passed_over(name: str) -> None:
         correct(world, corrections_of(*chain.clauses)[0])
         world.run(60)
         assert any(is_ready(pod) for pod in view_of(world).objects.all("pods") if pod["metadata"]["name"][:4] == "app-")
+
+
+@pytest.mark.parametrize("name", ["no port", "unnamed", "effect"])
+def test_an_exercise_that_hides_the_cause_names_no_candidate(name: str) -> None:
+    lines, expected, _ = PODS[name]
+    view = replace(view_of(staged(cluster(), *lines, seconds=20)), hidden={CAUSES: "hidden"})
+    chain = ask(view, "object/deployments.apps/default/app")
+    assert chain is not None
+    assert expected not in text_of(*chain.clauses)
+    assert not corrections_of(*chain.clauses)
 
 
 @pytest.mark.parametrize(

@@ -51,10 +51,21 @@ def near_login(view: View, call: FailedCall, caller: Obj) -> Clause | None:
     part = PARTS[call.cause]
     if client is None:
         changed = (name for name in server.ignored if name.endswith(part))
-        return next((ignored_clause(view, server, name) for name in changed), None)
+        return next((ignored_clause(view, server, name) for name in changed), None) or _with_line_break(view, server)
     if part == "PASSWORD" and client.values.get(client.application["database"]["user"], "root") == "root":
         part = "ROOT_PASSWORD"
     return _compared(view, client, call.verb, server, part)
+
+
+def _with_line_break(view: View, server: Running) -> Clause | None:
+    """PostgreSQL reads only the first line of its password."""
+    for part in ("ROOT_PASSWORD", "PASSWORD") if server.application["program"] != "postgres" else ():
+        variable = server.environment.last(variable_for(server.values, part))
+        if variable and server.values.get(variable.name, "").endswith("\n"):
+            text = tr("On {server}, the value of {name} ends with a line break", server=server.name, name=variable.name)
+            advice = tr("Encode the password with echo -n, and let the server initialize an empty data directory.")
+            return wrong_field(view, text, advice, variable.key or variable.field, variable.field)
+    return None
 
 
 def _servers(view: View, call: FailedCall, caller: Obj) -> Iterator[Obj]:

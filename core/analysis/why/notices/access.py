@@ -4,6 +4,8 @@ from collections.abc import Iterator
 
 from core.analysis.references.model import Field
 from core.analysis.why.bindings import ACCOUNTS, account_in, binding_field, misplaced_role, wrong_subject
+from core.analysis.why.formatting import short_list
+from core.analysis.why.mismatches import wrong_field
 from core.analysis.why.notices.model import Notice, NoticeKind
 from core.analysis.why.notices.templates import OBJECTS_MAX, templates_of
 from core.analysis.why.role_rules import mistake_clause, rule_mistakes
@@ -14,12 +16,18 @@ from core.kubernetes.apiserver.access.authorization import (
     CLUSTER_BINDINGS,
     CLUSTER_ROLES,
     ROLES,
+    compiled,
     role_key,
     subjects_of,
 )
 from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.lib.kube.objects import Key, Obj, key_of, labels_of
 from core.lib.kube.requests import SERVICE_ACCOUNT, service_account
+from core.lib.language import marked, tr
+
+STANDARD_VERBS = {"get", "list", "watch", "create", "update", "patch", "delete", "deletecollection"}
+"""Other verbs, such as `bind` and `use`, are checked in a namespace even for a cluster-scoped object."""
+CLUSTER_SCOPED = marked("The Role {name} lists {resources}, but a Role cannot grant access to cluster-scoped resources")
 
 
 def missed_accounts(view: View) -> Iterator[Notice]:
@@ -74,6 +82,19 @@ def unknown_resources(view: View) -> Iterator[Notice]:
             field = Field.of(resource, role)
             for mistake in rule_mistakes(view, role):
                 yield Notice(NoticeKind.UNKNOWN_RESOURCE, _panel(field), mistake_clause(view, field, mistake))
+
+
+def cluster_resources(view: View) -> Iterator[Notice]:
+    """Yield the Roles that list a resource without a namespace. A request for a Namespace counts as one in it."""
+    for role in _written(view, ROLES):
+        for number, rule in enumerate(compiled(role.get("rules"))):
+            rows = (row for row in view.registry.by_name.values() if not row.namespaced and row.name != "namespaces")
+            names = [row.plural for row in rows if row.plural in rule.resources and row.group in rule.groups]
+            if names and rule.verbs <= STANDARD_VERBS:
+                field = Field.of(ROLES, role, ("rules", number, "resources"))
+                text = tr(CLUSTER_SCOPED, name=field.name, resources=short_list(names))
+                advice = tr("To grant that, use a ClusterRole and a ClusterRoleBinding.")
+                yield Notice(NoticeKind.CLUSTER_RESOURCE, _panel(field), wrong_field(view, text, advice, field))
 
 
 def _written(view: View, resource: str) -> list[Obj]:

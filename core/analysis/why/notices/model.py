@@ -25,6 +25,7 @@ class NoticeKind(StrEnum):
     MISSED_ACCOUNT = "missed-account"
     MISSED_ROLE = "missed-role"
     UNKNOWN_RESOURCE = "unknown-resource"
+    CLUSTER_RESOURCE = "cluster-resource"
     LEFT_OUT_RULES = "left-out-rules"
     SPLIT_SELECTORS = "split-selectors"
     SERVICE_PORT = "service-port"

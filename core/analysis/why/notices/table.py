@@ -53,6 +53,7 @@ TABLE: dict[NoticeKind, Row] = {
     NoticeKind.MISSED_ACCOUNT: access.missed_accounts,
     NoticeKind.MISSED_ROLE: access.missed_roles,
     NoticeKind.UNKNOWN_RESOURCE: access.unknown_resources,
+    NoticeKind.CLUSTER_RESOURCE: access.cluster_resources,
     NoticeKind.LEFT_OUT_RULES: policies.left_out_rules,
     NoticeKind.SPLIT_SELECTORS: policies.split_selectors,
     NoticeKind.SERVICE_PORT: policies.service_ports,

@@ -72,6 +72,7 @@ NOTICES = {
     "role's kind": ([role("pods", kind="ClusterRole"), binding()], "A ClusterRole has that name", True),
     "group": ([role("pods deployments")], 'deployments is in the API group "apps"', True),
     "subresource": ([role("pods pods/logs")], "calls that resource “pods/log”", True),
+    "scope": ([role("pods nodes namespaces")], "lists nodes, but a Role cannot grant", False),
     "policyTypes": ([policy(policyTypes=["Ingress"], egress=[{}])], "policyTypes lacks Egress", False),
     "Service's port": ([SHOP, policy(ingress=[{"ports": [{"port": 8080}]}])], "Allow port 80 instead of 8080", True),
     "split": ([TEAM, policy(ingress=[{"from": [IN_TEAM, peer("a")]}])], "remove the dash between them", True),
