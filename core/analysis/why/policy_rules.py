@@ -6,8 +6,10 @@ from typing import NamedTuple
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause
 from core.analysis.why.mismatches import path_text, with_correction, wrong_field
+from core.analysis.why.unknown_image import listeners_of
 from core.analysis.why.view import View
 from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.pods import node_of
 from core.lib.kube.selectors import matches
 from core.lib.kube.services import selects
 from core.lib.language import marked, tr
@@ -80,8 +82,14 @@ def service_ports(view: View, at: RuleAt, server: Obj) -> Iterator[ServicePort]:
                 (each for name, _, each in declared if name == port.get("targetPort")), port.get("targetPort")
             )
             is_same = number in (port["port"], port.get("nodePort")) and entry.get("protocol") == port.get("protocol")
-            if is_same and isinstance(target, int):
+            if is_same and isinstance(target, int) and not _listens_elsewhere(view, server, target):
                 yield ServicePort(index, service, number, target)
+
+
+def _listens_elsewhere(view: View, server: Obj, target: int) -> bool:
+    """If a running server does not have the target port, the mistake is in the Service."""
+    listeners = listeners_of(view, server) if node_of(server) else []
+    return bool(listeners) and not any(each.accepts(target) for each in listeners)
 
 
 def service_port_clause(view: View, at: RuleAt, found: ServicePort) -> Clause:
