@@ -8,7 +8,6 @@ from core.analysis.references.model import Address, Field, Kind, Reference, Stat
 from core.analysis.references.table import references_of
 from core.analysis.why import route_rules
 from core.analysis.why.answer import Answer, Clause, answer
-from core.analysis.why.corrections.routes import with_rewrite
 from core.analysis.why.formatting import NAMED_MAX, short_list
 from core.analysis.why.mismatches import CORRECT_NAME, field_text, nearest_names, reference_clause, wrong_field
 from core.analysis.why.route_parents import refusing_gateway
@@ -166,5 +165,5 @@ def at_backend(view: View, call: FailedCall, path: str) -> Clause | None:
             text = tr(NO_PATH, ingress=name, path=path or rule.value, name=service)
             fields = (note, rule) if rewrite else (rule, note)
             clause = wrong_field(view, text, tr(REWRITE, name=REWRITE_TARGET), *fields)
-            return route_rules.with_ignored_rewrite(with_rewrite(clause, ingress, path or passed), ingress)
+            return route_rules.with_ignored_rewrite(clause, ingress)
     return None

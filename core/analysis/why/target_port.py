@@ -6,7 +6,7 @@ from core.analysis.readmodel.packet_ends import is_up
 from core.analysis.references.model import Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, answer
-from core.analysis.why.corrections.routes import with_protocol
+from core.analysis.why.corrections.ports import with_protocol
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import reference_clause, wrong_field
 from core.analysis.why.request_paths import dropping_policy, pods_of
