@@ -7,6 +7,7 @@ from core.analysis.incidents.fixes.model import Operation, Verb
 from core.lib.kube.pods import containers_of, template_of
 from core.lib.kube.requests import PatchType
 from core.lib.kube.resources import REGISTRY, WORKLOADS
+from core.lib.kube.storage import CLAIMS
 
 
 def command_of(operation: Operation) -> str:
@@ -19,7 +20,7 @@ def command_of(operation: Operation) -> str:
         case Verb.CREATE | Verb.REPLACE:
             arguments = ["create"] if verb == Verb.CREATE else ["replace", "--force"]
             return f"{join(['printf', '%s', text])} | {join([*kubectl, *arguments, '-f', '-'])}"
-        case Verb.DELETE if edit.resource == "pods":  # kubectl could end up waiting for a new Pod of the same name
+        case Verb.DELETE if edit.resource in ("pods", CLAIMS):  # kubectl could wait for a new one of the same name
             arguments = ["delete", target, "--ignore-not-found", "--wait=false"]
         case Verb.DELETE:
             arguments = ["delete", target]

@@ -12,7 +12,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.names import FIELDS
 from core.analysis.why.corrections.fields import value_at
 from core.lib.apimachinery.patches import apply_patch
-from core.lib.kube.edits import changed_fields, reverted
+from core.lib.kube.edits import changed_fields
 from core.lib.kube.errors import Invalid
 from core.lib.kube.objects import Obj, clone, controller_of, is_deleting, is_true, key_of
 from core.lib.kube.pods import container_statuses, is_finished, is_mirror, template_of
@@ -95,7 +95,7 @@ def pod_replacements(
 
 
 def _claim_replacements(view: ClusterView, edit: Edit) -> Iterator[Operation]:
-    """A StatefulSet reuses its claims, so those that are still Pending need the change of their template too."""
+    """A StatefulSet reuses its claims, so delete those that are still Pending. It creates them from the new template."""
     old, new = (
         {each["metadata"]["name"]: each["spec"] for each in value_at(obj, ("spec", "volumeClaimTemplates")) or ()}
         for obj in (edit.before, edit.after)
@@ -104,8 +104,7 @@ def _claim_replacements(view: ClusterView, edit: Edit) -> Iterator[Operation]:
         for claim in view.objects.all(CLAIMS, edit.namespace):
             is_own = key_of(claim).name.rpartition("-")[0] == f"{name}-{edit.name}"
             if is_own and phase_of(claim) == "Pending" and old[name] != new[name]:
-                after = claim | {"spec": reverted(new[name], old[name], claim["spec"])}
-                yield Operation(Verb.REPLACE, Edit(CLAIMS, *key_of(claim), claim, after), recreation_manifest(after))
+                yield Operation(Verb.DELETE, Edit(CLAIMS, *key_of(claim), claim, None))
 
 
 def _of_workload(view: ClusterView, edit: Edit, edits: list[Edit], *, is_reading: bool) -> Iterator[Operation]:

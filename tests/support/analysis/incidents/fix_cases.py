@@ -75,6 +75,8 @@ DATABASE = workload(
     volumeMounts=[{"name": "data", "mountPath": "/data"}],
 )
 STUCK = [workload("StatefulSet", "db"), 90, "set image sts/db nginx=nginx:1.277", 20]
+WITH_CLAIMS = workload("StatefulSet", "db", volumeMounts=[{"name": "data", "mountPath": "/data"}])
+WITH_CLAIMS["spec"]["volumeClaimTemplates"] = [claim("standrd")]
 BINDING = "create rolebinding read --serviceaccount=default:default --clusterrole="
 
 CASES = {
@@ -117,6 +119,7 @@ CASES = {
     "new-pod": ([client("a", "-T 2 http://wbe/")], ["Recreate Pod a"]),
     "new-job": (["create job a --image=busybx -- true"], ["Recreate Job a"]),
     "new-claim": ([claim("standrd"), DATABASE], ["Recreate PersistentVolumeClaim data"]),
+    "new-template": ([WITH_CLAIMS], ["Recreate StatefulSet db", "Delete PersistentVolumeClaim data-db-0"]),
     "new-probe": (
         [workload("Deployment", "a", image="ngnix:1.27", readinessProbe={"httpGet": {"port": 81}})],
         ["Change Deployment a"],
