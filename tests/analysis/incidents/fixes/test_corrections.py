@@ -232,6 +232,7 @@ SERVICES = {
     "only-backend": ("Ingress name=web", ingress("store"), *WEB),
     "taken-backend": (NONE, ingress("api", "web"), *WEB),
     "own-workload": (NONE, ingress("shop"), *WEB, workload("shop")),
+    "forgotten": (NONE, ingress("web-api"), *WEB, workload("web-api")),
     "database": (NONE, ingress("blog"), *CACHE),
     "key": ("Service app=web", service("front", "name: web"), workload(), workload("other")),
     "namesake": ("Service app=web; Service targetPort=80", service("web-svc", "app: shop", "{port: 8080}"), workload()),
@@ -251,6 +252,7 @@ HOSTS = {
         caller("{name: REDIS_HOST, value: memo}, {name: TARGET, value: $(REDIS_HOST)}"),
         *CACHE,
     ),
+    "no-service": (NONE, caller("{name: TARGET, value: sessions-new}"), *CACHE, workload("sessions-new", REDIS)),
     "unknown-server": (NONE, caller("{name: TARGET, value: orders}"), *CACHE),
     "domain": (
         "Deployment value=sessions.domain.svc.cluster.local",
@@ -282,6 +284,13 @@ POLICIES = {
         workload(),
         service(ports="{port: 9000, targetPort: 80}"),
         policy("ingress: [{ports: [{port: 9000}]}]"),
+    ),
+    "closed-port": (
+        "Service targetPort=80",
+        service(ports="{port: 80, targetPort: 800}"),
+        client("web"),
+        workload(),
+        policy("ingress: [{ports: [{port: 80}]}]"),
     ),
     "other-port": (NONE, client("web"), *WEB, policy("ingress: [{ports: [{port: 9090}]}]")),
     "dns": (

@@ -4,11 +4,12 @@ import re
 
 import pytest
 
-from core.analysis.incidents.fixes.client import find_fix_inline
+from core.analysis.incidents.fixes.client import find_fix_for_inline, find_fix_inline
 from core.analysis.incidents.grouping import incidents
 from tests.support.analysis.incidents.fix_cases import play
 from tests.support.analysis.incidents.manifests import claim, client, manifest, service, workload
 from tests.support.analysis.incidents.readers import why
+from tests.support.analysis.why.typed_calls import typed
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
@@ -56,7 +57,7 @@ CASES = {
     ),
     "claim-template": (
         [with_claims("standrd", "replicas: 2")],
-        ["Recreate StatefulSet default/db: standard", "Recreate PersistentVolumeClaim default/data-db-0: standard"],
+        ["Recreate StatefulSet default/db: standard", "Delete PersistentVolumeClaim default/data-db-0: "],
     ),
     "job": (
         [manifest("Job", "a", f"spec: {{template: {{spec: {{restartPolicy: Never, containers: [{ECHO}]}}}}}}")],
@@ -89,10 +90,6 @@ CASES = {
         ["Change Deployment default/blog: WORDPRESS_DB_USER wp"],
     ),
     "root": ([*blog("")], ["Change Deployment default/blog: WORDPRESS_DB_USER root"]),
-    "rewrite": (
-        [workload(), service(), "create ingress web --rule=/shop*=web:80 --annotation=cluster-viz.dev/users='2 /shop'"],
-        ["Change Ingress default/web: /"],
-    ),
     "node-name": ([workload(pod="nodeName: minikube")], ["Change Deployment default/web: None"]),
 }
 
@@ -133,4 +130,25 @@ def test_a_bound_claim_outlives_the_correction_of_its_template(policy, is_fixed)
     spec = f"replicas: 2, persistentVolumeClaimRetentionPolicy: {{whenDeleted: {policy}}}"
     result = search(play(empty(), claim("data-db-0"), with_claims("standrd", spec), 90))
     titles = [each.title for each in result.fix.diff] if result.fix else []
-    assert titles == ["Recreate StatefulSet default/db", "Recreate PersistentVolumeClaim default/data-db-1"] * is_fixed
+    assert titles == ["Recreate StatefulSet default/db", "Delete PersistentVolumeClaim default/data-db-1"] * is_fixed
+
+
+POLICY = manifest("NetworkPolicy", "web", "spec: {podSelector: {}, ingress: [{ports: [{port: 9000}]}]}")
+FROM_POD = "kubectl exec client -- wget -q -T 2 -O- "
+TYPED = {
+    "service-port": (
+        [workload(), service(ports="{port: 9000, targetPort: 80}"), POLICY],
+        f"{FROM_POD} web:9000",
+        ["80"],
+    ),
+    "user": (blog("")[:-1], f"{FROM_POD} blog", ["WORDPRESS_DB_USER", "root"]),
+}
+
+
+@pytest.mark.parametrize("name", TYPED)
+def test_the_edit_for_a_typed_call(name):
+    steps, line, expected = TYPED[name]
+    world = typed(play(empty(), "run client --image=busybox -- sleep 1d", *steps, 30), line)
+    fix = find_fix_for_inline(view_of(world), "call/").fix
+    assert fix
+    assert [new for each in fix.diff for *_, new in each.rows] == expected

@@ -73,7 +73,7 @@ def _after_decoys(random: Random) -> World:
 def created(random: Random) -> tuple[World, str]:
     """One object of a new application is faulty."""
     world, objects = _empty(), application()
-    original, faulty, description = _faulty(world, random)
+    original, faulty, description = faulty_object(world, random)
     for obj in objects:
         create(world, faulty if obj == original else obj, user=CULPRIT if obj == original else ADMIN)
     add_client(world, objects)
@@ -83,7 +83,7 @@ def created(random: Random) -> tuple[World, str]:
 def recreated(random: Random) -> tuple[World, str]:
     """An object is deleted, and created again with a fault."""
     world = _after_decoys(random)
-    original, faulty, description = _faulty(world, random)
+    original, faulty, description = faulty_object(world, random)
     world.api("delete", row_of(original).name, "default", original["metadata"]["name"], user=CULPRIT)
     world.run(random.uniform(0, 15))
     create(world, faulty, user=CULPRIT)
@@ -131,7 +131,7 @@ def combined(random: Random) -> tuple[World, str]:
     return world, ", then ".join(descriptions)
 
 
-def _faulty(world: World, random: Random) -> tuple[Obj, Obj, str]:
+def faulty_object(world: World, random: Random) -> tuple[Obj, Obj, str]:
     """Return an object, a faulty version that the API server accepts, and a description."""
     *servers, caller = application()
     places = [(obj, *each) for obj in servers for each in values_in(obj.get("spec", {}), ("spec",))]

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from core.analysis.incidents.fixes.proposals.candidates import meant_services
+from core.analysis.incidents.fixes.proposals.candidates import is_forgotten, meant_services
 from core.analysis.incidents.fixes.proposals.model import Proposal, user_objects
 from core.analysis.incidents.fixes.proposals.names import near_object
 from core.analysis.incidents.fixes.proposals.services import exclusive_labels
@@ -12,7 +12,7 @@ from core.analysis.readmodel.failure_series import SERIES_SECONDS
 from core.analysis.references import access, selectors
 from core.analysis.references.calls import recent_failures
 from core.analysis.references.inputs import PODS, Inputs
-from core.analysis.references.model import State
+from core.analysis.references.model import Field, State
 from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.similarity import is_near
 from core.lib.kube.failed_calls import ABSOLUTE, FailedCall
@@ -34,6 +34,8 @@ def near_host(inputs: Inputs, call: FailedCall, caller: Obj) -> Iterator[Proposa
     if miss.reason == Reason.DOMAIN or (miss.reason == Reason.SEARCH and call.verb == ABSOLUTE):
         yield from replaced_host(inputs, caller, call.target, miss.found)
     elif miss.reason == Reason.SERVICE and (host := HOST.fullmatch(call.target)):
+        if is_forgotten(inputs, Field("services", *miss.service)):
+            return
         for name in _near_hosts(inputs, caller, host) or _only_hosts(inputs, caller, host, miss):
             yield from replaced_host(inputs, caller, call.target, name)
 

@@ -48,7 +48,7 @@ SERVER_PORTS = {
 
 def meant_objects(inputs: Inputs, reference: Reference, missing: Field) -> Iterator[str]:
     """Yield the names of the objects that a reference to a missing one can mean."""
-    if inputs.view.versions(*missing.address):
+    if inputs.view.versions(*missing.address) or is_forgotten(inputs, missing):
         return
     uses = references_of(inputs.view, *USES, Kind.PARENT, reads_nodes=False)
     absent = {each.missing.address for each in uses if each.missing and each.missing[:2] == missing[:2]}
@@ -101,6 +101,12 @@ def meant_keys(inputs: Inputs, reference: Reference, obj: Obj, own: Collection[s
             yield key
 
 
+def is_forgotten(inputs: Inputs, missing: Field) -> bool:
+    """Return whether a missing Service has a workload of its name, which no other Service selects."""
+    pods = _unserved_pods(inputs, missing.namespace) if missing.resource == "services" else ()
+    return any(has_same_stem(missing.name, workload_of(pod).rpartition("/")[2]) for pod in pods)
+
+
 def keys_of(obj: Obj) -> list[str]:
     """Return the keys of a ConfigMap or Secret."""
     return [*(obj.get("data") or ()), *(obj.get("binaryData") or ())]
@@ -143,11 +149,13 @@ def _fits(inputs: Inputs, reference: Reference, obj: Obj) -> bool:
 
 def _has_unserved(inputs: Inputs, namespace: str, ports: Collection[int] = ()) -> bool:
     """Return whether a server on one of these ports, or on any, lacks a Service. The missing Service can be its own."""
+    listening = (port for pod in _unserved_pods(inputs, namespace) for port in listening_ports(inputs, pod))
+    return any(port in ports or not ports for port in listening)
+
+
+def _unserved_pods(inputs: Inputs, namespace: str) -> Iterator[Obj]:
     services = inputs.all("services", namespace)
-    for pod in (each for each in inputs.all(PODS, namespace) if not any(selects(one, each) for one in services)):
-        if any(port in ports or not ports for port in listening_ports(inputs, pod)):
-            return True
-    return False
+    return (pod for pod in inputs.all(PODS, namespace) if not any(selects(each, pod) for each in services))
 
 
 def _ports_of(inputs: Inputs, caller: Obj, host: str) -> Iterator[int]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from core.analysis.incidents.fixes.proposals.candidates import keys_of, meant_keys, meant_objects
+from core.analysis.incidents.fixes.proposals.candidates import is_forgotten, keys_of, meant_keys, meant_objects
 from core.analysis.incidents.fixes.proposals.model import Proposal, user_objects
 from core.analysis.references.inputs import PODS, Inputs
 from core.analysis.references.model import Kind, Path, Reference
@@ -27,7 +27,7 @@ INDIRECT = (Kind.VARIABLE, Kind.MOUNT, Kind.CLAIM)  # whose source has a name of
 
 def near_object(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
     """Replace the name of a missing object, but not with a claim that is in use."""
-    if not (missing := reference.missing):
+    if not (missing := reference.missing) or is_forgotten(inputs, missing):
         return
     if reference.found:  # the object may have been created in the wrong namespace
         yield Proposal(missing.address, {})
