@@ -6,13 +6,12 @@ from functools import wraps
 
 from core.analysis.readmodel.failure_series import FailureSeries
 from core.analysis.references.calls import LOOKUP_REASONS, NO_RULE, caller_of, pods_in, recent_failures
-from core.analysis.why import endpoints, ingress, target_port
+from core.analysis.why import endpoints, floods, ingress, target_port
 from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, holds
 from core.analysis.why.calls import connections, logins, lookups, permissions
 from core.analysis.why.calls.stops import table as stops
 from core.analysis.why.calls.stops.stopped_call import StoppedCall
 from core.analysis.why.containers import ContainerReport, reported
-from core.analysis.why.floods import API
 from core.analysis.why.held_work import without_empty_promises
 from core.analysis.why.request_paths import dead_endpoints, injected_faults, pods_of
 from core.analysis.why.servers import question as servers
@@ -196,7 +195,7 @@ def _without_internet(pod: Subject, found: Answer) -> Answer:
 
 def calls_to(view: View, service: Subject, pods: list[Obj]) -> list[FailedCall]:
     """Return the recent failures at a Service or its Pods, the most frequent first."""
-    servers, is_api = {str(key_of(pod)) for pod in pods}, service.address == API
+    servers, is_api = {str(key_of(pod)) for pod in pods}, service.address == floods.API
     return [
         call
         for call in ([] if view.hidden else recent_failures(view, LATE_MAX))
