@@ -55,6 +55,7 @@ def from_task(copy: Runner, task: Task, request: TypedRequest, message: str) -> 
 def from_outside(copy: Runner, repeat: Repeat, request: TypedRequest, message: str) -> Reply | None:
     """Send a message as the workstation does. Return None if the connection fails."""
     dial = ExternalDial(request.address, request.port, request.host if request.is_tls else None)
+    copy.host.streams.run_processes()  # brings the kernel's clock up to date
     try:
         target = _forwarded_port(copy, repeat, request) if request.pod else dial
         stream = copy.host.streams.open(target) if target else None
