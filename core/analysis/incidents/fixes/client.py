@@ -9,7 +9,6 @@ from core.analysis.incidents.detection import failing
 from core.analysis.incidents.explanations import steps_of
 from core.analysis.incidents.fixes.calls import failed_calls, typed_calls
 from core.analysis.incidents.fixes.description import UNREPEATABLE
-from core.analysis.incidents.fixes.goals import CallGoal
 from core.analysis.incidents.fixes.model import Progress, SearchResult, Topic
 from core.analysis.incidents.fixes.operations import readers_of
 from core.analysis.incidents.fixes.proposals.table import propose_edit
@@ -79,13 +78,7 @@ def can_have_fix(view: ClusterView, address: str) -> bool:
         return False
     if propose_edit(view, sorted(question.subjects), question.clauses):
         return True
-    if not isinstance(question.goal, CallGoal):
-        return False
-    call = question.goal.repeat.call
-    is_deleted = bool(call.client) and view.objects.get("pods", *call.client.partition("/")[::2]) is None
-    if is_deleted and call.policy:  # only a copy has a Pod that a policy's peers can be compared with
-        return True
-    return any(_outdated_pods(view, protected_objects(view, question.subjects)))
+    return question.topic == Topic.CALL and any(_outdated_pods(view, protected_objects(view, question.subjects)))
 
 
 @isolating

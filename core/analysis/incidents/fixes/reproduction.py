@@ -5,24 +5,17 @@ from typing import NamedTuple
 
 from core.analysis.incidents.fixes.description import NOT_RECURRING, PARTIAL, UNREPEATABLE
 from core.analysis.incidents.fixes.goals import CallGoal
-from core.analysis.incidents.fixes.model import Edit
 from core.analysis.incidents.fixes.repeats.sending import with_password
-from core.analysis.incidents.fixes.typed_calls import propose_for_call
-from core.analysis.incidents.fixes.verification import view_of
 from core.lib.language import tr
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.jobs.runner import Runner
 
 
 class Reproduction(NamedTuple):
-    """The `goal` of a call that has failed again, or else the sentence that says why the call stays `untested`.
-
-    `proposal` comes from the copy, where a Pod takes the place of a caller that the cluster has deleted.
-    """
+    """The `goal` of a call that has failed again, or else the sentence that says why the call stays `untested`."""
 
     goal: CallGoal | None = None
     untested: str = ""
-    proposal: Edit | None = None
 
 
 def reproduce(state: Checkpoint, goal: CallGoal) -> Reproduction:
@@ -35,4 +28,4 @@ def reproduce(state: Checkpoint, goal: CallGoal) -> Reproduction:
         return Reproduction(untested=f"{tr(PARTIAL)} {tr('That call has not been tested.')}")
     if failure is None:
         return Reproduction(untested=tr(NOT_RECURRING if goal.is_met(copy) else UNREPEATABLE))
-    return Reproduction(goal, proposal=propose_for_call(view_of(copy), failure))
+    return Reproduction(goal)

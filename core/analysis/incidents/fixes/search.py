@@ -127,8 +127,7 @@ class _Search:
         reproduction = Reproduction(untested=tr(UNREPEATABLE) if inputs.has_lost_call else "")
         if isinstance(inputs.goal, CallGoal):
             reproduction = reproduce(inputs.state, inputs.goal)
-        self.call, self.untested = reproduction.goal, reproduction.untested
-        self.proposal = inputs.proposal or reproduction.proposal
+        self.call, self.untested = reproduction
         self.verifier = self._verifier(None if inputs.topic == Topic.INCIDENT else self.call or inputs.goal)
         self.view = self.verifier.view
         self.attempts: list[Attempt] = []
@@ -321,7 +320,7 @@ class _Search:
     def _propose(self, accepts: Callable[[Edit], bool] = bool) -> Steps:
         is_incident = self.inputs.topic == Topic.INCIDENT
         limit = max(PROPOSALS_MAX, len(self.inputs.subjects) * is_incident)  # several workloads can share a mistake
-        return self._add_proposals([], [], self.proposal, limit, accepts)
+        return self._add_proposals([], [], self.inputs.proposal, limit, accepts)
 
     def _add_proposals(
         self,

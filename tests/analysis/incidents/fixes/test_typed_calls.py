@@ -113,6 +113,14 @@ def test_the_labels_of_a_removed_pod_count():
     assert for_call(world).fix.diff[0].rows[0][1:] == ("clinet", "client")
 
 
+@pytest.mark.parametrize("line", [f"{EXEC} curl -m 2 web", f"{REMOVED} --image=busybox -- wget -T 2 -O- web"])
+def test_a_call_that_tests_a_policy_gets_no_fix(line):
+    """No Pod has the admitted label yet."""
+    world = after(line, admitting("frontend"))
+    assert not can_have_fix(view_of(world), CALL)
+    assert for_call(world).fix is None
+
+
 def test_a_call_follows_its_ends_to_their_new_pods(monkeypatch):
     """Both Pods belong to the Deployment that the fix changes."""
     line = "kubectl exec deploy/web -- curl -m 2 $(kubectl get pods -l app=web -o jsonpath='{.items[*].status.podIP}')"
@@ -320,10 +328,17 @@ def wordpress_without_user():
     [
         (f"{EXEC} curl -f -m 2 front:8080", service_port_policy(), POLICY),
         (f"{EXEC} curl -fL blog", wordpress_without_user(), "Change Deployment default/blog"),
+        ("curl -f localhost/shop", ["create ingress site --rule /shop=web:80", 20], "Change Ingress default/site"),
         ("curl -f -H 'Host: a.example.org' localhost", [stray_dash(80), 20], "Change Ingress default/site"),
         ("curl -f -H 'Host: a.example.org' localhost", [stray_dash(81), 70], "Change Ingress default/site"),
     ],
-    ids=["policy with the Service's port", "WordPress without its user", "stray dash", "stray dash and wrong port"],
+    ids=[
+        "policy with the Service's port",
+        "WordPress without its user",
+        "rewrite",
+        "stray dash",
+        "stray dash and wrong port",
+    ],
 )
 def test_a_named_correction_makes_the_call_succeed(line, steps, title):
     world = after(line, *steps)

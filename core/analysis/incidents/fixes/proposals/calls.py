@@ -60,7 +60,12 @@ def _only_hosts(inputs: Inputs, caller: Obj, host: re.Match[str], miss: Miss) ->
 
 
 def refused_peer(inputs: Inputs, call: FailedCall, caller: Obj) -> Iterator[Proposal]:
-    """Replace a peer that matches no Pod with the caller, if the policies admit no one and refuse no one else."""
+    """Replace a peer that matches no Pod with the caller, if the policies admit no one and refuse no one else.
+
+    A typed call is no reason for that, because it is also how you test that a policy refuses others.
+    """
+    if call.is_exec:
+        return
     policies, namespace = call.policy.split(","), key_of(caller).namespace
     peers = [
         each
