@@ -69,9 +69,8 @@ def notices_beside(chain: Chain | None, notices: Iterable[Notice]) -> list[Notic
 def for_display(view: ClusterView, chain: Chain) -> Chain:
     """Leave out implied clauses. Add the advice, unless the subject has recovered or an exercise hides anything."""
     needs_advice = not view.hidden and worst(chain.clauses) != Verdict.HOLDS
-    advice = dict.fromkeys(
-        each.mismatch.advice if each.mismatch else each.advice for each in chain.clauses if needs_advice
-    )
+    of_fields = [each.mismatch.advice for each in chain.clauses if each.mismatch and each.mismatch.advice]
+    advice = dict.fromkeys((of_fields or [each.advice for each in chain.clauses]) if needs_advice else ())
     clauses = tuple(each for each in chain.clauses if not each.is_implied)
     return replace(chain, clauses=clauses, advice=" ".join(filter(None, advice)))
 

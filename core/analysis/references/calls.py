@@ -73,7 +73,7 @@ def failure_references(view: ClusterView, seconds: float = WINDOW) -> Iterator[t
     for call in sorted(recent_failures(view, seconds)):
         callers = _existing(view, "pods", call.client) if call.client else (OUTSIDE,)
         has_port = call.port or call.cause not in CONNECTIONS
-        if callers and has_port and call.cause in DESCRIBERS:
+        if callers and has_port and not call.is_incidental and call.cause in DESCRIBERS:
             found = reference_of(view, call)
             yield call, found._replace(source=callers[0]) if found.is_confidential else found
 

@@ -77,7 +77,7 @@ class Clause(NamedTuple):
     is_implied  the next clause says the same, so only a summary needs this one
     fields    the fields that decided; an empty path stands for the object's existence, and a container for its program
     is_notice  it is no reason for the symptom, but says that something which the user wrote has no effect
-    advice    what to do if no field is to blame, as when the mistake is in a typed command
+    advice    what to do if no clause blames a field, as when the mistake is in a typed command
     """
 
     text: str

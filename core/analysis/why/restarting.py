@@ -29,7 +29,7 @@ from core.kubernetes.kubelet.pod.rules.probes import PROBE_KILLED
 from core.kubernetes.kubelet.pod.rules.restart import should_restart
 from core.kubernetes.kubelet.pod.rules.stop import KILLING
 from core.kubernetes.runtime.records import Container
-from core.kubernetes.runtime.tasks import START_ERROR
+from core.kubernetes.runtime.tasks import START_ERROR, start_cause
 from core.lib.kube.events import COMBINED, about, happened_at, newest_about
 from core.lib.kube.objects import Obj, controller_of
 from core.lib.kube.pods import is_finished, is_mirror, is_ready, serving_containers
@@ -182,7 +182,7 @@ def ended(view: View, pod: Subject, container: ContainerReport, verdict: Verdict
             return _with_full_node(view, pod, container, clause(verdict, text, *shown))
         return with_field(view, clause(verdict, text, *shown), field, limit, OOM_KILLED, advice)
     if reason == START_ERROR:
-        cause = end.get("message", "").removesuffix(": unknown").rpartition("container init: ")[2]  # runc puts it last
+        cause = start_cause(end.get("message", ""))
         message = view.secrets.masked_output(pod.obj, cause)
         text = tr("Container {name} could not be started: {message}", name=name, message=message)
         return _with_start_field(view, pod, container, clause(verdict, text, *shown, message=message))

@@ -46,6 +46,7 @@ from core.linux.programs.registry import find_program
 from core.linux.programs.servers.lifecycle import RUNNING, has_assumed_memory, memory_of
 
 COMPLETED, ERROR, START_ERROR = "Completed", "Error", "StartError"
+SHELLS = ("sh", "ash", "bash")
 START_ERROR_CODE, SIGKILLED = 128, SIGNALED + Signal.KILL
 BRIEF_STEPS = 200
 STOPPING_LINES = 100  # of a lazy process's output, which are produced before its container is stopped
@@ -332,10 +333,12 @@ class Tasks:
         return message
 
     def _report_exit(self, disk: Disk, task: Task, code: int, seconds: float) -> None:
-        """An interactive shell exits with the status of its last command, which is no failure of the shell."""
+        """Ctrl-C is no failure, and neither is leaving a shell, which exits with the status of its last command."""
         container = disk.containers.records[task.id]
-        is_shell = len(command_line(container_image(container.config), container.config)) == 1 and seconds >= 1
-        if not is_shell:
+        argv = command_line(container_image(container.config), container.config)
+        words = [word.rpartition("/")[2] for word in argv if not word.startswith("-")]
+        is_interactive = len(words) <= 1 or (words[-1] in SHELLS and "-c" not in argv)
+        if not (is_interactive and seconds >= 1) and code != SIGNALED + Signal.INT:
             last_line = to_text(self._end_of_log(disk, task)).strip().rpartition("\n")[2]
             self._report_command(container, Stop.COMMAND_EXITED, code, last_line, seconds)
 

@@ -5,7 +5,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from core.lib.kube.server_reasons import ServerReason
-from core.lib.kube.stops import DETAIL_MAX
+from core.lib.kube.stops import DETAIL_MAX, Stop
 
 TEXT_MAX, MESSAGE_MAX = 253, 4096
 DENIAL = re.compile(
@@ -90,6 +90,18 @@ class FailedCall(NamedTuple):
     stop: str = ""
     stop_detail: str = ""
     request: str = ""
+
+    @property
+    def led_nowhere(self) -> bool:
+        """Whether this is a connection that met no Service, Pod, proxy or policy."""
+        has_object = self.target or self.pod or self.via or self.policy
+        return self.cause in (Cause.REFUSED, Cause.DROPPED) and not has_object
+
+    @property
+    def is_incidental(self) -> bool:
+        """Whether a working program can make such calls: a ping, a datagram, or a check of a port that it does not need."""
+        is_wrong_address = self.protocol == "tcp" and self.stop in (Stop.UNKNOWN_ADDRESS, Stop.UNUSED_POD_ADDRESS)
+        return self.protocol == "icmp" or (self.led_nowhere and not self.is_exec and not is_wrong_address)
 
     @property
     def server_reason(self) -> ServerReason | None:

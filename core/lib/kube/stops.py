@@ -48,6 +48,7 @@ class Stop(StrEnum):
     NOT_FORWARDED = "not-forwarded"  # the ports that were forwarded
     CLOSED_DOCKER_PORT = "closed-docker-port"  # the container's port
     FORWARDED_POD_GONE = "forwarded-pod-gone"
+    FORWARDED_TLS = "forwarded-tls"
     KUBELET_UNREACHABLE = "kubelet-unreachable"  # the node
     NO_PROXY_PORT = "no-proxy-port"  # the port in the URL
 

@@ -56,7 +56,11 @@ async def _open(
     address, _, number = new.connection.remote.rpartition(":")
     port, typed = int(number), new.connection.typed
     is_local = sockets.local_route(kernel.task.pod, address, port) is not None
-    if is_local and port in kernel.forwarded and new.connection.report is None:
+    is_forwarded = is_local and port in kernel.forwarded and new.connection.report is None
+    if is_forwarded and new.connection.tls is not None:
+        await _report(open_stream, ExternalDial(LOCALHOST, port, None, Cause.NO_TLS, Stop.FORWARDED_TLS))
+        return None, DialResult()
+    if is_forwarded:
         return await _open_forwarded(open_stream, kernel, port, typed), DialResult()
     forwarded = ", ".join(map(str, sorted(kernel.forwarded)))
     dial = ExternalDial(LOCALHOST if is_local else address, port, new.connection.tls, detail=forwarded, request=typed)
@@ -85,9 +89,13 @@ async def _open_forwarded(open_stream: Open, kernel: WorkstationKernel, port: in
     except ApiError:  # kubectl accepts the connection, reports the error itself, and closes it
         far, report = None, ExternalDial(LOCALHOST, port, None, Cause.REFUSED, Stop.CLOSED_DOCKER_PORT, str(published))
     if published is not None:
-        with suppress(ApiError):
-            (await open_stream(report)).close()
+        await _report(open_stream, report)
     return far
+
+
+async def _report(open_stream: Open, report: ExternalDial) -> None:
+    with suppress(ApiError):
+        (await open_stream(report)).close()
 
 
 def _explain_timeout(address: str) -> DialResult | None:

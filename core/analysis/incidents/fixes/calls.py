@@ -39,7 +39,7 @@ def calls_in(view: ClusterView, seconds: float) -> dict[Call, bool]:
 
 def _failures(view: ClusterView, seconds: float) -> Iterator[tuple[Call, FailedCall]]:
     for call in recent_failures(view, seconds):
-        if pod := view.objects.get("pods", *call.client.partition("/")[::2]):
+        if not call.is_incidental and (pod := view.objects.get("pods", *call.client.partition("/")[::2])):
             target = API if call.cause == Cause.FORBIDDEN else call.target.rpartition("/")[2].partition(".")[0]
             yield Call(workload_of(pod), target, call.cause in LOOKUPS), call
 

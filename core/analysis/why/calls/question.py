@@ -23,8 +23,9 @@ from core.kubernetes.controllers.network.endpointutil import is_headless
 from core.lib.kube.failed_calls import CONNECTIONS, Cause, FailedCall
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, is_ready
+from core.lib.kube.stops import Stop
 from core.lib.language import marked, tr
-from core.linux.kernel.interfaces import ICMP, UDP
+from core.linux.kernel.interfaces import UDP
 from core.linux.kernel.processes import OOM_KILLED
 from core.linux.kernel.traces import SERVER_ERROR
 from core.linux.network.dns_misses import service_key
@@ -241,15 +242,9 @@ def explain_first(view: View, calls: Iterable[FailedCall]) -> Answer | None:
 
 
 def _current_reason(view: View, call: FailedCall, caller: Obj) -> Answer | None:
-    if _led_nowhere(call) or (call.cause == Cause.BAD_CERTIFICATE and call.stop):
+    if (call.led_nowhere and call.port != dns_messages.PORT) or (call.cause == Cause.BAD_CERTIFICATE and call.stop):
         return stops.own_mistake(StoppedCall(view, call, caller))
     return EXPLAINERS[call.cause](view, call, caller) if call.cause in EXPLAINERS else None
-
-
-def _led_nowhere(call: FailedCall) -> bool:
-    """Return whether a connection other than a DNS query met no Service, Pod, proxy or policy."""
-    has_object = call.target or call.pod or call.via or call.policy
-    return call.cause in (Cause.REFUSED, Cause.DROPPED) and not has_object and call.port != dns_messages.PORT
 
 
 def _caller(view: View, call: FailedCall) -> Obj | None:
@@ -259,13 +254,10 @@ def _caller(view: View, call: FailedCall) -> Obj | None:
 
 
 def _is_optional(view: View, call: FailedCall, pod: Obj) -> bool:
-    """A server is judged by its responses and its health check, because it may work without a host that it calls.
-
-    A ping, and a datagram to an unknown address, can get no response and do no harm.
-    """
-    if call.protocol == ICMP or (call.protocol == UDP and _led_nowhere(call)):
+    """A server is judged by its responses and its health check, because it may work without a host that it calls."""
+    if call.is_incidental and call.stop != Stop.CLOSED_LOCALHOST:  # a program can mean a Service by localhost
         return True
-    if call.cause not in lookups.UNKNOWN_NAME and not (_led_nowhere(call) and not call.is_exec):
+    if call.cause not in lookups.UNKNOWN_NAME and not (call.led_nowhere and not call.is_exec):
         return False
     is_checked = all({"httpGet", "grpc"} & set(each.get("readinessProbe") or ()) for each in pod["spec"]["containers"])
     return (is_checked and is_ready(pod)) or any(path.pod == call.client for path in view.recent_traffic.paths)

@@ -1,6 +1,7 @@
 """Draws the recorded path of a typed call, up to where it stopped, and the field that its explanation blames."""
 
 from dataclasses import replace
+from http import HTTPStatus
 from itertools import pairwise
 
 from core.analysis.incidents.typed_call import explain_failure, last_failure
@@ -22,6 +23,7 @@ from core.web.dashboard.application.traffic import RESOURCES, failure_ends
 
 LABELS: dict[str, str] = {Cause.NO_SUCH_NAME: "NXDOMAIN", Cause.REFUSED: WalkResult.REFUSED}
 LABELS |= dict.fromkeys((Cause.DROPPED, Cause.DNS_TIMEOUT), WalkResult.TIMEOUT)
+CODES: dict[str, str] = {Cause.DNS_ERROR: "SERVFAIL", Cause.NO_TLS: "TLS", Cause.BAD_CERTIFICATE: "TLS"}
 UNREACHABLE = (Stop.POD_FROM_OUTSIDE, Stop.CLUSTER_IP_FROM_OUTSIDE, Stop.UNUSED_POD_ADDRESS, Stop.NO_INTERNET)
 DESTINATIONS: dict[str, str] = {
     Stop.POD_FROM_OUTSIDE: "pods",
@@ -63,7 +65,9 @@ def _label(call: FailedCall) -> str:
     is_internal = not (call.client or call.node) and is_within(call.address, INTERNAL_RANGE)
     if call.cause not in LOOKUPS and not call.status and (call.stop in UNREACHABLE or is_internal):
         return tr("unreachable")
-    return str(call.status or (tr(LABELS[call.cause]) if call.cause in LABELS else ""))
+    if call.status or call.stop == Stop.NO_BACKEND:
+        return str(call.status or HTTPStatus.SERVICE_UNAVAILABLE.value)
+    return tr(LABELS[call.cause]) if call.cause in LABELS else CODES.get(call.cause, "")
 
 
 def _sender(call: FailedCall) -> Card:

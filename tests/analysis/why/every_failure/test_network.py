@@ -230,7 +230,7 @@ CASES = {
     "policy": Case(
         Stop.POLICY, f"{CURL} web", "has no rule for", (DENY,), "k delete netpol deny", "default/deny dropped the call"
     ),
-    "policy against ping": Case(Stop.POLICY, f"{EXEC} ping -c1 -W1 $(ip web)", "NetworkPolicy", (DENY,)),
+    "policy against ping": Case(Stop.POLICY, f"{EXEC} ping -c1 -W1 $(ip web)", "never allows a ping", (DENY,)),
     "policy against a lookup": Case(
         Stop.POLICY,
         f"{EXEC} curl web",
@@ -239,7 +239,9 @@ CASES = {
         "k delete netpol deny",
         "No DNS server responds. The NetworkPolicy default/deny dropped",
     ),
-    "unknown name server": Case(Stop.UNKNOWN_ADDRESS, f"{EXEC} nslookup web 10.96.0.11", "called 10.96.0.11"),
+    "unknown name server": Case(
+        Stop.UNKNOWN_ADDRESS, f"{EXEC} nslookup web 10.96.0.11", "DNS server has the address 10.96.0.10"
+    ),
     # Ports
     "pod port": Case(
         Stop.CLOSED_PORT,
@@ -340,7 +342,7 @@ CASES = {
         "was not running",
     ),
     # The workstation
-    "no port-forward": Case(Stop.NOT_FORWARDED, "curl localhost:8080", "use a second terminal"),
+    "no port-forward": Case(Stop.NOT_FORWARDED, "curl localhost:8080", "kubectl port-forward service/web 8080:80 &"),
     "ended port-forward": Case(
         Stop.NOT_FORWARDED, f"{FORWARD}; kill $!; sleep 1; curl localhost:8080", "no kubectl port-forward"
     ),
@@ -364,6 +366,9 @@ CASES = {
         Stop.KUBELET_UNREACHABLE,
         f"{FORWARD}; ssh worker-2 systemctl stop containerd; curl localhost:8080",
         "needs the kubelet and the container runtime of worker-2",
+    ),
+    "TLS through a forward": Case(
+        Stop.FORWARDED_TLS, f"{FORWARD}; curl -k https://localhost:8080", "A real cluster does"
     ),
     "docker": Case(
         Stop.CLOSED_DOCKER_PORT,
@@ -589,9 +594,10 @@ def test_a_failed_command_replaces_the_call_of_an_earlier_pod_with_its_name():
     assert "sh -c 'wget web'" in text
 
 
-def test_a_shell_that_the_user_leaves_is_no_failure():
+@pytest.mark.parametrize("image", ["busybox", "curlimages/curl"])
+def test_a_shell_that_the_user_leaves_is_no_failure(image):
     world = cluster()
-    run(world, f"echo 'sleep 3; false' | {RUN} --restart=Never -- sh")
+    assert "terminated" in run(world, f"echo 'sleep 3; false' | k run t --rm -i --image={image} --restart=Never -- sh")
     assert not last_failure(view_of(world))
 
 

@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from core.analysis.why.answer import Answer, Clause, holds
 from core.analysis.why.calls.stops.stopped_call import StoppedCall
 from core.analysis.why.containers import command_text
+from core.kubernetes.runtime.tasks import SHELLS
 from core.lib.kube.stops import Stop
 from core.lib.language import marked, tr
 
-SHELLS = ("sh", "bash", "ash")
 NOT_FOUND = re.compile(r"not found|no such file", re.IGNORECASE)
 NO_SCRIPT = re.compile(r"can't open|cannot open|no such file|cannot execute", re.IGNORECASE)
 NOT_FOUND_STATUS = 127

@@ -47,6 +47,8 @@ def impairment(stopped: StoppedCall) -> Answer:
     met = [each for each in impairments_in(stopped.call.stop_detail) if each.kind in IMPAIRMENTS]
     active = [each for each in met if (each.kind, each.target, each.peer) in current]
     clauses = list(impairments.clauses(active))
+    if active and active == met:
+        return answer(UNCONNECTED, *clauses)
     for fault in (each for each in met if each not in active):
         kind = IMPAIRMENTS[fault.kind]
         place, name = retold(kind.place(fault.target, fault.peer)), retold(kind.describe(fault.amount))

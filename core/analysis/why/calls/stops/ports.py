@@ -27,6 +27,7 @@ OWN_POD = marked("In a Pod, localhost is that Pod itself, and it does not listen
 UNMAPPED = marked("{port} is a port of the Service {name}. Only a Service's cluster IP translates it to the targetPort")
 HOST_PORT = marked("The hostPort {host} of {pod} leads to containerPort {port}, but the server listens on {detail}")
 NODE_PORTS = marked("Port {port} of the node is closed. The Services have these node ports: {ports}")
+NO_NODE_PORTS = marked("Port {port} of the node is closed, and no Service has a node port")
 NOT_PUBLISHED = marked("The Service {name} has port {port}, but its type ClusterIP opens no port on the nodes")
 ELSEWHERE = marked("{name} has hostPort {port}, but only on its own node, {node}")
 CALL_PORT = marked("Call port {number} instead.")
@@ -83,10 +84,10 @@ def at_node(stopped: StoppedCall) -> Answer | None:
     if any(node_of(pod) == call.stop_detail for pod in _with_host_port(stopped)):
         return stopped.explained(subject=f"node/{call.stop_detail}")
     ports = [each for service in view.objects.all("services") for each in service_ports(service, ()) if each.node_port]
-    listed = short_list([f"{each.node_port} ({each.name})" for each in ports]) or "–"
+    listed = short_list([f"{each.node_port} ({each.name})" for each in ports])
     meant = [each for each in ports if each.port == call.port] or ports
     advice = tr(CALL_PORT, number=meant[0].node_port) if len(meant) == 1 and call.is_exec else ""
-    clause = fails(stopped.text(NODE_PORTS, ports=listed), f"node/{call.stop_detail}")
+    clause = fails(stopped.text(NODE_PORTS if ports else NO_NODE_PORTS, ports=listed), f"node/{call.stop_detail}")
     others = list(_owners_of_port(stopped))
     return answer(UNCONNECTED, clause._replace(advice="" if others else advice), *others)
 

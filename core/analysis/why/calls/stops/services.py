@@ -9,6 +9,7 @@ from core.kubernetes.proxy.services import ServicePort, service_ports
 from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Key
 from core.lib.language import tr
+from core.linux.kernel.interfaces import ICMP
 from core.linux.network.objects import SLICES, slices_by_service
 
 
@@ -55,7 +56,11 @@ def no_local_endpoints(stopped: StoppedCall) -> Answer | None:
 
 def policy(stopped: StoppedCall) -> Answer | None:
     """The rules would show an address that comes from a Secret, so they are not examined for one."""
-    return _by_objects(stopped) or (stopped.explained() if MASK in stopped.values["address"] else None)
+    found = _by_objects(stopped)
+    if found and stopped.call.protocol == ICMP:
+        advice = tr("A rule with ports never allows a ping. Test the policy with a connection to the server's port.")
+        return stopped.explained(advice=advice, subject=found.clauses[0].evidence.subject)
+    return found or (stopped.explained() if MASK in stopped.values["address"] else None)
 
 
 def why_unserved(stopped: StoppedCall) -> Answer | None:

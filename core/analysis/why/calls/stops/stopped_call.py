@@ -66,6 +66,9 @@ FACTS: dict[str, str] = {
     Stop.FORWARDED_POD_GONE: marked(
         "kubectl port-forward stays with the Pod that it chose at its start, and {pod} had been deleted or had ended"
     ),
+    Stop.FORWARDED_TLS: marked(
+        "The client started TLS, which the simulator does not pass through a forwarded port. A real cluster does"
+    ),
     Stop.KUBELET_UNREACHABLE: marked(
         "kubectl port-forward needs the kubelet and the container runtime of {detail}, and could not reach them"
     ),

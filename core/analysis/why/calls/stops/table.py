@@ -7,6 +7,7 @@ from core.analysis.why.calls.stops import addresses, commands, faults, ports, pr
 from core.analysis.why.calls.stops.stopped_call import StoppedCall
 from core.lib.kube.stops import Stop
 from core.lib.language import marked, tr
+from core.linux.kernel.interfaces import TCP
 
 CHANGED = marked("That has changed since the call. Repeat the call to see whether it works now")
 EXAMINERS: dict[str, Callable[[StoppedCall], Answer | None]] = {
@@ -41,6 +42,7 @@ EXAMINERS: dict[str, Callable[[StoppedCall], Answer | None]] = {
     Stop.NOT_FORWARDED: tunnels.not_forwarded,
     Stop.CLOSED_DOCKER_PORT: tunnels.closed_docker_port,
     Stop.FORWARDED_POD_GONE: tunnels.pod_gone,
+    Stop.FORWARDED_TLS: tunnels.with_tls,
     Stop.KUBELET_UNREACHABLE: tunnels.kubelet_unreachable,
     Stop.NO_PROXY_PORT: tunnels.no_proxy_port,
     Stop.PLAIN_PORT: tls.plain_port,
@@ -74,7 +76,9 @@ def own_mistake(stopped: StoppedCall) -> Answer | None:
     """Explain a call that led to no Service or Pod, if the caller's own settings are wrong."""
     call = stopped.call
     is_wrong_address = call.stop in (Stop.UNKNOWN_ADDRESS, Stop.UNUSED_POD_ADDRESS, Stop.SERVICE_PING)
-    is_wrong_host = call.stop == Stop.CLOSED_LOCALHOST and ports.service_meant(stopped) is not None
+    is_wrong_host = (
+        call.stop == Stop.CLOSED_LOCALHOST and call.protocol == TCP and ports.service_meant(stopped) is not None
+    )
     is_typed_port = call.is_exec and call.stop in (Stop.CLOSED_LOCALHOST, Stop.CLOSED_NODE_PORT)
     is_wrong = is_wrong_address or is_wrong_host or is_typed_port or call.stop in tls.ADVICE
     return EXAMINERS[call.stop](stopped) if is_wrong else None

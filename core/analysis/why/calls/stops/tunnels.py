@@ -9,7 +9,7 @@ from core.analysis.why.calls.stops import ports, services
 from core.analysis.why.calls.stops.stopped_call import StoppedCall
 from core.analysis.why.formatting import short_list
 from core.analysis.why.subjects import Subject
-from core.analysis.why.unknown_image import port_assumption
+from core.analysis.why.unknown_image import listeners_of, port_assumption
 from core.kubernetes.controllers.network import endpointutil
 from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.pods import is_ready
@@ -44,11 +44,7 @@ def not_forwarded(stopped: StoppedCall) -> Answer:
                 "The Service {name} gets this port of localhost once it has an external IP", name=subject.key.name
             )
             return stopped.explained(holds(text, subject.address, "status.loadBalancer"), because=subject.address)
-    command = (
-        "kubectl proxy &"
-        if stopped.call.port == PROXY_PORT
-        else f"kubectl port-forward NAME {stopped.call.port}:PORT &"
-    )
+    command = "kubectl proxy &" if stopped.call.port == PROXY_PORT else _forward_command(stopped)
     advice = tr("Keep it running while you call the port: use a second terminal, or “{command}”.", command=command)
     ends = () if stopped.call.port == PROXY_PORT else (holds(tr(EXITS), ""),)
     return stopped.explained(*ends, advice=advice)
@@ -82,6 +78,11 @@ def pod_gone(stopped: StoppedCall) -> Answer:
     return stopped.explained(advice=tr("Start kubectl port-forward again, so that it chooses a running Pod."))
 
 
+def with_tls(stopped: StoppedCall) -> Answer:
+    """The workstation does not know whether the server speaks TLS."""
+    return stopped.explained(advice=tr("If the server speaks plain HTTP, use http://. Otherwise, call it from a Pod."))
+
+
 def kubelet_unreachable(stopped: StoppedCall) -> Answer:
     """Continue with the node."""
     node = f"node/{stopped.call.stop_detail}"
@@ -101,6 +102,20 @@ def no_proxy_port(stopped: StoppedCall) -> Answer | None:
     path = f"services/{key_of(service).name}:{names[0]}/proxy/"
     advice = tr("Add the port to the Service's name in the URL: {path}", path=path)
     return answer(connections.UNCONNECTED, clause._replace(advice=advice))
+
+
+def _forward_command(stopped: StoppedCall) -> str:
+    """Return the command for the only server in the namespace default, or else one with placeholders."""
+    view, local = stopped.view, stopped.call.port
+    selecting = (each for each in view.objects.all("services", "default") if each["spec"].get("selector"))
+    targets = [
+        (f"service/{key_of(each).name}", one["port"]) for each in selecting for one in each["spec"].get("ports", ())
+    ]
+    if not targets:
+        pods = view.objects.all("pods", "default")
+        targets = [(f"pod/{key_of(pod).name}", each.port) for pod in pods for each in listeners_of(view, pod)]
+    name, remote = targets[0] if len(targets) == 1 and targets[0][1] else ("NAME", "PORT")
+    return f"kubectl port-forward {name} {local}:{remote} &"
 
 
 def _wrong_target_port(stopped: StoppedCall, server: Obj) -> Iterator[Clause]:
