@@ -74,7 +74,10 @@ def clauses(
     if isinstance(action.get("port"), str):
         fields.append(pod.field_at(*container.path, "ports"))
     failure = fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy"), message=message, fields=fields)
-    if handler == "exec" and _shares_file(container, action) and report.get("code") not in (126, 127):
+    finding = _finding(view, pod, report, action)
+    if handler == "exec" and finding and not finding.blames_request:
+        yield from (failure, *finding.clauses)
+    elif handler == "exec" and _shares_file(container, action) and report.get("code") not in (126, 127):
         advice = tr("Look at when the container's command creates or removes the file that the probe checks.")
         if sentence == KILLED:
             advice += " " + tr("If the file appears late, raise the probe's initialDelaySeconds.")
@@ -85,17 +88,14 @@ def clauses(
         advice = tr("Correct the probe's command, or provide what it checks.")
         failure = with_field(view, failure, pod.field_at(*path, "command"), wanted, reason, advice)
         yield with_program(view, failure, pod, (*path, "command"))
+        yield from finding.clauses if finding else ()
     elif "HTTP response to HTTPS client" in message:
         yield _wrong_scheme(view, pod, container, kind, failure, "HTTP")
     elif server_reason == ReasonKind.EXPECTS_TLS:
         yield _wrong_scheme(view, pod, container, kind, failure, "HTTPS")
-    elif finding := _finding(view, pod, report, action):
-        if status and finding.blames_request:
-            failure = _wrong_path(view, pod, container, kind, failure, status[1], finding)
-        elif server_reason == ReasonKind.DELAYED:
-            field, advice = pod.field_at(*path[:-1], "timeoutSeconds"), tr("Raise the probe's timeoutSeconds.")
-            failure = with_field(view, failure, field, str(probe.get("timeoutSeconds", "")), "", advice)
-        yield from (failure, *finding.clauses)
+    elif finding:
+        yield _with_probe_field(view, pod, container, kind, failure, status[1] if status else "", finding, report)
+        yield from finding.clauses
     elif status and status[1] in ("401", "404") and server_reason != ReasonKind.NO_INDEX:
         yield _wrong_path(view, pod, container, kind, failure, status[1], None)
     else:
@@ -110,8 +110,41 @@ def _finding(view: View, pod: Subject, report: Obj, action: Obj) -> Finding | No
     """Return the explanation of the reason that the server gave to the last failed check."""
     if not report.get("reason"):
         return None
-    path = "/" + (action.get("path") or "").partition("?")[0].removeprefix("/")
+    path = "" if "command" in action else "/" + (action.get("path") or "").partition("?")[0].removeprefix("/")
     return servers.of_probe(view, pod, ServerReason(*report["reason"]), path, explain_call)
+
+
+def _with_probe_field(
+    view: View,
+    pod: Subject,
+    container: ContainerReport,
+    kind: str,
+    failure: Clause,
+    status: str,
+    finding: Finding,
+    report: Obj,
+) -> Clause:
+    """Add the field of the probe that is wrong, unless the server's reason shows that none is."""
+    reason, probe = ServerReason(*report["reason"]), (*container.path, f"{kind}Probe")
+    if finding.blames_request and _reaches_other(view, pod, container, kind):
+        advice = tr(
+            "The probe reaches the server of another container. Use a port of container {name}.", name=container.name
+        )
+        return with_field(view, failure, pod.field_at(*probe, "httpGet", "port"), "", "", advice)
+    if finding.blames_request and status:
+        return _wrong_path(view, pod, container, kind, failure, status, finding)
+    if reason.kind == ReasonKind.DELAYED:
+        advice = tr("Raise the probe's timeoutSeconds.")
+        return with_field(view, failure, pod.field_at(*probe, "timeoutSeconds"), "", "", advice)
+    return failure
+
+
+def _reaches_other(view: View, pod: Subject, container: ContainerReport, kind: str) -> bool:
+    """Return whether another container of the Pod listens on the port of an HTTP probe."""
+    port = prober.port_of(container.spec, container.spec[f"{kind}Probe"]["httpGet"])
+    records = view.disk(node_of(pod.obj)).containers.of_pod(str(pod.key))
+    others = (each.task for each in records if each.name != container.name and each.task)
+    return any(listener.port == port for task in others for listener in task.listeners)
 
 
 def _equal_probes(container: ContainerReport, kind: str) -> list[str]:

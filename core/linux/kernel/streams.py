@@ -237,6 +237,8 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
             connection.answered, connection.head = None, ""
         if connection.timed_out and connection.answered is None and connection.stop_detail:
             connection.stop = connection.stop or Stop.IMPAIRMENT  # it has delayed the data
+        if connection.reason and not connection.pod and traces.status_of(connection.head) >= traces.FIRST_ERROR:
+            task.local_reason = kernel.now, connection.reason
         is_answered = connection.answered is not None or not (connection.timed_out or file.eof)
         count(kernel, task, connection, ANSWERED if is_answered else TIMED_OUT if connection.timed_out else CLOSED)
         is_typed = connection.is_exec and connection.protocol == TCP and not connection.mode

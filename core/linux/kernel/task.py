@@ -44,6 +44,7 @@ class Task:
     after_step called once, when the process that now runs blocks or ends
     attached   callbacks that get each piece of output, with its descriptor (`kubectl attach`)
     caller     the pid of the process that last used a path, for /proc/self
+    local_reason   when a server of its own Pod last gave it a reason, and that `ServerReason`; not stored
     prompts    the pids of the shells that wait at a prompt → whether it is for a continuation line; not stored
     trusted_sessions   those that find their programs with the kernel's `trusted_locate`; not stored
     """
@@ -57,6 +58,7 @@ class Task:
         "attached",
         "caller",
         "id",
+        "local_reason",
         "on_change",
         "pod",
         "processes",
@@ -75,6 +77,7 @@ class Task:
         self.attached: tuple[Callable[[int, str], None], ...] = ()
         self.after_step: Callable[[Process], None] | None = None
         self.caller = 0
+        self.local_reason: tuple[int, list[str]] | None = None
         self.trusted_sessions: tuple[int, ...] = ()
         self.prompts: dict[int, bool] = {}
         self.on_change: Callable[[Task, Mount | None], None] | None = None

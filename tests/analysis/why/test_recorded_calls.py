@@ -122,7 +122,7 @@ TYPED = {
     "loopback": (["k run a --image=busybox -- httpd -f -p 127.0.0.1:80"], f"{CURL} {POD_IP}", "127.0.0.1:80"),
     "no server": (["k run a --image=busybox -- sleep 99"], f"{CURL} {POD_IP}", "a refused the connection"),
     "gone": ([WEB], "k run a --rm -i --restart=Never --image=busybox -- wget wbe", "closest match is web"),
-    "404": ([WEB], f"{CURL} web/shop?token=1", "itself responded to /shop with HTTP 404"),
+    "404": ([WEB], f"{CURL} web/shop?token=1", "responded to /shop with HTTP 404"),
     "TLS": (
         [WEB, "k expose deploy web --name n --type NodePort --port 80"],
         f"curl -k https://{NODE}:$(k get svc n -o jsonpath='{{..nodePort}}')",

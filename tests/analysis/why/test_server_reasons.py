@@ -57,9 +57,7 @@ def deployed(objects):
 
 
 def explained(world, address="pod/default/web"):
-    chain = explain(view_of(world), address)
-    print(text_of(chain), corrections_of(chain))
-    return chain
+    return explain(view_of(world), address)
 
 
 @pytest.mark.parametrize("kind", ["readinessProbe", "livenessProbe"])
@@ -75,11 +73,10 @@ def test_a_probe_of_a_missing_page_blames_its_writer(kind):
 def test_a_wrong_path_and_a_missing_page_get_one_fix():
     probes = {"readinessProbe": probe("/healthz"), "livenessProbe": probe("/healthz")}
     world = started([*deployed(shared(READ_ONLY_WRITER, **probes))], 120)
-    text = text_of(explained(world, "deployment/default/web"))
+    text = text_of(explained(world, "object/deployments.apps/default/web"))
     assert WRONG_PATH in text
     assert "Set readOnly to false" in text
     fixed = why(world, "--fix")
-    print(fixed)
     assert "readOnly: false" in fixed
     assert fixed.count("path: /\n") == 2
 
@@ -106,6 +103,45 @@ def test_a_probe_that_a_directive_rejects_keeps_its_path():
     assert WRONG_PATH not in text
 
 
+def test_a_volume_is_mounted_in_the_template():
+    world = started([*deployed(pages({"a.html": ""}))])
+    typed_failure(world, f"{CURL} web/a.html")
+    assert f'"mountPath":"{ROOT}"' in find_fix_for_inline(view_of(world), "call/").fix.commands[0]
+
+
+def test_a_command_that_calls_the_server_gets_the_reason():
+    command = {"exec": {"command": ["curl", "-f", "localhost"]}}
+    text = text_of(explained(started(shared(READ_ONLY_WRITER, readinessProbe=command), 30)))
+    assert "Set readOnly to false" in text
+    assert "Correct the probe's command" not in text
+
+
+def test_a_probe_that_reaches_another_container_names_its_port():
+    api = container("api", PODINFO, readinessProbe=probe("/readyz"))
+    chain = explained(started(app(container("web", NGINX), api), 30))
+    assert "containers[1].readinessProbe.httpGet.port" in text_of(chain)
+    assert not corrections_of(chain)
+
+
+def test_a_killed_server_still_shows_its_unread_configuration():
+    objects = pages({"site": "server { location /health { return 200; } }"}, mount("/etc/nginx/sites-enabled"))
+    objects[-1]["spec"]["containers"][0]["livenessProbe"] = probe("/health") | {"failureThreshold": 1}
+    world = started(objects, 100)
+    assert "CrashLoopBackOff" in run(world, "kubectl get pod web")
+    text = text_of(explained(world))
+    assert "nginx does not read /etc/nginx/sites-enabled/site" in text
+    assert WRONG_PATH not in text
+
+
+def test_an_init_container_that_waits_gets_the_reason():
+    waiting = script("wait", "until wget -qO- web/health; do sleep 2; done")
+    world = started(
+        [*app(container("web", PODINFO), target=9898), *app(container("a", NGINX), name="a", initContainers=[waiting])],
+        40,
+    )
+    assert "serves no path /health. It serves /, /healthz" in text_of(explained(world, "pod/default/a"))
+
+
 def test_a_probe_follows_the_servers_own_call():
     objects = wordpress("10.64.7.211")
     objects[-1]["spec"]["containers"][0]["readinessProbe"] = probe("/")
@@ -117,11 +153,11 @@ def test_a_probe_follows_the_servers_own_call():
 def test_a_foreign_cluster_ip_is_replaced_by_the_services_name():
     world = started([*deployed(wordpress("10.64.7.211"))], 60)
     text = text_of(typed_failure(world, f"{CURL} web"))
-    print(text)
-    assert "No Service or Pod has" in text
+    assert "no Service, Pod or node had this address" in text
+    assert "Call a Service by its name" not in text
     assert "containers[0].env[0].value in Deployment web" in text
     found = find_fix_for_inline(view_of(world), "call/")
-    assert [value for fix in found.fixes for edit in fix.edits for value in edit.values.values()] == ["db"]
+    assert '{"value":"db","name":"WORDPRESS_DB_HOST"}' in found.fix.commands[0]
 
 
 @pytest.mark.parametrize(
@@ -134,7 +170,9 @@ def test_a_foreign_cluster_ip_is_replaced_by_the_services_name():
 def test_steady_load_gets_the_reason(objects, expected):
     load = described('load = [{url = "http://web/", users = 200, pause = 1}]', name="users")
     world = started([*objects, *load], 40)
-    assert expected in text_of(explained(world, "service/default/web"))
+    text = text_of(explained(world, "service/default/web"))
+    assert expected in text
+    assert "Use users instead" not in text
     entries = view_of(world).journal(FailuresCounted, most=1000)
     assert max(len(each.event.failures) for each in entries) <= 4
 
@@ -165,7 +203,6 @@ def test_a_secret_stays_out_of_the_reason():
     caller = described('responses = [{calls = [{url = "http://$API/$PAGE"}]}]', **from_secret)
     world = started([secret, *caller, *app(container("a", NGINX), name="hunter2")])
     chain = typed_failure(world, f"{CURL} web")
-    print(text_of(chain))
     assert "looks for the file" in text_of(chain)
     assert "swordfish" not in str(chain)
     assert "hunter2:80" not in str(chain)

@@ -1,5 +1,6 @@
 """Calls failing: a Pod's lookups, connections, logins or API requests keep failing."""
 
+import re
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import replace
 from functools import wraps
@@ -11,7 +12,7 @@ from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, hol
 from core.analysis.why.calls import connections, logins, lookups, permissions
 from core.analysis.why.calls.stops import table as stops
 from core.analysis.why.calls.stops.stopped_call import StoppedCall
-from core.analysis.why.containers import ContainerReport, reported
+from core.analysis.why.containers import reported
 from core.analysis.why.held_work import without_empty_promises
 from core.analysis.why.request_paths import dead_endpoints, injected_faults, pods_of
 from core.analysis.why.servers import question as servers
@@ -49,7 +50,6 @@ RESULTS: dict[str, str] = {
     Cause.UNAUTHORIZED: marked("The API server rejects the token or client certificate as invalid or expired."),
     Cause.BAD_CERTIFICATE: marked("The client rejects the server's certificate. Check its issuer, names and dates."),
 }
-CLIENT_ERRORS = (1, 6, 8, 22)  # the exit codes of wget and of curl --fail after an error response
 NEED_STOP = (Cause.REFUSED, Cause.DROPPED, Cause.NO_TLS)
 """Only a call from an earlier release has one of these causes and no stop."""
 FORGOTTEN = marked("The cluster no longer has a record of the Pod that made the call. Repeat the call from another Pod")
@@ -170,8 +170,7 @@ def with_calls(why: Why) -> Why:
             return found
         has_exited = is_finished(pod.obj) or any(each.last_end for each in containers)
         calls = [each.call for each in _series_of(view, pod.obj) if has_exited or each.is_ongoing]
-        own = (each.call for each in view.failure_series.get(str(pod.key), ()) if has_exited and not each.call.is_exec)
-        cause = explain_fully(view, calls) or explain_served(view, own if _has_client_error(containers) else ())
+        cause = explain_fully(view, calls) or explain_served(view, _error_responses(view, pod, found))
         if not cause and any(call.cause == Cause.NO_INTERNET for call in calls):
             return _without_internet(pod, found)
         return replace(found, clauses=(*found.clauses, *cause.clauses), because=cause.because) if cause else found
@@ -179,9 +178,16 @@ def with_calls(why: Why) -> Why:
     return continued
 
 
-def _has_client_error(containers: list[ContainerReport]) -> bool:
-    """A server's own failed call does not end it, but that of a script can."""
-    return any(each.last_end.get("exitCode") in CLIENT_ERRORS and each.command for each in containers)
+def _error_responses(view: View, pod: Subject, found: Answer) -> Iterator[FailedCall]:
+    """Yield the error responses that a script quotes before it exits, and those for which an init container waits."""
+    quoted = " ".join(each.message for each in found.clauses)
+    is_waiting = any(
+        each.started_at and not each.is_ready for each in reported(pod.obj) if "initContainers" in each.path
+    )
+    for each in view.failure_series.get(str(pod.key), ()):
+        is_quoted = each.call.status and re.search(rf"(?:error:|HTTP/1\.\d) {each.call.status}\b", quoted)
+        if not each.call.is_exec and (is_quoted or (is_waiting and each.is_ongoing)):
+            yield each.call
 
 
 def _without_internet(pod: Subject, found: Answer) -> Answer:

@@ -38,7 +38,17 @@ def with_address_origin(view: View, found: Answer) -> Answer:
     if call.pod == call.client and not call.address:
         call = call._replace(address="127.0.0.1")
     clause = _of_address(view, pod, call) if call.address else None
-    return replace(found, clauses=(*found.clauses, clause)) if clause else found
+    if clause is None:
+        return found
+    earlier = (_without_advice(each, clause) for each in found.clauses)
+    return replace(found, clauses=(*earlier, clause))
+
+
+def _without_advice(general: Clause, specific: Clause) -> Clause:
+    """Advice that names the setting replaces advice about any such call, unless only that has a correction."""
+    has_correction = general.mismatch and general.mismatch.correction
+    is_replaced = specific.mismatch and (specific.mismatch.correction or not has_correction)
+    return general._replace(mismatch=None, advice="") if is_replaced else general
 
 
 def is_in_use(view: View, address: str) -> bool:
@@ -73,7 +83,7 @@ def _of_address(view: View, pod: Subject, call: FailedCall) -> Clause | None:
     if len(names) != 1:
         advice = tr("To reach a server in the cluster, use the name of its Service instead of this address.")
         return settings.with_origin(view, clause, origin, advice, address)
-    advice = tr("Use {name} instead, the name of the Service that has this port.", name=names[0])
+    advice = tr("Use {name} instead, the name of the only Service that has this port.", name=names[0])
     clause = settings.with_origin(view, clause, origin, advice, address, names[0])
     return settings.with_replacement(clause, origin, pattern, names[0]) if is_only else clause
 
@@ -129,8 +139,12 @@ def _of_sidecar(view: View, pod: Subject, call: FailedCall, clause: Clause, orig
 
 
 def services_on(view: View, pod: Subject, port: int) -> list[str]:
-    """Return the Services in a Pod's namespace that have a port, and that do not lead to the Pod itself."""
-    services = (each for each in view.objects.all("services", pod.key.namespace) if not selects(each, pod.obj))
+    """Return the Services in a Pod's namespace that have a port, and that lead neither to the Pod nor to its callers."""
+    callers = (each.client for each in view.recent_traffic.paths if each.pod == str(pod.key))
+    ends = [pod.obj, *filter(None, (view.objects.get("pods", *each.partition("/")[::2]) for each in callers))]
+    services = (
+        each for each in view.objects.all("services", pod.key.namespace) if not any(selects(each, one) for one in ends)
+    )
     having = (each for each in services if any(one["port"] == port for one in each["spec"].get("ports") or ()))
     return [key_of(each).name for each in having if key_of(each).name != "kubernetes"]
 

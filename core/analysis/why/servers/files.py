@@ -101,8 +101,9 @@ def _contents(request: Unserved, files: FileSystem, own: list[Mounted], file: st
     root, parents = request.reason.detail, map(str, PurePosixPath(file).parents)
     directory = next(each for each in parents if each in (root, "/") or _inode(files, each))
     names, mount = _names_in(files, directory), covering(own, directory)
-    shown = short_list([each if each == INDEX else request.shown(each) for each in names[:50]] + names[50:], NAMES_MAX)
-    values = {"directory": request.shown_file(directory), "files": shown}
+    if not (mount and mount.is_projected):  # the keys of a Secret are not secret
+        names[:NAMES_MAX] = [each if each == INDEX else request.shown(each) for each in names[:NAMES_MAX]]
+    values = {"directory": request.shown_file(directory), "files": short_list(names, NAMES_MAX)}
     if _inode(files, directory) is None:
         text = tr("The directory {directory} does not exist", **values)
     else:

@@ -9,8 +9,8 @@ from core.analysis.why.answer import Clause, fails, waits
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import with_correction, with_field
 from core.analysis.why.servers import settings
-from core.analysis.why.servers.model import Unserved
-from core.analysis.why.servers.volumes import Mounted, covering, keys_of, source_text
+from core.analysis.why.servers.model import INDEX, Unserved
+from core.analysis.why.servers.volumes import Mounted, covering, end_of_mounts, keys_of, source_text
 from core.analysis.why.similarity import is_typo
 from core.kubernetes.kubelet.pod.projected import sources_of
 from core.lib.language import tr
@@ -151,18 +151,20 @@ def _elsewhere(request: Unserved, mounts: list[Mounted], file: str, root: str) -
     """The file has the right path below another directory than the document root."""
     suffix = "/" + relpath(file, root)
     found = [(one, each) for one in mounts for each in one.files or () if each.endswith(suffix) and each != file]
+    has_pages = any(f"{root}/{INDEX}" in (each.files or ()) for each in mounts)
+    found = [(one, each) for one, each in found if not (has_pages and one.covers(root))]  # then the request is wrong
     if not found:
         yield from _below_location(request, mounts, file, root)
         return
     mount, other = min(found, key=lambda each: len(each[1]))
     directory, current = other.removesuffix(suffix), covering(mounts, file)
     text = tr(
-        "The volume {name} has that file at {other}, but the server reads from {root}",
+        "The volume {name} has {other}, but the server reads from {root}",
         name=mount.name,
         other=request.shown_file(other),
         root=request.shown_file(root),
     )
-    has_place = current is None or current is mount or not current.covers(root) or current.at != root
+    has_place = current is None or current is mount or current.at != root
     is_clear = len(found) == 1 and has_place and request.shown_file(other) == other and request.shown_file(root) == root
     if mount.covers(directory or "/") and directory != mount.at:
         folder = "/".join(filter(None, (mount.entry.get("subPath"), relpath(directory, mount.at))))
@@ -211,7 +213,8 @@ def _not_mounted(request: Unserved, mounts: list[Mounted], file: str, root: str)
     having = [each for each in volumes if each["name"] not in mounted and name in keys_of(request, each)]
     for volume in having[:1]:
         text = tr(
-            "The volume {volume} ({source}) has that file, but container {name} does not mount it",
+            "The volume {volume} ({source}) has {file}, but container {name} does not mount it",
+            file=name,
             volume=volume["name"],
             source=source_text(volume),
             name=request.name,
@@ -232,11 +235,6 @@ def with_new_mount(
         field = target = request.pod.field_at(*current.path, "name")
     else:
         field = request.pod.field_at(*request.container.path, "volumeMounts")
-        own = [
-            each
-            for each in request.container.spec.get("volumeMounts") or ()
-            if not each["name"].startswith("kube-api-access-")
-        ]
-        target, value = field._replace(path=(*field.path, len(own))), {"name": volume, "mountPath": root}
+        target, value = end_of_mounts(request, request.container), {"name": volume, "mountPath": root}
     clause = with_field(request.view, failure, field, current.name if current else "", volume, advice)
     return with_correction(clause, target, value) if is_clear and shown == root else clause

@@ -1,7 +1,8 @@
 """Finds the part of an nginx configuration that would have served a request, but that nginx does not use."""
 
 from collections.abc import Iterator, Mapping
-from posixpath import basename
+from fnmatch import fnmatchcase
+from posixpath import basename, dirname
 
 from core.analysis.why.answer import Clause, fails
 from core.analysis.why.mismatches import with_correction, with_field
@@ -18,9 +19,18 @@ SIZE_MAX = 64 << 10  # of a file that is parsed
 
 
 def _loaded(request: Unserved) -> Mapping[str, str | None]:
-    """Return the files as nginx has read them, with None for those of the image. Another server has none."""
+    """Return the files as a running nginx has read them, with None for those of the image."""
     processes = request.record.task.processes if request.record and request.record.task else ()
     return next((each.state["loaded"]["files"] for each in processes if "files" in each.state.get("loaded", ())), {})
+
+
+def _is_read(request: Unserved, path: str) -> bool:
+    """After nginx has exited, go by the files that its image includes."""
+    if path.startswith(TEMPLATES) and path.endswith(".template"):
+        path = FILLED_IN + path.removeprefix(TEMPLATES).removesuffix(".template")
+    if loaded := _loaded(request):
+        return path in loaded
+    return request.reason.place.startswith(dirname(MAIN)) and (path == MAIN or fnmatchcase(path, f"{FILLED_IN}*.conf"))
 
 
 def _origins(request: Unserved) -> dict[str, Origin]:
@@ -29,8 +39,7 @@ def _origins(request: Unserved) -> dict[str, Origin]:
 
 def loaded_origins(request: Unserved) -> list[Origin]:
     """Return the files from ConfigMaps and Secrets that nginx has read."""
-    loaded = _loaded(request)
-    return [each for path, each in _origins(request).items() if path in loaded]
+    return [each for path, each in _origins(request).items() if _is_read(request, path)]
 
 
 def _directives(origin: Origin) -> list[Directive]:
@@ -53,7 +62,7 @@ def outdated_configuration(request: Unserved) -> Clause | None:
     """nginx reads its files only when it starts or reloads."""
     loaded = _loaded(request)
     for origin in loaded_origins(request):
-        if origin.text is not None and (text := loaded[origin.file]) is not None and to_text(text) != origin.text:
+        if origin.text is not None and (text := loaded.get(origin.file)) is not None and to_text(text) != origin.text:
             clause = fails(tr("nginx has not reloaded {file}", file=origin.file), *request.proof)
             return addresses.outdated(request.view, clause, origin)
     return None
@@ -61,21 +70,16 @@ def outdated_configuration(request: Unserved) -> Clause | None:
 
 def unused_configuration(request: Unserved) -> Clause | None:
     """Explain a request that the image's own server got, although the user has written one that serves it."""
-    loaded = _loaded(request)
-    if not loaded or (stale := outdated_configuration(request)):
-        return stale if loaded else None
-    if loaded.get(request.reason.place.rpartition(":")[0], "") is not None:
+    if stale := outdated_configuration(request):
+        return stale
+    place = request.reason.place
+    if not place.startswith(DEFAULT_SERVER) or settings.at_place(request.view, request.pod, request.container, place):
         return None
     for path, origin in _origins(request).items():
         directives = _directives(origin)
-        if not any(each.name == "server" and each.block for each in directives) or not _serves(
-            directives, request.path
-        ):
-            continue
-        is_filled_in = FILLED_IN + path.removeprefix(TEMPLATES).removesuffix(".template") in loaded
-        return (
-            _other_server(request, origin) if path in loaded or is_filled_in else _unread(request, origin, directives)
-        )
+        has_server = any(each.name == "server" and each.block for each in directives)
+        if has_server and _serves(directives, request.path):
+            return _other_server(request, origin) if _is_read(request, path) else _unread(request, origin, directives)
     return None
 
 
@@ -91,7 +95,7 @@ def _other_server(request: Unserved, origin: Origin) -> Clause:
         file=origin.file,
     )
     advice = tr(
-        "Mount your file at {path} to replace the image's server, or send the request to your server's port and name.",
+        "Replace {path} with your own server, or send the request to your server's port and name.",
         path=DEFAULT_SERVER,
     )
     field = request.pod.field_at(*request.container.path, "volumeMounts")

@@ -2,8 +2,10 @@
 
 import re
 from collections.abc import Iterator
+from ipaddress import ip_address
 
 from core.analysis.readmodel.failure_series import SERIES_ENTRIES_MAX
+from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.calls import logins
 from core.analysis.why.formatting import quoted
@@ -14,15 +16,23 @@ from core.journal.events import FailuresCounted
 from core.lib.kube.failed_calls import CONNECTIONS, LOOKUPS, Cause, FailedCall
 from core.lib.kube.server_reasons import NO_RESOLVER, ReasonKind
 from core.lib.kube.stops import Stop
-from core.lib.language import tr
+from core.lib.language import marked, tr
+from core.linux.kernel.limits import LOOP_DETECTED
 from core.linux.network.addresses import is_loopback
 from core.linux.network.dns_misses import service_key
 from core.linux.programs.dns_messages import PORT as DNS_PORT
 from core.linux.programs.dns_messages import is_address
 
+CIRCLE = marked("That call leads back to a server that it has already passed, so it never ends")
 TARGET = re.compile(r"([^/]*):(\d*)[^/]*(.*)", re.DOTALL)
 ADDRESS = re.compile(r"\d+(?:\.\d+){3}")
 STATUS = re.compile(r"(?:HTTP )?([45]\d\d)\b")
+ERRORS: dict[str, re.Pattern[str]] = {
+    # the cause of a recorded call → the errors that its client can report
+    Cause.REFUSED: re.compile("refused|reset|EOF"),
+    Cause.DROPPED: re.compile("(?i)timeout|timed out|deadline|unreachable|no route"),
+    Cause.REJECTED: re.compile(r"^[A-Z]{3,} (?!\d)"),
+}
 DATABASE_PORTS = (3306, 5432, 6379, 27017)
 
 
@@ -41,6 +51,10 @@ def explain(request: Unserved) -> Finding:
     origin = _origin(request, host)
     if reason.detail == NO_RESOLVER or not (host and port):
         return Finding((first, *_unusable(request, origin)))
+    if reason.detail.startswith(str(LOOP_DETECTED)):
+        return Finding((first, *_source(request, origin, host), fails(tr(CIRCLE), *request.proof)))
+    if origin and (stale := _old_cluster_ip(request, origin, host)):
+        return Finding((first, stale))
     own = next(_own_calls(request, host, port, path), None) or _unrecorded_call(request, host, port)
     onward, finding = request.follow(own) if own else (None, None)
     later = onward.clauses if onward else ()
@@ -49,7 +63,8 @@ def explain(request: Unserved) -> Finding:
     source = [] if is_named or has_arrived else [*_source(request, origin, host)]
     if own and origin and finding and finding.blames_request and not own.via:
         return Finding((first, *later, _wrong_request(request, origin, own, finding)))
-    if own and origin and (other := _database_of_other_name(request, origin, own, port, later)):
+    unset = Origin(request.pod.field_at(*request.container.path, "env"), None) if reason.place[:1] == "$" else None
+    if own and (place := origin or unset) and (other := _database_of_other_name(request, place, own, port, later)):
         return Finding((first, *source, *later, other))
     because = onward.because if onward else _troubled_service(request, host)
     return Finding((first, *source, *later), because=because)
@@ -95,21 +110,37 @@ def _unusable(request: Unserved, origin: Origin | None) -> Iterator[Clause]:
     yield settings.with_origin(view, clause, origin or unset, advice)
 
 
+def _old_cluster_ip(request: Unserved, origin: Origin, host: str) -> Clause | None:
+    """nginx looks up a name once, and keeps the address even after the Service was recreated."""
+    view, used = request.view, ADDRESS.findall(request.reason.detail)
+    service = view.objects.get("services", *service_key(host, request.pod.key.namespace))
+    if not (service and origin.file and used) or is_address(host) or addresses.is_in_use(view, used[-1]):
+        return None
+    text = tr(
+        "nginx looked up {host} when it started, and still uses {address}, which no Service or Pod has any more",
+        host=request.shown(host),
+        address=used[-1],
+    )
+    clause = fails(text, *request.proof, fields=[Field.of("services", service, ("spec", "clusterIP"))])
+    advice = tr("Restart the Pods, so that nginx looks up the name again.")
+    return clause._replace(advice=advice)
+
+
 def _own_calls(request: Unserved, host: str, port: int, path: str) -> Iterator[FailedCall]:
     """Yield the server's recorded calls that had this destination and this result, newest first."""
     status, client = STATUS.match(request.reason.detail), str(request.pod.key)
     for past in request.view.journal(FailuresCounted, most=SERIES_ENTRIES_MAX):
-        for call in past.event.failures:
+        for call in (each for each in past.event.failures if each.client == client and not each.is_exec):
             is_same = call.status == (int(status[1]) if status else 0) and call.path in ("", path)
-            if (call.client == client and not call.is_exec and is_same and _leads_to(request, call, host, port)) or (
-                call.client == client and status and call.cause == Cause.NO_RULE
-            ):
+            is_unrouted = status is not None and call.cause == Cause.NO_RULE
+            if is_unrouted or (is_same and _leads_to(request, call, host, port)):
                 yield call
 
 
 def _leads_to(request: Unserved, call: FailedCall, host: str, port: int) -> bool:
     detail = request.reason.detail
-    is_unresolved = "lookup" in detail or "not found" in detail or request.reason.kind == ReasonKind.CALL_PENDING
+    is_pending = request.reason.kind == ReasonKind.CALL_PENDING
+    is_unresolved = is_pending or re.search("lookup|not found|not known|resolve", detail) is not None
     if call.cause in LOOKUPS or call.port == DNS_PORT != port:
         return is_unresolved and (call.port == DNS_PORT or call.target == host.lower().removesuffix("."))
     if call.cause not in (*CONNECTIONS, Cause.REJECTED):
@@ -120,8 +151,7 @@ def _leads_to(request: Unserved, call: FailedCall, host: str, port: int) -> bool
     reached = {call.address, service.get("spec", {}).get("clusterIP"), server.get("status", {}).get("podIP")}
     is_named = call.target == str(service_key(host, request.pod.key.namespace))
     is_headless = bool(server) and not call.target and not is_address(host)
-    is_rejection = call.cause == Cause.REJECTED
-    has_same_result = is_rejection == bool(re.match(r"[A-Z]{3,} (?!\d)", detail))
+    has_same_result = is_pending or call.cause not in ERRORS or ERRORS[call.cause].search(detail) is not None
     has_port = bool(call.pod and call.target) or call.port == port  # a Service maps it to its Pod's
     return has_same_result and has_port and (is_named or is_headless or not known.isdisjoint(reached))
 
@@ -129,9 +159,9 @@ def _leads_to(request: Unserved, call: FailedCall, host: str, port: int) -> bool
 def _unrecorded_call(request: Unserved, host: str, port: int) -> FailedCall | None:
     """A call that is still waiting has no record yet, but an address that nothing has will never answer."""
     address = next(iter(ADDRESS.findall(f"{host} {request.reason.detail}")), "")
-    if request.reason.kind != ReasonKind.CALL_PENDING or not address or is_loopback(address):
+    if request.reason.kind != ReasonKind.CALL_PENDING or not is_address(address) or is_loopback(address):
         return None
-    if addresses.is_in_use(request.view, address):
+    if addresses.is_in_use(request.view, address) or not ip_address(address).is_private:
         return None
     return FailedCall(str(request.pod.key), Cause.DROPPED, "", port=port, address=address, stop=Stop.UNKNOWN_ADDRESS)
 

@@ -1,12 +1,12 @@
 """Explains a call or a probe that reached a server and was not served, from the reason that the server gave."""
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 
 from core.analysis.references.calls import caller_of
-from core.analysis.why.answer import Answer, Clause, answer, fails, holds
+from core.analysis.why.answer import Answer, answer, fails, holds
 from core.analysis.why.calls.connections import UNCONNECTED
 from core.analysis.why.containers import reported
 from core.analysis.why.servers import files, outgoing, responses, rewrites
@@ -53,6 +53,13 @@ RESULTS: dict[str, str] = {
     Cause.HTTP_ERROR: marked("{server} responded to {path} with HTTP {status}"),
     Cause.NO_RESPONSE: marked("{server} accepted the connection, but sent no response"),
     Cause.REJECTED: marked("{server} rejected a command"),
+}
+OTHER_PATH = marked("Request a path that the server has, or provide that page.")
+ADVICE: dict[str, str] = {
+    # for a request that is itself the mistake
+    ReasonKind.WRONG_METHOD: marked("Send the request with a method that the server accepts."),
+    **dict.fromkeys((ReasonKind.NO_LOGIN, ReasonKind.WRONG_LOGIN), marked("Send a login that the server accepts.")),
+    ReasonKind.REQUESTED: marked("Request another path."),
 }
 DEPTH_MAX = 5  # servers that one explanation leads through
 
@@ -102,16 +109,12 @@ def _examine(
     if current is None:  # its successor can have other settings
         gone = holds(tr("That Pod no longer exists. Repeat the call to see what happens now"), request.pod.address)
         return answer(UNCONNECTED, result, finding.clauses[0]._replace(mismatch=None), gone), Finding(())
-    clauses = (result, *finding.clauses, *_around(request, call, finding))
+    rule = rewrites.at_ingress(request, call, finding) if call.via and finding.blames_request else None
+    if finding.blames_request and not (rule or before):
+        result = result._replace(advice=tr(ADVICE.get(reason.kind, OTHER_PATH)))
+    assumed = assumptions(request.pod.obj) if reason.kind != ReasonKind.STAND_IN else ()
+    clauses = (result, *finding.clauses, *filter(None, [rule]), *assumed)
     return replace(answer(UNCONNECTED, *clauses, because=finding.because), call=call), finding
-
-
-def _around(request: Unserved, call: FailedCall, finding: Finding) -> Iterator[Clause]:
-    """Yield the Ingress that chose the path, and what the simulator assumes about the server."""
-    if call.via and finding.blames_request and (rule := rewrites.at_ingress(request, call, finding)):
-        yield rule
-    if request.reason.kind != ReasonKind.STAND_IN:
-        yield from assumptions(request.pod.obj)
 
 
 def _callers(view: View, call: FailedCall, before: tuple[FailedCall, ...]) -> tuple[Obj, ...] | None:
@@ -127,8 +130,7 @@ def _follow(
 ) -> tuple[Answer, Finding | None]:
     """Explain a server's own call. Servers can call each other in a circle."""
     if any((each.client, each.pod, each.about) == (call.client, call.pod, call.about) for each in before):
-        text = tr("That call leads back to a server that it has already passed, so it never ends")
-        return answer(UNCONNECTED, fails(text, f"pod/{call.pod}")), None
+        return answer(UNCONNECTED, fails(tr(outgoing.CIRCLE), f"pod/{call.pod}")), None
     if len(before) >= DEPTH_MAX:
         return answer(UNCONNECTED), None
     found = _examine(view, explain_call, before, call)

@@ -17,7 +17,7 @@ REST = "(/|$)(.*)"
 
 
 def at_ingress(request: Unserved, call: FailedCall, finding: Finding) -> Clause | None:
-    """Return the rule that sent a path which the server lacks. Rewrite it if the server has the path without the prefix."""
+    """Return the rule that sent a path which the server lacks. Remove its prefix if the server has the rest."""
     view = request.view
     clause = ingress.at_backend(view, call, request.shown(call.path))
     obj = view.objects.get(INGRESSES, *call.via.split("/")[1:])

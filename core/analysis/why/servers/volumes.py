@@ -5,8 +5,9 @@ from pathlib import PurePosixPath
 from posixpath import normpath
 from typing import NamedTuple
 
-from core.analysis.references.model import Path
+from core.analysis.references.model import Field, Path
 from core.analysis.why.containers import ContainerReport
+from core.analysis.why.corrections.fields import end_of
 from core.analysis.why.servers.model import Unserved
 from core.kubernetes.kubelet.inspection import mounted_files
 from core.kubernetes.kubelet.pod.projected import is_service_account, sources_of
@@ -73,6 +74,11 @@ def _files_in(request: Unserved, mount: Mounted) -> list[str] | None:
             names = (to_text(name) for name, inode in files if inode.kind not in (DIRECTORY, WHITEOUT))
             return sorted(normpath(f"{mount.at.rstrip('/')}/{name}") for name in names)
     return None
+
+
+def end_of_mounts(request: Unserved, container: ContainerReport) -> Field:
+    """Return the place for a new mount."""
+    return request.pod.field_at(*end_of(request.pod.obj, (*container.path, "volumeMounts")))
 
 
 def covering(mounts: list[Mounted], file: str) -> Mounted | None:

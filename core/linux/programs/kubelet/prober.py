@@ -13,6 +13,7 @@ reason    the fields of the `ServerReason` of that check, if its server gave one
 """
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from core.linux.kernel.calls import System
@@ -42,7 +43,9 @@ def main(system: System) -> None:
         if checked.result == FAILURE:
             report |= {"code": checked.code, "sockets": system.once(lambda: _sockets(system))}
             report.pop("reason", None)
-            report |= {"reason": list(checked.cause)} if checked.cause else {}
+            is_command = probe["way"] == "exec"
+            if reason := system.once(partial(_local_reason, system, began)) if is_command else checked.cause:
+                report["reason"] = list(reason)
         has_turned = report["success"] is not before["success"] and (kind != "liveness" or not report["success"])
         if report != before:
             system.report(kind, report, wake=has_turned or checked.result != SUCCESS)
@@ -55,6 +58,12 @@ def main(system: System) -> None:
             state["lines"] = {id: count for id, count in added.items() if count and probe["way"] != "exec"}
             system.set_lazy()
         state["due"] += max((round(ended * SECOND) - state["due"]) // period, 1) * period
+
+
+def _local_reason(system: System, began: float) -> list[str] | None:
+    """Return the reason that a command such as `curl localhost` has got since a check began."""
+    time, reason = system.task.local_reason or (0, None)
+    return reason if time >= round(began * SECOND) else None
 
 
 def _sockets(system: System) -> list[list[str | int]]:

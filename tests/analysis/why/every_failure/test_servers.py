@@ -24,6 +24,7 @@ from tests.support.analysis.why.servers import (
     corrections_of,
     described,
     ingress,
+    manifest,
     mount,
     nginx,
     pages,
@@ -103,11 +104,27 @@ CASES = {
         "init wrote /work/index.html to its own file system",
         is_corrected=True,
     ),
+    "writer without the volume": Case(
+        Kind.NO_INDEX, shared(script("writer", WRITE)), GET, "writer does not mount the volume v", is_corrected=True
+    ),
+    "reader": Case(
+        Kind.NO_INDEX,
+        shared(script("reader", "cat /html/index.html; sleep 1d", mount("/html", readOnly=True))),
+        GET,
+        "Write index.html into the volume",
+    ),
+    "written page below a prefix": Case(
+        Kind.NO_FILE,
+        [*shared(script("writer", WRITE, mount("/html"))), ingress("/app")],
+        f"{INGRESS}/app/",
+        "passes the path /app/ on to web",
+        is_corrected=True,
+    ),
     "writer in another volume": Case(
         Kind.NO_INDEX,
         shared(script("writer", WRITE, mount("/html", "other"))),
         GET,
-        "wrote that file to the volume other",
+        "wrote index.html to the volume other",
         is_corrected=True,
     ),
     "writer of another file": Case(
@@ -123,11 +140,20 @@ CASES = {
         Kind.NO_INDEX,
         shared(init=[script("init", "mkdir /html/site; echo hi > /html/site/index.html", mount("/html"))]),
         GET,
-        f"has that file at {ROOT}/site/index.html",
+        f"has {ROOT}/site/index.html",
         is_corrected=True,
     ),
     "near key": Case(
         Kind.NO_INDEX, pages({"Index.html": "hi"}, mount(ROOT)), GET, "its key is Index.html", is_corrected=True
+    ),
+    "keys of a Secret": Case(
+        Kind.NO_INDEX,
+        [
+            manifest("Secret", "v", stringData={"home.html": "<html>"}),
+            *app(container("web", NGINX, mount(ROOT)), volumes=[{"name": "v", "secret": {"secretName": "v"}}]),
+        ],
+        GET,
+        f"The directory {ROOT} has home.html",
     ),
     "other keys": Case(Kind.NO_INDEX, pages({"a.html": "", "b.html": ""}, mount(ROOT)), GET, "has a.html, b.html"),
     "items": Case(
@@ -216,6 +242,13 @@ CASES = {
         "passes the path /app on to web",
         is_corrected=True,
     ),
+    "page below a prefix": Case(
+        Kind.NO_FILE,
+        [*app(container("web", NGINX)), ingress("/app")],
+        f"{INGRESS}/app/50x.html",
+        "set the path to /app(/|$)(.*)",
+        is_corrected=True,
+    ),
     "right rewrite": Case(
         Kind.NO_INDEX,
         [*app(script("web", "mkdir /www; httpd -f -h /www")), ingress("/app", rewrite_target="/")],
@@ -281,6 +314,12 @@ CASES = {
     "localhost": Case(Kind.CALL_FAILED, wordpress("localhost"), GET, "Use db instead", is_corrected=True),
     "host": Case(Kind.CALL_FAILED, wordpress("mysql"), GET, "Only the Service db has port 3306", is_corrected=True),
     "database password": Case(Kind.CALL_FAILED, wordpress("db", "a"), GET, "WORDPRESS_DB_PASSWORD comes from"),
+    "recreated Service": Case(
+        Kind.CALL_FAILED,
+        [*API, *nginx("location / { proxy_pass http://api; proxy_connect_timeout 1; }")],
+        f"kubectl delete svc api; kubectl expose pod api --port 80; sleep 2; {GET}",
+        "nginx looked up api when it started",
+    ),
     "upstream port": Case(
         Kind.CALL_FAILED,
         [*podinfo(name="api"), *nginx("location / {\nproxy_pass http://api:9898;\n}")],
@@ -397,17 +436,24 @@ def test_no_server_makes_an_error_without_a_cause():
 
 @pytest.mark.long
 @pytest.mark.django_db
+def test_an_error_that_a_script_writes_names_that_script():
+    world = started(app(script("web", "while true; do printf 'HTTP/1.1 503 No\\r\\n\\r\\n' | nc -l -p 80; done")))
+    assert "Container web runs “sh -c 'while true; do printf" in text_of(typed_failure(world, GET))
+
+
+@pytest.mark.long
+@pytest.mark.django_db
 @pytest.mark.parametrize("name", CASES)
 def test_a_failure_is_explained_by_its_reason(name):
     case = CASES[name]
-    world = started(case.objects, 40 if "db" in str(case.objects) else 15)
+    seconds = 40 if "mysql" in str(case.objects) else 15
+    world = started(case.objects, seconds)
     chain = typed_failure(world, case.command)
     text, corrections = text_of(chain), corrections_of(chain)
-    print("\nCASE", name, text, corrections)
     assert last_failure(view_of(world)).call.reason == case.kind
     assert case.expected in text
     assert "do not show why" not in text
     assert len(corrections) == case.is_corrected
     for correction in corrections:
-        applied(world, corrected(case.objects, correction), 40 if "db" in str(case.objects) else 15)
+        applied(world, corrected(case.objects, correction), seconds)
         assert run(world, case.command).endswith("200")

@@ -37,8 +37,8 @@ def applied(world: World, objects: Sequence[Obj], seconds: int = 15) -> World:
     """Create the objects, in place of any that have their names."""
     text = json.dumps({"apiVersion": "v1", "kind": "List", "items": objects})
     pods = " ".join(each["metadata"]["name"] for each in objects if each["kind"] == "Pod")
-    line = f"kubectl delete pod none {pods} --ignore-not-found --now\nkubectl apply -f - <<'END'\n{text}\nEND\nsleep {seconds}"
-    output = run(world, line)
+    removal = f"kubectl delete pod {pods} --ignore-not-found --now" if pods else ""
+    output = run(world, f"{removal}\nkubectl apply -f - <<'END'\n{text}\nEND\nsleep {seconds}")
     assert "rror" not in output, output
     return world
 
@@ -56,18 +56,10 @@ def corrected(objects: Sequence[Obj], correction: Correction) -> list[Obj]:
         if value is None:
             del parent[path[-1]]
         elif isinstance(path[-1], int):
-            parent = parent or _as_list(obj, path[:-1])
             parent[path[-1] : path[-1] + 1] = [value]
         else:
             parent[path[-1]] = value
     return objects
-
-
-def _as_list(obj: Any, path: Sequence[Any]) -> list[Any]:
-    for key in path[:-1]:
-        obj = obj[key]
-    obj[path[-1]] = []
-    return obj[path[-1]]
 
 
 def typed_failure(world: World, command: str) -> Chain:
