@@ -1,5 +1,7 @@
 // @ts-check
 // Keeps each search for a fix (templates/dashboard/fix_search.html) while the incident pane or a panel shows something else.
+import { on } from '../dom.js';
+import { WRITE } from '../events.gen.js';
 
 const STORAGE_KEY = `fixes:${location.pathname}`;
 const OF_EXPLANATION = 'fix-why-'; // see core/web/dashboard/fix_offers.py
@@ -47,7 +49,7 @@ function reveal(output) {
   output.scrollIntoView({ block: 'nearest' });
 }
 
-/** An incident's result ends with the incident. An object outlives its mistake, so its result ends with the next change. */
+/** An incident's result ends with the incident. An object outlives its mistake, so its result ends with a user's next write. */
 function forgetExplanations() {
   const kept = Object.entries(results).filter(([id]) => !id.startsWith(OF_EXPLANATION));
   if (kept.length < Object.keys(results).length) store(Object.fromEntries(kept));
@@ -93,7 +95,9 @@ export function bindSearches() {
   });
   onRequest('htmx:finally:request', onResponse);
   bindPanel(/** @type {HTMLElement} */ (document.getElementById('inspector')));
-  document.addEventListener('deed', forgetExplanations);
+  on('feed:batch', ({ journal = [] }) => {
+    if (journal.some((/** @type {{k: string}} */ { k }) => k === WRITE)) forgetExplanations();
+  });
   // htmx drops a second request only from the same element.
   const isBusy = (/** @type {Event} */ { target }) =>
     /** @type {Element} */ (target).matches('.fix-search > [aria-busy]');

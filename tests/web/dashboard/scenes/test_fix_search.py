@@ -7,6 +7,7 @@ from django.template.loader import render_to_string
 from playwright.sync_api import expect
 
 from core.analysis.incidents.fixes.model import Fix, ObjectDiff
+from core.journal.events import Written
 from core.web.dashboard.views.fixes import TEMPLATE
 from tests.support.analysis.why.fix_offers import CLAIM, ignored_volume
 from tests.support.axe import violations
@@ -109,3 +110,18 @@ def test_a_search_outlasts_refreshes_and_other_panels_until_its_fix_is_applied(d
     responses[path] = b'<h2 tabindex="-1">Bound</h2>'
     refresh(b"Bound", b"Bound")
     expect(panel.locator("h2")).to_be_focused()
+
+
+def test_a_result_stays_on_the_screen_after_a_write_but_does_not_return(dashboard):
+    page, _, _ = dashboard
+    result = page.locator("#inspector .fix-result")
+    page.locator(".app-notice").click()
+    page.get_by_role("button", name="Find a fix").click()
+    expect(result).to_contain_text("It works.")
+    batch = {"journal": [{"k": Written.kind}], "now": 0}
+    page.evaluate("(detail) => document.dispatchEvent(new CustomEvent('feed:batch', { detail }))", batch)
+    expect(result).to_contain_text("It works.")
+    page.keyboard.press("Escape")
+    expect(result).to_have_count(0)
+    page.locator(".app-notice").click()
+    expect(result).to_be_empty()
