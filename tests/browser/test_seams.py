@@ -10,7 +10,8 @@ from tests.support.machine import ROOT
 
 pytestmark = pytest.mark.long
 STORIES = (
-    "exec_and_watch interrupt_without_quorum time_travel lab_step two_requests_for_one_set_up drill_check demo fix"
+    "exec_and_watch interrupt_without_quorum time_travel lab_step two_requests_for_one_set_up drill_check demo fix "
+    "fix_for_call"
 )
 
 

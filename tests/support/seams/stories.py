@@ -100,6 +100,21 @@ async def fix():
     assert "successfully rolled out" in await shell.run("kubectl rollout status deploy web")
 
 
+async def fix_for_call():
+    cluster, shell = await web_cluster()
+    await shell.run("kubectl expose deploy web --name=shop --port=8080 --target-port=80")
+    spec = {"podSelector": {"matchLabels": {"app": "web"}}, "ingress": [{"ports": [{"port": 8080}]}]}
+    policy = {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "web"}, "spec": spec}
+    await shell.run(f"echo '{json.dumps(policy)}' | kubectl create -f -")
+    await shell.run("kubectl run client --image=nginx:1.27; kubectl wait --for=condition=Ready pod/client")
+    await shell.run("kubectl exec client -- curl -m 2 shop:8080")
+    await poll(f"{cluster}inspect/call/", "Find a fix")
+    found = await fetch(f"{cluster}do/find-fix", {"subject": "call/"})
+    assert "apply-fix" in found, " ".join(found.split())
+    await fetch(f"{cluster}do/apply-fix", {"fix": re.search('data-fix="([^"]+)', found)[1]})
+    assert "Welcome to nginx" in await shell.run("sleep 2; kubectl exec client -- curl -m 2 shop:8080")
+
+
 async def query(function):
     return await asyncio.to_thread(function)
 
