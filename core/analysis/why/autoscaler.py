@@ -10,7 +10,7 @@ from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.analysis.why.availability import explained_by
 from core.analysis.why.formatting import ago, capitalized, quoted, short_list
 from core.analysis.why.held_work import controller_unavailability
-from core.analysis.why.mismatches import OTHER_KIND, broken_references, with_correction, with_field, with_reference
+from core.analysis.why.mismatches import broken_references, with_correction, with_field, with_reference
 from core.analysis.why.rollout import LOOPS
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
@@ -158,7 +158,8 @@ def _passed_over(view: View, reference: Reference, failure: Clause) -> Clause:
     written = view.find(*source.address)["spec"]["scaleTargetRef"]
     right = {"apiVersion": meant.api_version, "kind": meant.kind}
     key = "apiVersion" if written["kind"] == meant.kind else "kind"
-    advice = tr(OTHER_KIND, kind=meant.kind, version=meant.api_version)
+    changes = ", ".join(f"{name}: {value}" for name, value in right.items() if written.get(name) != value)
+    advice = tr("Set {changes} in scaleTargetRef.", changes=changes)
     field = source._replace(path=(*source.path, key))
     clause = with_field(view, failure, field, written.get(key, ""), right[key], advice, reference)
     return with_correction(clause, source, written | right)
