@@ -291,7 +291,8 @@ def test_the_object_that_almost_fits_is_shown_with_what_decides():
 
 
 @pytest.mark.parametrize(
-    ("cases", "expected"), [(CASES, {"read-only", "unit", "script"}), (NEAR_MISSES, {"secret", "map", "kind", "probe"})]
+    ("cases", "expected"),
+    [(CASES, {"read-only", "unit", "script", "path"}), (NEAR_MISSES, {"secret", "map", "kind", "probe"})],
 )
 def test_the_search_proposes_each_correction(cases, expected):
     view = view_of(world_with(cases))

@@ -169,7 +169,7 @@ def _elsewhere(request: Unserved, mounts: list[Mounted], file: str, root: str) -
     if mount.covers(directory or "/") and directory != mount.at:
         folder = "/".join(filter(None, (mount.entry.get("subPath"), relpath(directory, mount.at))))
         advice = tr(
-            "Mount that subdirectory at {root} with subPath, or put the files one level up.",
+            "Mount that subdirectory at {root} with subPath, or move the files there.",
             root=request.shown_file(root),
         )
         clause, field = _clause(request, text, mount, "subPath", advice)

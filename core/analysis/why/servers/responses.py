@@ -109,7 +109,7 @@ def directive(request: Unserved) -> Finding:
     clause = fails(text, *request.proof)
     if stale := nginx.outdated_configuration(request):
         return Finding((clause, stale))
-    advice = tr("If the server should serve this request, change that directive. Otherwise, change the request.")
+    advice = tr("If the server should serve this request, change that directive.")
     return Finding((settings.with_origin(request.view, clause, origin, advice) if origin else clause,))
 
 
@@ -178,7 +178,7 @@ def check_failed(request: Unserved) -> Finding:
 
 def stopping(request: Unserved) -> Finding:
     """The server has been told to stop."""
-    text = tr("Container {name} was shutting down, or closing this port", name=request.name)
+    text = tr("Container {name} was shutting down or closing this port", name=request.name)
     return Finding((waits(text, *request.proof),))
 
 
@@ -195,9 +195,7 @@ def switched_off(request: Unserved) -> Finding:
 def requested(request: Unserved) -> Finding:
     """The path exists for tests of failures."""
     path = request.shown(request.reason.about)
-    text = tr(
-        "Container {name} fails on purpose, because the request for {path} asks for that", name=request.name, path=path
-    )
+    text = tr("Container {name} fails on purpose, because {path} exists to test failures", name=request.name, path=path)
     return Finding((fails(text, *request.proof),), blames_request=True)
 
 
@@ -212,7 +210,7 @@ def built_in(request: Unserved) -> Finding:
         )
     elif reason.detail:
         text = tr(
-            "The image {image} fails this request once it has served {count} of them", image=image, count=reason.detail
+            "The image {image} fails this request once it has served it {count} times", image=image, count=reason.detail
         )
     else:
         text = tr("The image {image} always fails this request", image=image)
