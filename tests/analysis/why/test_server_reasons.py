@@ -6,6 +6,7 @@ import pytest
 
 from core.analysis.incidents.explanations import explain
 from core.analysis.incidents.fixes.client import find_fix_for_inline
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secret_filter import SecretFilter
 from core.analysis.why.calls.question import explain_call
 from core.journal.events import FailuresCounted
@@ -173,6 +174,8 @@ def test_steady_load_gets_the_reason(objects, expected):
     text = text_of(explained(world, "service/default/web"))
     assert expected in text
     assert "Use users instead" not in text
+    past = ClusterView.at(world.cluster, world.now - 1)
+    assert expected in text_of(explain(past, "service/default/web"))
     entries = view_of(world).journal(FailuresCounted, most=1000)
     assert max(len(each.event.failures) for each in entries) <= 4
 

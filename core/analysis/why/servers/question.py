@@ -73,7 +73,7 @@ def explain(view: View, call: FailedCall, explain_call: ExplainCall) -> Answer |
 def of_probe(view: View, pod: Subject, reason: ServerReason, path: str, explain_call: ExplainCall) -> Finding | None:
     """Explain the reason that a probe of `path` got."""
     request = _unserved(view, pod, reason, path, (), partial(_follow, view, explain_call, ()))
-    return request and EXPLAINERS[reason.kind](request)
+    return EXPLAINERS[reason.kind](request) if request else None
 
 
 def _unserved(

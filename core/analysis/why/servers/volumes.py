@@ -31,7 +31,7 @@ class Mounted(NamedTuple):
     @property
     def at(self) -> str:
         """The mount point."""
-        return normpath("/" + self.entry["mountPath"].lstrip("/"))
+        return normpath("/" + str(self.entry["mountPath"]).lstrip("/"))
 
     @property
     def name(self) -> str:
