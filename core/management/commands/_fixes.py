@@ -6,7 +6,7 @@ from typing import Any
 from django.core.management.base import OutputWrapper
 
 from core.analysis.incidents.fixes.client import find_fix, find_fix_for, incident_of
-from core.analysis.incidents.fixes.model import Progress, SearchResult
+from core.analysis.incidents.fixes.model import ObjectDiff, Progress, SearchResult
 from core.analysis.incidents.grouping import Incident
 from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -33,10 +33,16 @@ class Searches:
         return self._results[key]
 
     def distinct_results(self, findings: Iterable[Finding]) -> Iterator[tuple[str, SearchResult]]:
-        """Yield the result of each search, with the name of the first finding that needs it."""
+        """Yield each result once, with the name of its first finding. Two searches can find the same fix."""
+        fixes: list[tuple[ObjectDiff, ...]] = []
         for finding in findings:
-            if self._key_of(finding) not in self._results:
-                yield finding.name, self.result_of(finding)
+            if self._key_of(finding) in self._results:
+                continue
+            result = self.result_of(finding)
+            if result.fix is None or result.fix.diff not in fixes:
+                yield finding.name, result
+            if result.fix and result.fix.edits:
+                fixes.append(result.fix.diff)
 
     def _key_of(self, finding: Finding) -> str:
         target = finding.target

@@ -13,6 +13,7 @@ from core.analysis.incidents.typed_call import CALL
 from core.analysis.readmodel.secrecy import CAUSES
 from core.journal.events import Continued
 from core.kubernetes.etcd import Group
+from core.linux.network.objects import POLICIES
 from core.models import ChaosExperiment
 from core.web.dashboard import fix_offers
 from core.web.dashboard.inspect.read_only_view import read_only_view
@@ -149,3 +150,9 @@ def test_refreshes_of_a_panel_share_the_decision_until_an_object_changes(monkeyp
     kubectl(world, "label pvc data a=b")
     offers(world, f"inspect/{CLAIM}")
     assert asked == [CLAIM, CLAIM]
+
+
+def test_why_prints_the_fix_of_a_call_and_of_its_notice_once():
+    world = blocked_call()
+    assert [each["subject"] for each in get(world).json()["notices"]] == [f"object/{POLICIES}/default/web"]
+    assert re.findall("Fix for .*", why(world, "--fix")) == ["Fix for your call"]
