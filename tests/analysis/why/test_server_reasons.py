@@ -174,6 +174,7 @@ def test_steady_load_gets_the_reason(objects, expected):
     text = text_of(explained(world, "service/default/web"))
     assert expected in text
     assert "Use users instead" not in text
+    world.cluster.refresh_from_db()
     past = ClusterView.at(world.cluster, world.now - 1)
     assert expected in text_of(explain(past, "service/default/web"))
     entries = view_of(world).journal(FailuresCounted, most=1000)

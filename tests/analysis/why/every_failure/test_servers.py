@@ -392,6 +392,9 @@ CASES = {
         f"{GET}/index.php",
         "does not simulate what this request needs (PHP)",
     ),
+    "FastCGI": Case(
+        Kind.NOT_SIMULATED, nginx("location / { fastcgi_pass 127.0.0.1:9000; }"), f"{GET}/a.php", "(fastcgi_pass)"
+    ),
     "stand-in": Case(
         Kind.STAND_IN,
         app(container("web", "acme.example/shop:1", ports=[{"containerPort": 80}])),

@@ -21,6 +21,8 @@ from core.linux.programs.servers.nginx.values import bytes_of
 
 REDIRECTS_MAX = 10
 NO_RESPONSE = 444
+OTHER_HANDLERS = ("fastcgi_pass", "uwsgi_pass", "scgi_pass", "grpc_pass", "memcached_pass", "perl", "js_content")
+"""On a real server, these serve a location in place of its files."""
 OWN_REASONS = {
     302: "Moved Temporarily",
     405: "Not Allowed",
@@ -158,7 +160,13 @@ def _serve_location(context: Context) -> Response:
         count = (published(context.system, "requests") or 0) + 1
         counts = f"server accepts handled requests\n {count} {count} {count} "
         return web.text(f"Active connections: 1 \n{counts}\nReading: 0 Writing: 1 Waiting: 0 \n", kind="text/plain")
-    return content.serve(context)
+    try:
+        return content.serve(context)
+    except Status as status:
+        handlers = (each.name for each in location.directive.block or () if each.name in OTHER_HANDLERS)
+        if handler := next(handlers, ""):
+            status.cause = ServerReason(ReasonKind.NOT_SIMULATED, handler)
+        raise
 
 
 def _finish(context: Context, response: Response) -> None:
