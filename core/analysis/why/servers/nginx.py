@@ -68,6 +68,12 @@ def outdated_configuration(request: Unserved) -> Clause | None:
     return None
 
 
+def loaded_line(request: Unserved, origin: Origin) -> str:
+    """Return a line of a file as a running nginx has read it, or nothing."""
+    lines = to_text(_loaded(request).get(origin.file) or "").split("\n")
+    return lines[origin.line - 1] if 0 < origin.line <= len(lines) else ""
+
+
 def unused_configuration(request: Unserved) -> Clause | None:
     """Explain a request that the image's own server got, although the user has written one that serves it."""
     if stale := outdated_configuration(request):

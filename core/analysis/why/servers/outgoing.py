@@ -9,7 +9,7 @@ from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.calls import logins
 from core.analysis.why.formatting import quoted
-from core.analysis.why.servers import addresses, settings
+from core.analysis.why.servers import addresses, nginx, settings
 from core.analysis.why.servers.model import Finding, Unserved
 from core.analysis.why.servers.settings import Origin
 from core.journal.events import FailuresCounted
@@ -24,6 +24,7 @@ from core.linux.programs.dns_messages import PORT as DNS_PORT
 from core.linux.programs.dns_messages import is_address
 
 CIRCLE = marked("That call leads back to a server that it has already passed, so it never ends")
+SET_UP = marked("This call is set up in {origin}")
 TARGET = re.compile(r"([^/]*):(\d*)[^/]*(.*)", re.DOTALL)
 ADDRESS = re.compile(r"\d+(?:\.\d+){3}")
 STATUS = re.compile(r"(?:HTTP )?([45]\d\d)\b")
@@ -49,6 +50,9 @@ def explain(request: Unserved) -> Finding:
             tr("Container {name} called {target}, which failed: {error}", error=error, **values), *request.proof
         )
     origin = _origin(request, host)
+    if origin and _is_outdated(request, origin):
+        source = fails(tr(SET_UP, origin=origin.label), request.pod.address, "spec.containers")
+        return Finding((first, addresses.outdated(request.view, source, origin)))
     if reason.detail == NO_RESOLVER or not (host and port):
         return Finding((first, *_unusable(request, origin)))
     if reason.detail.startswith(str(LOOP_DETECTED)):
@@ -80,6 +84,16 @@ def _origin(request: Unserved, host: str) -> Origin | None:
     return next((each for each in others if each.variable), named)
 
 
+def _is_outdated(request: Unserved, origin: Origin) -> bool:
+    """Return whether a ConfigMap no longer has the variable's value or the line that the server uses."""
+    if not origin.is_stored or origin.text is None or request.record is None:
+        return False
+    if origin.variable:
+        return request.record.config.env.get(origin.variable, origin.text) != origin.text
+    line = nginx.loaded_line(request, origin).strip()
+    return line not in origin.text
+
+
 def _source(request: Unserved, origin: Origin | None, host: str) -> Iterator[Clause]:
     address, shown = request.shown(host), (request.pod.address, "spec.containers")
     if origin is None:
@@ -88,9 +102,7 @@ def _source(request: Unserved, origin: Origin | None, host: str) -> Iterator[Cla
             text = tr("The Pod does not set {name}, so the image's default applies", name=name)
             yield holds(text, *shown)
         return
-    clause = holds(tr(addresses.COMES_FROM, address=address, origin=origin.label), *shown)
-    has_host = origin.text is None or "$" in origin.text or settings.word_pattern(host).search(origin.text)
-    yield addresses.outdated(request.view, clause, origin) if origin.is_stored and not has_host else clause
+    yield holds(tr(addresses.COMES_FROM, address=address, origin=origin.label), *shown)
 
 
 def _unusable(request: Unserved, origin: Origin | None) -> Iterator[Clause]:
@@ -193,7 +205,7 @@ def _troubled_service(request: Unserved, host: str) -> str:
 def _wrong_request(request: Unserved, origin: Origin, call: FailedCall, finding: Finding) -> Clause:
     """The other server works, but not for the request that this one sends."""
     view, shown = request.view, (request.pod.address, "spec.containers")
-    clause = fails(tr("This call is set up in {origin}", origin=origin.label), *shown)
+    clause = fails(tr(SET_UP, origin=origin.label), *shown)
     if call.reason in (ReasonKind.NO_LOGIN, ReasonKind.WRONG_LOGIN):
         return settings.with_origin(view, clause, origin, tr("Give this call the login that the other server accepts."))
     path, lines = call.path, (origin.text or "").split("\n")

@@ -327,6 +327,12 @@ CASES = {
         "api:9898 comes from line 4 of",
         is_corrected=True,
     ),
+    "corrected, but not reloaded": Case(
+        Kind.CALL_FAILED,
+        [*podinfo(name="api"), *nginx("location / { proxy_pass http://api:81; proxy_connect_timeout 1; }")],
+        f"kubectl get cm web -o yaml | sed s/api:81/api:80/ | kubectl replace -f -; {GET}",
+        "See data.default.conf in ConfigMap web. Restart the Pods",
+    ),
     "upstream prefix": Case(
         Kind.CALL_FAILED,
         [*API, *nginx("location /api/ {\nproxy_pass http://api;\n}")],
