@@ -99,8 +99,11 @@ def store_of(workload: Obj, configmaps: Sequence[Obj] = ()) -> Store | None:
     return next(filter(None, stores), None)
 
 
-def moves_data(before: Obj, after: Obj) -> bool:
-    """Return whether an edit of a workload changes the mounts of a database, whose containers it then replaces."""
+def loses_data(before: Obj, after: Obj) -> bool:
+    """Return whether an edit of a workload changes a database's mounts, or replaces one without a persistent volume."""
+    store = store_of(before)
+    if store and store.is_ephemeral and template_of(before) != template_of(after):
+        return True
     pairs = zip(template_of(before)["spec"]["containers"], template_of(after)["spec"]["containers"], strict=False)
     changed = (old for old, new in pairs if old.get("volumeMounts") != new.get("volumeMounts"))
     return any(data_directory({"image": each["image"]}, "") for each in changed)

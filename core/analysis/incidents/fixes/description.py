@@ -9,7 +9,7 @@ from core.analysis.incidents.fixes.model import Edit, Fix, ObjectDiff, Operation
 from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.incidents.fixes.repeats.model import Repeat
 from core.analysis.incidents.fixes.verification import Outcome, Result
-from core.analysis.references.stores import moves_data
+from core.analysis.references.stores import loses_data
 from core.analysis.why.answer import Clause, Verdict
 from core.analysis.why.formatting import short_list
 from core.lib.kube.masking import MASK
@@ -150,7 +150,7 @@ def fix_of(edits: Sequence[Edit], operations: Sequence[Operation], outcome: str,
 
 def _loses_data(edit: Edit) -> bool:
     has_pods = edit.resource in (*WORKLOADS, "pods")
-    return bool(has_pods and edit.before and edit.after and moves_data(edit.before, edit.after))
+    return bool(has_pods and edit.before and edit.after and loses_data(edit.before, edit.after))
 
 
 def _diff(operation: Operation) -> ObjectDiff:
