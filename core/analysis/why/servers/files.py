@@ -12,7 +12,7 @@ from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import with_correction, with_field
 from core.analysis.why.servers import mounts, nginx, settings, writers
 from core.analysis.why.servers.model import INDEX, Finding, Unserved
-from core.analysis.why.servers.volumes import Mounted, covering, mounts_of, source_text
+from core.analysis.why.servers.volumes import Mounted, covering, has_secret, mounts_of, source_text
 from core.kubernetes.runtime.tasks import observe
 from core.lib.kube.pods import node_of
 from core.lib.kube.server_reasons import ReasonKind
@@ -200,5 +200,8 @@ def _with_mode(request: Unserved, clause: Clause, path: str, mode: str) -> Claus
         (("items", i, "mode") for i, each in items if "mode" in each and path.endswith(f"/{each['path']}")), None
     )
     field = pod.field_at(*source, *(own or ["defaultMode"]))
+    if has_secret(mount.volume):  # its mode may be private on purpose
+        advice = tr("Set the Pod's fsGroup to the group of the server's user, or set the mode to 0644.")
+        return with_field(view, clause, field, mode, "", advice)
     advice = tr("Set the mode to 0644, which is 420 in decimal, so that the server's user can read the file.")
     return with_correction(with_field(view, clause, field, mode, "0644", advice), field, READABLE)

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from posixpath import basename, dirname, relpath, splitext
+from urllib.parse import unquote
 
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause, fails, waits
@@ -10,9 +11,10 @@ from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import with_correction, with_field
 from core.analysis.why.servers import settings
 from core.analysis.why.servers.model import INDEX, Unserved
-from core.analysis.why.servers.volumes import Mounted, covering, end_of_mounts, keys_of, source_text
+from core.analysis.why.servers.volumes import Mounted, covering, end_of_mounts, has_secret, keys_of, source_text
 from core.analysis.why.similarity import is_typo
 from core.kubernetes.kubelet.pod.projected import sources_of
+from core.lib.kube.objects import Obj
 from core.lib.language import tr
 
 EXTENSIONS = (".html", ".htm", ".php", ".txt", ".json", ".js", ".css", ".conf")
@@ -26,6 +28,11 @@ def causes(request: Unserved, mounts: list[Mounted], file: str, root: str) -> It
         yield from _wrong_key(request, mount, file)
     yield from _elsewhere(request, mounts, file, root)
     yield from _not_mounted(request, mounts, file, root)
+
+
+def _is_private(request: Unserved, volume: Obj, file: str) -> bool:
+    """Return whether a request asks for a Secret's file by name. That the server lacks it is no mistake."""
+    return has_secret(volume) and basename(file) != INDEX and basename(file) == basename(unquote(request.path))
 
 
 def _clause(
@@ -104,6 +111,8 @@ def _wrong_key(request: Unserved, mount: Mounted, file: str) -> Iterator[Clause]
     elif wanted in names:
         text = tr("The {source} has this file now, but the kubelet has not updated the volume yet", **values)
         yield waits(text, request.pod.address, "spec.volumes")
+    elif _is_private(request, mount.volume, file):
+        return
     elif wanted in keys or (near and near[0] not in keys):
         text = tr(
             "The items of the volume {name} create {files}, but not {file}",
@@ -150,7 +159,8 @@ def _is_misspelled(name: str, wanted: str) -> bool:
 def _elsewhere(request: Unserved, mounts: list[Mounted], file: str, root: str) -> Iterator[Clause]:
     """The file has the right path below another directory than the document root."""
     suffix = "/" + relpath(file, root)
-    found = [(one, each) for one in mounts for each in one.files or () if each.endswith(suffix) and each != file]
+    public = (each for each in mounts if not _is_private(request, each.volume, file))
+    found = [(one, each) for one in public for each in one.files or () if each.endswith(suffix) and each != file]
     has_pages = any(f"{root}/{INDEX}" in (each.files or ()) for each in mounts)
     found = [(one, each) for one, each in found if not (has_pages and one.covers(root))]  # then the request is wrong
     if not found:
@@ -209,7 +219,7 @@ def _below_location(request: Unserved, mounts: list[Mounted], file: str, root: s
 def _not_mounted(request: Unserved, mounts: list[Mounted], file: str, root: str) -> Iterator[Clause]:
     """A ConfigMap or Secret of the Pod has the file, but the server does not mount it."""
     name, mounted = relpath(file, root), {each.name for each in mounts}
-    volumes = request.pod.obj["spec"].get("volumes") or ()
+    volumes = (each for each in request.pod.obj["spec"].get("volumes") or () if not _is_private(request, each, file))
     having = [each for each in volumes if each["name"] not in mounted and name in keys_of(request, each)]
     for volume in having[:1]:
         text = tr(

@@ -48,6 +48,11 @@ class Mounted(NamedTuple):
         return PurePosixPath(file).is_relative_to(self.at)
 
 
+def has_secret(volume: Obj) -> bool:
+    """Return whether a volume has files from a Secret."""
+    return any(each.resource == "secrets" for each in sources_of(volume))
+
+
 def source_text(volume: Obj) -> str:
     """Return a volume's type, and the object or directory behind it."""
     kind = next((each for each in volume if each != "name"), "emptyDir")
