@@ -26,12 +26,6 @@ def binding_field(binding: Obj, *path: str | int) -> Field:
     return Field.of(BINDINGS if key_of(binding).namespace else CLUSTER_BINDINGS, binding, path)
 
 
-def is_in_use(view: View, account: Key) -> bool:
-    """Return whether a Pod runs as a ServiceAccount."""
-    pods = view.objects.all("pods", account.namespace)
-    return any(pod["spec"].get("serviceAccountName") == account.name for pod in pods)
-
-
 def account_in(binding: Obj, subject: Obj) -> Key:
     """Return the ServiceAccount that a subject of that kind names."""
     return Key(subject.get("namespace") or key_of(binding).namespace, subject["name"])
@@ -55,8 +49,8 @@ def wrong_subject(view: View, binding: Obj, number: int, account: Key) -> Clause
         text = tr(OTHER_NAMESPACE, written=written, **values)
         advice = tr("If the binding is meant for this account, set the subject's namespace to {namespace}.", **values)
     clause = wrong_field(view, text, advice, field, *others, found=str(account))
-    if subject["kind"] == "ServiceAccount" and is_in_use(view, account_in(binding, subject)):
-        return clause
+    if subject["kind"] == "ServiceAccount" and view.objects.get(ACCOUNTS, *account_in(binding, subject)):
+        return clause  # the correction would take the role away from that account
     return with_correction(clause, field, {"kind": "ServiceAccount", **account._asdict()})
 
 

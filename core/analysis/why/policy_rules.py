@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause
+from core.analysis.why.corrections.owners import may_be_test
 from core.analysis.why.mismatches import path_text, with_correction, wrong_field
 from core.analysis.why.unknown_image import listeners_of
 from core.analysis.why.view import View
@@ -14,7 +15,7 @@ from core.lib.kube.selectors import matches
 from core.lib.kube.services import selects
 from core.lib.language import marked, tr
 from core.linux.network.objects import POLICIES, ListedObjects
-from core.linux.network.policy import FIELDS, Peer, admits, named_ports, rules_of
+from core.linux.network.policy import FIELDS, INGRESS, Peer, admits, named_ports, rules_of
 
 SERVICE_PORT = marked(
     "In the NetworkPolicy {name}, {field} has port {port} of the Service {service}, "
@@ -128,6 +129,8 @@ def joined_selectors(view: View, at: RuleAt, peer: Peer) -> Clause | None:
                 "If either selector should be enough, put a dash before the second, so that it is its own entry."
             )
             clause = wrong_field(view, tr(JOINED, **_names(field)), advice, field)
+            if at.direction == INGRESS and may_be_test(peer.pod):
+                return clause
             return with_correction(clause, at.field(at.side), [*at.peers[:index], *halves, *at.peers[index + 1 :]])
     return None
 

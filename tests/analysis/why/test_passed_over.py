@@ -129,7 +129,7 @@ CALLS = {
         "has port 53 for TCP, but the call uses UDP",
         True,
     ),
-    "joined": ([TEAM, policy(ingress=[{"from": [IN_TEAM | CLIENT]}])], f"{CURL} web", "must match both", True),
+    "joined": ([TEAM, policy(ingress=[{"from": [IN_TEAM | CLIENT]}])], f"{CURL} web", "must match both", False),
     "joined on purpose": (
         [f"{TEAM} -l run=client", policy(ingress=[{"from": [IN_TEAM | CLIENT]}])],
         f"{CURL} web",

@@ -4,11 +4,12 @@ from collections.abc import Sequence
 
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause
-from core.analysis.why.bindings import ACCOUNTS, account_in, binding_field, is_in_use, misplaced_role, wrong_subject
+from core.analysis.why.bindings import ACCOUNTS, account_in, binding_field, misplaced_role, wrong_subject
+from core.analysis.why.corrections.owners import pods_and_templates
 from core.analysis.why.mismatches import editable_field, field_text, with_correction, wrong_field
 from core.analysis.why.role_rules import mistake_clause, rule_mistakes
 from core.analysis.why.view import View
-from core.kubernetes.apiserver.access.authorization import Rule, compiled, role_key
+from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BINDINGS, Rule, compiled, role_key
 from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.kubernetes.apiserver.access.near_misses import NearMiss, excluding_fields
 from core.lib.kube.failed_calls import FailedCall
@@ -16,6 +17,8 @@ from core.lib.kube.objects import Key, Obj, key_of, labels_of
 from core.lib.language import marked, tr
 
 READ_VERBS = frozenset({"get", "list", "watch"})
+PRIVILEGED_VERBS = frozenset({"bind", "escalate", "impersonate"})
+PRIVILEGED_SUBRESOURCES = frozenset({"exec", "attach", "portforward", "proxy", "token", "ephemeralcontainers"})
 NO_VERB = marked("In the {role}, rules[{number}] covers this resource, but its verbs ({verbs}) lack “{verb}”")
 NO_SUBRESOURCE = marked(
     "In the {role}, rules[{number}] covers {parent}, but a subresource such as {entry} needs its own entry"
@@ -48,14 +51,15 @@ def excluding_field(
 
 
 def _unused_account(view: View, caller: Obj, bindings: list[Obj]) -> Clause | None:
-    """An account that other Pods use was not prepared for this one."""
+    """An account that another workload uses was not prepared for this one."""
     prepared = {}
     for binding in bindings:
         for subject in (each for each in binding.get("subjects") or () if each["kind"] == "ServiceAccount"):
             account = account_in(binding, subject)
             if account.namespace == key_of(caller).namespace and view.objects.get(ACCOUNTS, *account):
                 prepared[account] = binding
-    unused = [account for account in prepared if not is_in_use(view, account)]
+    used = {pod["spec"].get("serviceAccountName") for pod in pods_and_templates(view, key_of(caller).namespace)}
+    unused = [account for account in prepared if account.name not in used]
     if len(unused) != 1:
         return None
     name, binding = unused[0].name, prepared[unused[0]]
@@ -81,7 +85,8 @@ def _at_rules(view: View, call: FailedCall, miss: NearMiss, permission: str) -> 
             field = role._replace(path=("rules", number))
             advice = tr(ALLOW, permission=permission, name=role.name)
             clause = wrong_field(view, text, advice, field, role._replace(path=("rules",)), found=permission)
-            return _with_permission(clause, call, field, rule, len(rules)) if _may_widen(call, miss, rule) else clause
+            may_widen = _is_forgotten(call, rule) and _has_one_holder(view, role)
+            return _with_permission(clause, call, field, rule, len(rules)) if may_widen else clause
     return None
 
 
@@ -98,12 +103,23 @@ def _lacking(view: View, call: FailedCall, role: Field, number: int, rule: Rule)
     return ""
 
 
-def _may_widen(call: FailedCall, miss: NearMiss, rule: Rule) -> bool:
-    """A workload needs the calls that its own program makes, but a person may only be testing a limit."""
-    only_reads = call.verb in READ_VERBS and not rule.verbs.isdisjoint(READ_VERBS)
-    opens_session = call.target.partition("/")[2] in ("exec", "attach", "portforward", "proxy")
-    is_needed = (only_reads and not opens_session) or not call.is_exec
-    return is_needed and len(miss.subjects) == 1 and not rule.names
+def _is_forgotten(call: FailedCall, rule: Rule) -> bool:
+    """Return whether a request needs only the kind of access that a rule already gives. Any other may be a limit."""
+    resource, _, subresource = call.target.partition("/")
+    is_privileged = resource == "secrets" or call.verb in PRIVILEGED_VERBS or subresource in PRIVILEGED_SUBRESOURCES
+    if is_privileged or rule.names:
+        return False
+    if call.verb in READ_VERBS:
+        return not (call.is_exec and rule.verbs.isdisjoint(READ_VERBS))
+    return not call.is_exec and not rule.verbs <= READ_VERBS
+
+
+def _has_one_holder(view: View, role: Field) -> bool:
+    """Return whether all bindings of a role together give it to one account. The others would gain the access too."""
+    bindings = (*view.objects.all(BINDINGS), *view.objects.all(CLUSTER_BINDINGS))
+    own = (each for each in bindings if role_key(each["roleRef"], key_of(each).namespace) == role.address)
+    subjects = [subject for binding in own for subject in binding.get("subjects") or ()]
+    return len(subjects) == 1 and subjects[0]["kind"] != "Group"
 
 
 def _with_permission(clause: Clause, call: FailedCall, field: Field, rule: Rule, count: int) -> Clause:

@@ -6,8 +6,9 @@ from typing import Any
 from core.analysis.references.model import Field, Path
 from core.analysis.why.answer import Clause
 from core.analysis.why.corrections.fields import end_of
+from core.analysis.why.corrections.owners import may_be_test, pods_and_templates
 from core.analysis.why.mismatches import with_correction
-from core.analysis.why.similarity import corrected_labels
+from core.analysis.why.similarity import corrected_labels, is_typo
 from core.analysis.why.view import View
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.selectors import matches
@@ -31,7 +32,7 @@ def with_meant_rule(
     policy, server = miss.policy, ends[1]
     own, other = ends if direction == EGRESS else ends[::-1]
     if not miss.has_pod:
-        values = list(_selection(policy, direction, own.pod or {}))
+        values = list(_selection(view, policy, direction, own.pod or {}))
     elif direction == EGRESS and port == ("udp", DNS_PORT):
         values = list(_peers(view, policy, direction, other.pod, server, port)) or list(_dns(policy))
     else:
@@ -41,13 +42,14 @@ def with_meant_rule(
     return with_correction(clause, Field.of(POLICIES, policy, values[0][0]), values[0][1])
 
 
-def _selection(policy: Obj, direction: str, pod: Obj) -> Values:
+def _selection(view: View, policy: Obj, direction: str, pod: Obj) -> Values:
     """The policy has a rule for the connection, but applies to no Pod."""
+    selector = policy["spec"]["podSelector"]
     if direction not in policy["spec"]["policyTypes"]:
         yield end_of(policy, ("spec", "policyTypes")), direction
-    elif labels := corrected_labels(
-        policy["spec"]["podSelector"].get("matchLabels") or {}, labels_of(pod), by_value=True
-    ):
+    elif _matches_any(selector, pods_and_templates(view, key_of(policy).namespace)):
+        return
+    elif labels := corrected_labels(selector.get("matchLabels") or {}, labels_of(pod), by_value=True):
         yield ("spec", "podSelector", "matchLabels"), labels
 
 
@@ -62,20 +64,24 @@ def _dns(policy: Obj) -> Values:
 def _peers(view: View, policy: Obj, direction: str, pod: Obj | None, server: Peer, port: tuple[str, int]) -> Values:
     """Correct the peers that nearly describe the Pod at the other end, in the rules that allow the port."""
     (part, side), (protocol, number) = FIELDS[direction], port
+    home, is_test = key_of(policy).namespace, direction != EGRESS and may_be_test(pod)
     for position, (rule, entries) in enumerate(rules_of(policy, direction)):
         has_port = any(each == protocol and first <= number <= last for each, first, last in port_ranges(rule, server))
         for index, entry in enumerate(entries if has_port or not rule.get("ports") else ()):
-            if pod and (peer := _meant_peer(view, entry, key_of(policy).namespace, pod)) != entry:
+            if pod and (peer := _meant_peer(view, entry, home, pod, is_test=is_test)) != entry:
                 yield ("spec", part, position, side, index), peer
 
 
-def _meant_peer(view: View, entry: Obj, home: str, pod: Obj) -> Obj:
-    """Return the entry itself if it is not meant for this Pod. A selector that matches others is meant for them."""
+def _meant_peer(view: View, entry: Obj, home: str, pod: Obj, *, is_test: bool) -> Obj:
+    """Return the entry itself if it is not meant for this Pod. A selector that matches others is meant for them.
+
+    A Pod that can be a test may have its namespace and labels on purpose, so only a typo counts for it.
+    """
     namespace, peer = key_of(pod).namespace, dict(entry)
     pods, namespaces = entry.get("podSelector") or {}, entry.get("namespaceSelector")
     by_name = {"matchLabels": {NAMESPACE_NAME: namespace}}
     if namespaces is None:
-        if not pods or _matches_any(pods, view.objects.all("pods", home)):
+        if not pods or (is_test and namespace != home) or _matches_any(pods, pods_and_templates(view, home)):
             return entry
         peer |= {"namespaceSelector": by_name} if namespace != home else {}
     elif not _matches_any(namespaces, view.objects.all("namespaces")):
@@ -84,8 +90,12 @@ def _meant_peer(view: View, entry: Obj, home: str, pod: Obj) -> Obj:
         peer["namespaceSelector"] = by_name
     if matches(pods, labels_of(pod)):
         return peer
-    labels = corrected_labels(pods.get("matchLabels") or {}, labels_of(pod), by_value=True)
-    if not labels or _matches_any(pods, view.objects.all("pods", namespace)):
+    written = pods.get("matchLabels") or {}
+    if is_test:
+        labels = corrected_labels(written, labels_of(pod), is_typo)
+    else:
+        labels = corrected_labels(written, labels_of(pod), by_value=True)
+    if not labels or _matches_any(pods, pods_and_templates(view, namespace)):
         return entry
     return peer | {"podSelector": pods | {"matchLabels": labels}}
 

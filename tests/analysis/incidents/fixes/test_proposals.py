@@ -195,7 +195,7 @@ CALLS = {
     "deny-all": (NONE, client("web"), *WEB, policy("")),
     "subject": ("RoleBinding name=lister namespace=subject", *lists_pods("listr", "reader")),
     "role": ("RoleBinding name=reader", *lists_pods("lister", "raeder")),
-    "verb": (NONE, *lists_pods("lister", "reader", "get")),
+    "verb": ("Role 1=list", *lists_pods("lister", "reader", "get")),
 }
 GROUPS = {
     "names": NAMES,
