@@ -121,10 +121,11 @@ def test_questions_are_about_things_that_exist() -> None:
 
 
 def test_each_question_is_a_file_and_a_row() -> None:
-    modules = {path.stem: ast.parse(path.read_text()) for path in Path(core.analysis.why.__file__).parent.rglob("*.py")}
+    paths = Path(core.analysis.why.__file__).parent.rglob("*.py")
+    modules = [(path.stem, ast.parse(path.read_text())) for path in paths]
     asking = {
         name: (ast.get_docstring(tree) or "").partition(":")[0].lower()
-        for name, tree in modules.items()
+        for name, tree in modules
         if any(isinstance(node, ast.FunctionDef) and node.name == "why" for node in tree.body)
     }
     assert asking == {question.why.__module__.rpartition(".")[2]: question.name for question in QUESTIONS}
