@@ -21,6 +21,8 @@ OTHER_GROUP = marked(
 )
 OTHER_NAME = marked("In the {role}, rules[{number}] names “{written}”, but the API calls that resource “{resource}”")
 
+KUBELET_STATS = "nodes/stats"  # the kubelet checks this permission, although the API has only `nodes/status`
+
 
 class RuleMistake(NamedTuple):
     """The rule `number` has the entry `written` in `resources`, and means `resource` in the API `group`."""
@@ -58,6 +60,8 @@ def rule_mistakes(view: View, role: Obj) -> Iterator[RuleMistake]:
 
 
 def _mistake(view: View, number: int, written: str, groups: list[str]) -> RuleMistake | None:
+    if written == KUBELET_STATS and "" in groups:
+        return None
     name, _, subresource = written.partition("/")
     rows = [row for row in view.registry.by_name.values() if name.lower() in _names_of(row)]
     rows = rows or [row for group in groups for row in _misspelled_in(group, name)]

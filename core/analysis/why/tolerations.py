@@ -46,9 +46,9 @@ def all_taints(view: View) -> list[Obj]:
 
 
 def near_toleration(pod: Obj, taint: Obj, taints: Sequence[Obj]) -> NearToleration | None:
-    """Return the toleration that was meant for a taint. One that tolerates another of `taints` was not."""
+    """Return the toleration that was meant for a taint. One without a key, or for another of `taints`, was not."""
     for number, toleration in enumerate(pod["spec"].get("tolerations") or ()):
-        field = excluding_field(toleration, taint)
+        field = excluding_field(toleration, taint) if toleration.get("key") else ""
         written, value = toleration.get(field) or "", taint.get(field) or ""
         is_other_key = field == "key" and not (
             is_near(written, value) or (written, value) == (OLD_ROLE_LABEL, ROLE_LABEL)

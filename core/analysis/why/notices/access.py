@@ -1,6 +1,8 @@
 """Notices about bindings and roles that grant less than they were meant to."""
 
+import re
 from collections.abc import Iterator
+from itertools import product
 
 from core.analysis.references.model import Field
 from core.analysis.why.bindings import ACCOUNTS, account_in, binding_field, misplaced_role, wrong_subject
@@ -16,6 +18,7 @@ from core.kubernetes.apiserver.access.authorization import (
     CLUSTER_BINDINGS,
     CLUSTER_ROLES,
     ROLES,
+    Rule,
     compiled,
     role_key,
     subjects_of,
@@ -23,10 +26,13 @@ from core.kubernetes.apiserver.access.authorization import (
 from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.lib.kube.objects import Key, Obj, key_of, labels_of
 from core.lib.kube.requests import SERVICE_ACCOUNT, service_account
+from core.lib.kube.resources import Resource
 from core.lib.language import marked, tr
 
 STANDARD_VERBS = {"get", "list", "watch", "create", "update", "patch", "delete", "deletecollection"}
 """Other verbs, such as `bind` and `use`, are checked in a namespace even for a cluster-scoped object."""
+SYSTEM_NAME = re.compile(rf"{SERVICE_ACCOUNT}.*|system:(?:serviceaccounts:|node:)?[^:]+")
+"""The users and groups that Kubernetes defines. Their last word can happen to be the name of an account."""
 CLUSTER_SCOPED = marked("The Role {name} lists {resources}, but a Role cannot grant access to cluster-scoped resources")
 
 
@@ -52,9 +58,7 @@ def _is_unmatched(view: View, binding: Obj, subject: Obj, account: Key) -> bool:
     """A user or a group is no object, so it counts only beside the account, or if no namespace sets it apart."""
     if subject["kind"] == "ServiceAccount":
         return view.objects.get(ACCOUNTS, *account_in(binding, subject)) is None
-    is_valid = (
-        subject["name"].startswith(SERVICE_ACCOUNT) or subject["name"] == f"system:serviceaccounts:{account.name}"
-    )
+    is_valid = bool(SYSTEM_NAME.fullmatch(subject["name"]))
     return not is_valid and key_of(binding).namespace in ("", account.namespace)
 
 
@@ -86,10 +90,11 @@ def unknown_resources(view: View) -> Iterator[Notice]:
 
 def cluster_resources(view: View) -> Iterator[Notice]:
     """Yield the Roles that list a resource without a namespace. A request for a Namespace counts as one in it."""
+    rows = [row for row in view.registry.by_name.values() if not row.namespaced and row.name != "namespaces"]
     for role in _written(view, ROLES):
         for number, rule in enumerate(compiled(role.get("rules"))):
-            rows = (row for row in view.registry.by_name.values() if not row.namespaced and row.name != "namespaces")
-            names = [row.plural for row in rows if row.plural in rule.resources and row.group in rule.groups]
+            listed = (row for row in rows if row.plural in rule.resources and row.group in rule.groups)
+            names = [row.plural for row in listed if not _is_granted_anyway(view, role, rule, row)]
             if names and rule.verbs <= STANDARD_VERBS:
                 field = Field.of(ROLES, role, ("rules", number, "resources"))
                 text = tr(CLUSTER_SCOPED, name=field.name, resources=short_list(names))
@@ -97,11 +102,25 @@ def cluster_resources(view: View) -> Iterator[Notice]:
                 yield Notice(NoticeKind.CLUSTER_RESOURCE, _panel(field), wrong_field(view, text, advice, field))
 
 
+def _is_granted_anyway(view: View, role: Obj, rule: Rule, row: Resource) -> bool:
+    """Some charts, such as that of ingress-nginx, have the same rule in a Role and in a ClusterRole."""
+    namespace, name = key_of(role)
+    bindings = view.objects.all(BINDINGS, namespace)
+    own = (each for each in bindings if role_key(each["roleRef"], namespace) == (ROLES, namespace, name))
+    subjects = {subject for binding in own for subject, _ in subjects_of(binding)}
+    for binding in view.objects.all(CLUSTER_BINDINGS) if subjects else ():
+        if not subjects.isdisjoint(subject for subject, _ in subjects_of(binding)):
+            cluster_role = view.objects.get(*role_key(binding["roleRef"], "")) or {}
+            checks = product(compiled(cluster_role.get("rules")), rule.verbs)
+            if any(each.allows_resource(verb, row.group, row.plural, "") for each, verb in checks):
+                return True
+    return False
+
+
 def _written(view: View, resource: str) -> list[Obj]:
     """Leave out the objects that the cluster came with."""
-    return [each for each in view.objects.all(resource) if BOOTSTRAPPING.keys().isdisjoint(labels_of(each))][
-        :OBJECTS_MAX
-    ]
+    written = [each for each in view.objects.all(resource) if BOOTSTRAPPING.keys().isdisjoint(labels_of(each))]
+    return written[:OBJECTS_MAX]
 
 
 def _panel(field: Field) -> str:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 from fnmatch import fnmatchcase
-from posixpath import basename, dirname, join
+from posixpath import basename, dirname, join, normpath
 
 from core.analysis.references.stores import names_configuration
 from core.analysis.why.answer import Clause, holds
@@ -102,7 +102,7 @@ def _nginx_patterns(server: Server, files: Files) -> list[str] | None:
         for file in [each for each in unread if _matches(each.path, pattern)]:
             unread.remove(file)
             includes = (each for each in walk(parse(file.text[:TEXT_MAX], file.path)) if each.name == "include")
-            patterns += (join(dirname(MAIN_FILE), each.args[0]) for each in includes if each.args)
+            patterns += (normpath(join(dirname(MAIN_FILE), each.args[0])) for each in includes if each.args)
     return patterns
 
 

@@ -15,6 +15,7 @@ from core.lib.kube.storage import CLAIMS
 from core.lib.language import marked, tr
 
 OTHER_PURPOSE = re.compile(r"backup|dump|restore|import|export|script|archive|wal\b|mysql-files|^/(?:dev|proc|sys)\b")
+INLINE_VOLUMES = {"csi"}  # they end with their Pod, and usually hold secrets or certificates
 SUB_PATH = "pgdata"
 BESIDE = marked(
     "The container {container} keeps its data in {directory}, but the volume {name} is mounted at {path}, "
@@ -60,7 +61,7 @@ def _may_move_data(server: Server, secret: Obj | None) -> bool:
 
 def _is_meant_for_data(server: Server, mount: Obj) -> bool:
     volume = server.template.volumes.get(mount["name"])
-    if volume is None or volume.keys() <= STATELESS_VOLUMES or mount.get("readOnly"):
+    if volume is None or volume.keys() <= STATELESS_VOLUMES | INLINE_VOLUMES or mount.get("readOnly"):
         return False
     return not NOT_DATA.search(mount["mountPath"]) and not OTHER_PURPOSE.search(f"{mount['mountPath']} {mount['name']}")
 

@@ -21,12 +21,17 @@ def unmounted_volumes(view: View) -> Iterator[Notice]:
     for template in templates_of(view):
         mounted = _mounted_names(template.source.pod)
         for index, volume in enumerate(template.source.pod["spec"].get("volumes") or ()):
-            if (name := volume["name"]) not in mounted and not _is_mounted_in_pod(view, template, name):
+            name, is_spare = volume["name"], template.is_from_chart and _can_be_empty(volume)
+            if name not in mounted and not is_spare and not _is_mounted_in_pod(view, template, name):
                 field = template.source.field(("spec", "volumes", index), name)
                 text = tr("No container mounts the volume {name}, so none can read or write its files", name=name)
                 advice = tr("Add {name} to the volumeMounts of the container that needs it, or remove it.", name=name)
                 clause = with_field(view, holds(text, template.panel, path_text(field.path)), field, name, "", advice)
                 yield Notice(NoticeKind.UNMOUNTED_VOLUME, template.panel, clause)
+
+
+def _can_be_empty(volume: Obj) -> bool:
+    return "emptyDir" in volume or any((volume.get(kind) or {}).get("optional") for kind in ("configMap", "secret"))
 
 
 def unmounted_claim_templates(view: View) -> Iterator[Notice]:

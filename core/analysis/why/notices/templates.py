@@ -9,9 +9,10 @@ from core.analysis.references.model import Field
 from core.analysis.references.stores import server_arguments
 from core.analysis.why.subjects import address_of
 from core.analysis.why.view import View
+from core.kubernetes.kubelet.pod.assumed_ports import CHART_LABELS
 from core.kubernetes.runtime.images import Image, PullError, resolve
 from core.lib.kube import unreadable
-from core.lib.kube.objects import Key, Obj, controller_of, is_deleting
+from core.lib.kube.objects import Key, Obj, controller_of, is_deleting, labels_of
 from core.lib.kube.pods import is_mirror
 from core.lib.kube.resources import WORKLOADS
 
@@ -29,6 +30,11 @@ class Template(NamedTuple):
         """The address of the owner's panel."""
         root = self.source.root
         return address_of(root.resource, Key(root.namespace, root.name))
+
+    @property
+    def is_from_chart(self) -> bool:
+        """Whether a chart has rendered it. A chart also covers features that are turned off, and has defaults."""
+        return not CHART_LABELS.isdisjoint(labels_of(self.owner))
 
     @property
     def claim_templates(self) -> list[Obj]:

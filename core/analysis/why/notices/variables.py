@@ -67,12 +67,15 @@ def _ready_pod(view: View, template: Template) -> Obj | None:
 
 
 def overridden_variables(view: View) -> Iterator[Notice]:
-    """Yield the entries of `env` that a later one overrides, and such keys of an object that nothing else uses."""
-    templates = list(templates_of(view))
+    """Yield the entries of `env` that a later one overrides, and such keys of an object that nothing else uses.
+
+    In a chart, a later entry is the usual way to replace a default.
+    """
+    templates = templates_of(view)
     uses = Counter(
         (each.source.root.namespace, name.rstrip("?")) for each in templates for name in used_by(each.source.pod)
     )
-    for template, environment in _environments(view, templates):
+    for template, environment in _environments(view, [each for each in templates if not each.is_from_chart]):
         last = {each.name: each for each in environment.variables}
         for variable in (each for each in environment.variables if last[each.name] is not each):
             key, later = variable.key, last[variable.name]
@@ -111,7 +114,7 @@ def _overridden(view: View, environment: Environment, variable: Variable, later:
 
 def unexpanded_variables(view: View) -> Iterator[Notice]:
     """Yield the values with `$(NAME)` for a variable that only a later entry defines."""
-    for template, environment in _environments(view, list(templates_of(view))):
+    for template, environment in _environments(view, templates_of(view)):
         first = {each.name: number for number, each in reversed(list(enumerate(environment.variables)))}
         for number, variable in enumerate(environment.variables):
             later = [name for name in REFERENCE.findall(variable.entry.get("value", "")) if first.get(name, 0) > number]
