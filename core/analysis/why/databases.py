@@ -52,11 +52,9 @@ class Running(NamedTuple):
 
 
 def running_containers(view: View, pod: Obj) -> Iterator[Running]:
-    """Yield the containers whose values are known. The past has none, nor has a view that hides anything."""
-    inputs, source = (
-        Inputs(view, None, reads_nodes=not (view.secret_filter or view.hidden)),
-        PodSource(Field.of(PODS, pod), pod),
-    )
+    """Yield the containers whose values are known. The past has none, nor has a view that is shared or hides anything."""
+    inputs = Inputs(view, None, reads_nodes=not (view.is_shared or view.hidden))
+    source = PodSource(Field.of(PODS, pod), pod)
     for path, container in source.containers():
         record = inputs.running(pod, container["name"])
         if record and not any(name.endswith("_FILE") for name in record.config.env):

@@ -51,7 +51,7 @@ def named_secrets(owner: Obj) -> list[str]:
 
 def passed_over(view: View, pod: PodSource, repository: str) -> list[Clause]:
     """Return why a Pod has no login for the full name of an image. It is empty if it has one, or none comes close."""
-    if view.secret_filter or view.hidden:
+    if view.is_shared or view.hidden:
         return []
     found = (view.objects.get(SECRETS, pod.root.namespace, name) for name in named_secrets(pod.pod["spec"]))
     skips = [(secret, why_skipped(secret, repository)) for secret in found if secret]

@@ -29,7 +29,7 @@ def unused_pull_secrets(view: View) -> Iterator[Notice]:
             source = template.source.field((*NAMES, index), name)
             target = SECRETS, source.namespace, name
             if secret := view.objects.get(*target):
-                clause = None if view.secret_filter else _skipped(view, template, secret)
+                clause = None if view.is_shared else _skipped(view, template, secret)
             else:
                 text = tr("The pull Secret {name} does not exist, so the kubelet pulls without it", name=name)
                 missing = holds(text, template.panel, path_text(source.path))
