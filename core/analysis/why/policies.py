@@ -10,8 +10,10 @@ from core.analysis.why.corrections.policies import with_meant_rule
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import wrong_field
 from core.analysis.why.policy_rules import (
+    RuleAt,
     joined_selectors,
     left_out_rules,
+    listens_elsewhere,
     other_protocol,
     rules_in,
     service_port_clause,
@@ -97,12 +99,17 @@ def _mistake(
         if not admits(objects, at.peers, key_of(miss.policy).namespace, other):
             clause = joined_selectors(view, at, other) if at.number == miss.number and miss.has_port else None
         else:
-            ports = service_ports(view, at, server.pod) if server.pod else ()
-            clause = next((service_port_clause(view, at, each) for each in ports if each.target == port), None)
-            clause = clause or other_protocol(view, at, protocol, port)
+            clause = _service_port(view, at, server.pod, port) or other_protocol(view, at, protocol, port)
         if clause:
             return clause
     return None
+
+
+def _service_port(view: View, at: RuleAt, server: Obj | None, port: int) -> Clause | None:
+    if server is None:
+        return None
+    found = next((each for each in service_ports(view, at, server) if each.target == port), None)
+    return service_port_clause(view, at, found) if found and not listens_elsewhere(view, server, port) else None
 
 
 def _near_miss(miss: NearMiss, direction: str, found: str) -> tuple[Field, str, str]:

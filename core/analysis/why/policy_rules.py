@@ -9,7 +9,7 @@ from core.analysis.why.corrections.owners import may_be_test
 from core.analysis.why.mismatches import path_text, with_correction, wrong_field
 from core.analysis.why.unknown_image import listeners_of
 from core.analysis.why.view import View
-from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.objects import Key, Obj, key_of, labels_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.selectors import matches
 from core.lib.kube.services import selects
@@ -72,8 +72,7 @@ def rules_in(policy: Obj, direction: str) -> list[RuleAt]:
 def service_ports(view: View, at: RuleAt, server: Obj) -> Iterator[ServicePort]:
     """Yield the ports of a rule that a Service translates on the way to a Pod, which has no such port itself."""
     declared = list(named_ports(Peer("", server)))
-    services = [each for each in view.objects.all("services", key_of(server).namespace) if selects(each, server)]
-    ports = [(service, port) for service in services for port in service["spec"].get("ports") or ()]
+    ports = [(service, port) for service in _services_of(view, server) for port in service["spec"].get("ports") or ()]
     own = {number for _, _, number in declared} | {port.get("targetPort") for _, port in ports}
     for index, entry in enumerate(at.rule.get("ports") or ()):
         if not isinstance(number := entry.get("port"), int) or number in own or entry.get("endPort"):
@@ -83,12 +82,21 @@ def service_ports(view: View, at: RuleAt, server: Obj) -> Iterator[ServicePort]:
                 (each for name, _, each in declared if name == port.get("targetPort")), port.get("targetPort")
             )
             is_same = number in (port["port"], port.get("nodePort")) and entry.get("protocol") == port.get("protocol")
-            if is_same and isinstance(target, int) and not _listens_elsewhere(view, server, target):
+            if is_same and isinstance(target, int):
                 yield ServicePort(index, service, number, target)
 
 
-def _listens_elsewhere(view: View, server: Obj, target: int) -> bool:
-    """If a running server does not have the target port, the mistake is in the Service."""
+def _services_of(view: View, server: Obj) -> list[Obj]:
+    """Many rules ask about the same Pod, so the view keeps the result."""
+    known: dict[Key, list[Obj]] = view.derived.setdefault(ServicePort, {})
+    key = key_of(server)
+    if key not in known:
+        known[key] = [each for each in view.objects.all("services", key.namespace) if selects(each, server)]
+    return known[key]
+
+
+def listens_elsewhere(view: View, server: Obj, target: int) -> bool:
+    """If a running server does not have the target port, the mistake is in the Service. This reads its node's disk."""
     listeners = listeners_of(view, server) if node_of(server) else []
     return bool(listeners) and not any(each.accepts(target) for each in listeners)
 

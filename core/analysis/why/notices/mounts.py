@@ -65,10 +65,9 @@ def replaced_claims(view: View) -> Iterator[Notice]:
 
 def _is_mounted_in_pod(view: View, template: Template, name: str) -> bool:
     """Admission can add a container that mounts the volume, so check one Pod of the template."""
-    labels = labels_of(template.source.pod).items()
-    pods = view.objects.all("pods", template.source.root.namespace)
-    own = (each for each in pods if controller_of(each) and labels <= labels_of(each).items())
-    pod = next(own, None) if labels and template.source.root.resource != "pods" else None
+    if template.source.root.resource == "pods" or not labels_of(template.source.pod):
+        return False
+    pod = next(filter(controller_of, template.labeled_pods(view)), None)
     return pod is not None and name in _mounted_names(pod)
 
 

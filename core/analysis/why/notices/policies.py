@@ -36,13 +36,30 @@ def split_selectors(view: View) -> Iterator[Notice]:
 def service_ports(view: View) -> Iterator[Notice]:
     """Yield the rules that have a Service's port, which none of their Pods has, instead of its target port."""
     objects = ListedObjects(view.objects.all)
-    for at in (each for each in _active_rules(view) if each.rule.get("ports")):
+    translated = _translated_ports(view)
+    for at in _active_rules(view):
+        if translated.isdisjoint(each.get("port") for each in at.rule.get("ports") or ()):
+            continue
         servers = list({workload_of(pod): pod for pod in _servers(view, objects, at) if is_ready(pod)}.values())
         found = {each.port: (pod, each) for pod in servers for each in policy_rules.service_ports(view, at, pod)}
         for server, port in found.values():
             allowed = any(first <= port.target <= last for _, first, last in port_ranges(at.rule, peer_of(server)))
-            if not allowed and not any(_has_port(view, pod, port.port) for pod in servers):
+            if allowed or policy_rules.listens_elsewhere(view, server, port.target):
+                continue
+            if not any(_has_port(view, pod, port.port) for pod in servers):
                 yield _notice(NoticeKind.SERVICE_PORT, at.policy, policy_rules.service_port_clause(view, at, port))
+
+
+def _translated_ports(view: View) -> set[int]:
+    """Return the ports and node ports that a Service maps to another port of its Pods."""
+    specs = (each["spec"] for each in view.objects.all("services"))
+    ports = [port for spec in specs if spec.get("selector") for port in spec.get("ports") or ()]
+    return {
+        port[key]
+        for port in ports
+        for key in ("port", "nodePort")
+        if port.get(key) not in (None, port.get("targetPort"))
+    }
 
 
 def _servers(view: View, objects: ListedObjects, at: RuleAt) -> list[Obj]:

@@ -76,7 +76,15 @@ class Result(NamedTuple):
     skipped: Mapping[str, Obj]
 
 
-Results = dict[str, Result]  # by language
+class Audience(NamedTuple):
+    """The readers who get the same notices."""
+
+    language: str
+    is_shared: bool
+    is_filtered: bool
+
+
+Results = dict[Audience, Result]
 _results: WeakKeyDictionary[WatchCache, Results] = WeakKeyDictionary()
 """The newest results of each cluster. They are freed with its watch cache."""
 
@@ -96,17 +104,19 @@ def notices_of(view: View, subject: str | None = None) -> tuple[Notice, ...]:
 
 
 def _cached_notices(view: View) -> tuple[Notice, ...]:
-    """Views of the past and filtered views share nothing, so each keeps its own result."""
+    """Views of the past share nothing, so each keeps its own result."""
     version: object = None
     results: Results = view.derived.setdefault(Result, {})
-    if isinstance(view.objects, WatchCache) and not (view.is_past or view.is_shared):
-        results, version = _results.setdefault(view.objects, {}), object_versions(view.objects)
-    result = results.get(language())
+    stored = (view.unfiltered or view).objects
+    if isinstance(stored, WatchCache) and not view.is_past:
+        results, version = _results.setdefault(stored, {}), object_versions(stored)
+    audience = Audience(language(), view.is_shared, view.secret_filter is not None)
+    result = results.get(audience)
     if result is None or result.version != version:
         current = replace(view)  # without what the rows have derived from older objects
         with unreadable.collecting() as skipped:
             notices = tuple(notice for row in TABLE.values() for notice in _find(current, row))
-        result = results[language()] = Result(notices, version, skipped)
+        result = results[audience] = Result(notices, version, skipped)
     for name, obj in result.skipped.items():
         unreadable.note(name, obj)
     return result.notices

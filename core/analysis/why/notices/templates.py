@@ -48,6 +48,11 @@ class Template(NamedTuple):
         names = [each["metadata"]["name"] for each in self.claim_templates]
         return declared | {name: {"name": name, "persistentVolumeClaim": {}} for name in names}
 
+    def labeled_pods(self, view: View) -> Iterator[Obj]:
+        """Yield the Pods that have all of its labels. Those of another workload can be among them."""
+        labels = labels_of(self.source.pod).items()
+        return (pod for pod in view.objects.all(PODS, self.source.root.namespace) if labels <= labels_of(pod).items())
+
     def servers(self) -> Iterator["Server"]:
         """Yield the regular containers that run the own server of an image in the catalog."""
         for index, container in enumerate(self.source.pod["spec"]["containers"]):

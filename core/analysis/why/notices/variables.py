@@ -62,7 +62,7 @@ def late_variables(view: View) -> Iterator[Notice]:
 
 def _ready_pod(view: View, template: Template) -> Obj | None:
     root = template.source.root
-    pods = filter(is_ready, view.objects.all(PODS, root.namespace))
+    pods = filter(is_ready, template.labeled_pods(view))
     return next((pod for pod in pods if editable_field(view, Field.of(PODS, pod)).address == root.address), None)
 
 
