@@ -119,6 +119,7 @@ DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.comm
     "checkpoint_title": "core.teaching.labs.checkpoint_titles.with_titles_of",
     "demo_scripts": "core.teaching.labs.demos.script_registry.offered",
     "graded_baseline": "core.teaching.labs.game_days.own_application.session.graded_baseline",
+    "has_open_prediction": "core.teaching.labs.pages.withheld_incidents.has_open_prediction",
     "holds_download": "core.teaching.labs.runs.downloads.holds_download",
     "lab_page_watcher": "core.teaching.classroom.notices.watcher.watching",
     "lab_progress": "core.teaching.labs.learn.overview.Overview",

@@ -12,9 +12,8 @@ from core.analysis.incidents.typed_call import CALL, Failure, explain_failure
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Chain
 from core.analysis.why.notices.model import Notice
-from core.analysis.why.notices.table import notices_of
 from core.web.dashboard.incident_reports import incident_fields
-from core.web.dashboard.object_notices import notice_fields, object_name
+from core.web.dashboard.object_notices import notice_fields, object_name, shown_notices
 
 
 class FindingType(StrEnum):
@@ -61,7 +60,7 @@ def of_notice(view: ClusterView, notice: Notice, address: str) -> Finding:
 
 def unexplained_notices(view: ClusterView, address: str) -> Iterator[Notice]:
     """Yield the notices of a subject or of the whole cluster, except those whose fields an explanation names."""
-    for notice in notices_of(view, address or None):
+    for notice in shown_notices(view, address or None):
         yield from notices_beside(explain_symptom(view, address or notice.subject), [notice])
 
 

@@ -12,6 +12,7 @@ from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.management.commands._findings import Finding
 from core.simulator.faults import NothingToDo
+from core.web.dashboard.withholding import check_may_search
 
 
 class Searches:
@@ -51,6 +52,7 @@ class Searches:
         return target if isinstance(target, str) else target.id
 
     def _search(self, target: Incident | str) -> SearchResult:
+        check_may_search(self._view)
         result = SearchResult(None)
         for each in find_fix_for(self._view, target) if isinstance(target, str) else find_fix(self._view, target):
             if isinstance(each, Progress):

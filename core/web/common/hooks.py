@@ -71,6 +71,11 @@ def withheld_incidents(cluster: Cluster, found: Sequence[object]) -> Sequence[ob
     return tuple(_hook("withheld_incidents", lambda run, found: ())(cluster.run, found))
 
 
+def has_open_prediction(cluster: Cluster) -> bool:
+    """Return whether the current step of the cluster's lab is a prediction without an answer."""
+    return hasattr(cluster, "run") and bool(_hook("has_open_prediction", lambda run: False)(cluster.run))
+
+
 def _hook(name: str, default: Callable[..., Any]) -> Callable[..., Any]:
     path = settings.DASHBOARD_HOOKS.get(name)
     hook: Callable[..., Any] = import_string(path) if path else default

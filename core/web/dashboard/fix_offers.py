@@ -17,6 +17,7 @@ from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.language import tr
 from core.simulator.faults import NothingToDo
 from core.web.common import hooks
+from core.web.dashboard.withholding import check_may_search, hides_answers
 
 KEPT_SECONDS = 5  # of cluster time, because a wait can become an incident without a change of an object
 DECISIONS_MAX = 32  # of one cluster
@@ -42,7 +43,7 @@ _decisions: WeakKeyDictionary[WatchCache, dict[str, Decision]] = WeakKeyDictiona
 
 def fix_offer(view: ClusterView, address: str) -> FixOffer | None:
     """Return the offer for an explanation, or None if it has none. For a visitor, `view` must come from `as_seen`."""
-    if view.is_past or not view.shows_commands or not isinstance(view.objects, WatchCache):
+    if view.is_past or view.is_shared or hides_answers(view) or not isinstance(view.objects, WatchCache):
         return None
     failure = last_failure(view) if address == CALL else None
     step = view.cluster.run.step if hasattr(view.cluster, "run") else None
@@ -66,7 +67,8 @@ def _key_of(address: str, failure: Failure | None) -> str:
 
 def mismatches_to_fix(view: ClusterView, address: str) -> list[Mismatch]:
     """Return the fields that an explanation names. Raises NothingToDo if an exercise hides it, and UnknownSubject."""
-    if view.hidden or _is_withheld(view, address):
+    check_may_search(view)
+    if _is_withheld(view, address):
         raise NothingToDo(tr(CAUSE_HIDDEN))
     if address != CALL:
         chain = explain(view, address)

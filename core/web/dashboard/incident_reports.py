@@ -50,6 +50,7 @@ from core.web.dashboard.inspect.panel import Reason
 from core.web.dashboard.marks.timers import back_off
 from core.web.dashboard.parts.subjects import overloaded_part
 from core.web.dashboard.time_links import seconds_on_clock
+from core.web.dashboard.withholding import hides_answers
 
 PROBLEMS_MAX, INCIDENTS_SHOWN = 500, 8
 PULLS_MAX = 12  # each reads a node's disk
@@ -196,7 +197,7 @@ def _mark(cause: dict[str, Any]) -> dict[str, Any]:
 def fixable_incident(view: ClusterView, incident_id: str) -> Incident:
     """Return the current incident with this ID. Raises NothingToDo if there is none, or if its cause is hidden."""
     incident = next((each for each in incidents(view) if each.id == incident_id), None)
-    if view.hidden or (incident and incident.cause_state == CauseState.HIDDEN):
+    if hides_answers(view) or (incident and incident.cause_state == CauseState.HIDDEN):
         raise NothingToDo(tr(CAUSE_HIDDEN))
     if incident is None:
         raise NothingToDo(tr("this incident has ended"))
@@ -306,7 +307,7 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
         "duration": "" if incident.since is None else span(max(0.0, view.now - incident.since)),
         "failing_since": failures and _on_clock(view, failures.start),
         "end_fault": _end_fault_label(view, incident.cause) if may_act else "",
-        "can_search": may_act,
+        "can_search": may_act and not hides_answers(view),
         "steps": [_step(clause, _on_clock(view, step.time)) for clause, step in zip(clauses, story.steps, strict=True)],
         "upcoming": [
             _step(reason) | {"due": step.time, "timer": tr("In {span}: {what}.", span="{time}", what=step.text)}

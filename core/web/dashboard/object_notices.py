@@ -9,9 +9,16 @@ from core.analysis.why.mismatches import field_text
 from core.analysis.why.notices.model import Notice
 from core.analysis.why.notices.table import notices_of
 from core.analysis.why.subjects import OBJECT, RESOURCES
+from core.web.dashboard.withholding import hides_answers
 
 REPORTED_MAX = 50  # objects
 SENTENCE_END = re.compile(r"(?<=\S\S)\. ")  # not the abbreviation "z. B."
+
+
+def shown_notices(view: ClusterView, subject: str | None = None) -> tuple[Notice, ...]:
+    """Return what `notices_of` does, but nothing while a notice could answer a prediction."""
+    notices = notices_of(view, subject)
+    return () if notices and hides_answers(view) else notices
 
 
 def object_name(view: ClusterView, address: str) -> str:
@@ -39,7 +46,7 @@ def notice_fields(view: ClusterView, notice: Notice) -> dict[str, Any]:
 def reported_notices(view: ClusterView, listed: Collection[str]) -> list[dict[str, str]]:
     """Return the first notice of each object for the dashboard's report, except for the subjects that are `listed`."""
     first: dict[str, Notice] = {}
-    for notice in notices_of(view):
+    for notice in shown_notices(view):
         if notice.subject not in listed:
             first.setdefault(notice.subject, notice)
     return [

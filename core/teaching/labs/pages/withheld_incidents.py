@@ -1,4 +1,4 @@
-"""Finds the incidents that would give away a later step. The dashboard calls this module through a hook."""
+"""Finds the incidents that would give away a later step or a prediction. The dashboard calls this through hooks."""
 
 from fnmatch import fnmatchcase
 
@@ -8,6 +8,7 @@ from core.models import LabRun
 from core.teaching.labs.loading.registry import UnknownLab
 from core.teaching.labs.model.step import Step
 from core.teaching.labs.runs.result import lab_of
+from core.teaching.labs.steps.predict import Predict
 from core.web.dashboard.application.objects import path_patterns
 
 
@@ -24,6 +25,16 @@ def withheld_incidents(run: LabRun, found: list[Incident]) -> list[Incident]:
     others = [each for each in found if _is_from_lab(each, first_revision) and not _is_about(step, each)]
     # A step without subjects can be about anything that no later step names.
     return [each for each in others if step.focus or any(_is_about(one, each) for one in later)]
+
+
+def has_open_prediction(run: LabRun) -> bool:
+    """Return whether the student is at a prediction, and has not answered it."""
+    try:
+        steps = lab_of(run).steps
+    except UnknownLab:
+        return False
+    step = steps[run.step] if run.step < len(steps) else None
+    return isinstance(step, Predict) and run.steps.get(step.id, {}).get("given") is None
 
 
 def _is_from_lab(incident: Incident, first_revision: int) -> bool:

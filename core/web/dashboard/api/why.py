@@ -22,10 +22,9 @@ def one(request: HttpRequest, name: str, subject: str) -> JsonResponse:
 
 
 def _notices(view: ClusterView, address: str) -> list[dict[str, Any]]:
-    from core.analysis.why.notices.table import notices_of  # on first use, like the panels
-    from core.web.dashboard.object_notices import notice_fields
+    from core.web.dashboard.object_notices import notice_fields, shown_notices  # on first use, like the panels
 
-    return [notice_fields(view, each) for each in notices_of(view, address)]
+    return [notice_fields(view, each) for each in shown_notices(view, address)]
 
 
 def _incidents(view: ClusterView, address: str) -> list[dict[str, Any]]:

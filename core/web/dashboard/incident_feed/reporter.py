@@ -126,10 +126,11 @@ class Reporter:
         from core.web.dashboard.incident_feed.times import IncidentTimes
         from core.web.dashboard.inspect.panel_access import as_seen  # on first use, like the panels
         from core.web.dashboard.outlook import report_of
+        from core.web.dashboard.withholding import hides_answers
 
         view = ClusterView.of(Cluster.read(self._cluster_id))
         self._is_drill = EXPLANATIONS in view.hidden
-        self.hides_causes = bool(view.hidden)
+        self.hides_causes = hides_answers(view)
         rights = [viewer.rights() & {Permission.WORK} for viewer in viewers]
         times = self._times = self._times or IncidentTimes()
         with translation.override(language()):  # for templates and numbers; a socket has no middleware that does this

@@ -11,11 +11,11 @@ from typing import NamedTuple
 from core.analysis.incidents.explanations import explain_symptom, notices_beside, problems
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Chain, Evidence
-from core.analysis.why.notices.table import notices_of
 from core.analysis.why.subjects import UnknownSubject
 from core.lib.language import tr
 from core.web.dashboard.inspect.notice_rows import FURTHER_NOTICES, LEADING_NOTICES, notice_rows
 from core.web.dashboard.inspect.panel import Panel, Reason, Reasons, Why
+from core.web.dashboard.object_notices import shown_notices
 from core.web.dashboard.time_links import time_link
 
 
@@ -27,7 +27,7 @@ def explained(view: ClusterView, address: str, panel: Panel) -> Panel:
         return panel  # a list, or something that neither waits nor fails
     if chain:
         panel = with_chain(view, address, panel, chain)
-    if notices := notice_rows(view, notices_beside(chain, notices_of(view, address)), address):
+    if notices := notice_rows(view, notices_beside(chain, shown_notices(view, address)), address):
         place = FURTHER_NOTICES if panel.why.is_wrong else LEADING_NOTICES
         panel = replace(panel, rows={**panel.rows, place: notices})
     return panel

@@ -11,7 +11,6 @@ from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.why.availability import panel_of
 from core.analysis.why.node import heartbeat
-from core.analysis.why.notices.table import notices_of
 from core.journal.terms import term
 from core.lib.kube.grouping import group_by
 from core.lib.kube.nodes import pressures
@@ -43,6 +42,7 @@ from core.web.dashboard.inspect.workers.facts import drivers
 from core.web.dashboard.inspect.workers.panel import WorkerRow, worker_row
 from core.web.dashboard.inspect.workload import facts as workloads
 from core.web.dashboard.inspect.workload import words as workload_words
+from core.web.dashboard.object_notices import shown_notices
 
 REQUESTS_SHOWN = 8
 PODS_SHOWN = 300
@@ -119,7 +119,7 @@ def noticed_objects(
     view: ClusterView, is_shown: Callable[[str], bool]
 ) -> list[tuple[tuple[NoticeRow, ...], FixOffer | None]]:
     """Return the notices of each object, and its search for a fix."""
-    notices = [each for each in notices_of(view) if is_shown(each.subject)]
+    notices = [each for each in shown_notices(view) if is_shown(each.subject)]
     correctable = (each.subject for each in notices if each.clause.mismatch and each.clause.mismatch.correction)
     offers = {address: fix_offer(view, address) for address in list(dict.fromkeys(correctable))[:FIXES_OFFERED]}
     by_subject = group_by(notice_rows(view, notices), lambda row: row.subject)
