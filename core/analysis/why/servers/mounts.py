@@ -8,16 +8,26 @@ from urllib.parse import unquote
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause, fails, waits
 from core.analysis.why.formatting import short_list
-from core.analysis.why.mismatches import with_correction, with_field
+from core.analysis.why.mismatches import ADD_KEY, with_correction, with_field
 from core.analysis.why.servers import settings
 from core.analysis.why.servers.model import INDEX, Unserved
-from core.analysis.why.servers.volumes import Mounted, covering, end_of_mounts, has_secret, keys_of, source_text
+from core.analysis.why.servers.volumes import (
+    Mounted,
+    covering,
+    end_of_mounts,
+    has_secret,
+    keys_of,
+    lacking_key,
+    listed_names,
+    source_text,
+)
 from core.analysis.why.similarity import is_typo
 from core.kubernetes.kubelet.pod.projected import sources_of
 from core.lib.kube.objects import Obj
-from core.lib.language import tr
+from core.lib.language import marked, tr
 
 EXTENSIONS = (".html", ".htm", ".php", ".txt", ".json", ".js", ".css", ".conf")
+LACKING_KEY = marked("The volume {name} should create {file} from the key {key}, which the {source} lacks")
 
 
 def causes(request: Unserved, mounts: list[Mounted], file: str, root: str) -> Iterator[Clause]:
@@ -42,14 +52,8 @@ def _clause(
     return with_field(request.view, failure, field, mount.entry.get(key, ""), found, advice), field
 
 
-def _listed_names(request: Unserved, mount: Mounted) -> list[str]:
-    """Return the names of the files that the kubelet writes into a volume."""
-    items = [each["path"] for source in sources_of(mount.volume) for each in source.asked.get("items") or ()]
-    return items or sorted(keys_of(request, mount.volume))
-
-
 def _wrong_sub_path(request: Unserved, mount: Mounted) -> Iterator[Clause]:
-    wanted, names = mount.entry.get("subPath"), _listed_names(request, mount)
+    wanted, names = mount.entry.get("subPath"), listed_names(request, mount.volume)
     if not (wanted and names) or any(f"{each}/".startswith(f"{wanted.rstrip('/')}/") for each in names):
         return
     text = tr(
@@ -70,7 +74,7 @@ def _wrong_sub_path(request: Unserved, mount: Mounted) -> Iterator[Clause]:
 
 
 def _directory_for_file(request: Unserved, mount: Mounted, file: str) -> Iterator[Clause]:
-    names = _listed_names(request, mount)
+    names = listed_names(request, mount.volume)
     if mount.entry.get("subPath") or not names or splitext(mount.at)[1] not in EXTENSIONS:
         return
     text = tr(
@@ -87,7 +91,7 @@ def _directory_for_file(request: Unserved, mount: Mounted, file: str) -> Iterato
 def _wrong_key(request: Unserved, mount: Mounted, file: str) -> Iterator[Clause]:
     """The kubelet names each file after its key, unless the volume has `items`."""
     view, wanted = request.view, relpath(file, mount.at)
-    keys, names = keys_of(request, mount.volume), _listed_names(request, mount)
+    keys, names = keys_of(request, mount.volume), listed_names(request, mount.volume)
     index = request.pod.obj["spec"]["volumes"].index(mount.volume)
     field, values = (
         request.pod.field_at("spec", "volumes", index),
@@ -111,6 +115,10 @@ def _wrong_key(request: Unserved, mount: Mounted, file: str) -> Iterator[Clause]
     elif wanted in names:
         text = tr("The {source} has this file now, but the kubelet has not updated the volume yet", **values)
         yield waits(text, request.pod.address, "spec.volumes")
+    elif key_name := lacking_key(request, mount.volume, wanted):
+        text = tr(LACKING_KEY, file=wanted, key=key_name, **values)
+        failure = fails(text, request.pod.address, "spec.volumes")
+        yield with_field(view, failure, field, key_name, short_list(sorted(keys)), tr(ADD_KEY))
     elif _is_private(request, mount.volume, file):
         return
     elif wanted in keys or (near and near[0] not in keys):

@@ -2,13 +2,14 @@
 
 from collections.abc import Iterator, Mapping
 from fnmatch import fnmatchcase
-from posixpath import basename, dirname
+from posixpath import dirname, join, normpath, relpath
 
 from core.analysis.why.answer import Clause, fails
 from core.analysis.why.mismatches import with_correction, with_field
 from core.analysis.why.servers import addresses, settings
 from core.analysis.why.servers.model import Unserved
 from core.analysis.why.servers.settings import FILLED_IN, TEMPLATES, Origin
+from core.analysis.why.servers.volumes import covering, mounts_of
 from core.lib.language import tr
 from core.linux.kernel.encoding import to_text
 from core.linux.programs.servers.nginx.config import Block
@@ -114,15 +115,14 @@ def _unread(request: Unserved, origin: Origin, directives: list[Directive]) -> C
     is_main = any(each.name == "http" for each in directives)
     text = tr("nginx does not read {file}, so it runs with the configuration of its image", file=origin.file)
     clause = fails(text, *request.proof, cited=[origin.field.address])
-    mounts = enumerate(request.container.spec.get("volumeMounts") or ())
-    _, index, mount = max(
-        (len(each["mountPath"]), i, each) for i, each in mounts if origin.file.startswith(each["mountPath"].rstrip("/"))
-    )
-    entry = (*request.container.path, "volumeMounts", index)
-    field, wanted = request.pod.field_at(*entry, "mountPath"), MAIN if is_main else DEFAULT_SERVER
+    mount = covering(list(mounts_of(request, request.container)), origin.file)
+    if mount is None:
+        return clause
+    field, wanted = request.pod.field_at(*mount.path, "mountPath"), MAIN if is_main else DEFAULT_SERVER
     advice = tr("Mount the file at {path}, with subPath.", path=wanted)
-    clause = with_field(request.view, clause, field, mount["mountPath"], wanted, advice)
-    siblings = [each for each in _origins(request) if each.startswith(mount["mountPath"].rstrip("/"))]
+    clause = with_field(request.view, clause, field, mount.entry["mountPath"], wanted, advice)
+    siblings = [each for each in _origins(request) if mount.covers(each)]
     if len(siblings) > 1:  # they would vanish
         return clause
-    return with_correction(clause, field, wanted, ((*entry, "subPath"), mount.get("subPath") or basename(origin.file)))
+    name = normpath(join(mount.entry.get("subPath", ""), relpath(origin.file, mount.at)))
+    return with_correction(clause, field, wanted, ((*mount.path, "subPath"), name))

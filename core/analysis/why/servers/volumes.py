@@ -10,7 +10,7 @@ from core.analysis.why.containers import ContainerReport
 from core.analysis.why.corrections.fields import end_of
 from core.analysis.why.servers.model import Unserved
 from core.kubernetes.kubelet.inspection import mounted_files
-from core.kubernetes.kubelet.pod.projected import is_service_account, sources_of
+from core.kubernetes.kubelet.pod.projected import Source, is_service_account, sources_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import node_of
 from core.linux.kernel.encoding import to_text
@@ -55,9 +55,11 @@ def has_secret(volume: Obj) -> bool:
 
 def source_text(volume: Obj) -> str:
     """Return a volume's type, and the object or directory behind it."""
+    if objects := [f"{KINDS[each.kind]} {each.name}" for each in sources_of(volume) if each.resource]:
+        return ", ".join(objects)
     kind = next((each for each in volume if each != "name"), "emptyDir")
     source = volume.get(kind) or {}
-    name = next((source[each] for each in ("name", "secretName", "claimName", "path") if each in source), "")
+    name = next((source[each] for each in ("name", "claimName", "path") if each in source), "")
     return f"{KINDS.get(kind, kind)} {name}".strip()
 
 
@@ -91,10 +93,30 @@ def covering(mounts: list[Mounted], file: str) -> Mounted | None:
     return max((each for each in mounts if each.covers(file)), key=lambda each: len(each.at), default=None)
 
 
+def listed_names(request: Unserved, volume: Obj) -> list[str]:
+    """Return the names of the files that the kubelet writes into a volume."""
+    names: list[str] = []
+    for source in sources_of(volume):
+        keys, items = _keys_in(request, source), source.asked.get("items")
+        if items:
+            names += (each["path"] for each in items if not source.resource or each["key"] in keys)
+        else:
+            names += sorted(keys)
+    return names
+
+
+def lacking_key(request: Unserved, volume: Obj, name: str) -> str:
+    """Return the key from which an item should create the file `name`, if its ConfigMap or Secret lacks it."""
+    sources = (each for each in sources_of(volume) if each.resource)
+    items = ((source, each) for source in sources for each in source.asked.get("items") or () if each["path"] == name)
+    return next((item["key"] for source, item in items if item["key"] not in _keys_in(request, source)), "")
+
+
 def keys_of(request: Unserved, volume: Obj) -> dict[str, Obj]:
     """Return the keys of the ConfigMaps and Secrets of a volume, each with its object."""
-    sources = (each for each in sources_of(volume) if each.resource)
-    objects = filter(
-        None, (request.view.objects.get(each.resource, request.pod.key.namespace, each.name) for each in sources)
-    )
-    return {key: obj for obj in objects for part in ("data", "binaryData") for key in obj.get(part) or ()}
+    return {key: obj for source in sources_of(volume) for key, obj in _keys_in(request, source).items()}
+
+
+def _keys_in(request: Unserved, source: Source) -> dict[str, Obj]:
+    obj = request.view.objects.get(source.resource, request.pod.key.namespace, source.name) if source.resource else None
+    return {key: obj for part in ("data", "binaryData") for key in obj.get(part) or ()} if obj else {}
