@@ -73,7 +73,11 @@ def explain(view: View, call: FailedCall, explain_call: ExplainCall) -> Answer |
 def of_probe(view: View, pod: Subject, reason: ServerReason, path: str, explain_call: ExplainCall) -> Finding | None:
     """Explain the reason that a probe of `path` got."""
     request = _unserved(view, pod, reason, path, (), partial(_follow, view, explain_call, ()))
-    return EXPLAINERS[reason.kind](request) if request else None
+    if request is None:
+        return None
+    finding = EXPLAINERS[reason.kind](request)
+    public = (each for each in finding.paths if request.shown(each) == each)  # a correction can name one
+    return finding._replace(paths=tuple(public))
 
 
 def _unserved(
