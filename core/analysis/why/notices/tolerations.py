@@ -16,7 +16,9 @@ from core.analysis.why.tolerations import (
 )
 from core.analysis.why.view import View
 from core.lib.kube.taints import first_untolerated, taint_name
-from core.lib.language import tr
+from core.lib.language import marked, tr
+
+UNTOLERATED = marked("The Pod does not tolerate the taint {taint}, so it cannot be scheduled on those nodes")
 
 
 def missed_taints(view: View) -> Iterator[Notice]:
@@ -30,7 +32,7 @@ def missed_taints(view: View) -> Iterator[Notice]:
                 continue
             near = near_toleration(template.source.pod, taint, taints)
             if near and _is_mistake(template, near):
-                text = tr("The Pod does not tolerate the taint {taint}, so it stays off those nodes", taint=name)
+                text = tr(UNTOLERATED, taint=name)
                 field = template.source.field(("spec", "tolerations"))
                 clause = wrong_field(view, f"{text}. {near.text}", near.advice, field, found=name)
                 clause = with_toleration_corrected(clause, template.source, near)

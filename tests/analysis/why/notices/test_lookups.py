@@ -78,7 +78,7 @@ NOTICES = {
     "split": ([TEAM, policy(ingress=[{"from": [IN_TEAM, peer("a")]}])], "remove the dash between them", True),
     "toleration": (
         [TAINT, deployment("app", "nginx", {"tolerations": [{"key": "team", "value": "red", "effect": "NoExecute"}]})],
-        "does not tolerate the taint team=red:NoSchedule",
+        "does not tolerate the taint team=red:NoSchedule, so it cannot be scheduled on those nodes",
         True,
     ),
     "old taint": (
