@@ -8,6 +8,7 @@ from posixpath import basename, dirname, join, normpath
 from core.analysis.references.stores import names_configuration
 from core.analysis.why.answer import Clause, holds
 from core.analysis.why.mismatches import path_text, with_correction, with_field
+from core.analysis.why.nginx_paths import DEFAULT_SITE, SITE_PATTERN, TEMPLATES
 from core.analysis.why.notices.files import File, Files, files_of
 from core.analysis.why.notices.model import Notice, NoticeKind
 from core.analysis.why.notices.templates import Server, contains, servers_of
@@ -18,8 +19,7 @@ from core.linux.programs.servers.nginx.main import MAIN_FILE
 from core.linux.programs.servers.nginx.syntax import parse, walk
 
 NGINX_IMAGES = re.compile(r"/(?:library/nginx|nginx/nginx|nginxinc/nginx-unprivileged)[:@]")
-NGINX_SITES, NGINX_SITE = "/etc/nginx/conf.d/*.conf", "/etc/nginx/conf.d/default.conf"
-NGINX_TEMPLATES, NGINX_SCRIPTS = "/etc/nginx/templates", "/docker-entrypoint.d"
+NGINX_SCRIPTS = "/docker-entrypoint.d"
 HTTPD_FILE = MAIN_FILES[0]
 TEXT_MAX = 32 << 10  # characters of a file that are parsed
 UNREAD = marked("{server} does not read {path}, which comes from the ConfigMap {name}")
@@ -75,13 +75,13 @@ def _of_nginx(view: View, server: Server, files: Files) -> Iterator[Clause]:
     used = {each.configmap for each in candidates if any(_matches(each.path, pattern) for pattern in patterns)}
     for file in {each.configmap: each for each in reversed(candidates) if each.configmap not in used}.values():
         is_main = "http" in _top_blocks(file)
-        if not is_main and NGINX_SITES not in patterns:
+        if not is_main and SITE_PATTERN not in patterns:
             reason = tr("The mounted {main} has no include for it", main=MAIN_FILE)
             advice = tr("Add an include for it to the http block of {main}.", main=MAIN_FILE)
             yield _clause(view, server, file, "nginx", reason, advice)
             continue
-        reason = tr("It reads {main}, which includes {pattern}", main=MAIN_FILE, pattern=NGINX_SITES)
-        yield _moved(view, server, files, file, "nginx", reason, MAIN_FILE if is_main else NGINX_SITE)
+        reason = tr("It reads {main}, which includes {pattern}", main=MAIN_FILE, pattern=SITE_PATTERN)
+        yield _moved(view, server, files, file, "nginx", reason, MAIN_FILE if is_main else DEFAULT_SITE)
 
 
 def _nginx_patterns(server: Server, files: Files) -> list[str] | None:
@@ -90,11 +90,11 @@ def _nginx_patterns(server: Server, files: Files) -> list[str] | None:
     may_move_templates = server.container.get("envFrom") or any(name.startswith("NGINX_ENVSUBST") for name in variables)
     if may_move_templates or any(len(each.text) > TEXT_MAX for each in files.known if is_nginx_configuration(each)):
         return None
-    patterns = [MAIN_FILE, f"{NGINX_TEMPLATES}/*.template", f"{NGINX_TEMPLATES}/*/*.template"]
+    patterns = [MAIN_FILE, f"{TEMPLATES}*.template", f"{TEMPLATES}*/*.template"]
     if all(each.path != MAIN_FILE for each in files.known):
         if any(contains(each["mountPath"], MAIN_FILE) for each in server.mounts):  # unknown, or nginx does not start
             return None
-        patterns.append(NGINX_SITES)
+        patterns.append(SITE_PATTERN)
     unread = list(files.known)
     for pattern in patterns:  # the list grows with each include
         if "$" in pattern or any(_may_provide(path, pattern) for path in files.unknown):

@@ -6,16 +6,17 @@ from posixpath import dirname, join, normpath, relpath
 
 from core.analysis.why.answer import Clause, fails
 from core.analysis.why.mismatches import with_correction, with_field
+from core.analysis.why.nginx_paths import DEFAULT_SITE, SITE_PATTERN, SITES, TEMPLATES
 from core.analysis.why.servers import addresses, settings
 from core.analysis.why.servers.model import Unserved
-from core.analysis.why.servers.settings import FILLED_IN, TEMPLATES, Origin
+from core.analysis.why.servers.settings import Origin
 from core.analysis.why.servers.volumes import covering, mounts_of
 from core.lib.language import tr
 from core.linux.kernel.encoding import to_text
 from core.linux.programs.servers.nginx.config import Block
+from core.linux.programs.servers.nginx.main import MAIN_FILE
 from core.linux.programs.servers.nginx.syntax import Directive, parse, walk
 
-MAIN, DEFAULT_SERVER = "/etc/nginx/nginx.conf", "/etc/nginx/conf.d/default.conf"
 SIZE_MAX = 64 << 10  # of a file that is parsed
 
 
@@ -28,10 +29,12 @@ def _loaded(request: Unserved) -> Mapping[str, str | None]:
 def _is_read(request: Unserved, path: str) -> bool:
     """After nginx has exited, go by the files that its image includes."""
     if path.startswith(TEMPLATES) and path.endswith(".template"):
-        path = FILLED_IN + path.removeprefix(TEMPLATES).removesuffix(".template")
+        path = SITES + path.removeprefix(TEMPLATES).removesuffix(".template")
     if loaded := _loaded(request):
         return path in loaded
-    return request.reason.place.startswith(dirname(MAIN)) and (path == MAIN or fnmatchcase(path, f"{FILLED_IN}*.conf"))
+    return request.reason.place.startswith(dirname(MAIN_FILE)) and (
+        path == MAIN_FILE or fnmatchcase(path, SITE_PATTERN)
+    )
 
 
 def _origins(request: Unserved) -> dict[str, Origin]:
@@ -80,7 +83,7 @@ def unused_configuration(request: Unserved) -> Clause | None:
     if stale := outdated_configuration(request):
         return stale
     place = request.reason.place
-    if not place.startswith(DEFAULT_SERVER) or settings.at_place(request.view, request.pod, request.container, place):
+    if not place.startswith(DEFAULT_SITE) or settings.at_place(request.view, request.pod, request.container, place):
         return None
     for path, origin in _origins(request).items():
         directives = _directives(origin)
@@ -98,12 +101,12 @@ def _serves(directives: list[Directive], path: str) -> bool:
 def _other_server(request: Unserved, origin: Origin) -> Clause:
     text = tr(
         "The image's server in {default} got the request, and not the one in {file}, whose listen or server_name differs",
-        default=DEFAULT_SERVER,
+        default=DEFAULT_SITE,
         file=origin.file,
     )
     advice = tr(
         "Replace {path} with your own server, or send the request to your server's port and name.",
-        path=DEFAULT_SERVER,
+        path=DEFAULT_SITE,
     )
     field = request.pod.field_at(*request.container.path, "volumeMounts")
     return with_field(
@@ -118,7 +121,7 @@ def _unread(request: Unserved, origin: Origin, directives: list[Directive]) -> C
     mount = covering(list(mounts_of(request, request.container)), origin.file)
     if mount is None:
         return clause
-    field, wanted = request.pod.field_at(*mount.path, "mountPath"), MAIN if is_main else DEFAULT_SERVER
+    field, wanted = request.pod.field_at(*mount.path, "mountPath"), MAIN_FILE if is_main else DEFAULT_SITE
     advice = tr("Mount the file at {path}, with subPath.", path=wanted)
     clause = with_field(request.view, clause, field, mount.entry["mountPath"], wanted, advice)
     siblings = [each for each in _origins(request) if mount.covers(each)]

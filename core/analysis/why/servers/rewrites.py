@@ -8,11 +8,10 @@ from core.analysis.why.request_paths import pods_of
 from core.analysis.why.servers.model import Finding, Unserved
 from core.analysis.why.view import View
 from core.lib.kube.failed_calls import FailedCall
-from core.lib.kube.ingresses import INGRESSES, REWRITE_TARGET, backend_fields
+from core.lib.kube.ingresses import INGRESSES, REWRITE_TARGET, USE_REGEX, backend_fields
 from core.lib.kube.objects import Obj, annotations_of
 from core.lib.language import tr
 
-USE_REGEX = "nginx.ingress.kubernetes.io/use-regex"
 REST = "(/|$)(.*)"
 
 

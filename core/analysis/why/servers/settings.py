@@ -10,11 +10,10 @@ from core.analysis.references.table import references_of
 from core.analysis.why.answer import Clause
 from core.analysis.why.containers import ContainerReport
 from core.analysis.why.mismatches import with_correction, with_field
+from core.analysis.why.nginx_paths import SITES, TEMPLATES
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.lib.language import tr
-
-TEMPLATES, FILLED_IN = "/etc/nginx/templates/", "/etc/nginx/conf.d/"
 
 
 class Origin(NamedTuple):
@@ -78,7 +77,7 @@ def at_place(view: View, pod: Subject, container: ContainerReport, place: str) -
         return next((variables[each[1:]] for each in place.split(" ") if each[1:] in variables), None)
     file, _, line = place.rpartition(":")
     files = files_of(view, pod, container) if line.isdecimal() else {}
-    found = files.get(file) or files.get(f"{TEMPLATES}{file.removeprefix(FILLED_IN)}.template")
+    found = files.get(file) or files.get(f"{TEMPLATES}{file.removeprefix(SITES)}.template")
     return found and found._replace(line=int(line))
 
 
