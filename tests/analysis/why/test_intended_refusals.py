@@ -150,6 +150,13 @@ def test_a_request_for_the_file_of_a_secret_does_not_publish_it(objects: list[ob
     assert not servers.corrections_of(chain), text_of(*chain.clauses)
 
 
+def test_a_variable_with_a_longer_name_is_another_setting() -> None:
+    objects = servers.described('responses = [{if_env = "BACKEND"}, {status = 503}]', env={"BACKEND_TIMEOUT": "5"})
+    chain = servers.typed_failure(servers.started(objects), f"{servers.CURL} web")
+    assert "only if the variable BACKEND is set" in servers.text_of(chain)
+    assert not servers.corrections_of(chain)
+
+
 def test_a_fix_that_initializes_a_database_again_warns_of_its_data() -> None:
     account = {"MYSQL_ROOT_PASSWORD": "x", "MYSQL_USER": "wp", "MYSQL_PASSWORD": "y"}
     client = env(WORDPRESS_DB_HOST="db", WORDPRESS_DB_USER="wp", WORDPRESS_DB_PASSWORD="y")

@@ -6,7 +6,7 @@ from core.analysis.why.log_lines import last_line
 from core.analysis.why.mismatches import with_correction, with_field
 from core.analysis.why.servers import nginx, settings
 from core.analysis.why.servers.model import Finding, Unserved
-from core.analysis.why.similarity import is_near
+from core.analysis.why.similarity import is_same_setting
 from core.lib.kube.pods import node_of
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
@@ -138,7 +138,8 @@ def unset_variable(request: Unserved) -> Finding:
     if found:
         clause = clause._replace(text=f"{clause.text} {tr('Found instead: {values}.', values=found)}")
     clause = with_field(request.view, clause, field, name, found, advice)
-    near = [index for index, each in enumerate(request.container.spec.get("env") or ()) if is_near(each["name"], name)]
+    entries = enumerate(request.container.spec.get("env") or ())
+    near = [index for index, each in entries if is_same_setting(each["name"], name)]
     if len(near) == 1:
         clause = with_correction(clause, field._replace(path=(*field.path, near[0], "name")), name)
     return Finding((clause,))
