@@ -159,11 +159,12 @@ def _diff(operation: Operation) -> ObjectDiff:
     if not (edit.before and edit.after) or operation.verb == Verb.RESTART:
         return ObjectDiff(title)
 
-    def shown(value: object, other: object) -> str | None:
+    def shown(path: str, value: object, other: object) -> str | None:
         """Of a text with several lines, return those that differ."""
-        if value is None or edit.resource == "secrets":
+        if value is None or (edit.resource == "secrets" and path != "type"):
             return None if value is None else MASK
         text, common = value if isinstance(value, str) else json.dumps(value), set(str(other).splitlines())
         return "\n".join(line for line in text.splitlines() if line not in common) if "\n" in text else text
 
-    return ObjectDiff(title, tuple((path, shown(a, b), shown(b, a)) for path, (a, b) in edit.fields.items()))
+    rows = ((path, shown(path, old, new), shown(path, new, old)) for path, (old, new) in edit.fields.items())
+    return ObjectDiff(title, tuple(rows))
