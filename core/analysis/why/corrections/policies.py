@@ -81,7 +81,8 @@ def _meant_peer(view: View, entry: Obj, home: str, pod: Obj, *, is_test: bool) -
     pods, namespaces = entry.get("podSelector") or {}, entry.get("namespaceSelector")
     by_name = {"matchLabels": {NAMESPACE_NAME: namespace}}
     if namespaces is None:
-        if not pods or (is_test and namespace != home) or _matches_any(pods, pods_and_templates(view, home)):
+        tests_isolation = is_test and namespace != home
+        if not pods or tests_isolation or _matches_any(pods, pods_and_templates(view, home)):
             return entry
         peer |= {"namespaceSelector": by_name} if namespace != home else {}
     elif not _matches_any(namespaces, view.objects.all("namespaces")):
