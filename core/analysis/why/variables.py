@@ -14,6 +14,7 @@ from core.lib.kube.objects import Obj
 from core.lib.language import tr
 
 KEYS_MAX = 200  # of one entry in `envFrom`
+REGULAR_USERS = "MYSQL_USER", "MARIADB_USER"  # they cannot create root, and MySQL then refuses to start
 SYNONYMS = {
     **dict.fromkeys(("PASS", "PASSWD"), "PASSWORD"),
     **dict.fromkeys(("DATABASE", "DBNAME"), "DB"),
@@ -92,6 +93,8 @@ def misnamed_variables(environment: Environment, application: Mapping[str, Any])
         if variable.name.removesuffix("_FILE") in read:
             continue
         meant = [name for name in unset if _meaning(name) == _meaning(variable.name) or is_typo(variable.name, name)]
+        if variable.entry.get("value") == "root":
+            meant = [name for name in meant if name not in REGULAR_USERS]
         if meant:
             yield variable, max(meant, key=lambda name: name.partition("_")[0] == variable.name.partition("_")[0])
 

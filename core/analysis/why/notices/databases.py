@@ -15,6 +15,7 @@ from core.lib.kube.storage import CLAIMS
 from core.lib.language import marked, tr
 
 OTHER_PURPOSE = re.compile(r"backup|dump|restore|import|export|script|archive|wal\b|mysql-files|^/(?:dev|proc|sys)\b")
+NODE_SYSTEM = re.compile(r"/(?:$|(?:dev|etc|lib|proc|run|sys|usr/share|var/log|var/run)(?:/|$))")
 INLINE_VOLUMES = {"csi"}  # they end with their Pod, and usually hold secrets or certificates
 SUB_PATH = "pgdata"
 BESIDE = marked(
@@ -63,7 +64,14 @@ def _is_meant_for_data(server: Server, mount: Obj) -> bool:
     volume = server.template.volumes.get(mount["name"])
     if volume is None or volume.keys() <= STATELESS_VOLUMES | INLINE_VOLUMES or mount.get("readOnly"):
         return False
+    if _is_part_of_node(volume.get("hostPath") or {}):
+        return False
     return not NOT_DATA.search(mount["mountPath"]) and not OTHER_PURPOSE.search(f"{mount['mountPath']} {mount['name']}")
+
+
+def _is_part_of_node(host_path: Obj) -> bool:
+    is_directory = host_path.get("type", "") in ("", "Directory", "DirectoryOrCreate")
+    return not is_directory or bool(NODE_SYSTEM.match(host_path.get("path", "")))
 
 
 def _notice(view: View, server: Server, misplaced: list[int], directory: str) -> Notice:

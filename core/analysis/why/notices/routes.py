@@ -27,6 +27,8 @@ def split_rules(view: View) -> Iterator[Notice]:
             if empty and (empty.ingress, empty.number) == (ingress, number):
                 yield Notice(NoticeKind.SPLIT_RULE, panel, route_rules.host_without_paths(view, empty))
     for route, panel in _http_routes(view):
+        if not spec_field(route, ROUTE, "parentRefs"):  # it gets no requests at all
+            continue
         for number in range(len(spec_field(route, ROUTE, "rules"))):
             if clause := route_rules.rule_without_backends(view, route, number):
                 yield Notice(NoticeKind.SPLIT_RULE, panel, clause)

@@ -50,6 +50,11 @@ def redis_with(source: str) -> Obj:
     return workload("cache", container, f"volumes: [{{name: v, {source}}}]")
 
 
+def mysql_for(user: str) -> Obj:
+    variables = f"{{name: MYSQL_ROOT_PASSWORD, value: a}}, {{name: MYSQL_USERNAME, value: {user}}}"
+    return workload("db", f"image: 'mysql:8.4', env: [{variables}]")
+
+
 def with_account(subject: str) -> list[Obj]:
     app = workload(pod="serviceAccountName: monitoring")
     return [app, manifest("ServiceAccount", "monitoring"), *bound("ClusterRole", CLASSES, subject)]
@@ -77,6 +82,15 @@ PAIRS = {
         [TAINTED, workload(kind="DaemonSet", pod="tolerations: [{key: repair, operator: Exists, effect: NoSchedule}]")],
     ),
     "a relative include": (including("../sites/*.conf"), including("sites/*.conf")),
+    "a directory of the node's system": (
+        [redis_with("hostPath: {path: /sys}")],
+        [redis_with("hostPath: {path: /srv/redis}")],
+    ),
+    "a file of the node": (
+        [redis_with("hostPath: {path: /srv/license, type: File}")],
+        [redis_with("hostPath: {path: /srv/redis, type: DirectoryOrCreate}")],
+    ),
+    "the user root": ([mysql_for("root")], [mysql_for("shop")]),
     "a volume that ends with its Pod": (
         [redis_with("csi: {driver: secrets-store.csi.k8s.io}")],
         [redis_with("persistentVolumeClaim: {claimName: data}")],

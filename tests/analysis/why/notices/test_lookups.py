@@ -53,6 +53,7 @@ NOTICES = {
     "TLS host": ([ingress(HOST | paths(), tls=[{"hosts": ["shpo.example"]}])], "no rule has that host", True),
     "TLS without a host": ([ingress(paths(), tls=[{"hosts": ["shop.example"]}])], "no rule has that host", False),
     "no parent": ([INSTALL_GATEWAYS, route(parentRefs=[])], "has no parentRefs", False),
+    "no parent and no backend": ([INSTALL_GATEWAYS, route({}, parentRefs=[])], "has no parentRefs", False),
     "pull Secret elsewhere": (
         ["k create ns ci", registry_secret("ghcr.io", "-n ci"), deployment("app", "ghcr.io/acme/app:1", NAMED)],
         "Found instead: regcred in the namespace ci",
