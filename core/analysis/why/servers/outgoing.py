@@ -51,8 +51,8 @@ def explain(request: Unserved) -> Finding:
         )
     origin = _origin(request, host)
     if origin and _is_outdated(request, origin):
-        source = fails(tr(SET_UP, origin=origin.label), request.pod.address, "spec.containers")
-        return Finding((first, addresses.outdated(request.view, source, origin)))
+        set_up = fails(tr(SET_UP, origin=origin.label), request.pod.address, "spec.containers")
+        return Finding((first, addresses.outdated(request.view, set_up, origin)))
     if reason.detail == NO_RESOLVER or not (host and port):
         return Finding((first, *_unusable(request, origin)))
     if reason.detail.startswith(str(LOOP_DETECTED)):
