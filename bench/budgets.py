@@ -64,6 +64,7 @@ BUDGETS = {
     "incidents_healthy_ms": Budget(high=8),
     "incidents_shop_ms": Budget(high=20),
     "fix_small_s": Budget(high=5),
+    "fix_call_s": Budget(high=5),
     "fix_shop_s": Budget(high=30),
     "references_shop_ms": Budget(high=10),
     "shop_cpu_percent": Budget(high=3),

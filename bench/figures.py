@@ -78,7 +78,7 @@ SHOP = {
     "shop_speed_gap_points",
 }
 REAL_SERVER = {"real_throughput_gap_percent", "real_latency_gap_percent"}
-INCIDENTS = {"incidents_healthy_ms", "incidents_shop_ms", "fix_small_s", "fix_shop_s"}
+INCIDENTS = {"incidents_healthy_ms", "incidents_shop_ms", "fix_small_s", "fix_call_s", "fix_shop_s"}
 ROLLOUTS = {name for name in BUDGETS if name.startswith("rollout_")}
 RESILIENCE = {name for name in BUDGETS if name.startswith("resilience_")}
 # These modules need no instance.
