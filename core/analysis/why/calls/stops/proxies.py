@@ -9,6 +9,7 @@ from core.analysis.why.calls.stops.stopped_call import FACTS, StoppedCall
 from core.analysis.why.mismatches import with_field
 from core.analysis.why.subjects import address_of
 from core.lib.kube.addons import INGRESS
+from core.lib.kube.gateways import HTTP_ROUTES
 from core.lib.kube.ingress_annotations import PREFIX, given, invalid_names
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, key_of
@@ -31,18 +32,29 @@ ACCESS: dict[str, tuple[tuple[str, ...], str]] = {
     ),
 }
 """The annotations that decide, and the advice."""
+OTHER_PROXY = {
+    INGRESSES: marked(
+        "The Ingress {name} has the rule {route}, but the request went to a Gateway, which reads only HTTPRoutes"
+    ),
+    HTTP_ROUTES: marked(
+        "The HTTPRoute {name} has the rule {route}, but the request went to an ingress controller, "
+        "which reads only Ingresses"
+    ),
+}
 
 
 def no_route(stopped: StoppedCall) -> Answer | None:
     """An HTTPRoute can also match by method, header or query, which the call does not record."""
     if found := ingress.unrouted(stopped.view, stopped.call, stopped.caller):
         return found
-    if _chosen_ingress(stopped):
+    if stopped.call.stop_detail != HTTP_ROUTES and _chosen_ingress(stopped):
         return None
     if (rule := closest_rule(stopped.objects, stopped.call.target, stopped.call.stop_detail)) is None:
         advice = tr("Create an Ingress or an HTTPRoute with a rule for this host and path.")
         return stopped.explained(holds(tr("The cluster has no rule for this request"), ""), advice=advice)
-    text = tr("The closest rule is {route} in {name}", route=rule.text, name=key_of(rule.obj).name)
+    if stopped.call.stop_detail in ("", rule.resource):  # no field excludes it, so it is newer than the request
+        return None
+    text = tr(OTHER_PROXY[rule.resource], route=rule.text, name=key_of(rule.obj).name)
     return stopped.explained(holds(text, address_of(rule.resource, key_of(rule.obj))))
 
 
