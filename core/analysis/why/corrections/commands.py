@@ -12,13 +12,17 @@ from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.mismatches import with_advice, with_correction
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
+from core.kubernetes.runtime.built.images import container_image
+from core.lib.kube.pods import node_of
 from core.lib.language import marked, tr
 
 SHELLS = ("sh", "bash", "ash", "dash")
+BARE_BASES = ("distroless", "scratch")
 SHELL_SYNTAX = re.compile(r"[;&|<>`*\n]|\$(?!\(\w+\))")
 SPLIT = marked("Put the program and each of its arguments into a list item of its own.")
 NEEDS_SHELL = marked("Only a shell can run this line. Pass it to sh -c.")
 NO_BASH = marked("The image has no bash. Use sh.")
+NO_SHELL = marked("The image has no shell. Run the program directly, or use an image that has one.")
 NEEDS_OPTION = marked("Put -c before the script. Without it, the shell looks for a file with that name.")
 ONE_SCRIPT = marked("The shell runs only the first item after -c. Write the whole script as one item.")
 
@@ -34,6 +38,8 @@ def with_program(view: View, clause: Clause, pod: Subject, path: Path) -> Clause
         return with_correction(clause, field, None, (arguments, [first, *rest, *(value_at(pod.obj, arguments) or ())]))
     if first in ("bash", "/bin/bash", "/usr/bin/bash") and re.search("not found|no such file", clause.message):
         is_program = f'"{first}"' in clause.message  # and not a word of its script
+        if is_program and _has_no_shell(view, pod, value_at(pod.obj, (*path[:3], "name"))):
+            return with_advice(clause, tr(NO_SHELL))
         return with_advice(with_correction(clause, field, ["sh", *rest]), tr(NO_BASH)) if is_program else clause
     words = _words(first)
     if len(words) < 2 or f'"{first.split()[0]} ' not in clause.message:
@@ -67,6 +73,14 @@ def with_script(view: View, clause: Clause, pod: Subject, container: ContainerRe
     else:
         clause = with_correction(clause, pod.field_at(*container.command_path), [shell, "-c", script])
     return with_advice(clause, tr(advice))
+
+
+def _has_no_shell(view: View, pod: Subject, name: str) -> bool:
+    """Return whether a container's image is known to lack sh, too. A Dockerfile can have added one."""
+    records = () if view.is_past else view.disk(node_of(pod.obj)).containers.of_pod(str(pod.key))
+    images = (container_image(each.config) for each in records if each.name == name)
+    bare = (each for each in images if each.base in BARE_BASES and not each.manifest)
+    return any("/bin/sh" not in each.application.get("executables", ()) for each in bare)
 
 
 def _words(line: str) -> list[str]:
