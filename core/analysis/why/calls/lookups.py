@@ -32,7 +32,7 @@ HIDDEN = marked(
 OUTSIDE = marked("Only Pods use the cluster's DNS. Call a Service from a Pod, or add an Ingress's host to /etc/hosts")
 DELETED = marked("{caller} calls {host}, but the Service {name} has been deleted")
 RESOLVES = marked(
-    "The Services give this name an address now. Repeat the lookup. If it still fails, check which DNS server "
+    "The name has an address now. Repeat the lookup. If it still fails, check which DNS server "
     "the client asks, and that server's configuration"
 )
 ADDRESS_ALIAS = marked("The Service {name} has externalName: {found}, which DNS takes for a host name, not an address")

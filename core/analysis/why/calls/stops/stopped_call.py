@@ -12,6 +12,7 @@ from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.objects import Obj
 from core.lib.kube.stops import QUOTING, Stop
 from core.lib.language import marked, tr
+from core.linux.kernel.interfaces import UDP
 from core.linux.network.objects import ListedObjects
 
 FACTS: dict[str, str] = {
@@ -41,7 +42,9 @@ FACTS: dict[str, str] = {
     Stop.POLICY: marked("The NetworkPolicy {policy} dropped the call"),
     Stop.CLOSED_PORT: marked("{pod} refused the connection, because no process listened on port {port}"),
     Stop.LOOPBACK_ONLY: marked("{pod} refused the connection, because it listened only on {detail}"),
-    Stop.OTHER_PROTOCOL: marked("{caller} used {protocol} for port {port} of {pod}, which listened on {detail}"),
+    Stop.OTHER_PROTOCOL: marked(
+        "{caller} used {protocol} for port {port} of {pod}, whose server had that port only for {other_protocol}"
+    ),
     Stop.CLOSED_LOCALHOST: marked("{caller} called localhost, where no process listened on port {port}"),
     Stop.CLOSED_FORWARDED_PORT: marked("kubectl port-forward connected to port {port} of {pod}, which was closed"),
     Stop.CLOSED_NODE_PORT: marked("No Service, Pod or process used port {port} of the node {detail}"),
@@ -147,6 +150,7 @@ class StoppedCall:
             "address": address,
             "port": masked(self.caller, call.port),
             "protocol": call.protocol.upper(),
+            "other_protocol": "TCP" if call.protocol == UDP else "UDP",
             "path": masked(self.caller, call.path) or "/",
             "status": str(call.status),
             "pod": _name_in(call.pod or call.client),

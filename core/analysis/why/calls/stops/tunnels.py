@@ -45,7 +45,9 @@ def not_forwarded(stopped: StoppedCall) -> Answer:
             )
             return stopped.explained(holds(text, subject.address, "status.loadBalancer"), because=subject.address)
     command = "kubectl proxy &" if stopped.call.port == PROXY_PORT else _forward_command(stopped)
-    advice = tr("Keep it running while you call the port: use a second terminal, or “{command}”.", command=command)
+    advice = tr(
+        "Keep that command running while you call the port: use a second terminal, or “{command}”.", command=command
+    )
     ends = () if stopped.call.port == PROXY_PORT else (holds(tr(EXITS), ""),)
     return stopped.explained(*ends, advice=advice)
 
