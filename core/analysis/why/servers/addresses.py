@@ -91,7 +91,7 @@ def _of_address(view: View, pod: Subject, call: FailedCall) -> Clause | None:
 def _local_pattern(view: View, pod: Subject, port: int) -> re.Pattern[str]:
     """A file can also name localhost for its own sockets, so prefer the places that have the port."""
     with_port = re.compile(rf"{LOCALHOST.pattern}(?=:{port}\b)")
-    without_port = re.compile(rf"(?<!server_name )(?<!listen )(?<!allow )(?<!bind ){LOCALHOST.pattern}(?!:\d)")
+    without_port = re.compile(rf"(?<!server_name\s)(?<!listen\s)(?<!allow\s)(?<!bind\s){LOCALHOST.pattern}(?!:\d)")
     return with_port if _origins(view, pod, with_port) else without_port
 
 

@@ -12,7 +12,7 @@ from core.lib.kube.stops import Stop
 from core.lib.language import marked, tr
 
 NOT_FOUND = re.compile(r"not found|no such file", re.IGNORECASE)
-NO_SCRIPT = re.compile(r"can't open|cannot open|no such file|cannot execute", re.IGNORECASE)
+NO_SCRIPT = re.compile(r"can(?:'t|not) (?:open|execute)|no such file", re.IGNORECASE)
 NOT_FOUND_STATUS = 127
 AS_SCRIPT = marked("{shell} reads its first argument as a script file. To run a command, type: -- {command}")
 ONE_WORD = marked("The quotes make the whole command the name of one program. Leave them out, or type: -- {command}")
