@@ -5,6 +5,7 @@ import yaml
 
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.asked import asked
+from tests.support.analysis.why.typed_calls import typed, with_client
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
@@ -67,3 +68,9 @@ def test_the_incident_names_both_containers():
     incidents = why(with_failing_pods()).split("Incident: ")
     [text] = [each for each in incidents if each.startswith("Pod killed-script")]
     assert 0 < text.find("Container script") < text.find(SIGNS["killed"]), text
+
+
+def test_a_signal_from_a_typed_command_is_named():
+    world = typed(with_client(), "for each in 1 2; do kubectl exec web -- sh -c 'kill 1'; sleep 3; done")
+    text, _ = asked(view_of(world), "pod/default/web")
+    assert "A command that was typed in the container sent SIGTERM to its main process" in text

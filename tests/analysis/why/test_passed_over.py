@@ -6,6 +6,7 @@ import pytest
 
 from core.analysis.incidents.explanations import explain, explain_symptom
 from core.analysis.incidents.typed_call import explain_failure, last_failure
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSES
 from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
@@ -33,6 +34,7 @@ from tests.support.analysis.why.lookups import (
     staged,
     text_of,
 )
+from tests.support.analysis.why.quotations import is_quoted
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
@@ -62,53 +64,85 @@ CALLS = {
         True,
     ),
     "dash before host": ([ingress(paths(), HOST)], OUTSIDE, "The paths are in rules[0]", True),
-    "only a host": ([ingress(HOST)], OUTSIDE, "rules[0] has the host a.example but no paths", False),
+    "only a host": (
+        [ingress(HOST)],
+        OUTSIDE,
+        "rules[0] has the host a.example but no paths … Add http.paths to the rule.",
+        False,
+    ),
     "host taken": (
         [ingress(HOST | paths("/shop"), paths("/app"))],
         f"{OUTSIDE}/app",
-        "has this path, but the controller uses only the rules with the host a.example",
+        "has this path, but the controller uses only the rules with the host a.example … "
+        "Add this path to the rules for a.example.",
         False,
     ),
     "exact": ([PAGE, ingress(HOST | paths("/app", "Exact"), paths())], f"{OUTSIDE}/app/a", "Exact matches only", True),
-    "star": ([ingress(HOST | paths("/*", "ImplementationSpecific"))], OUTSIDE, "is no wildcard", True),
+    "star": (
+        [ingress(HOST | paths("/*", "ImplementationSpecific"))],
+        OUTSIDE,
+        "is no wildcard … Use the path / with the type Prefix.",
+        True,
+    ),
     "pattern": (
         [PAGE, ingress(HOST | paths("/app/[a-z]+", "ImplementationSpecific"))],
         f"{OUTSIDE}/app/a",
-        "plain text and no regular expression",
+        'plain text and no regular expression … Set the annotation … use-regex to "true", or set',
         True,
     ),
     "annotation": ([ingress(HOST | paths("/app")), OLD_REWRITE], f"{OUTSIDE}/app", "ignores the annotation", True),
     "canary": (
         [ingress(HOST | paths()), "k annotate ingress x nginx.ingress.kubernetes.io/canary=true"],
         OUTSIDE,
-        "no main Ingress has that rule",
+        "no main Ingress has that rule … "
+        "Create a main Ingress with the same host and path, or remove the canary annotations.",
         False,
     ),
     "TLS host": (
         [ingress(HOST | paths(), tls=[{"hosts": ["b.example"]}])],
         "curl --resolve a.example:443:198.51.100.1 https://a.example",
-        "tls[0] is for b.example, but no rule has that host",
+        "tls[0] is for b.example, but no rule has that host. No entry of tls covers the rules for a.example … "
+        "Use the same host in tls and in the rule.",
         False,
     ),
     "route dash": (
         [gateway(), route({"matches": [{"path": {"value": "/index.html"}}]}, TO_WEB)],
         f"{GATEWAY}/index.html",
-        "rules[0] has no backendRefs, so its requests get 500. They are in rules[1]",
+        "rules[0] has no backendRefs, so its requests get 500. They are in rules[1] … "
+        "Remove the dash before backendRefs, so that both form one rule.",
         True,
     ),
+    "route without a backend": (
+        [gateway(), route({"matches": [{"path": {"value": "/"}}]})],
+        GATEWAY,
+        "rules[0] has no backendRefs … Add backendRefs to the rule.",
+        False,
+    ),
     "route method": ([gateway(), route({"matches": [{"method": "POST"}]} | TO_WEB)], GATEWAY, "its method", False),
-    "listener": ([gateway(), route(parentRefs=[{"name": "x", "sectionName": "b"}])], GATEWAY, "has only a:80", True),
-    "hostname": ([gateway(hostname="b.example"), route(hostnames=["a.example"])], GATEWAY, "only for b.example", False),
+    "listener": (
+        [gateway(), route(parentRefs=[{"name": "x", "sectionName": "b"}])],
+        GATEWAY,
+        "has only a:80 … Correct sectionName and port in parentRefs, or remove them.",
+        True,
+    ),
+    "hostname": (
+        [gateway(hostname="b.example"), route(hostnames=["a.example"])],
+        GATEWAY,
+        "only for b.example … Correct one of the two hostnames.",
+        False,
+    ),
     "gateway elsewhere": (
         ["k create ns edge", gateway("edge", allowedRoutes={"namespaces": {"from": "All"}}), route()],
         GATEWAY,
-        "looks for the Gateway x in the namespace default, but it is in edge",
+        "looks for the Gateway x in the namespace default, but it is in edge … "
+        "Set the Gateway's namespace in parentRefs. Its listener must allow routes from other namespaces.",
         True,
     ),
     "not admitted": (
         ["k create ns edge", gateway("edge"), route(parentRefs=[{"name": "x", "namespace": "edge"}])],
         GATEWAY,
-        "admits only routes from its own namespace, but the HTTPRoute x is in default",
+        "admits only routes from its own namespace, but the HTTPRoute x is in default … "
+        "Set the listener's allowedRoutes.namespaces.from to All or Selector, or move the route.",
         False,
     ),
     "Service's port": (
@@ -126,7 +160,7 @@ CALLS = {
     "protocol": (
         ["k label pod client app=client", policy(app="client", egress=[{"ports": [{"port": 53}, {"port": 80}]}])],
         f"{CURL} -m40 web",
-        "has port 53 for TCP, but the call uses UDP",
+        "has port 53 for TCP, but the call uses UDP … Add port 53 with the protocol UDP.",
         True,
     ),
     "joined": ([TEAM, policy(ingress=[{"from": [IN_TEAM | CLIENT]}])], f"{CURL} web", "must match both", False),
@@ -139,7 +173,8 @@ CALLS = {
     "other direction": (
         [policy(policyTypes=["Ingress"], egress=[{}])],
         f"{CURL} web",
-        "spec.egress have no effect, because policyTypes lacks Egress",
+        "spec.egress have no effect, because policyTypes lacks Egress … "
+        "Add Egress to policyTypes, or remove these rules.",
         False,
     ),
     "left out": (
@@ -151,25 +186,43 @@ CALLS = {
     "group": (
         [APP, role("pods deployments"), binding()],
         f"{KUBECTL} get pods,deploy",
-        'has the apiGroups "", but deployments is in the API group "apps"',
+        'has the apiGroups "", but deployments is in the API group "apps" … '
+        'List deployments in a rule with apiGroups: ["apps"].',
         True,
     ),
     "version": ([APP, role("pods", "v1"), binding()], f"{KUBECTL} get pods", 'apiGroups "v1"', True),
-    "singular": ([APP, role("pod"), binding()], f"{KUBECTL} get pods", "calls that resource “pods”", True),
+    "singular": (
+        [APP, role("pod"), binding()],
+        f"{KUBECTL} get pods",
+        "calls that resource “pods” … Write “pods … ” in resources.",
+        True,
+    ),
     "subresource": ([APP, role("pods"), binding()], f"{KUBECTL} logs client", "pods/log needs its own entry", True),
-    "verb": ([APP, role("pods", verbs="get"), binding()], f"{KUBECTL} get pods", "its verbs (get) lack “list”", True),
+    "verb": (
+        [APP, role("pods", verbs="get"), binding()],
+        f"{KUBECTL} get pods",
+        "rules[0] covers this resource, but its verbs (get) lack “list”",
+        True,
+    ),
     "tested limit": ([APP, role("pods"), binding()], f"{KUBECTL} delete pod client", "lack “delete”", False),
-    "subject's kind": ([APP, role("pods"), binding("--user app")], f"{KUBECTL} get pods", "for the User app", True),
+    "subject's kind": (
+        [APP, role("pods"), binding("--user app")],
+        f"{KUBECTL} get pods",
+        "for the User app … Give the subject the kind ServiceAccount, the name app and the namespace default.",
+        True,
+    ),
     "subject's namespace": (
         [APP, role("pods"), binding("--serviceaccount prod:app")],
         f"{KUBECTL} get pods",
-        "in the namespace prod, not for the one in default",
+        "in the namespace prod, not for the one in default … "
+        "If the binding is meant for this account, set the subject's namespace to default.",
         True,
     ),
     "binding elsewhere": (
         [APP, "k create ns prod; k create rolebinding b -n prod --clusterrole view --serviceaccount prod:app"],
         f"{KUBECTL} get pods",
-        "is in the namespace prod, so it applies only there",
+        "is in the namespace prod, so it applies only there … "
+        "Create the binding and its Role in default, or set the subject's namespace.",
         False,
     ),
     "role's kind": (
@@ -177,6 +230,12 @@ CALLS = {
         f"{KUBECTL} get pods",
         "A ClusterRole has that name",
         True,
+    ),
+    "Role in a ClusterRoleBinding": (
+        [APP, role("pods"), "k create clusterrolebinding b --clusterrole r --serviceaccount default:app"],
+        f"{KUBECTL} get pods",
+        "A ClusterRoleBinding needs a ClusterRole. Create one, or bind the Role with a RoleBinding.",
+        False,
     ),
     "default account": (
         ["k create sa app", deployment("tool", "bitnami/kubectl", **TOOL), role("pods"), binding()],
@@ -188,7 +247,8 @@ CALLS = {
 
 
 def assert_says(clauses: tuple[Clause, ...], expected: str, has_correction: bool) -> None:
-    assert expected in text_of(*clauses)
+    text = text_of(*clauses)
+    assert is_quoted(text, expected), text
     assert "hunter2" not in repr(clauses)
     assert len(set(corrections_of(*clauses))) == has_correction
 
@@ -230,8 +290,20 @@ LOGINS = {
         True,
     ),
     "server's name": ({"MYSQL_USER": "", "MYSQL_USERNAME": "blog"}, {}, "its image reads MYSQL_USER", True),
-    "never created": ({"MYSQL_USER": "", "MYSQL_PASSWORD": ""}, {}, "it has created only the user root", False),
-    "no database": ({"MYSQL_DATABASE": ""}, {}, "it has created no database", True),
+    "never created": (
+        {"MYSQL_USER": "", "MYSQL_PASSWORD": ""},
+        {},
+        "it has created only the user root … Set MYSQL_USER and MYSQL_PASSWORD for db, "
+        "which reads them only while its data directory is empty, or log in as root.",
+        False,
+    ),
+    "no database": (
+        {"MYSQL_DATABASE": ""},
+        {},
+        "it has created no database … "
+        "Set MYSQL_DATABASE for db. The server reads it only while its data directory is empty.",
+        True,
+    ),
 }
 VISIT = f"{CURL} -m20 blog"
 
@@ -277,7 +349,10 @@ def test_a_password_that_changed_after_the_initialization_is_ignored() -> None:
     assert explain(view_of(world), address) is None
     patch = """k patch secret db -p '{"stringData": {"user": "hunter2-new"}}'"""
     staged(world, patch, "k rollout restart deploy db blog", seconds=50)
-    expected = "db ignores the current value of MYSQL_PASSWORD"
+    expected = (
+        "db ignores the current value of MYSQL_PASSWORD … Restore the earlier value of MYSQL_PASSWORD, "
+        "make the change with SQL, or delete the server's volume and lose its data."
+    )
     notice = explain(view_of(world), address)
     assert notice is not None
     assert_says(notice.clauses, expected, False)
@@ -289,7 +364,28 @@ def test_a_typed_login_learns_of_the_line_break_in_the_password_of_its_server() 
     assert "Access denied" in run(world, "k exec deploy/db -- mysql -h db -uroot -phunter2 -e exit; sleep 1").output
     failure = last_failure(view := view_of(world))
     assert failure is not None
-    assert_says(explain_call(view, failure.call).clauses, "MYSQL_ROOT_PASSWORD ends with a line break", False)
+    expected = "MYSQL_ROOT_PASSWORD ends with a line break … Encode the password with echo -n, and let the server"
+    assert_says(explain_call(view, failure.call).clauses, expected, False)
+
+
+@pytest.mark.parametrize(
+    ("client", "expected"),
+    [
+        (
+            {"WORDPRESS_DB_PASSWORD": "db/root"},
+            "Use the password that the database server had when it created its data",
+        ),
+        ({"WORDPRESS_DB_USER": "ann"}, "the user does not exist … Use the name in the server's MYSQL_USER."),
+        ({"WORDPRESS_DB_NAME": "posts"}, "the database does not exist … Use the name in the server's MYSQL_DATABASE."),
+    ],
+    ids=["password", "user", "database"],
+)
+def test_a_login_of_the_past_gets_advice_without_the_values(client: dict[str, str], expected: str) -> None:
+    world = with_blog({}, client)
+    run(world, f"{VISIT}; sleep 3")
+    failure = last_failure(view := view_of(world))
+    assert failure is not None
+    assert_says(explain_call(ClusterView.at(view.cluster, world.now - 1), failure.call).clauses, expected, False)
 
 
 IMAGE = "private.example.com:5000/app:1"
@@ -331,14 +427,48 @@ PODS = {
     "unnamed": ([REGCRED, deployment("app", IMAGE)], "neither the Pod nor its ServiceAccount names it", True),
     "misnamed": ([REGCRED, PRIVATE.replace("regcred", "login")], "Name regcred in the Pod's imagePullSecrets", True),
     "late": ([REGCRED, deployment("app", IMAGE), "sleep 2", ON_ACCOUNT], "only when it is created", False),
+    "other account": (
+        [REGCRED, "k create sa app", ON_ACCOUNT.replace("default", "app"), deployment("app", IMAGE)],
+        "Set the Pod's serviceAccountName, or add regcred to its imagePullSecrets.",
+        False,
+    ),
     "misspelled image": ([registry_secret("docker.io"), deployment("app", "ngnix")], "Correct the image's name", False),
     "effect": ([TAINT, tolerating(effect="NoExecute", tolerationSeconds=9)], "the effect is “NoExecute”", True),
     "value": ([TAINT, tolerating(value="")], "the value is empty and the operator is Equal", True),
-    "key": ([TAINT, tolerating(key="GPU")], "the key is “GPU”, but the taint has “gpu”", True),
+    "key": (
+        [TAINT, tolerating(key="GPU")],
+        "the key is “GPU”, but the taint has “gpu” … Set the toleration's key to “gpu”.",
+        True,
+    ),
     "other key": ([TAINT, tolerating(key="spot")], "Add a toleration", False),
     "variable": (
         [deployment("app", "postgres:16", env=env(POSTGRES_PASS="a"))],
         "sets POSTGRES_PASS, but its image reads POSTGRES_PASSWORD",
+        True,
+    ),
+    "variable of a script": (
+        [deployment("app", "busybox", command=["sh", "-uc", "echo $DB_HOST; sleep 1d"], env=env(DB_HSOT="db"))],
+        "Rename the variable DB_HSOT to DB_HOST.",
+        True,
+    ),
+    "line as a program": (
+        [deployment("app", "busybox", command=["date; sleep 1d"])],
+        "Only a shell can run this line. Pass it to sh -c.",
+        True,
+    ),
+    "bash": (
+        [deployment("app", "busybox", command=["bash", "-c", "sleep 1d"])],
+        "The image has no bash. Use sh.",
+        True,
+    ),
+    "no shell": (
+        [deployment("app", "hashicorp/http-echo", command=["bash", "-c", "sleep 1d"])],
+        "The image has no shell. Run the program directly, or use an image that has one.",
+        False,
+    ),
+    "split script": (
+        [deployment("app", "busybox", command=["sh", "-c", "sleep", "1d"])],
+        "The shell runs only the first item after -c. Write the whole script as one item.",
         True,
     ),
 }
@@ -363,7 +493,7 @@ def test_an_exercise_that_hides_the_cause_names_no_candidate(name: str) -> None:
     view = replace(view_of(staged(cluster(), *lines, seconds=20)), hidden={CAUSES: "hidden"})
     chain = ask(view, "object/deployments.apps/default/app")
     assert chain is not None
-    assert expected not in text_of(*chain.clauses)
+    assert not any(part in text_of(*chain.clauses) for part in expected.split(" … "))
     assert not corrections_of(*chain.clauses)
 
 

@@ -121,6 +121,7 @@ def test_a_probe_that_reaches_another_container_names_its_port():
     api = container("api", PODINFO, readinessProbe=probe("/readyz"))
     chain = explained(started(app(container("web", NGINX), api), 30))
     assert "containers[1].readinessProbe.httpGet.port" in text_of(chain)
+    assert "The probe reaches the server of another container. Use a port of container api." in chain.advice
     assert not corrections_of(chain)
 
 

@@ -14,6 +14,7 @@ from core.analysis.why.calls.question import explain_call
 from core.analysis.why.calls.stops.stopped_call import FACTS
 from core.analysis.why.calls.stops.table import EXAMINERS
 from core.kubernetes.proxy import iptables
+from core.lib.kube.addons import INGRESS
 from core.lib.kube.failed_calls import LOOKUPS, Cause, FailedCall
 from core.lib.kube.ingress_annotations import PREFIX
 from core.lib.kube.ingresses import CONTROLLER_ADDRESS
@@ -25,6 +26,7 @@ from core.simulator.engine.nodes.network_servers import BuiltinServers
 from core.terminal.kubectl import threads
 from core.web.dashboard.application.call_path import call_document
 from tests.support.analysis.incidents.readers import why
+from tests.support.analysis.why.quotations import is_quoted
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.machine import ROOT
 from tests.support.simulator.engine.faults import fault
@@ -149,7 +151,11 @@ class Case(NamedTuple):
 
 CASES = {
     # Addresses
-    "pod from the workstation": Case(Stop.POD_FROM_OUTSIDE, "curl $(ip web)", "kubectl port-forward pod/web 8080:80 &"),
+    "pod from the workstation": Case(
+        Stop.POD_FROM_OUTSIDE,
+        "curl $(ip web)",
+        "Forward a local port with “kubectl port-forward pod/web 8080:80 &”, and call localhost:8080.",
+    ),
     "cluster IP from the workstation": Case(
         Stop.CLUSTER_IP_FROM_OUTSIDE, "curl $(vip web)", "kubectl port-forward service/web 8080:80 &"
     ),
@@ -162,14 +168,18 @@ CASES = {
     ),
     "unknown address, interrupted": Case(Stop.UNKNOWN_ADDRESS, f"{EXEC} timeout 2 curl 10.96.7.7", "had this address"),
     "unknown address from the workstation": Case(Stop.UNKNOWN_ADDRESS, "curl 10.96.7.7", "use a node port"),
-    "unknown address from a node": Case(Stop.UNKNOWN_ADDRESS, "ssh worker-1 curl -m1 10.96.7.7", "worker-1 called"),
+    "unknown address from a node": Case(
+        Stop.UNKNOWN_ADDRESS,
+        "ssh worker-1 curl -m1 10.96.7.7",
+        "worker-1 called … Look up the current addresses with “kubectl get services,pods -o wide”.",
+    ),
     "unknown address from kubectl debug": Case(
         Stop.UNKNOWN_ADDRESS, "k debug web -i --image=busybox -- wget -T1 10.96.7.7", "web called 10.96.7.7"
     ),
     "unknown endpoint": Case(
         Stop.UNKNOWN_ADDRESS,
         f"{CURL} m",
-        "has an endpoint with the address 10.9.9.9",
+        "has an endpoint with the address 10.9.9.9 … Correct the address in the Service's EndpointSlice or Endpoints.",
         (manual_service("m", "10.9.9.9", 80, 30091),),
     ),
     "deleted pod": Case(
@@ -220,7 +230,13 @@ CASES = {
         patch("svc n", externalTrafficPolicy="Cluster"),
         "no ready Pod on the node worker-1",
     ),
-    "firewall": Case(Stop.FIREWALL, f"{CURL} empty", "is blocked", (EMPTY,), prepare=add_firewall_rule),
+    "firewall": Case(
+        Stop.FIREWALL,
+        f"{CURL} empty",
+        "An iptables rule stopped the call: … is blocked",
+        (EMPTY,),
+        prepare=add_firewall_rule,
+    ),
     "loop": Case(
         Stop.LOOP,
         f"{CURL} $(node 2):30091",
@@ -261,10 +277,18 @@ CASES = {
         Stop.CLOSED_PORT, f"{CURL} t", "targetPort 81", ("k expose pod web --name t --port 80 --target-port 81",)
     ),
     "headless service": Case(Stop.CLOSED_PORT, f"{CURL} h:81", "A headless Service has no cluster IP", (HEADLESS,)),
-    "host port": Case(Stop.CLOSED_PORT, "curl $(node 2):8081", "hostPort 8081 of published leads to containerPort 81"),
+    "host port": Case(
+        Stop.CLOSED_PORT,
+        "curl $(node 2):8081",
+        "hostPort 8081 of published leads to containerPort 81 … "
+        "Set containerPort to the port on which the server listens.",
+    ),
     "loopback": Case(Stop.LOOPBACK_ONLY, f"{CURL} $(ip private)", "Make the server listen on 0.0.0.0"),
     "UDP against TCP": Case(
-        Stop.OTHER_PROTOCOL, "echo a | k exec -i client -- nc -u -w1 $(ip web) 80", "used UDP for port 80 of web"
+        Stop.OTHER_PROTOCOL,
+        "echo a | k exec -i client -- nc -u -w1 $(ip web) 80",
+        "used UDP for port 80 of web, whose server had that port only for TCP … "
+        "Use the protocol on which the server listens.",
     ),
     "localhost in a pod": Case(Stop.CLOSED_LOCALHOST, f"{CURL} localhost", "If you mean the Service web"),
     "localhost in a deleted pod": Case(
@@ -279,7 +303,11 @@ CASES = {
         "k create svc nodeport other --tcp 80 --node-port 30081",
         "used port 30081 of the node worker-1",
     ),
-    "service port on a node": Case(Stop.CLOSED_NODE_PORT, "curl $(node 1)", "its type ClusterIP opens no port"),
+    "service port on a node": Case(
+        Stop.CLOSED_NODE_PORT,
+        "curl $(node 1)",
+        "its type ClusterIP opens no port … set its type to NodePort, and call the node port that it gets.",
+    ),
     "host port on another node": Case(Stop.CLOSED_NODE_PORT, "curl $(node 1):8081", "only on its own node, worker-2"),
     "ingress port": Case(Stop.CLOSED_BUILTIN_PORT, f"curl {CONTROLLER_ADDRESS}:8080", "listened on 80/TCP, 443/TCP"),
     "gateway port": Case(
@@ -346,8 +374,14 @@ CASES = {
     "ended port-forward": Case(
         Stop.NOT_FORWARDED, f"{FORWARD}; kill $!; sleep 1; curl localhost:8080", "no kubectl port-forward"
     ),
-    "remote port of a port-forward": Case(Stop.NOT_FORWARDED, f"{FORWARD}; curl localhost:81", "were forwarded: 8080"),
-    "no proxy": Case(Stop.NOT_FORWARDED, "curl localhost:8001/api", "kubectl proxy &"),
+    "remote port of a port-forward": Case(
+        Stop.NOT_FORWARDED, f"{FORWARD}; curl localhost:81", "These local ports were forwarded: 8080"
+    ),
+    "no proxy": Case(
+        Stop.NOT_FORWARDED,
+        "curl localhost:8001/api",
+        "Keep that command running while you call the port: use a second terminal, or “kubectl proxy &”.",
+    ),
     "forward to a closed port": Case(
         Stop.CLOSED_FORWARDED_PORT,
         "k port-forward web 8080:81 & sleep 2; curl localhost:8080",
@@ -360,7 +394,9 @@ CASES = {
         ("k expose pod web --name t --port 80 --target-port 81",),
     ),
     "forward to a deleted pod": Case(
-        Stop.FORWARDED_POD_GONE, f"{FORWARD}; k delete pod web; sleep 3; curl localhost:8080", "stays with the Pod"
+        Stop.FORWARDED_POD_GONE,
+        f"{FORWARD}; k delete pod web; sleep 3; curl localhost:8080",
+        "stays with the Pod … Start kubectl port-forward again, so that it chooses a running Pod.",
     ),
     "forward without a runtime": Case(
         Stop.KUBELET_UNREACHABLE,
@@ -368,19 +404,21 @@ CASES = {
         "needs the kubelet and the container runtime of worker-2",
     ),
     "TLS through a forward": Case(
-        Stop.FORWARDED_TLS, f"{FORWARD}; curl -k https://localhost:8080", "A real cluster does"
+        Stop.FORWARDED_TLS,
+        f"{FORWARD}; curl -k https://localhost:8080",
+        "A real cluster does … If the server speaks plain HTTP, use http://. Otherwise, call it from a Pod.",
     ),
     "docker": Case(
         Stop.CLOSED_DOCKER_PORT,
         "docker run -d -p 8080:81 nginx:1.27; sleep 2; curl localhost:8080",
-        "to port 81 of the",
+        "Docker forwarded port 8080 to port 81 of the container … REMOTE must be a port on which the server listens",
     ),
     "UDP from the workstation": Case(Stop.NOT_SIMULATED, "echo a | nc -u -w1 $(node 1) 53", "only over TCP"),
     "UDP to a pod from the workstation": Case(Stop.POD_FROM_OUTSIDE, "nc -zu $(ip web) 81", "only inside the cluster"),
     "proxy without a port name": Case(
         Stop.NO_PROXY_PORT,
         "k proxy & sleep 2; curl localhost:8001/api/v1/namespaces/default/services/empty/proxy/",
-        "services/empty:80/proxy/",
+        "Add the port to the Service's name in the URL: services/empty:80/proxy/",
         (EMPTY,),
     ),
     "proxy to a missing object": Case(
@@ -389,7 +427,7 @@ CASES = {
     # TLS
     "TLS at a plain port": Case(Stop.PLAIN_PORT, f"{CURL} https://web:80", "serves no TLS. Use http://"),
     "TLS at the ingress's plain port": Case(Stop.PLAIN_PORT, f"curl https://{CONTROLLER_ADDRESS}:80", "Use http://"),
-    "HTTP at the API server": Case(Stop.TLS_PORT, f"{CURL} kubernetes:443", "Use https://"),
+    "HTTP at the API server": Case(Stop.TLS_PORT, f"{CURL} kubernetes:443", "Use https:// in the URL."),
     "HTTP at the ingress's TLS port": Case(Stop.TLS_PORT, f"curl {CONTROLLER_ADDRESS}:443", "Use https://"),
     "issuer": Case(Stop.UNTRUSTED_ISSUER, f"{CURL} https://kubernetes", "curl --cacert FILE"),
     "self-signed": Case(
@@ -398,10 +436,14 @@ CASES = {
     "host name": Case(
         Stop.WRONG_HOST_NAME,
         f"{certificate('c', 'c.example')}; {SECURE} --cacert crt https://b.example",
-        "valid only for c.example",
+        "valid only for c.example … "
+        "Call the server by one of these names, or issue a certificate for the name you use.",
     ),
     "expired": Case(
-        Stop.EXPIRED_CERTIFICATE, f"{CURL} https://kubernetes", "has expired", prepare=expire_api_certificate
+        Stop.EXPIRED_CERTIFICATE,
+        f"{CURL} https://kubernetes",
+        "has expired. Issue a new certificate for the server.",
+        prepare=expire_api_certificate,
     ),
     # Proxies
     "no rule": Case(
@@ -420,6 +462,31 @@ CASES = {
         "had no ready endpoint for its backend",
     ),
     "route backend": Case(Stop.NO_BACKEND, "curl $(gateway)/a", "Service gone does not exist"),
+    "alias as a backend": Case(
+        Stop.NO_BACKEND,
+        SITE,
+        "The Service web has the type ExternalName, which the simulated proxy ignores",
+        ("k delete svc web; k create svc externalname web --external-name www.example.org",),
+    ),
+    "route at the ingress controller": Case(
+        Stop.NO_ROUTE,
+        f"curl {CONTROLLER_ADDRESS}/a",
+        "The HTTPRoute x has the rule /a, but the request went to an ingress controller, which reads only Ingresses",
+        ("k delete ingress site",),
+    ),
+    "Ingress at the gateway": Case(
+        Stop.NO_ROUTE,
+        "curl -H 'Host: a.example' $(gateway)",
+        "The Ingress site has the rule a.example/, but the request went to a Gateway, which reads only HTTPRoutes",
+        ("k delete httproute x",),
+    ),
+    "route added later": Case(
+        Stop.NO_ROUTE,
+        "curl $(gateway)/b",
+        "No rule matches",
+        repair=patch("httproute x", rules=[{"backendRefs": [{"name": "web", "port": 80}]}]),
+        earlier="No rule of an Ingress or an HTTPRoute matched",
+    ),
     "source range": Case(
         Stop.SOURCE_RANGE, SITE, "allowlist-source-range", (annotate(allowlist_source_range="10.0.0.0/8"),)
     ),
@@ -449,15 +516,27 @@ CASES = {
     ),
     "kube-proxy's page": Case(Stop.BUILTIN_RESPONSE, f"{CURL} $(node 2):10256/a", "404 page not found"),
     # kubectl run --rm
-    "shell without -c": Case(Stop.COMMAND_EXITED, f"{RUN} -t -- sh wget -O- web", "-- sh -c 'wget -O- web'"),
+    "shell without -c": Case(
+        Stop.COMMAND_EXITED,
+        f"{RUN} -t -- sh wget -O- web",
+        "sh reads its first argument as a script file. To run a command, type: -- sh -c 'wget -O- web'",
+    ),
     "shell without -c, no restart": Case(Stop.COMMAND_EXITED, f"{RUN} --restart=Never -- sh wget web", "can't open"),
     "exit code": Case(Stop.COMMAND_EXITED, f"{RUN} --restart=Never -- sh -c 'echo broken; exit 3'", "“broken”"),
     "kept pod": Case(Stop.COMMAND_EXITED, "k run t -i --restart=Never --image=busybox -- ls /a", "No such file"),
     "missing program": Case(
         Stop.COMMAND_NOT_STARTED, f"{RUN} --restart=Never -- curl web", "busybox has no such program"
     ),
-    "quoted command": Case(Stop.COMMAND_NOT_STARTED, f"{RUN} --restart=Never -- 'wget web'", "-- sh -c 'wget web'"),
-    "missing image": Case(Stop.POD_NOT_STARTED, f"{RUN}:9.9.9 --pod-running-timeout 8s -- sh", "busybox:9.9.9"),
+    "quoted command": Case(
+        Stop.COMMAND_NOT_STARTED,
+        f"{RUN} --restart=Never -- 'wget web'",
+        "The quotes make the whole command the name of one program. Leave them out, or type: -- sh -c 'wget web'",
+    ),
+    "missing image": Case(
+        Stop.POD_NOT_STARTED,
+        f"{RUN}:9.9.9 --pod-running-timeout 8s -- sh",
+        "The Pod t was deleted before its container had started … busybox:9.9.9",
+    ),
     # A lookup that DNS has answered needs no stop.
     "unknown name": Case("", f"{CURL} wbe", "closest match is web"),
     "name from the workstation": Case("", "curl web", "Only Pods use the cluster's DNS"),
@@ -507,7 +586,7 @@ def test_a_typed_call_is_explained_by_what_stopped_it(name, monkeypatch):
     assert failure.call.path != "/earlier", output
     text = explanation(world)
     assert failure.call.stop == case.stop, text
-    assert case.expected in text
+    assert is_quoted(text, case.expected), text
     assert UNKNOWN not in text
     assert CHANGED not in text
     assert [edge.state for edge in call_document(view_of(world)).edges].count("broken") == 1
@@ -541,6 +620,27 @@ def test_a_lookup_without_a_stop_has_a_reason(cause):
     clauses = explain_call(view_of(cluster()), FailedCall("default/client", cause, "web")).clauses
     assert len(clauses) == 2
     assert UNKNOWN not in clauses[-1].text
+
+
+def test_a_lookup_that_the_dns_server_fails_leads_to_that_server():
+    clauses = explain_call(view_of(cluster()), FailedCall("default/client", Cause.DNS_ERROR, "web")).clauses
+    assert "The query reached the DNS server, so check that server's configuration and log" in clauses[-1].text
+
+
+def test_the_address_of_a_missing_ingress_controller_is_named():
+    world = World(members=1, workers=1, without=(INGRESS,))
+    run(world, f"curl -m1 {CONTROLLER_ADDRESS}")
+    assert "It is the address of the built-in ingress controller, which this cluster does not have" in explanation(
+        world
+    )
+
+
+def test_a_name_that_exists_by_now_is_not_blamed():
+    world = cluster()
+    run(world, f"{CURL} later; k expose pod web --name later")
+    assert is_quoted(
+        explanation(world), "The lookup found no address … The name has an address now. Repeat the lookup."
+    )
 
 
 def test_only_a_call_of_an_earlier_release_is_unknown():

@@ -13,6 +13,7 @@ from core.analysis.why.servers.question import EXPLAINERS
 from core.lib.kube.objects import Obj
 from core.lib.kube.server_reasons import ReasonKind as Kind
 from core.linux import programs
+from tests.support.analysis.why.quotations import is_quoted
 from tests.support.analysis.why.servers import (
     CURL,
     NGINX,
@@ -53,6 +54,7 @@ GET, INGRESS = f"{CURL} web", "curl -s -o /dev/null -w '%{http_code}' 198.51.100
 REDIS_CLI = "kubectl exec cli -- redis-cli -h web"
 PAGE, WRITE = {"index.html": "hi"}, "echo hi > /html/index.html; sleep 1d"
 AGNHOST = "registry.k8s.io/e2e-test-images/agnhost:2.53"
+METRICS_SERVER = "registry.k8s.io/metrics-server/metrics-server:v0.7.2"
 BASIC = "auth_basic on; auth_basic_user_file /data/users;"
 HEALTH = "server {\nlisten 80;\nlocation /health { return 200; }\n}"
 SELF_SIGNED = (
@@ -80,13 +82,17 @@ API = described('responses = [{path = "/users", body = "[]"}]', name="api")
 CASES = {
     # Files
     "wrong path": Case(
-        Kind.NO_FILE, app(container("web", NGINX)), f"{GET}/shop", "has 50x.html, index.html. No volume"
+        Kind.NO_FILE,
+        app(container("web", NGINX)),
+        f"{GET}/shop",
+        "has 50x.html, index.html. No volume is mounted there",
     ),
     "empty volume": Case(Kind.NO_INDEX, shared(), GET, "is empty. The volume v (emptyDir) is mounted at"),
     "read-only writer": Case(
         Kind.NO_INDEX,
         shared(script("writer", WRITE, mount("/html", readOnly=True))),
         GET,
+        "Container writer should write index.html … , but logs “ … "
         "Read-only file system”. Container writer mounts the volume v with readOnly: true",
         is_corrected=True,
     ),
@@ -94,7 +100,7 @@ CASES = {
         Kind.NO_INDEX,
         shared(script("writer", WRITE, mount("/data"))),
         GET,
-        "mounts the volume v at /data",
+        "mounts the volume v at /data … Use the same directory in the command and in mountPath.",
         is_corrected=True,
     ),
     "writer beside the volume": Case(
@@ -127,6 +133,23 @@ CASES = {
         "wrote index.html to the volume other",
         is_corrected=True,
     ),
+    "writer in another subPath": Case(
+        Kind.NO_INDEX,
+        app(
+            container("web", NGINX, mount(ROOT, subPath="site")),
+            script("writer", WRITE, mount("/html")),
+            volumes=[{"name": "v", "emptyDir": {}}],
+        ),
+        GET,
+        "writer wrote index.html, but it mounts another part of the volume v … Use the same subPath in both containers.",
+        is_corrected=True,
+    ),
+    "writer that has ended": Case(
+        Kind.NO_INDEX,
+        shared(init=[script("init", "date > /tmp/date.txt", mount("/html"))]),
+        GET,
+        "Container init is not running, and has not written index.html … Check to which path init writes.",
+    ),
     "writer of another file": Case(
         Kind.NO_INDEX,
         shared(script("writer", "date > /html/date.txt; sleep 1d", mount("/html"))),
@@ -140,11 +163,15 @@ CASES = {
         Kind.NO_INDEX,
         shared(init=[script("init", "mkdir /html/site; echo hi > /html/site/index.html", mount("/html"))]),
         GET,
-        f"has {ROOT}/site/index.html",
+        f"has {ROOT}/site/index.html … Mount that subdirectory at {ROOT} with subPath, or move the files there.",
         is_corrected=True,
     ),
     "near key": Case(
-        Kind.NO_INDEX, pages({"Index.html": "hi"}, mount(ROOT)), GET, "its key is Index.html", is_corrected=True
+        Kind.NO_INDEX,
+        pages({"Index.html": "hi"}, mount(ROOT)),
+        GET,
+        "its key is Index.html … Rename the key to index.html.",
+        is_corrected=True,
     ),
     "keys of a Secret": Case(
         Kind.NO_INDEX,
@@ -160,7 +187,7 @@ CASES = {
         Kind.NO_INDEX,
         pages(PAGE | {"a": ""}, mount(ROOT), items=[{"key": "a", "path": "a"}]),
         GET,
-        "create a, but not index.html",
+        "create a, but not index.html … Add an item whose path is index.html, or remove items.",
         is_corrected=True,
     ),
     "optional": Case(Kind.NO_INDEX, pages(PAGE, mount(ROOT), optional=True)[1:], GET, "ConfigMap v does not exist"),
@@ -186,14 +213,14 @@ CASES = {
         Kind.NO_INDEX,
         pages(PAGE, mount(f"{ROOT}/a.html", subPath="indx.html")),
         f"{CURL} -L web/a.html",
-        "has no file indx.html",
+        "has no file indx.html … Set subPath to a file that the volume has.",
         is_corrected=True,
     ),
     "root for alias": Case(
         Kind.NO_FILE,
         nginx("location /static/ {\nroot /data;\n}", files={"a.css": ""}),
         f"{GET}/static/a.css",
-        "also adds /static",
+        "The file is at /data/a.css, but root in … also adds /static to the directory … Use alias instead of root.",
         is_corrected=True,
     ),
     "missing root": Case(Kind.NO_FILE, nginx("root /srv/www;"), GET, "The path comes from line 3 of"),
@@ -207,7 +234,8 @@ CASES = {
         Kind.NO_FILE,
         pages({"site": HEALTH}, mount("/etc/nginx/sites-enabled")),
         f"{GET}/health",
-        "nginx does not read /etc/nginx/sites-enabled/site",
+        "nginx does not read /etc/nginx/sites-enabled/site … "
+        "Mount the file at /etc/nginx/conf.d/default.conf, with subPath.",
         is_corrected=True,
     ),
     "second server": Case(
@@ -222,7 +250,25 @@ CASES = {
         f"""kubectl patch cm web -p '{{"data": {{"default.conf": "server {{}}"}}}}'; {GET}""",
         "web has changed since the container read it",
     ),
-    "mode": Case(Kind.UNREADABLE, pages(PAGE, mount(ROOT), defaultMode=0o400), GET, "has mode 0400", is_corrected=True),
+    "mode": Case(
+        Kind.UNREADABLE,
+        pages(PAGE, mount(ROOT), defaultMode=0o400),
+        GET,
+        "Container web may not read … has mode 0400",
+        is_corrected=True,
+    ),
+    "mode of a Secret": Case(
+        Kind.UNREADABLE,
+        [
+            manifest("Secret", "v", stringData=PAGE),
+            *app(
+                container("web", NGINX, mount(ROOT)),
+                volumes=[{"name": "v", "secret": {"secretName": "v", "defaultMode": 0o400}}],
+            ),
+        ],
+        GET,
+        "Set the Pod's fsGroup to the group of the server's user, or set the mode to 0644.",
+    ),
     "umask": Case(
         Kind.UNREADABLE, shared(script("writer", f"umask 077; {WRITE}", mount("/html"))), GET, "containers[1].command"
     ),
@@ -264,7 +310,7 @@ CASES = {
         Kind.WRONG_LOGIN,
         nginx(BASIC, files={"users": "a:{PLAIN}b"}),
         f"{GET} -u a:c",
-        "/data/users comes from web-data",
+        "It reads the accepted logins from /data/users … /data/users comes from web-data",
     ),
     "password file": Case(
         Kind.NO_FILE, nginx(BASIC, files={"auth": "a:{PLAIN}b"}), f"{GET} -u a:b", "Add the key users"
@@ -276,21 +322,57 @@ CASES = {
         "requirepass is set in the container's",
     ),
     "Redis password": Case(
-        Kind.WRONG_LOGIN, [*redis("--requirepass", "a"), *CLI], f"{REDIS_CLI} -a b get a", "are wrong"
+        Kind.WRONG_LOGIN,
+        [*redis("--requirepass", "a"), *CLI],
+        f"{REDIS_CLI} -a b get a",
+        "refuses the login, because the credentials are wrong",
     ),
     "Redis without a password": Case(
-        Kind.UNUSED_LOGIN, [*redis(), *CLI], f"{REDIS_CLI} -a b get a", "without requirepass"
+        Kind.UNUSED_LOGIN,
+        [*redis(), *CLI],
+        f"{REDIS_CLI} -a b get a",
+        "The client sent a password, but container web runs without requirepass … "
+        "Give the server that password, or remove it from the client.",
     ),
     # Settings
-    "deny": Case(Kind.DIRECTIVE, nginx("deny all;"), GET, "“deny all” in line 3 of /etc/nginx/conf.d/default.conf"),
-    "closed": Case(Kind.DIRECTIVE, nginx("return 444;"), GET, "“return 444”"),
+    "deny": Case(
+        Kind.DIRECTIVE,
+        nginx("deny all;"),
+        GET,
+        "“deny all” in line 3 of /etc/nginx/conf.d/default.conf … "
+        "If the server should serve this request, change that directive.",
+    ),
+    "closed": Case(
+        Kind.DIRECTIVE, nginx("return 444;"), GET, "Container web rejects the request because of “return 444”"
+    ),
+    "protected mode": Case(
+        Kind.OPTION,
+        [*redis("--protected-mode", "yes"), *CLI],
+        f"{REDIS_CLI} get a",
+        "In protected mode, Redis needs a password for clients outside the Pod. Set requirepass.",
+    ),
+    "replica": Case(
+        Kind.OPTION,
+        [*redis("--replicaof", "cli", "6379"), *CLI],
+        f"{REDIS_CLI} set a b",
+        "A replica is read-only. Send writes to the primary.",
+    ),
+    "full Redis": Case(
+        Kind.OPTION, [*redis("--maxmemory", "1"), *CLI], f"{REDIS_CLI} set a b", "Raise maxmemory, or store less data."
+    ),
     "body": Case(
         Kind.DIRECTIVE,
         app(container("web", NGINX)),
         "kubectl exec client -- sh -c 'head -c 1100000 /dev/zero | curl --data-binary @- web'",
-        "default “client_max_body_size 1m”",
+        "default “client_max_body_size 1m” … Set that directive in the server's configuration.",
     ),
-    "switch": Case(Kind.OPTION, podinfo("--unready"), f"{GET}/readyz", "the setting --unready", is_corrected=True),
+    "switch": Case(
+        Kind.OPTION,
+        podinfo("--unready"),
+        f"{GET}/readyz",
+        "Container web fails this request because of the setting --unready … Remove or change --unready.",
+        is_corrected=True,
+    ),
     "status code": Case(
         Kind.OPTION,
         app(container("web", "hashicorp/http-echo", args=["-text=a", "-status-code=418"]), target=5678),
@@ -304,14 +386,37 @@ CASES = {
         "only if the variable BACKEND is set",
         is_corrected=True,
     ),
+    "empty variable": Case(
+        Kind.UNSET_VARIABLE,
+        described('responses = [{if_env = "BACKEND"}, {status = 503}]', env={"BACKEND": ""}),
+        GET,
+        "BACKEND is set. It was empty when the container started.",
+    ),
     # The server's own calls
+    "address without a Service": Case(
+        Kind.CALL_FAILED,
+        nginx("location / { proxy_pass http://10.64.7.211; proxy_connect_timeout 1; }"),
+        GET,
+        "To reach a server in the cluster, use the name of its Service instead of this address.",
+    ),
     "foreign address": Case(
         Kind.CALL_FAILED, wordpress("10.64.7.211"), GET, "comes from the variable WORDPRESS_DB_HOST", is_corrected=True
     ),
     "impatient client": Case(
-        Kind.CALL_PENDING, wordpress("10.64.7.211:3306"), f"{GET} -m2", "Use db instead", is_corrected=True
+        Kind.CALL_PENDING,
+        wordpress("10.64.7.211:3306"),
+        f"{GET} -m2",
+        "Container web was still waiting for its call to 10.64.7.211:3306 … Use db instead",
+        is_corrected=True,
     ),
-    "localhost": Case(Kind.CALL_FAILED, wordpress("localhost"), GET, "Use db instead", is_corrected=True),
+    "localhost": Case(
+        Kind.CALL_FAILED,
+        wordpress("localhost"),
+        GET,
+        "Container web called localhost:3306 … , which failed: … "
+        "Use db instead, the name of the only Service that has this port.",
+        is_corrected=True,
+    ),
     "host": Case(Kind.CALL_FAILED, wordpress("mysql"), GET, "Only the Service db has port 3306", is_corrected=True),
     "database password": Case(Kind.CALL_FAILED, wordpress("db", "a"), GET, "WORDPRESS_DB_PASSWORD comes from"),
     "recreated Service": Case(
@@ -337,14 +442,15 @@ CASES = {
         Kind.CALL_FAILED,
         [*API, *nginx("location /api/ {\nproxy_pass http://api;\n}")],
         f"{GET}/api/users",
-        "It serves /users. This call is set up in line 4",
+        "It serves /users. This call is set up in line 4 … "
+        "End the URL in proxy_pass with a slash, so that nginx removes /api/ from the path.",
         is_corrected=True,
     ),
     "sidecar's port": Case(
         Kind.CALL_FAILED,
         nginx("location / {\nproxy_pass http://localhost:8000;\n}", podinfo(name="api")[1]["spec"]["containers"][0]),
         GET,
-        "Use port 9898",
+        "Use port 9898, on which the other container listens.",
         is_corrected=True,
     ),
     "sidecar's path": Case(
@@ -366,7 +472,7 @@ CASES = {
         Kind.CALL_FAILED,
         [*redis("--requirepass", "a", name="db"), *calling("redis://$REDIS", REDIS="db")],
         GET,
-        "Container db requires a login",
+        "Container db requires a login … Give this call the login that the other server accepts.",
     ),
     # The server's state, and the simulator's limits
     "delay": Case(Kind.DELAYED, podinfo(), f"{GET}/delay/9 -m1", "waits 9 s before it responds"),
@@ -374,12 +480,18 @@ CASES = {
     "starting": Case(
         Kind.CHECK_FAILED, described("responses = [{after = 999}, {status = 503}]"), GET, "has not finished starting"
     ),
+    "health check": Case(
+        Kind.CHECK_FAILED,
+        app(container("web", METRICS_SERVER, args=["--secure-port=10250"]), target=10250),
+        f"{CURL} -k https://web:80/readyz",
+        "In container web, the health check “metric-storage-ready” fails",
+    ),
     "stopping": Case(Kind.STOPPING, podinfo(), f"kubectl exec web -- kill 1; {GET}/healthz", "was shutting down"),
     "switched off": Case(
         Kind.SWITCHED_OFF,
         podinfo(),
         f"{GET}/readyz/disable -d a; {GET}/readyz",
-        "earlier request, POST /readyz/disable",
+        "An earlier request, POST /readyz/disable, made container web fail this check. A restart undoes that",
     ),
     "requested": Case(Kind.REQUESTED, podinfo(), f"{GET}/status/500", "fails on purpose"),
     "panic": Case(Kind.REQUESTED, podinfo(), f"{GET}/panic", "fails on purpose"),
@@ -387,9 +499,21 @@ CASES = {
         Kind.BUILT_IN,
         app(container("web", AGNHOST, args=["liveness"]), target=8080),
         f"{GET}/healthz",
-        "once it has run for 10 s",
+        "once it has run for 10 s … "
+        "No setting of the Pod changes this. Use another version of the image, or another path.",
     ),
-    "no host": Case(Kind.BAD_REQUEST, app(container("web", NGINX)), f"{GET} -H Host:", "no Host header"),
+    "broken image": Case(
+        Kind.BUILT_IN,
+        described("responses = [{status = 500}]"),
+        GET,
+        "The image acme.example/web:1 always fails this request",
+    ),
+    "no host": Case(
+        Kind.BAD_REQUEST,
+        app(container("web", NGINX)),
+        f"{GET} -H Host:",
+        "Container web cannot read the request: … no Host header",
+    ),
     "TLS": Case(Kind.EXPECTS_TLS, app(container("web", NGINX, command=["sh", "-c", SELF_SIGNED])), GET, "expects TLS"),
     "HTTP to Redis": Case(Kind.OTHER_PROTOCOL, redis(), f"{GET}:6379", "speaks Redis on this port"),
     "PHP": Case(
@@ -447,7 +571,9 @@ def test_no_server_makes_an_error_without_a_cause():
 @pytest.mark.django_db
 def test_an_error_that_a_script_writes_names_that_script():
     world = started(app(script("web", "while true; do printf 'HTTP/1.1 503 No\\r\\n\\r\\n' | nc -l -p 80; done")))
-    assert "Container web runs “sh -c 'while true; do printf" in text_of(typed_failure(world, GET))
+    text = text_of(typed_failure(world, GET))
+    assert "web itself responded to / with HTTP 503" in text
+    assert "Container web runs “sh -c 'while true; do printf" in text
 
 
 @pytest.mark.long
@@ -460,7 +586,7 @@ def test_a_failure_is_explained_by_its_reason(name):
     chain = typed_failure(world, case.command)
     text, corrections = text_of(chain), corrections_of(chain)
     assert last_failure(view_of(world)).call.reason == case.kind
-    assert case.expected in text
+    assert is_quoted(text, case.expected), text
     assert "do not show why" not in text
     assert len(corrections) == case.is_corrected
     for correction in corrections:

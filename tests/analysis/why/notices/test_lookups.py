@@ -21,6 +21,7 @@ from tests.support.analysis.why.lookups import (
     staged,
 )
 from tests.support.analysis.why.notices import noticed
+from tests.support.analysis.why.quotations import is_quoted
 from tests.support.traffic.clusters import view_of
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
@@ -52,7 +53,7 @@ NOTICES = {
     ),
     "TLS host": ([ingress(HOST | paths(), tls=[{"hosts": ["shpo.example"]}])], "no rule has that host", True),
     "TLS without a host": ([ingress(paths(), tls=[{"hosts": ["shop.example"]}])], "no rule has that host", False),
-    "no parent": ([INSTALL_GATEWAYS, route(parentRefs=[])], "has no parentRefs", False),
+    "no parent": ([INSTALL_GATEWAYS, route(parentRefs=[])], "has no parentRefs … Name a Gateway in parentRefs.", False),
     "no parent and no backend": ([INSTALL_GATEWAYS, route({}, parentRefs=[])], "has no parentRefs", False),
     "pull Secret elsewhere": (
         ["k create ns ci", registry_secret("ghcr.io", "-n ci"), deployment("app", "ghcr.io/acme/app:1", NAMED)],
@@ -92,7 +93,11 @@ NOTICES = {
         "sets POSTGRES_DATABASE, but its image reads POSTGRES_DB",
         True,
     ),
-    "duplicate": ([deployment("app", "nginx", env=[*env(A="1"), *env(A="2")])], "env[1] sets it again", False),
+    "duplicate": (
+        [deployment("app", "nginx", env=[*env(A="1"), *env(A="2")])],
+        "env[1] sets it again … Remove the one that you do not want. The last entry wins, and env overrides envFrom.",
+        False,
+    ),
     "envFrom": (
         [SETTINGS, deployment("app", "nginx", envFrom=FROM_SETTINGS, env=env(MODE="slow"))],
         "does not get MODE from ConfigMap settings, because env[0] sets it again",
@@ -141,7 +146,8 @@ def test_a_notice_names_what_has_no_effect(name: str) -> None:
     corrections = corrections_of(notice.clause)
     assert len(corrections) == has_correction
     assert "hunter2" not in repr(notice)
-    assert expected in noticed(view)[0]
+    (text,) = noticed(view)
+    assert is_quoted(text, expected), text
     if has_correction:
         correct(world, corrections[0])
         assert notices_of(view_of(world)) == ()

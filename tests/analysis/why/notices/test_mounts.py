@@ -8,6 +8,7 @@ from core.analysis.why.notices.table import notices_of
 from core.lib.kube.objects import Obj
 from tests.support.analysis.incidents.manifests import claim, manifest, workload
 from tests.support.analysis.why.notices import noticed
+from tests.support.analysis.why.quotations import is_quoted
 from tests.support.web.dashboard.scene import scene
 
 CLAIM = "{name: v, persistentVolumeClaim: {claimName: data}}"
@@ -46,7 +47,11 @@ def view_with(objects: list[Obj]):
 
 NOTICED = {
     "no mount": ([workload(pod=f"volumes: [{CLAIM}]")], "No container mounts the volume v"),
-    "claim template": ([workload(kind="StatefulSet", spec=TEMPLATE)], "No container mounts the claim template v"),
+    "claim template": (
+        [workload(kind="StatefulSet", spec=TEMPLATE)],
+        "No container mounts the claim template v … "
+        "Use the name v in the volumeMounts of the container that writes the data.",
+    ),
     "replaced claim": (
         [
             workload("web", "volumeMounts: [{name: v, mountPath: /v}]", f"volumes: [{CLAIM}]", "StatefulSet", TEMPLATE),
@@ -74,13 +79,21 @@ NOTICED = {
     "zookeeper": ([mounting("zookeeper:3.9", "/var/lib/zookeeper")], "its data in /data"),
     "nginx site": (
         configured("nginx", "/etc/nginx/sites-enabled", {"a.conf": SITE}),
-        "nginx does not read /etc/nginx/sites-enabled/a.conf",
+        "nginx does not read /etc/nginx/sites-enabled/a.conf … "
+        "It reads /etc/nginx/nginx.conf … , which includes /etc/nginx/conf.d/*.conf",
     ),
-    "nginx suffix": (configured("nginx", "/etc/nginx/conf.d", {"site": SITE}), "default.conf and subPath: site"),
+    "nginx suffix": (
+        configured("nginx", "/etc/nginx/conf.d", {"site": SITE}),
+        "Mount the file with mountPath: /etc/nginx/conf.d/default.conf and subPath: site",
+    ),
     "nginx main": (configured("nginx", "/etc/config", {"nginx.conf": MAIN}), "mountPath: /etc/nginx/nginx.conf and"),
     "nginx include": (with_main_file(MAIN, "/etc/nginx/conf.d"), "has no include for it"),
     "httpd": (configured("httpd", "/etc/httpd/conf", {"httpd.conf": ""}), "/usr/local/apache2/conf/httpd.conf"),
-    "redis file": (configured("redis", "/etc/redis", {"redis.conf": ""}), "redis-server /etc/redis/redis.conf"),
+    "redis file": (
+        configured("redis", "/etc/redis", {"redis.conf": ""}),
+        "It reads a configuration file only if its first argument names one … "
+        "Start it with the command redis-server /etc/redis/redis.conf.",
+    ),
     "nginx pages": ([mounting("nginx", "/var/www/html")], "Mount the volume at /usr/share/nginx/html."),
     "httpd pages": (configured("httpd", "/html", {"index.html": "Hi"}), "default page from /usr/local/apache2/htdocs"),
 }
@@ -125,7 +138,7 @@ QUIET = {
 @pytest.mark.parametrize(("objects", "expected"), NOTICED.values(), ids=NOTICED)
 def test_a_mount_without_effect_is_named(objects: list[Obj], expected: str) -> None:
     [text] = noticed(view_with(objects))
-    assert expected in text
+    assert is_quoted(text, expected), text
 
 
 @pytest.mark.parametrize("objects", QUIET.values(), ids=QUIET)

@@ -10,6 +10,7 @@ from core.analysis.why.text_output import as_text
 from core.lib.kube.objects import Obj
 from tests.support.analysis.incidents.manifests import create, workload
 from tests.support.analysis.why.notices import noticed
+from tests.support.analysis.why.quotations import is_quoted
 from tests.support.traffic.clusters import view_of
 from tests.support.volumes import CLAIMS, VOLUMES, make_claim, make_volume, phase
 from tests.support.world import World
@@ -69,7 +70,12 @@ WAITING = {
     "written class": (make_volume(storageClassName="manual"), STANDARD, "requests storageClassName standard, but"),
     "size": (make_volume(size="500Mi", **STANDARD), STANDARD, "requests storage 1Gi, but"),
     "size and default class": (make_volume(size="500Mi"), {}, f"has 500Mi. The claim {DEFAULTED}"),
-    "access mode": (make_volume(mode="ReadWriteMany", **STANDARD), {}, "requests accessModes ReadWriteOnce, but"),
+    "access mode": (
+        make_volume(mode="ReadWriteMany", **STANDARD),
+        {},
+        "requests accessModes ReadWriteOnce, but … "
+        "To use disk, make the claim and the volume agree in each of these fields.",
+    ),
     "volume mode": (make_volume(volumeMode="Block", **STANDARD), {}, "requests volumeMode Filesystem, but"),
     "selector": (make_volume(**STANDARD), {"selector": {"matchLabels": {"a": "b"}}}, "requests selector a=b, but"),
     "other name": (
@@ -94,7 +100,7 @@ WAITING = {
 def test_each_field_that_excludes_the_volume_is_named(volume: Obj, spec: Obj, expected: str) -> None:
     world = world_with(volume, make_claim(**spec))
     [text] = noticed(view_of(world), CLAIM)
-    assert expected in text
+    assert is_quoted(text, expected), text
     assert corrections(world) == []
 
 
