@@ -46,7 +46,7 @@ def runs(text: str) -> set[Run]:
 @pytest.mark.parametrize("package", ["web/dashboard/inspect", "analysis/why"])
 def test_every_sentence_is_quoted_by_a_test(package: str) -> None:
     quoted = {
-        run for path in (ROOT / "tests" / package).glob("test_*.py") for text in texts(path) for run in runs(text)
+        run for path in (ROOT / "tests" / package).rglob("test_*.py") for text in texts(path) for run in runs(text)
     }
     said = ROOT / "core" / package
     assert said.is_dir()
