@@ -239,7 +239,7 @@ class SecretFilter:
         is_secret = call.client and (call.path or call.cause == Cause.NO_RULE) and self._uses_secret(call.client)
         is_secret_quote = call.stop in QUOTING and call.client and self._uses_secret(call.client)
         detail = MASK if is_secret_quote else self._text(call.stop_detail)
-        call = call._replace(address=self._text(call.address), stop_detail=detail)
+        call = call._replace(address=self._text(call.address), stop_detail=detail, request="")
         if call.cause in (*CONNECTIONS, Cause.REJECTED):  # the target is a Service
             return call._replace(path=MASK if is_secret else self._text(call.path))
         if is_secret:

@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from core.analysis.readmodel.cluster_view import ClusterView, Objects, Past
-from core.journal.events import Decided, FailuresCounted, RequestAnswered, RequestSampled
+from core.journal.events import CallTyped, Decided, FailuresCounted, RequestAnswered, RequestSampled
 from core.lib.kube.objects import Obj
 from core.web.dashboard.history.diffs import HIDDEN
 from core.web.dashboard.recording.messages import shareable
@@ -51,6 +51,6 @@ def _event(event: Any) -> Any:
         return replace(event, message=shareable(event.message))
     if isinstance(event, RequestSampled):
         return replace(event, spans=tuple(span._replace(request=HIDDEN) for span in event.spans))
-    if isinstance(event, FailuresCounted):
+    if isinstance(event, CallTyped | FailuresCounted):
         return replace(event, failures=())
     return event

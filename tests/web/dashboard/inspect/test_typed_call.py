@@ -7,6 +7,7 @@ import pytest
 from django.utils.html import escape
 
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
+from core.journal.events import CallTyped
 from core.lib.kube.ingresses import CONTROLLER_ADDRESS
 from core.models import Cluster
 from core.web.dashboard.application.call_path import call_document
@@ -17,6 +18,7 @@ from core.web.dashboard.incident_feed.reporter import TRAFFIC, pause_after
 from core.web.dashboard.inspect.read_only_view import read_only_view
 from core.web.dashboard.inspect.selection import select_panel
 from core.web.dashboard.outlook import report_of
+from core.web.dashboard.recording.redacted_view import redacted_view
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.outlook import get
 from tests.support.analysis.why.typed_calls import BLOCK_EGRESS, EXEC, typed, with_client
@@ -127,6 +129,17 @@ def test_only_the_owner_sees_a_typed_name_and_only_outside_exercises():
         assert "typed_call" not in report
         assert call_document(closed) is None
         assert "private-name" not in repr((report, select_panel(closed, "call", ""), document_of(closed, Query())))
+
+
+def test_a_shared_view_has_no_typed_request():
+    world = typed(
+        with_client(),
+        f"kubectl create secret generic db --from-literal HOST=private-name; {EXEC} curl private-name/private-path",
+    )
+    view = view_of(world)
+    assert "private-name" in view.journal(CallTyped, most=1)[0].event.failures[0].request
+    for shared in (read_only_view(view), redacted_view(view)):
+        assert "private-" not in repr(shared.journal(CallTyped, most=1))
 
 
 def test_a_name_from_a_secret_is_masked_after_its_pod_is_gone():
