@@ -128,6 +128,13 @@ def _next_pid(task: Task, parent: Process | None) -> int:
     return pid
 
 
+def ignores(process: Process, signal: int, *, from_outside: bool = False) -> bool:
+    """Return whether a signal neither runs a handler of a process nor takes its default action."""
+    action = process.handlers.get(str(signal))
+    is_protected = process.pid == PAUSE_PID and not (from_outside and signal == Signal.KILL)
+    return action != CATCH and (action == IGNORE or signal in IGNORED_BY_DEFAULT or is_protected)
+
+
 def send_signal(kernel: KernelTables, task: Task, process: Process, signal: int, *, from_outside: bool = False) -> None:
     """Deliver a signal. PID 1 gets only those that it handles, and SIGKILL from outside its container."""
     if process.status is not None:
@@ -143,11 +150,7 @@ def send_signal(kernel: KernelTables, task: Task, process: Process, signal: int,
             process.pending.append(signal)
         process.lazy = False
         kernel.schedule(task, process, kernel.now if SIGNALS in process.waits else process.wake)
-    elif (
-        action == IGNORE
-        or signal in IGNORED_BY_DEFAULT
-        or (process.pid == PAUSE_PID and not (from_outside and signal == Signal.KILL))
-    ):
+    elif ignores(process, signal, from_outside=from_outside):
         return
     elif signal in (Signal.STOP, Signal.TSTP):
         process.stopped = True

@@ -59,6 +59,13 @@ def test_repeated_stops_are_not_blamed_on_the_command():
     assert "default command" not in text
 
 
+def test_a_signal_that_the_main_process_ignored_is_not_blamed():
+    world = with_web("image: busybox, command: [sleep, '75']")
+    on_workstation(world, "kubectl exec web -- kill 1; sleep 10")
+    assert restarts(world) == 1
+    assert "SIGTERM" not in asked(view_of(world), "pod/default/web")[0]
+
+
 def test_one_crash_is_not_called_a_loop():
     world = World(members=1, workers=1)
     probe = "readinessProbe: {exec: {command: ['true']}, initialDelaySeconds: 10}"

@@ -163,7 +163,8 @@ class ProcessCalls(DescriptorCalls):
             target, uid = task.processes[pid], self.process.uid
             if uid != target.uid and not (uid == 0 and "CAP_KILL" in self.spec.capabilities):
                 raise SystemCallError(Errno.EPERM)
-            if signal in STOP_SIGNALS and pid == task.state.init and self.task.is_exec(self.process):
+            is_stop = signal in STOP_SIGNALS and pid == task.state.init and not processes.ignores(target, signal)
+            if is_stop and self.task.is_exec(self.process):
                 task.state.stop_signal = int(signal)
             if signal:
                 self.kernel.note_change(task)
