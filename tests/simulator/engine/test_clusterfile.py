@@ -13,12 +13,15 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
+from core.journal.events import CallTyped
 from core.lib.kube.errors import ApiError
+from core.lib.kube.failed_calls import FailedCall
 from core.models import ApiToken, ChaosExperiment, Cluster, Prediction, Revision
 from core.simulator.engine.history.clusterfile import BadFile, Header, examine, read, read_header, write
 from core.simulator.engine.history.clusterfile.layout import OF_THE_CLUSTER, PARTS, VERSION, fields_of
 from core.simulator.engine.history.forks import pack, unpack
 from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.status import cluster_status
 from core.simulator.engine.lifecycle.upgrade_nodes import upgrade_nodes
 from core.simulator.engine.loop.drive import Driver
@@ -336,6 +339,25 @@ def test_no_damage_makes_a_half_cluster_or_one_that_cannot_be_looked_at(lines, d
 def test_the_settings_of_a_component_must_be_an_object(value):
     world = World(workers=0, members=1)
     world.cluster.components.filter(target="controller-manager").update(settings=value)
+    with pytest.raises(BadFile, match="the record is invalid"):
+        examine(checkpoint.take(world.cluster))
+
+
+@pytest.mark.parametrize(
+    ("valid", "damage"),
+    [
+        ({"reason": "no-file", "about": "/a/b", "detail": "/a"}, {"about": ""}),
+        ({"reason": "unreadable", "about": "/a", "detail": "101:101"}, {"detail": "nginx"}),
+        ({"reason": "delayed", "about": "1e+06"}, {"about": "nan"}),
+        ({"reason": "built-in"}, {"about": "soon"}),
+        ({"stop": "command-exited"}, {"client": ""}),
+    ],
+)
+def test_a_failed_call_must_be_one_that_can_be_explained(valid, damage):
+    world, call = World(workers=0, members=1), FailedCall("default/a", "http-error", "")._replace(**valid)
+    server_of(world.cluster.pk).record_typed(CallTyped((call,)))
+    examine(checkpoint.take(world.cluster))
+    server_of(world.cluster.pk).record_typed(CallTyped((call._replace(**damage),)))
     with pytest.raises(BadFile, match="the record is invalid"):
         examine(checkpoint.take(world.cluster))
 

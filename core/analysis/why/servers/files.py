@@ -99,7 +99,7 @@ def _names_in(files: FileSystem | None, directory: str) -> list[str]:
 def _contents(request: Unserved, files: FileSystem, own: list[Mounted], file: str) -> Clause:
     """Describe the nearest directory that exists, but none above the document root."""
     root, parents = request.reason.detail, map(str, PurePosixPath(file).parents)
-    directory = next(each for each in parents if each in (root, "/") or _inode(files, each))
+    directory = next((each for each in parents if each == root or _inode(files, each)), "/")
     names, mount = _names_in(files, directory), covering(own, directory)
     if not (mount and mount.is_projected):  # the keys of a Secret are not secret
         names[:NAMES_MAX] = [each if each == INDEX else request.shown(each) for each in names[:NAMES_MAX]]

@@ -14,6 +14,7 @@ server, `core.simulator.engine.history.credentials` removes the cluster's own cr
 - `reading.py`: file → checkpoint, with types and limits checked
 - `consistency.py`: checks that the rows of an untrusted file form a valid cluster
 - `tasks.py`: checks the processes and files of its containers
+- `failed_calls.py`: checks the recorded reasons of failed calls
 
 Start with: `reading.py`.
 """

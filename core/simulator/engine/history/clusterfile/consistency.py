@@ -15,6 +15,7 @@ import orjson
 from django.db.models import Model
 
 from core.journal import KINDS
+from core.journal.events import CallTyped, FailuresCounted
 from core.kubernetes.apiserver.admission.registry import PLUGINS
 from core.kubernetes.cloud.machines import Launch
 from core.kubernetes.etcd.envelopes import INBOX_MAX, Envelope
@@ -77,6 +78,7 @@ from core.simulator.engine.history.clusterfile.customresources import (
     is_valid_pool,
     metadata_errors,
 )
+from core.simulator.engine.history.clusterfile.failed_calls import is_valid_call
 from core.simulator.engine.history.clusterfile.images import is_valid_image_record, is_valid_manifest
 from core.simulator.engine.history.clusterfile.layout import PARTS, fields_of
 from core.simulator.engine.history.clusterfile.reading import BadFile, WrongValue, taker
@@ -370,7 +372,9 @@ def check_journal_event(row: Row, known: _Known) -> None:
         raise _Nonsense(
             noted("the journal entry has an unknown kind ({kind!r}) or an invalid number", kind=row["kind"])
         )
-    _check_record(lambda: kind.from_wire(_parsed(row["data"])), kind)
+    event = _check_record(lambda: kind.from_wire(_parsed(row["data"])), kind)
+    if isinstance(event, CallTyped | FailuresCounted) and not all(map(is_valid_call, event.failures)):
+        raise _Nonsense(noted("the record is invalid"))
 
 
 # -- What is on the nodes -------------------------------------------------------------------------------------------------

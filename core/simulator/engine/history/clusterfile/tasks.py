@@ -12,7 +12,6 @@ from core.kubernetes.kubelet.prober import KINDS, POST_START, PRE_STOP
 from core.kubernetes.runtime.node_edits import BYTES_MAX, DIRECTORIES, EDITS_MAX
 from core.kubernetes.runtime.quota import size_of
 from core.kubernetes.runtime.records import FileEdit
-from core.lib.kube.server_reasons import ServerReason
 from core.linux.kernel import inodes
 from core.linux.kernel.calls.processes import STOP_SIGNALS
 from core.linux.kernel.inodes import Inode
@@ -26,6 +25,7 @@ from core.linux.kernel.limits import (
 )
 from core.linux.kernel.state import DEVICE, FILE, LOG, PIPE, SOCKET, OpenFile, Process, TaskState
 from core.linux.programs.kubelet import PROBER, STOPPER
+from core.simulator.engine.history.clusterfile.failed_calls import is_valid_reason
 from core.simulator.engine.history.clusterfile.load import is_valid_load
 from core.simulator.engine.history.clusterfile.proxies import is_valid_proxy
 from core.simulator.engine.history.clusterfile.type_checks import fits
@@ -122,18 +122,14 @@ def _is_valid_file(file: OpenFile) -> bool:
         and (file.kind != LOG or file.path in ("1", "2"))
         and (file.peer is None or len(file.peer) == 2)
         and file.offset >= 0
-        and (file.connection is None or _is_valid_reason(file.connection.reason))
+        and (file.connection is None or is_valid_reason(file.connection.reason))
     )
-
-
-def _is_valid_reason(fields: Any) -> bool:
-    return fields is None or (fits(fields, list[str]) and len(fields) == len(ServerReason._fields))
 
 
 def _is_valid_report(kind: str, report: Any) -> bool:
     if kind in KINDS:
         is_complete = _has_fields(report, PROBE_REPORT) and all(map(_is_timed_text, report["history"]))
-        return is_complete and _is_valid_reason(report.get("reason"))
+        return is_complete and is_valid_reason(report.get("reason"))
     return kind not in (POST_START, PRE_STOP) or (isinstance(report, dict) and fits(report.get("error"), str | None))
 
 
