@@ -27,6 +27,7 @@ from core.linux.network.objects import SLICES, ListedObjects, slices_by_service
 from core.linux.programs import dns_messages
 
 UNCONNECTED = Symptom(marked("Why do connections fail?"), marked("{subject} has failing connections"))
+CLUSTER_DNS_SERVICE = "kube-system/kube-dns"
 NO_PORT = marked("The Service {name} has no port {port}, which {caller} calls. Its spec.ports has {ports}")
 LOCAL_ONLY = marked("The Service {name} has {field}: Local, and the call came through a node without one of its Pods")
 DIRECT = marked("{caller} connects directly to port {port} of {pod}, which listens on {ports}")
@@ -35,7 +36,7 @@ SELECTED = marked("The selector {labels} of the Service {name} also matches {pod
 
 def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     """A Service without endpoints has a problem of its own."""
-    if call.port == dns_messages.PORT:
+    if call.port == dns_messages.PORT and call.target in ("", CLUSTER_DNS_SERVICE):
         return unanswered(view, caller)
     if call.status and not call.pod:
         return ingress.unrouted(view, call, caller)

@@ -196,6 +196,10 @@ CASES = {
         repair=patch("svc web", ports=[{"port": 81, "targetPort": 80}]),
         earlier="had no rule for port 81/TCP",
     ),
+    "DNS port of another service": Case(Stop.NO_SERVICE_RULE, f"{EXEC} nc -z -w1 web 53", "has no port 53/TCP"),
+    "lookup at another service": Case(
+        Stop.NO_SERVICE_RULE, f"{EXEC} dig @$(vip web) web +tries=1 +time=1", "has no port 53/UDP"
+    ),
     "target port at the cluster IP": Case(
         Stop.NO_SERVICE_RULE,
         f"{CURL} t",
@@ -284,6 +288,10 @@ CASES = {
         "Set containerPort to the port on which the server listens.",
     ),
     "loopback": Case(Stop.LOOPBACK_ONLY, f"{CURL} $(ip private)", "Make the server listen on 0.0.0.0"),
+    "own address": Case(Stop.CLOSED_PORT, "k exec web -- curl $(ip web):81", "Call port 80 instead"),
+    "own address of a loopback server": Case(
+        Stop.LOOPBACK_ONLY, "k exec private -- wget $(ip private)", "Make the server listen on 0.0.0.0"
+    ),
     "UDP against TCP": Case(
         Stop.OTHER_PROTOCOL,
         "echo a | k exec -i client -- nc -u -w1 $(ip web) 80",

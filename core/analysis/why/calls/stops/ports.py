@@ -1,6 +1,7 @@
 """Calls to a closed port of a Pod, a node or a built-in server."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from core.analysis.references.model import Field
 from core.analysis.why import target_port
@@ -37,6 +38,8 @@ NO_SERVER = marked("Check that the container's command starts a server. containe
 
 def at_pod(stopped: StoppedCall) -> Answer | None:
     """A Service or a host port can have chosen the port. Otherwise, the client did."""
+    if stopped.call.client and not stopped.call.pod:  # the Pod called its own address
+        stopped = replace(stopped, call=stopped.call._replace(pod=stopped.call.client))
     view, call, server, service = stopped.view, stopped.call, stopped.server, stopped.service
     found = connections.explain(view, call, stopped.caller)
     if service and found:

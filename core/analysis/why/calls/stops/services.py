@@ -29,7 +29,8 @@ def ping(stopped: StoppedCall) -> Answer:
 
 def no_rule(stopped: StoppedCall) -> Answer | None:
     """The Service lacks the port, or a kube-proxy has not written its rules."""
-    return _by_objects(stopped) if stopped.service else None
+    call = stopped.call._replace(target=stopped.service_key)
+    return connections.explain(stopped.view, call, stopped.caller) if stopped.service else None
 
 
 def no_endpoints(stopped: StoppedCall) -> Answer | None:
