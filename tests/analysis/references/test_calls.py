@@ -77,7 +77,7 @@ def test_a_client_that_scans_leaves_room_for_others() -> None:
     entries, counts = [], FailureCounts()
     for client in range(20):
         for port in range(1, 200):
-            counts.add(FailedCall(f"default/{client}", "refused", "", port=port), 1, 0.0, 0.0)
+            counts.add(FailedCall(f"default/{client}", "refused", "default/web", port=port), 1, 0.0, 0.0)
     counts.save(SimpleNamespace(record=entries.append))
     assert len(entries[0].failures) == ROWS_MAX
     assert len({call.client for call in entries[0].failures}) == ROWS_MAX // ROWS_PER_CLIENT

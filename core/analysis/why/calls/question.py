@@ -126,7 +126,7 @@ def _at_server(view: View, call: FailedCall) -> Answer:
     if call.cause == Cause.BAD_CERTIFICATE:
         clauses += ingress.broken_certificates(view, call.target)
     is_passed_on = call.status >= SERVER_ERROR or call.cause == Cause.NO_RESPONSE
-    onward_calls = (each.call for pod in pods for each in _series_of(view, pod))
+    onward_calls = (each.call for pod in pods for each in _series_of(view, pod) if not each.call.is_incidental)
     for own in (each for each in onward_calls if is_passed_on and each.cause != Cause.NO_RESPONSE):
         onward = explain_call(view, own)
         return replace(onward, clauses=(*clauses, *onward.clauses))
@@ -235,7 +235,8 @@ def service_of(view: View, call: FailedCall) -> str:
 def _series_of(view: View, pod: Obj, *, with_exec: bool = False) -> list[FailureSeries]:
     series = (each for each in view.failure_series.get(str(key_of(pod)), ()) if not each.call.status)
     with_exec |= any(each.get("stdin") for each in pod["spec"]["containers"])  # its own command was typed
-    return [each for each in series if with_exec or not each.call.is_exec][:SERIES_MAX]
+    examined = (each for each in series if with_exec or not each.call.is_exec)
+    return sorted(examined, key=lambda each: each.call.is_incidental)[:SERIES_MAX]
 
 
 def explain_first(view: View, calls: Iterable[FailedCall]) -> Answer | None:

@@ -35,11 +35,16 @@ class FailureCounts:
             self._add_typed(call, start, end)
         call = call._replace(node="", request="")  # steady load reports the same calls without these
         if call not in self._calls:
-            if not (call.cause and calls) or len(self._calls) >= ROWS_MAX or self._rows[call.client] >= ROWS_PER_CLIENT:
+            if not (call.cause and calls and self._has_room_for(call)):
                 return
             self._rows[call.client] += 1
         self._calls[call] = self._calls.get(call, 0.0) + calls
         self._start, self._end = min(self._start, start), max(self._end, end)
+
+    def _has_room_for(self, call: FailedCall) -> bool:
+        """Calls that a working program can make leave half of the rows to the others."""
+        share = 0.5 if call.is_incidental else 1
+        return len(self._calls) < share * ROWS_MAX and self._rows[call.client] < share * ROWS_PER_CLIENT
 
     def _with_query(self, call: FailedCall, now: float) -> FailedCall:
         """Give a lookup that got no answer, or an error, what stopped its query."""

@@ -745,6 +745,20 @@ def test_a_harmless_call_of_a_program_is_no_problem(command):
     assert "pod/default/app" not in [each.subject for each in failing(view_of(world))]
 
 
+@pytest.mark.parametrize("ports", ["9001-9020", "$((i+=20))-$((i+19))"])
+def test_harmless_calls_do_not_crowd_out_a_failing_one(ports):
+    world, script = cluster(), f"i=9000; while sleep 2; do nc -z localhost {ports}; wget wbe; done"
+    run(world, f"k run app --image=nicolaka/netshoot -- sh -c '{script}'; sleep 45")
+    assert "pod/default/app" in [each.subject for each in failing(view_of(world))]
+
+
+def test_a_harmless_call_of_a_server_is_not_why_it_sent_no_response():
+    world, script = cluster(), "while sleep 1; do ping -c1 -W1 web; done & sleep 1d | nc -l -p 80"
+    run(world, f"k run app --image=busybox -- sh -c '{script}'; sleep 15; {CURL} $(ip app)")
+    assert "sent no response" in (text := explanation(world))
+    assert "does not respond to ping" not in text
+
+
 def test_a_failing_probe_is_no_failed_call():
     world, probe = cluster(), {"exec": {"command": ["wget", "localhost"]}, "periodSeconds": 1}
     container = {"name": "a", "image": "busybox", "args": ["sleep", "1d"], "readinessProbe": probe}
