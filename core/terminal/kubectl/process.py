@@ -12,8 +12,7 @@ from core.models import Cluster
 from core.terminal.kubectl.downloads import Downloads
 
 Connect = Callable[[str], Awaitable[Connection]]
-"""Opens the far end of a connection, given the encoded `TypedRequest` of its client."""
-"""Opens the far end of one forwarded connection. Raises ApiError."""
+"""Opens the far end of one forwarded connection, given the encoded `TypedRequest` of its client. Raises ApiError."""
 
 
 class Process(Protocol):
