@@ -280,7 +280,9 @@ def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str
     if connection.stop == Stop.IMPAIRMENT and not connection.is_exec:  # the fault explains the Service's errors
         return
     is_reported = connection.builtin and connection.stop != Stop.IMPAIRMENT  # by the built-in server itself
-    if is_error and connection.path and not is_reported and not connection.path.startswith(INTERNAL_PATHS):
+    is_unreadable = connection.is_exec and connection.reason is not None  # it has a reason even without a path
+    is_request = (connection.path or is_unreadable) and not connection.path.startswith(INTERNAL_PATHS)
+    if is_error and is_request and not is_reported:
         count_rejection(kernel, task, connection, Cause.HTTP_ERROR)
 
 

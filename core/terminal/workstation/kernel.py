@@ -11,7 +11,7 @@ from typing import Any, NamedTuple, NoReturn, TypeVar
 
 from core.lib.kube.failed_calls import Cause
 from core.lib.kube.stops import Stop
-from core.lib.kube.streams import ExternalDial
+from core.lib.kube.streams import NO_FAILURE, ExternalDial
 from core.linux.kernel import outside, sockets, streams, terminal
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.descriptors import STDIN, STDOUT
@@ -135,6 +135,23 @@ class OutgoingSystem(LimitedSystem):
         self.kernel.note_change(self.task)  # so that a loop of requests is never sampled
         return self._install(key, fd)
 
+    def _report(self, report: ExternalDial) -> None:
+        if self._next >= len(self.process.results):
+            connection = Outgoing(TCP, "", f"{report.address}:{report.port}", self.kernel.now, True, report=report)
+            stream = outside.Stream(self.kernel, OpenFile(SOCKET))
+            self.kernel.new_connections.append(NewConnection("", connection, stream, self.process, self.task))
+
+    def _report_unseen(self, address: str, port: int) -> None:
+        """Report a typed call whose result the cluster never learns, so that it stops explaining an earlier one."""
+        caller = self.task.id, self.pid
+        if self._is_watched() and self.kernel.last_unseen_caller != caller:  # once for all requests of a load test
+            self.kernel.last_unseen_caller = caller
+            self._report(ExternalDial(address, port, failure=NO_FAILURE))
+
+    def _is_watched(self) -> bool:
+        """Return whether the user sees the result of this process's calls."""
+        return self.is_typed
+
     def _await_connection(self, fd: int, timeout: float) -> None:
         connection = self._file(fd).connection
         assert isinstance(connection, Outgoing)
@@ -158,11 +175,17 @@ class ContainerSystem(OutgoingSystem):
 
     def connect(self, address: str, port: int, **options: Any) -> int:
         """Connect within the container. A RUN step can also download files."""
+        self._report_unseen(address, port)
         if address == WEB_HOST and options.get("protocol", TCP) == TCP and self.task.id in self.kernel.may_download:
             return self._connect_outside(address, port, options.get("timeout"), options.get("tls"))
         if sockets.local_route(self.task.pod, address, port) is None:
             self.not_simulated("network access from a container on the workstation")
         return super().connect(address, port, **options)
+
+    def _is_watched(self) -> bool:
+        """A container's own command runs in the background unless a client has attached to it, besides its log."""
+        is_own_command = self.process.session == self.task.state.init
+        return len(self.task.attached) > 1 if is_own_command else self.is_typed
 
 
 class WorkstationSystem(OutgoingSystem):
@@ -233,7 +256,10 @@ class WorkstationSystem(OutgoingSystem):
             self._report(ExternalDial(address, port, None, Cause.DROPPED, Stop.NOT_SIMULATED, ONLY_TCP, protocol))
             self.once(lambda: _fail(Errno.ENETUNREACH, ONLY_TCP), "connect")
         if local is not None and not self.once(lambda: protocol == TCP and self._is_forwarded(local), "forwarded"):
+            self._report_unseen(address, port)
             return super().connect(address, port, protocol=protocol, timeout=timeout, tls=tls, source=source)
+        if address == WEB_HOST:
+            self._report_unseen(address, port)
         return self._connect_outside(address, port, timeout, tls)
 
     def report_failure(self, cause: Cause, host: str, verb: str = "", *, stop: str = "", detail: str = "") -> None:
@@ -241,12 +267,6 @@ class WorkstationSystem(OutgoingSystem):
         if cause:
             failure = Cause.NO_INTERNET if cause == Cause.DNS_TIMEOUT else cause
             self._report(ExternalDial(host, 0, None, failure, stop, detail, request=self.typed_request()))
-
-    def _report(self, report: ExternalDial) -> None:
-        if self._next >= len(self.process.results):
-            connection = Outgoing(TCP, "", f"{report.address}:{report.port}", self.kernel.now, True, report=report)
-            stream = outside.Stream(self.kernel, OpenFile(SOCKET))
-            self.kernel.new_connections.append(NewConnection("", connection, stream, self.process, self.task))
 
     def set_flows(self, flows: Sequence[Flow]) -> None:
         """Send steady load to a program of the workstation. The relay to the cluster carries only single requests."""
@@ -287,6 +307,7 @@ class WorkstationKernel(Kernel):
     volumes     the files of their named volumes
     prompts     by the key of the terminal that they are for
     forwarded   the ports on which client programs listen
+    last_unseen_caller   the task and the pid of the last typed call that did not reach the cluster
     """
 
     def __init__(self, spec: Spec) -> None:
@@ -300,6 +321,7 @@ class WorkstationKernel(Kernel):
         self.volumes: dict[str, Tree] = {}
         self.new_clients: list[Process] = []
         self.new_connections: list[NewConnection] = []
+        self.last_unseen_caller = "", 0
         self._wall_clock = 0
         state = TaskState(last_pid=100)  # PID 1 would ignore signals
         self.task = Task(HOSTNAME, Pod(HOSTNAME, HOSTNAME, "", OUTSIDE_CLIENT), state, lambda task: spec)

@@ -311,7 +311,7 @@ class Workstation:
         await run_client(client)
 
     def _connect(self, new: NewConnection) -> Coroutine[Any, Any, None]:
-        if new.connection.remote.startswith(f"{WEB_HOST}:"):
+        if new.connection.report is None and new.connection.remote.startswith(f"{WEB_HOST}:"):
             return web_hosts.serve(self.downloads, self._kernel, self.runner, new)
         return network.relay(self._host.open_stream, self._kernel, self.runner, new)
 

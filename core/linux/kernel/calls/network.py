@@ -244,6 +244,12 @@ class NetworkCalls(TypedCalls):
             call = call._replace(node=self.task.pod.node, stop=stop, stop_detail=detail, request=self.typed_request())
             self.kernel.network.count_failure(call, self.process.weight)
 
+    def report_unexplained(self, address: str) -> None:
+        """Report a typed call whose failure has no explanation, so that the user is not offered an earlier one."""
+        if self.is_typed and self._next >= len(self.process.results):
+            call = FailedCall(self.task.pod.name, Cause.NONE, "", is_exec=True, address=address)
+            self.kernel.network.count_failure(call, 0)
+
     def connect_time(self, fd: int) -> float:
         """Return the seconds since this process began to open a connection."""
 

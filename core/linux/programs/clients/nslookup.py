@@ -96,6 +96,8 @@ def _applet(system: System, server: str, type: str, name: str, names: list[str])
         return 1
     if type == "A":
         count(responses)
+    elif all(each.code != NOERROR for each in responses):
+        system.report_unexplained(server)
     explain_failure(system, responses)
     system.print(f"Server:\t\t{server}\nAddress:\t{server}:{PORT}\n")
     system.write("".join("".join(_lines(*each)) + "\n" for each in zip(names, responses, strict=True)))

@@ -54,6 +54,8 @@ def query(
             continue
         if type == "A":
             count(responses)
+        elif all(each.code != NOERROR for each in responses):
+            system.report_unexplained(server)
         pairs = list(zip(names, responses, strict=True))
         found = next((each for each in pairs if each[1].code == NOERROR), pairs[-1])
         explain_failure(system, [found[1]])

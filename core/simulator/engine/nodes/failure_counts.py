@@ -61,18 +61,13 @@ class FailureCounts:
         return call
 
     def _add_typed(self, call: FailedCall, start: float, now: float) -> None:
-        """A loop keeps one endpoint's refusal. A successful lookup or ping has no port, and replaces only a failed one."""
         last, is_loop = self._last_typed, now - self._typed_at < LOOP_SECONDS
         has_failed_call = last.cause and last.client == call.client and self._typed_at >= start
         if call.cause == Cause.COMMAND_FAILED and has_failed_call:  # that call says more than the exit code
             return
-        is_other_endpoint = last.target and last.pod and call.target == last.target and call.pod != last.pod
-        is_same_call = last.cause == Cause.BAD_CERTIFICATE and not call.status  # the client closes the connection
         if call.cause:
             self._typed = CallTyped((_stored(call, 1),))
-        elif (is_loop and (is_other_endpoint or is_same_call) and not last.status) or not (
-            call.port or last.cause in LOOKUPS or last.protocol == call.protocol == ICMP
-        ):
+        elif not _replaces(call, last, is_loop=is_loop):
             return
         elif last.cause or not is_loop:
             self._typed = CallTyped()
@@ -89,6 +84,17 @@ class FailureCounts:
         self._calls.clear()
         self._rows.clear()
         self._start, self._end = inf, -inf
+
+
+def _replaces(success: FailedCall, last: FailedCall, *, is_loop: bool) -> bool:
+    """A loop keeps one endpoint's refusal. A successful lookup or ping has no port, and replaces only a failed one."""
+    if success.address:  # it may have failed, but in a way that has no explanation
+        return True
+    is_other_endpoint = last.target and last.pod and success.target == last.target and success.pod != last.pod
+    is_same_call = last.cause == Cause.BAD_CERTIFICATE and not success.status  # the client closes the connection
+    if is_loop and (is_other_endpoint or is_same_call) and not last.status:
+        return False
+    return bool(success.port) or last.cause in LOOKUPS or last.protocol == success.protocol == ICMP
 
 
 def _stored(call: FailedCall, calls: int) -> FailedCall:

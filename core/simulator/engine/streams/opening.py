@@ -208,7 +208,7 @@ class Opener:
     def _reported_call(self, target: ExternalDial) -> FailedCall:
         """Return a call that has ended on the workstation. No protocol leads from there to a Pod or a cluster IP."""
         if target.failure == NO_FAILURE:
-            return FailedCall("", Cause.NONE, "", port=target.port, is_exec=True)
+            return FailedCall("", Cause.NONE, "", port=target.port, is_exec=True, address=target.address)
         call = FailedCall("", target.failure, target.address, is_exec=True, stop=target.stop, stop_detail=target.detail)
         if target.failure not in CONNECTIONS:
             return call

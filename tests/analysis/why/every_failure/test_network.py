@@ -250,6 +250,7 @@ CASES = {
     "policy": Case(
         Stop.POLICY, f"{CURL} web", "has no rule for", (DENY,), "k delete netpol deny", "default/deny dropped the call"
     ),
+    "policy behind an ingress": Case(Stop.POLICY, SITE.replace("-m2", "-m20"), "has no rule for", (DENY,)),
     "policy against ping": Case(Stop.POLICY, f"{EXEC} ping -c1 -W1 $(ip web)", "never allows a ping", (DENY,)),
     "policy against a lookup": Case(
         Stop.POLICY,
@@ -685,6 +686,44 @@ def test_a_later_success_ends_the_offer(success):
     assert last_failure(view_of(world))
     run(world, success)
     assert not last_failure(view_of(world))
+
+
+@pytest.mark.parametrize(
+    "call",
+    [
+        "docker run --rm busybox wget -T1 localhost",
+        "docker run --rm busybox wget -T1 web",
+        "docker run --rm busybox ping -c1 10.96.7.7",
+        "docker run -d --name web nginx:1.27; sleep 2; docker exec web curl localhost/missing",
+        "nc -l -p 9000 & sleep 1; curl -m1 localhost:9000",
+        "nc -zu localhost 9000",
+    ],
+)
+def test_a_call_that_stays_on_the_workstation_ends_the_offer(call):
+    world = cluster()
+    run(world, f"{CURL} wbe")
+    output = run(world, call)
+    assert not last_failure(view_of(world)), output
+
+
+def test_the_calls_of_a_detached_docker_container_leave_the_offer():
+    world = cluster()
+    loop = "docker run -d busybox sh -c 'while sleep 1; do wget localhost; done'"
+    run(world, f"{loop}; sleep 2; {CURL} wbe; sleep 5")
+    assert last_failure(view_of(world))
+
+
+@pytest.mark.parametrize("lookup", [f"{EXEC} nslookup 10.9.9.9", "k exec idle -- nslookup -type=srv wbe"])
+def test_a_failed_lookup_of_another_type_ends_the_offer(lookup):
+    world = cluster()
+    assert "NXDOMAIN" in run(world, f"{CURL} web/earlier; {lookup}")
+    assert not last_failure(view_of(world))
+
+
+def test_an_error_for_data_that_is_not_http_replaces_an_earlier_call():
+    world = cluster()
+    run(world, f"{CURL} wbe; echo hello | k exec -i client -- nc -w1 web 80")
+    assert "web responded to a request with HTTP 400" in explanation(world)
 
 
 def test_an_error_from_localhost_replaces_an_earlier_call():
