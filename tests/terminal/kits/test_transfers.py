@@ -8,7 +8,8 @@ from base64 import b64decode, b64encode
 import pytest
 
 from cluster_viz.fetching import EXAMPLES, RAW_FILES, parse_allowlist
-from core.models import Exam, HomeFile, LabRun
+from core.journal.events import CallTyped
+from core.models import Exam, HomeFile, JournalEntry, LabRun
 from core.terminal.kits.allowlist import allowed_target
 from core.terminal.workstation.limits import HOME_FILES
 from core.web.common.access.visitor import Visitor
@@ -106,6 +107,19 @@ def test_the_page_fetches_only_allowed_urls_and_none_in_an_exam(shell, settings)
     exam.tasks.create(number=1, seed=1, run=LabRun.objects.create(cluster=shell.terminal.workstation.cluster))
     assert "during an exam" in shell.run(f"kubectl apply -f {url}").out
     assert [message["url"] for message in page.messages] == ["https://b.test/files/one.yaml"] * 3
+
+
+def test_a_call_to_a_fetched_host_replaces_the_last_typed_call(shell, settings):
+    def last_calls(command):
+        shell.run(f"{command}; sleep 2")
+        entries = JournalEntry.objects.filter(kind=CallTyped.kind).order_by("seq")
+        return [call.protocol for call in CallTyped.from_wire(entries.last().data).failures]
+
+    settings.FETCH = parse_allowlist("https://a.test/examples=https://b.test/files")
+    FakePage(shell).response = {"status": 404, "data": ""}
+    assert last_calls("curl localhost:8080") == ["tcp"]
+    assert last_calls("curl -f https://a.test/examples/one.yaml") == []
+    assert last_calls("nc -zu a.test 80") == ["udp"]
 
 
 @pytest.mark.parametrize(
