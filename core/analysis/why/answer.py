@@ -78,6 +78,7 @@ class Clause(NamedTuple):
     fields    the fields that decided; an empty path stands for the object's existence, and a container for its program
     is_notice  it is no reason for the symptom, but says that something which the user wrote has no effect
     advice    what to do if no clause blames a field, as when the mistake is in a typed command
+    is_further  it is about a further failing container, and no reason for the clauses about the first
     """
 
     text: str
@@ -90,6 +91,7 @@ class Clause(NamedTuple):
     fields: tuple[Field, ...] = ()
     is_notice: bool = False
     advice: str = ""
+    is_further: bool = False
 
 
 class Next(NamedTuple):

@@ -50,7 +50,10 @@ def of_subject(view: View, address: str, unless_caused_by: Collection[str] = ())
         return None
     name = f"{subject.obj['kind']} {subject.name}" if subject.obj else subject.first
     steps = chain.next if answer.because else answer.next  # these name the subject, where the chain says "it"
-    return Outlook(address, f"{answer.symptom.statement_about(name)}.", _root_cause(chain), next(iter(steps), None))
+    headline = answer.symptom.statement_about(name)
+    if any(clause.is_further for clause in answer.clauses):  # the Pod's status can come from any of them
+        headline = tr("{subject} has several failing containers", subject=name)
+    return Outlook(address, f"{headline}.", _root_cause(chain), next(iter(steps), None))
 
 
 def of_component(view: View, part: Part) -> Outlook | None:
@@ -69,7 +72,7 @@ def _without_age(unavailability: Unavailability) -> str:
 
 def _root_cause(chain: Chain) -> str:
     """The last failing clause about the present. If several etcd members fail, each is a part of the cause."""
-    present = [clause for clause in chain.clauses if clause.evidence.at is None]
+    present = [clause for clause in chain.clauses if clause.evidence.at is None and not clause.is_further]
     failing = [clause for clause in present if clause.verdict == Verdict.FAILS] or present
     members = [clause for clause in failing if clause.evidence.subject.startswith("member/")]
     return " ".join(clause.text for clause in members or failing[-1:])

@@ -3,6 +3,8 @@
 import pytest
 import yaml
 
+from core.analysis.incidents.explanations import explain
+from core.analysis.why.outlook import of_subject
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.asked import asked
 from tests.support.analysis.why.typed_calls import typed, with_client
@@ -74,3 +76,14 @@ def test_a_signal_from_a_typed_command_is_named():
     world = typed(with_client(), "for each in 1 2; do kubectl exec web -- sh -c 'kill 1'; sleep 3; done")
     text, _ = asked(view_of(world), "pod/default/web")
     assert "A command that was typed in the container sent SIGTERM to its main process" in text
+
+
+def test_the_banner_gives_the_first_cause_and_no_status_of_another_container():
+    outlook = of_subject(view_of(with_failing_pods()), "pod/default/script-tag")
+    assert outlook.headline == "Pod script-tag has several failing containers."
+    assert SIGNS["tag"] in outlook.detail
+
+
+def test_each_advice_names_its_container():
+    advice = explain(view_of(with_failing_pods()), "pod/default/script-tag").advice
+    assert 0 == advice.find("Container tag: ") < advice.find("Container script: "), advice
