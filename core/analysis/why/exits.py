@@ -28,6 +28,7 @@ from core.analysis.why.mismatches import (
     with_field,
 )
 from core.analysis.why.subjects import Subject
+from core.analysis.why.taken_ports import taken_port
 from core.analysis.why.variables import environment_of, misnamed_clause, misnamed_variables
 from core.analysis.why.view import View
 from core.kubernetes.runtime.built.images import container_image
@@ -55,6 +56,8 @@ def causes(
     """Yield the settings that can explain the quoted lines in `log`, the most specific first."""
     if log and view.secret_filter and secret_names(pod.obj):  # the hidden lines can name any cause
         return
+    if record:
+        yield from taken_port(view, pod, container, record)
     paths = FILE.findall(log)
     if record and paths and "read-only file system" in log.lower():
         yield from _read_only(view, pod, container, record, paths[-1])

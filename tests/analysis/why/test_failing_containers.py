@@ -7,6 +7,7 @@ from core.analysis.incidents.explanations import explain
 from core.analysis.why.outlook import of_subject
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.asked import asked
+from tests.support.analysis.why.servers import NGINX, app, container, script, started, text_of
 from tests.support.analysis.why.typed_calls import typed, with_client
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
@@ -87,3 +88,21 @@ def test_the_banner_gives_the_first_cause_and_no_status_of_another_container():
 def test_each_advice_names_its_container():
     advice = explain(view_of(with_failing_pods()), "pod/default/script-tag").advice
     assert 0 == advice.find("Container tag: ") < advice.find("Container script: "), advice
+
+
+@pytest.mark.parametrize(
+    "second",
+    [container("second", NGINX), container("second", "httpd:2.4"), script("second", "sleep 9; httpd -f -p 80")],
+    ids=["nginx", "httpd", "busybox"],
+)
+def test_a_port_that_another_container_has_is_named(second):
+    text = text_of(explain(view_of(started(app(container("first", NGINX), second), 60)), "pod/default/web"))
+    assert "Container first already listens on port 80" in text
+    assert "Correct the command" not in text
+
+
+def test_a_server_on_another_port_is_not_blamed():
+    second = script("second", "httpd -f -p 81 & sleep 1; httpd -f -p 81; exit 1")
+    text = text_of(explain(view_of(started(app(container("first", NGINX), second), 60)), "pod/default/web"))
+    assert "Container second exited" in text
+    assert "Container first" not in text
