@@ -279,7 +279,12 @@ CASES = {
         earlier="no process listened on port 80",
     ),
     "target port": Case(
-        Stop.CLOSED_PORT, f"{CURL} t", "targetPort 81", ("k expose pod web --name t --port 80 --target-port 81",)
+        Stop.CLOSED_PORT,
+        f"{CURL} t",
+        "targetPort 81",
+        ("k expose pod web --name t --port 80 --target-port 81",),
+        repair="""k patch svc t -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'""",
+        earlier="no process listened on port 81",
     ),
     "headless service": Case(Stop.CLOSED_PORT, f"{CURL} h:81", "A headless Service has no cluster IP", (HEADLESS,)),
     "host port": Case(

@@ -8,6 +8,7 @@ from core.analysis.why import target_port
 from core.analysis.why.answer import Answer, Clause, answer, fails, holds
 from core.analysis.why.calls import connections, stale_routes
 from core.analysis.why.calls.connections import UNCONNECTED
+from core.analysis.why.calls.stops import services
 from core.analysis.why.calls.stops.stopped_call import StoppedCall
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import with_correction, wrong_field
@@ -44,7 +45,7 @@ def at_pod(stopped: StoppedCall) -> Answer | None:
     found = connections.explain(view, call, stopped.caller)
     if service and found:
         return found
-    if server is None or is_open(stopped, server):
+    if server is None or is_open(stopped, server) or _leads_elsewhere(stopped):
         return None
     if service and (found := target_port.why(view, Subject(f"service/{call.target}", "services", obj=service))):
         return found
@@ -134,6 +135,12 @@ def service_meant(stopped: StoppedCall) -> Obj | None:
     others = (each for each in services if each["spec"].get("selector") and not selects(each, caller))
     found = [each for each in others if any(one["port"] == port for one in each["spec"].get("ports") or ())]
     return found[0] if len(found) == 1 else None
+
+
+def _leads_elsewhere(stopped: StoppedCall) -> bool:
+    """Return whether the call's Service has endpoints by now, but none with the port that was closed."""
+    addresses = [endpoint.address for port in services.ports_of(stopped) for endpoint in port.endpoints]
+    return bool(addresses) and not any(each.endswith(f":{stopped.call.port}") for each in addresses)
 
 
 def _advice(stopped: StoppedCall) -> str:
