@@ -226,3 +226,9 @@ def test_an_exercise_or_a_visitor_gets_no_reason(restriction):
     assert "index.html" not in str(explain_call(view, call).clauses)
     assert "index.html" not in text_of(explain(view, "pod/default/web"))
     assert WRONG_PATH not in text_of(explain(view, "pod/default/web"))
+
+
+def test_a_mount_path_that_lacks_its_last_letter_is_corrected():
+    writer = script("writer", "while true; do date > /html/index.html; sleep 5; done", mount("/htm"))
+    chain = typed_failure(started(shared(writer)), f"{CURL} web")
+    assert [value for each in corrections_of(chain) for _, value in each.values] == ["/html"]

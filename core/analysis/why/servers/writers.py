@@ -115,7 +115,8 @@ def _with_directory(
         field = request.pod.field_at(*shared.path, "mountPath")
         advice = tr("Use the same directory in the command and in mountPath.")
         clause = with_field(request.view, failure, field, shared.at, "", advice)
-        return with_correction(clause, field, directory) if is_clear and shared.at not in _script(writer) else clause
+        is_used = re.search(rf"{re.escape(shared.at)}(?![\w.-])", _script(writer))
+        return with_correction(clause, field, directory) if is_clear and not is_used else clause
     advice = tr("Write the file into a volume that both containers mount.")
     clause = with_field(request.view, failure, field, "", "", advice)
     if not (served and is_clear):
