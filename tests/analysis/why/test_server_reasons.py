@@ -232,3 +232,13 @@ def test_a_mount_path_that_lacks_its_last_letter_is_corrected():
     writer = script("writer", "while true; do date > /html/index.html; sleep 5; done", mount("/htm"))
     chain = typed_failure(started(shared(writer)), f"{CURL} web")
     assert [value for each in corrections_of(chain) for _, value in each.values] == ["/html"]
+
+
+def proxy_to(port):
+    proxy = nginx(f"location / {{\nproxy_pass http://api:{port};\nproxy_connect_timeout 1;\n}}")
+    return [*app(container("api", NGINX), name="api"), *deployed(proxy)]
+
+
+def test_a_service_without_the_called_port_is_found_with_its_own():
+    chain = typed_failure(started(proxy_to(8080), 30), f"{CURL} web")
+    assert [each.mismatch[1:3] for each in chain.clauses if each.mismatch] == [("8080/TCP", "80/TCP")]

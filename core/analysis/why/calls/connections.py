@@ -75,7 +75,7 @@ def _at_service(view: View, call: FailedCall, caller: Obj, service: Obj) -> Clau
     if (index := _with_wrong_protocol(view, call, service)) is not None:
         advice = tr("Set the protocol of the Service's port to {protocol}.", protocol=call.protocol.upper())
         protocol = field._replace(path=("spec", "ports", index, "protocol"))
-        return with_correction(wrong_field(view, text, advice, field, found=asked), protocol, call.protocol.upper())
+        return with_correction(_without_port(view, text, advice, field, asked), protocol, call.protocol.upper())
     for port in service["spec"].get("ports") or ():
         if call.port != port["port"] and call.port in (port.get("targetPort"), port.get("nodePort")):
             name = "targetPort" if call.port == port.get("targetPort") else "nodePort"
@@ -83,7 +83,13 @@ def _at_service(view: View, call: FailedCall, caller: Obj, service: Obj) -> Clau
             break
     if call.is_exec and len(ports) == 1 and ports[0].protocol == call.protocol:
         advice = tr("Call port {number}, or change the Service's port.", number=ports[0].port)
-    return wrong_field(view, text, advice, field, found=asked)
+    return _without_port(view, text, advice, field, asked)
+
+
+def _without_port(view: View, text: str, advice: str, ports: Field, asked: str) -> Clause:
+    """Here the caller wants a port, and the field has what exists instead."""
+    clause = wrong_field(view, text, advice, ports, found=ports.value)
+    return clause._replace(mismatch=clause.mismatch and clause.mismatch._replace(wanted=asked))
 
 
 def _with_wrong_protocol(view: View, call: FailedCall, service: Obj) -> int | None:
