@@ -239,6 +239,22 @@ def proxy_to(port):
     return [*app(container("api", NGINX), name="api"), *deployed(proxy)]
 
 
+def test_an_address_in_a_file_leads_to_its_config_map():
+    chain = typed_failure(started(proxy_to(8080), 30), f"{CURL} web")
+    assert "in ConfigMap web" in next(each.text for each in chain.clauses if "comes from line 4" in each.text)
+    assert not corrections_of(chain)
+
+
 def test_a_service_without_the_called_port_is_found_with_its_own():
     chain = typed_failure(started(proxy_to(8080), 30), f"{CURL} web")
     assert [each.mismatch[1:3] for each in chain.clauses if each.mismatch] == [("8080/TCP", "80/TCP")]
+
+
+def test_the_caller_is_corrected_if_others_use_the_port_of_the_service():
+    user = app(script("user", "while sleep 1; do wget -qO- api; done"), name="user")[1]
+    world = started([*proxy_to(8080), user], 40)
+    assert "Use port 80" in typed_failure(world, f"{CURL} web").advice
+    found = find_fix_for_inline(view_of(world), "call/")
+    assert (fix := found.fix), found
+    assert [each.title for each in fix.diff] == ["Change ConfigMap default/web", "Restart Deployment default/web"]
+    assert "http://api:80;" in fix.commands[0]

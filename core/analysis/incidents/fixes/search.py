@@ -136,7 +136,7 @@ class _Search:
     def run(self) -> Generator[Progress, None, SearchResult]:
         if self.untested and self.inputs.topic == Topic.CALL:
             return SearchResult(None, self.untested)
-        if self.call and not self.verifier.goal and not self.verifier.has_recurred:  # only typed calls have failed
+        if self.call and not self.verifier.goal and self._fails_only_when_typed():
             self.verifier = self._verifier(self.call)
         fault, rollback = self.inputs.fault, None
         if fault:
@@ -156,6 +156,12 @@ class _Search:
         results = results or [Result(Outcome.CONTINUES)]
         best = unaided or min(results, key=lambda each: (each.outcome == Outcome.REFUSED, len(each.problems)))
         return self._without_fix(best)
+
+    def _fails_only_when_typed(self) -> bool:
+        """The incident then ends on any copy, so only the typed call can tell whether a change helps."""
+        if not self.verifier.has_recurred:
+            return True
+        return self.inputs.needs_goal and self.verifier.unaided_recovery(PATIENCE) is not None
 
     def _unaided_recovery(self, found: Attempt | None) -> Result | None:
         """A wait can end by itself much later, and so can a problem that new Pods have ended."""

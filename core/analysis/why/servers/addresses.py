@@ -6,11 +6,13 @@ from ipaddress import ip_address
 
 from core.analysis.why.answer import Answer, Clause, fails, holds
 from core.analysis.why.containers import ContainerReport, reported
+from core.analysis.why.mismatches import field_text
 from core.analysis.why.servers import settings
 from core.analysis.why.servers.settings import Origin
 from core.analysis.why.subjects import Subject
 from core.analysis.why.unknown_image import listeners_of
 from core.analysis.why.view import View
+from core.journal.events import Outcome
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import node_of
@@ -49,6 +51,14 @@ def _without_advice(general: Clause, specific: Clause) -> Clause:
     has_correction = general.mismatch and general.mismatch.correction
     is_replaced = specific.mismatch and (specific.mismatch.correction or not has_correction)
     return general._replace(mismatch=None, advice="") if is_replaced else general
+
+
+def source_clause(view: View, pod: Subject, origin: Origin, address: str) -> Clause:
+    """Say where an address comes from. The path of a mounted file does not tell you which object to edit."""
+    clause = holds(tr(COMES_FROM, address=address, origin=origin.label), pod.address, "spec.containers")
+    if not origin.is_stored:
+        return clause
+    return clause._replace(text=f"{clause.text} {tr('See {field}.', field=field_text(view, origin.field))}")
 
 
 def is_in_use(view: View, address: str) -> bool:
@@ -150,20 +160,43 @@ def services_on(view: View, pod: Subject, port: int) -> list[str]:
 
 
 def _with_port(view: View, pod: Subject, call: FailedCall, service: Obj, found: Answer) -> Answer:
-    """Either end can be wrong. Only a caller that took the `targetPort` for the Service's port clearly is."""
+    """Either end can be wrong. A caller clearly is if it took the `targetPort`, or if the Service works for others."""
     name, ports = key_of(service).name, service["spec"].get("ports") or ()
     host = rf"(?<![\w.-]){re.escape(name)}(?:\.[\w.-]+)?"
-    origins = _origins(view, pod, re.compile(rf"{host}:{call.port}\b"))
+    called = re.compile(rf"{host}:{call.port}\b")
+    origins = _origins(view, pod, called)
     if not (origins and found.clauses):
         return found
     origin, port = origins[0], view.secrets.masked(pod.obj, call.port)
-    text = tr(COMES_FROM, address=f"{name}:{port}", origin=origin.label)
-    clause, last = holds(text, pod.address, "spec.containers", fields=[origin.field]), found.clauses[-1]
+    address, last = f"{name}:{port}", found.clauses[-1]
+    if len(origins) == 1 and (working := _working_port(view, service, call)):
+        clause = fails(tr(COMES_FROM, address=address, origin=origin.label), pod.address, "spec.containers")
+        advice = tr("Use port {port}, on which the Service works for its other clients.", port=working)
+        clause = settings.with_origin(view, clause, origin, advice, port, str(working))
+        clause = _with_other_port(clause, origin, called, working)
+        return replace(found, clauses=(*(_without_advice(each, clause) for each in found.clauses), clause))
+    clause = source_clause(view, pod, origin, address)._replace(fields=(origin.field,))
     meant = [each["port"] for each in ports if each.get("targetPort") == call.port]
     is_unchanged = len(view.versions("services", *key_of(service))) == 1
     if len(meant) == len(origins) == 1 and is_unchanged and last.mismatch and not last.mismatch.correction:
-        written = re.search(rf"{host}:{call.port}\b", origin.text or "")
-        assert written is not None
-        new = f"{written[0].rpartition(':')[0]}:{meant[0]}"
-        last = settings.with_replacement(last, origin, settings.word_pattern(written[0]), new)
+        last = _with_other_port(last, origin, called, meant[0])
     return replace(found, clauses=(*found.clauses[:-1], last, clause))
+
+
+def _working_port(view: View, service: Obj, call: FailedCall) -> int:
+    """Return the only port of a Service if it has just served requests, or else 0."""
+    ports = service["spec"].get("ports") or []
+    if len(ports) != 1 or ports[0].get("protocol", "TCP") != call.protocol.upper():
+        return 0
+    served = (each for each in view.recent_traffic.paths if each.outcome == Outcome.SUCCESS)
+    has_other_clients = any(each.service == call.target and each.client != call.client for each in served)
+    is_unchanged = len(view.versions("services", *key_of(service))) == 1
+    return ports[0]["port"] if has_other_clients and is_unchanged else 0
+
+
+def _with_other_port(clause: Clause, origin: Origin, called: re.Pattern[str], port: int) -> Clause:
+    """Add the correction that keeps the host of the `called` address."""
+    written = called.search(origin.text or "")
+    assert written is not None
+    new = f"{written[0].rpartition(':')[0]}:{port}"
+    return settings.with_replacement(clause, origin, settings.word_pattern(written[0]), new)

@@ -102,7 +102,7 @@ def _source(request: Unserved, origin: Origin | None, host: str) -> Iterator[Cla
             text = tr("The Pod does not set {name}, so the image's default applies", name=name)
             yield holds(text, *shown)
         return
-    yield holds(tr(addresses.COMES_FROM, address=address, origin=origin.label), *shown)
+    yield addresses.source_clause(request.view, request.pod, origin, address)
 
 
 def _unusable(request: Unserved, origin: Origin | None) -> Iterator[Clause]:
