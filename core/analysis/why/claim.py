@@ -11,6 +11,7 @@ from core.analysis.why.held_work import controller_unavailability
 from core.analysis.why.mismatches import (
     ADVICE,
     broken_references,
+    path_text,
     reference_clause,
     replica_fields,
     with_field,
@@ -146,7 +147,8 @@ def _with_named_volume(view: View, claim: Subject, reference: Reference) -> Iter
 def _obstacle_clauses(view: View, claim: Subject, found: list[Obstacle], reference: Reference) -> Iterator[Clause]:
     for each in found:
         theirs = each.found
-        clause = fails(each.text, claim.address, CLASS, message=each.message, cited=[theirs.address], fields=[theirs])
+        proof = claim.address, path_text(each.field.path)
+        clause = fails(each.text, *proof, message=each.message, cited=[theirs.address], fields=[theirs])
         lacks_only_class = len(found) == 1 and each.is_defaulted
         advice = class_advice(each) if lacks_only_class else tr(ADVICE[Kind.VOLUME])
         field = claim.field_at(*each.field.path)

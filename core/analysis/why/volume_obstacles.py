@@ -9,12 +9,13 @@ from core.analysis.why.mismatches import claim_template_field, with_correction
 from core.analysis.why.view import View
 from core.lib.kube.objects import Obj
 from core.lib.kube.storage import CLAIMS, CLASSES, VOLUMES, class_of, default_class, is_bound, names_no_class
-from core.lib.kube.volumematching import obstacles
+from core.lib.kube.volumematching import TOO_SMALL, obstacles
 from core.lib.language import marked, tr
 
 CLASS_PATH = "spec", "storageClassName"
 VOLUME_PATHS = {"resources.requests.storage": ("spec", "capacity"), "selector": ("metadata", "labels")}
 DIFFERS = marked("The claim requests {key} {desired}, but the PersistentVolume {name} has {found}")
+SMALLER_UNIT = marked("{found} is less than {desired}: without the i, a unit counts in steps of 1000 instead of 1024")
 DEFAULTED = marked(
     "The claim has the default class {desired}, which Kubernetes fills in if you omit storageClassName, "
     "but the PersistentVolume {name} has {found}"
@@ -49,6 +50,8 @@ def obstacles_between(view: View, volume: Obj, claim: Obj) -> Iterator[Obstacle]
             text = tr(DEFAULTED, desired=desired, name=theirs.name, found=found_class)
         else:
             text = tr(DIFFERS, key=field.path[-1], desired=desired or '""', name=theirs.name, found=found or '""')
+        if message == TOO_SMALL and desired == f"{found}i":
+            text += ". " + tr(SMALLER_UNIT, desired=desired, found=found)
         yield Obstacle(text, field, theirs, message, is_defaulted)
 
 
