@@ -1,8 +1,9 @@
 """Describes operations and their results. Nothing here has a value of a Secret."""
 
 import json
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
+from core.analysis.incidents.changes import fields_of
 from core.analysis.incidents.fixes.calls import Call
 from core.analysis.incidents.fixes.kubectl import command_of
 from core.analysis.incidents.fixes.model import Edit, Fix, ObjectDiff, Operation, Topic, Verb
@@ -13,7 +14,7 @@ from core.analysis.references.stores import loses_data
 from core.analysis.why.answer import Clause, Verdict
 from core.analysis.why.formatting import short_list
 from core.lib.kube.masking import MASK
-from core.lib.kube.objects import Key
+from core.lib.kube.objects import Key, Obj
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
@@ -167,4 +168,20 @@ def _diff(operation: Operation) -> ObjectDiff:
         return "\n".join(line for line in text.splitlines() if line not in common) if "\n" in text else text
 
     rows = ((path, shown(path, old, new), shown(path, new, old)) for path, (old, new) in edit.fields.items())
-    return ObjectDiff(title, tuple(rows))
+    return ObjectDiff(title, (*rows, *_reordered(edit.before, edit.after)))
+
+
+def _reordered(before: Obj, after: Obj) -> Iterator[tuple[str, str, str]]:
+    """Yield the lists whose items have only moved. Their paths use names, so no field differs."""
+    old, new = _names_by_list(before), _names_by_list(after)
+    for path, names in old.items():
+        if names != new.get(path) and sorted(names) == sorted(new.get(path, ())):
+            yield path, ", ".join(names), ", ".join(new[path])
+
+
+def _names_by_list(obj: Obj) -> dict[str, list[str]]:
+    names: dict[str, list[str]] = {}
+    for path, value in fields_of(obj).items():
+        if path.endswith(item := f"[{value}].name"):
+            names.setdefault(path.removesuffix(item), []).append(str(value))
+    return names

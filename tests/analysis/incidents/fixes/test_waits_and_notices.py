@@ -82,3 +82,9 @@ def test_an_edit_that_keeps_a_notice_or_breaks_something_is_no_fix(container, re
     result = result_for(world, WEB)
     assert result.fix is None
     assert reason in result.reason
+
+
+def test_a_fix_that_only_moves_a_variable_shows_the_order():
+    variables = [{"name": "URL", "value": "http://$(HOST)"}, {"name": "HOST", "value": "db"}]
+    (diff,) = result_for(play(cluster(), workload("Deployment", "web", env=variables), 20), WEB).fix.diff
+    assert diff.rows == (("spec.template.spec.containers[nginx].env", "URL, HOST", "HOST, URL"),)
