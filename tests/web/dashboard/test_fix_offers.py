@@ -156,3 +156,11 @@ def test_why_prints_the_fix_of_a_call_and_of_its_notice_once():
     world = blocked_call()
     assert [each["subject"] for each in get(world).json()["notices"]] == [f"object/{POLICIES}/default/web"]
     assert re.findall("Fix for .*", why(world, "--fix")) == ["Fix for your call"]
+
+
+def test_the_link_of_a_notice_shows_its_field_and_does_not_repeat_it():
+    world = with_client()
+    kubectl(world, "create deployment app --image=nginx:1.27")
+    kubectl(world, "set env deployment/app URL=$(HOST) HOST=db")
+    panel = get(world, "inspect/object/deployments.apps/default/app").text
+    assert 'data-shows="spec.template.spec.containers[0].env[0]">Show the field</a>' in panel

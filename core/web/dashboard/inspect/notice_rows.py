@@ -4,7 +4,9 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.mismatches import path_text
 from core.analysis.why.notices.model import Notice
+from core.lib.language import tr
 from core.web.dashboard.object_notices import object_name
 
 ROWS_MAX = 30
@@ -31,5 +33,7 @@ def _row(view: ClusterView, notice: Notice, here: str) -> NoticeRow:
     clause = notice.clause
     advice = clause.mismatch.advice if clause.mismatch else ""
     field = clause.evidence.what if clause.evidence.subject == notice.subject else ""
-    label = field if field and notice.subject == here else object_name(view, notice.subject)
+    if field and clause.mismatch and (edited := path_text(clause.mismatch.field.path)).startswith(field):
+        field = edited
+    label = tr("Show the field") if field and notice.subject == here else object_name(view, notice.subject)
     return NoticeRow(notice.subject, label, clause.text, advice, field)
