@@ -12,7 +12,7 @@ from core.lib.language import tr, trc
 
 LINES_READ, LINE_MAX = 10, 400
 ERROR = re.compile(
-    r"(?i)\b(emerg|fatal|panic|error|denied|not found|no such|refused|can't|cannot|bad address|already in use)\b"
+    r"(?i)\b(emerg|fatal|panic|error|denied|not found|no such|refused|can't|cannot|bad address|already\sin\suse)\b"
 )
 LOOKUP_PHRASES = ("resol[vu]", "bad address", "not known", "host not found", "no such host", "command timed out")
 LOOKUP_ERROR = "(?i)" + "|".join(LOOKUP_PHRASES)
