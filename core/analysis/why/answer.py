@@ -39,7 +39,8 @@ class Correction(NamedTuple):
     """The one plausible edit that a clause names: new values for fields of one object. It never holds a Secret's value.
 
     address  can be a Pod or a StatefulSet's claim; the search for a fix moves the edit to the workload's template
-    values   None removes a field or an item; missing parents are created; the index `len(items)` appends
+    values   None removes a field or an item; missing parents are created; the index `len(items)` appends;
+             the empty path has the manifest of a new object; a `Derived` stands for a confidential value
     """
 
     address: Address

@@ -121,6 +121,8 @@ def _unmatched(view: View, service: Subject, reference: Reference) -> Clause:
     if ended := [pod for pod in matching if key_of(pod).namespace == service.key.namespace]:
         text = tr("{pod} matches the selector, but its containers have exited", pod=key_of(ended[0]).name)
         return fails(text, f"pod/{key_of(ended[0])}", "status.phase")
+    if matching and not any(_is_similar(reference, each) for each in near):
+        near = ()
     if near:
         text += ". " + tr("The closest match is {pod}, with {labels}", pod=near[0].name, labels=near[0].value)
         advice = tr("Make the Service's selector and the Pods' labels agree. A Pod needs every label of the selector.")
@@ -128,17 +130,27 @@ def _unmatched(view: View, service: Subject, reference: Reference) -> Clause:
         text += ". " + tr(
             "Pods in the namespace {name} do, but a Service selects only in its own", name=key_of(matching[0]).namespace
         )
+        advice = tr("If the Service is for those Pods, create both in the same namespace.")
     return reference_clause(view, reference._replace(found=near), text, advice)
 
 
 def _may_be_meant(view: View, reference: Reference, labels: Field) -> bool:
     """A Pod with unrelated labels is no candidate if it has a Service of its own, or comes from `kubectl run`."""
-    wanted, found = (re.sub(r"[^,=]*=", "", each) for each in (reference.desired, labels.value))
-    if SequenceMatcher(None, wanted, found).ratio() >= SIMILARITY_MIN or labels.name.startswith(reference.source.name):
+    found = _values_in(labels.value)
+    if _is_similar(reference, labels):
         return bool(found)
     own = labels_of(view.objects.get(*labels.address) or {"metadata": {}})
     selectors = filter(None, map(selector_of, view.objects.all("services", labels.namespace)))
     return bool(found) and own.keys() != {"run"} and not any(each.items() <= own.items() for each in selectors)
+
+
+def _is_similar(reference: Reference, labels: Field) -> bool:
+    ratio = SequenceMatcher(None, _values_in(reference.desired), _values_in(labels.value)).ratio()
+    return ratio >= SIMILARITY_MIN or labels.name.startswith(reference.source.name)
+
+
+def _values_in(labels: str) -> str:
+    return re.sub(r"[^,=]*=", "", labels)
 
 
 def served_services(slices: list[Obj]) -> set[Key]:

@@ -100,6 +100,11 @@ def with_correction(clause: Clause, field: Field, value: Any, *more: tuple[Path,
     return clause._replace(mismatch=clause.mismatch._replace(correction=correction))
 
 
+def with_new_object(clause: Clause, resource: str, manifest: Obj) -> Clause:
+    """Add the correction that creates an object."""
+    return with_correction(clause, Field.of(resource, manifest), manifest)
+
+
 def with_advice(clause: Clause, advice: str) -> Clause:
     """Replace the general advice of a clause's mismatch."""
     return clause._replace(mismatch=clause.mismatch and clause.mismatch._replace(advice=advice))

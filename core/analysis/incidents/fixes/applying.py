@@ -7,7 +7,7 @@ from typing import Any
 from core.analysis.incidents.fixes.model import Edit, Fix, Operation, Verb
 from core.lib.kube.errors import AlreadyExists, ApiError, Conflict, NotAuthorized, NotFound
 from core.lib.kube.manifests import configuration_of, manifest_of
-from core.lib.kube.objects import Key, Obj, clone, is_deleting
+from core.lib.kube.objects import Key, Obj, clone, is_deleting, key_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.requests import DRY_RUN, PatchType, Request
 from core.lib.kube.storage import CLAIMS, VOLUMES
@@ -26,6 +26,8 @@ def apply_fix(fix: Fix, execute: Execute) -> None:
         if not _deletes_pod(operation) and _has_changed(operation.edit, execute):
             name = Key(operation.edit.namespace, operation.edit.name)
             raise NothingToDo(tr("{name} has changed since this fix was tried; find a fix again", name=name))
+        if original := operation.edit.original:  # you can copy only what you may read
+            execute(Request("get", operation.edit.resource, *key_of(original)))
         for request in _requests(operation, **DRY_RUN):
             try:
                 execute(request)

@@ -1,6 +1,7 @@
 """Describes operations and their results. Nothing here has a value of a Secret."""
 
 import json
+import re
 from collections.abc import Collection, Iterator, Sequence
 
 from core.analysis.incidents.changes import fields_of
@@ -9,12 +10,13 @@ from core.analysis.incidents.fixes.kubectl import command_of
 from core.analysis.incidents.fixes.model import Edit, Fix, ObjectDiff, Operation, Topic, Verb
 from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.incidents.fixes.repeats.model import Repeat
+from core.analysis.incidents.fixes.secret_commands import secret_command
 from core.analysis.incidents.fixes.verification import Outcome, Result
-from core.analysis.references.stores import loses_data
+from core.analysis.references.stores import loses_data, store_of
 from core.analysis.why.answer import Clause, Verdict
 from core.analysis.why.formatting import short_list
 from core.lib.kube.masking import MASK
-from core.lib.kube.objects import Key, Obj
+from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
@@ -22,6 +24,7 @@ from core.lib.language.durations import span
 LOSES_DATA = marked(
     "The change replaces the containers of {object}, so data that is not on a volume is lost. Back it up first."
 )
+HEADER = re.compile(r"apiVersion$|kind$|metadata\.")
 REASONS_MAX = 2  # sentences that say why a copy still fails
 TITLES = {
     Verb.CREATE: marked("Create {object}"),
@@ -141,8 +144,9 @@ def fix_of(edits: Sequence[Edit], operations: Sequence[Operation], outcome: str,
     if callers := callers_of(calls):
         text += " " + tr("The calls from {callers} succeeded.", callers=short_list(callers))
     text = " ".join([text, *(tr(LOSES_DATA, object=name_of(each)) for each in edits if _loses_data(each))])
+    text = " ".join([text, *(tr(LOSES_DATA, object=name_of(each.edit)) for each in operations if _empties(each))])
     commands, note = tuple(map(command_of, operations)), ""
-    if any(edit.resource == "secrets" for edit in edits):
+    if any(each.edit.resource == "secrets" and not secret_command(each) for each in operations):
         commands, note = (), tr("The commands would show the values of a Secret. Apply this fix in the dashboard.")
     elif any(each.verb == Verb.REPLACE for each in operations):
         note = tr("kubectl replace discards later changes. If you edit the object first, find a fix again.")
@@ -154,9 +158,21 @@ def _loses_data(edit: Edit) -> bool:
     return bool(has_pods and edit.before and edit.after and loses_data(edit.before, edit.after))
 
 
+def _empties(operation: Operation) -> bool:
+    """Return whether an operation restarts a database that has no persistent volume."""
+    store = store_of(operation.edit.before or {}) if operation.verb == Verb.RESTART else None
+    return bool(store and store.is_ephemeral)
+
+
 def _diff(operation: Operation) -> ObjectDiff:
     edit = operation.edit
     title = tr(TITLES[operation.verb], object=name_of(edit))
+    if edit.original:
+        return ObjectDiff(title, (("metadata.namespace", key_of(edit.original).namespace, edit.namespace),))
+    is_new = edit.after is not None and "uid" not in edit.after["metadata"]  # and not one that a rollback restores
+    if operation.verb == Verb.CREATE and is_new and edit.resource != "secrets":
+        added = ((path, None, str(new)) for path, (_, new) in edit.fields.items() if not HEADER.match(path))
+        return ObjectDiff(title, tuple(added))
     if not (edit.before and edit.after) or operation.verb == Verb.RESTART:
         return ObjectDiff(title)
 

@@ -4,6 +4,8 @@ import json
 from shlex import join
 
 from core.analysis.incidents.fixes.model import Operation, Verb
+from core.analysis.incidents.fixes.secret_commands import secret_command
+from core.analysis.references.names import SECRETS
 from core.lib.kube.pods import containers_of, template_of
 from core.lib.kube.requests import PatchType
 from core.lib.kube.resources import REGISTRY, WORKLOADS
@@ -16,6 +18,8 @@ def command_of(operation: Operation) -> str:
     kind = REGISTRY[edit.resource].kind.lower() if edit.resource in REGISTRY else edit.resource
     target, text = f"{kind}/{edit.name}", json.dumps(body, separators=(",", ":"))
     kubectl = ["kubectl", "-n", edit.namespace] if edit.namespace else ["kubectl"]
+    if edit.resource == SECRETS and (command := secret_command(operation)):
+        return command
     match verb:
         case Verb.CREATE | Verb.REPLACE:
             arguments = ["create"] if verb == Verb.CREATE else ["replace", "--force"]
@@ -34,7 +38,7 @@ def command_of(operation: Operation) -> str:
 
 def _short_form(operation: Operation, target: str) -> list[str]:
     """Return the arguments of `scale` or `set image`, if that command does all that a patch does."""
-    resource, _, _, before, after, _ = operation.edit
+    resource, before, after = operation.edit.resource, operation.edit.before, operation.edit.after
     if resource not in (*WORKLOADS, "pods") or not (before and after):
         return []
     changed = list(operation.edit.fields)

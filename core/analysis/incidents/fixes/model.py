@@ -30,6 +30,7 @@ class Edit(NamedTuple):
     before: Obj | None
     after: Obj | None
     remedy: str = ""  # its key in REMEDIES, if it comes from there
+    original: Obj | None = None  # the object in another namespace of which a new one is a copy
 
     @property
     def fields(self) -> dict[str, tuple[Any, Any]]:

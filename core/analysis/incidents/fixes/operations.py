@@ -76,12 +76,24 @@ def readers_of(view: ClusterView, resource: str, namespace: str, name: str) -> I
             yield pod
 
 
+def _affected_readers(view: ClusterView, edit: Edit) -> Iterator[Obj]:
+    """Leave out the Pods whose variables read only keys that stay as they are."""
+    old, new = ((each or {}).get("data") or {} for each in (edit.before, edit.after))
+    unchanged = {key for key in old if old[key] == new.get(key)}
+    fields = [key for key, target in FIELDS.items() if target == edit.resource]
+    for pod in readers_of(view, *edit[:3]):
+        entries = (source.get(field) or {} for source in config_sources(pod["spec"]) for field in fields)
+        own = (each for each in entries if edit.name == each.get("name", each.get("secretName")))
+        if any(each.get("key") not in unchanged for each in own):
+            yield pod
+
+
 def pod_replacements(
     view: ClusterView, operations: Sequence[Operation], subjects: Collection[str], outdated: Sequence[Obj] = ()
 ) -> Iterator[Operation]:
     """Yield what replaces the Pods that have read old values, and those that would be slow to recover or never would."""
     edits = {each.edit[:3]: each.edit for each in operations}
-    readers = [*outdated, *(pod for each in edits.values() if each.before for pod in readers_of(view, *each[:3]))]
+    readers = [*outdated, *(pod for each in edits.values() if each.before for pod in _affected_readers(view, each))]
     owners = (workload_of(view.objects, "pods", pod) for pod in readers)
     reading = {(resource, *key_of(owner)) for resource, owner in owners}
     failing = {(resource, *key) for resource, key in failing_objects(subjects)}

@@ -52,6 +52,11 @@ def merged(edits: Iterable[Edit]) -> list[Edit]:
     return list(found.values())
 
 
+def with_later_edit(creation: Edit, later: Edit) -> Edit:
+    """Return the creation of an object that already has a later edit."""
+    return creation._replace(after=manifest_of(later.after or {}))
+
+
 def _without(change: Change, current: Obj | None) -> Obj | None:
     if change.action == Action.DELETE:
         return current or change.before

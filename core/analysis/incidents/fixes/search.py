@@ -38,9 +38,10 @@ from core.analysis.incidents.fixes.model import (
 )
 from core.analysis.incidents.fixes.operations import operation_for, pod_replacements
 from core.analysis.incidents.fixes.proposals.containers import ROLLOUT_REMEDIES
+from core.analysis.incidents.fixes.proposals.namespaces import removal_of_original
 from core.analysis.incidents.fixes.proposals.table import propose_edit
 from core.analysis.incidents.fixes.reproduction import Reproduction, reproduce
-from core.analysis.incidents.fixes.restores import merged, restoring_edits
+from core.analysis.incidents.fixes.restores import merged, restoring_edits, with_later_edit
 from core.analysis.incidents.fixes.typed_calls import outweighs_repair, propose_for_call
 from core.analysis.incidents.fixes.verification import AHEAD, STEP, Goal, Outcome, Result, Verifier, view_of
 from core.analysis.incidents.repairs import WITH_PODS, mounted_claims, stops_workload
@@ -338,10 +339,16 @@ class _Search:
     ) -> Steps:
         """An edit can reveal the next mistake. Each try starts from the original state, with all edits so far."""
         for _ in range(limit):
-            original = self.view.objects.get(*proposal[:3]) if proposal else None  # only the copy may have it
-            if not (proposal and original and accepts(proposal)):
+            if not (proposal and accepts(proposal)):
                 break
-            edits = merged([*edits, Edit(*proposal[:3], original, original), proposal])
+            if current := self.view.objects.get(*proposal[:3]):
+                edits = merged([*edits, Edit(*proposal[:3], current, current), proposal])
+            elif proposal.before is None:
+                edits = [*edits, proposal, *removal_of_original(proposal)]
+            elif any(each[:3] == proposal[:3] for each in edits):  # an earlier edit creates it
+                edits = [with_later_edit(each, proposal) if each[:3] == proposal[:3] else each for each in edits]
+            else:  # only the copy has it
+                break
             found = yield from self._try(edits, restarted)
             if found or not (attempt := self._attempt_with(edits, restarted)):
                 return found

@@ -8,6 +8,7 @@ from core.analysis.incidents.fixes.proposals import propose_edit
 from core.analysis.incidents.grouping import incidents
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Correction
+from core.analysis.why.corrections.derived import Derived
 from core.analysis.why.corrections.fields import fields_in, value_at
 from core.lib.kube.objects import Obj
 
@@ -27,6 +28,8 @@ def agreed_proposal(view: ClusterView, subjects: Sequence[str]) -> Edit | None:
     edit, correction = propose_edit(view, subjects), named_correction(view, subjects)
     if correction:
         assert edit, correction
+        if any(isinstance(value, Derived) for _, value in correction.values):  # only the edit has the value
+            return edit
         named = {value for _, values in correction.values for _, value in fields_in(values)}
         added = {value for _, value in set(fields_in(edit.after)) - set(fields_in(edit.before))}
         assert named - {None} <= {value for _, value in fields_in(edit.after)}, (correction, edit.fields)

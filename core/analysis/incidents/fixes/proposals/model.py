@@ -8,6 +8,8 @@ from typing import Any, NamedTuple
 from core.analysis.incidents.fixes.model import Edit
 from core.analysis.references.inputs import Inputs
 from core.analysis.references.model import Address, Field, Path
+from core.analysis.references.names import SECRETS
+from core.analysis.why.corrections.derived import Derived, derive, derive_encoded
 from core.analysis.why.corrections.fields import end_of, value_at
 from core.analysis.why.mismatches import claim_template_field, editable_field
 from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
@@ -24,11 +26,14 @@ class Proposal(NamedTuple):
     address: Address
     values: dict[Path, Any]
     remedy: str = ""
+    original: Obj | None = None
 
 
 def edit_of(inputs: Inputs, proposal: Proposal) -> Edit | None:
     """Return the edit of an object or of the template that it comes from, or None if the template has other values."""
     source = inputs.get(*proposal.address)
+    if () in proposal.values:
+        return None if source else Edit(*proposal.address, None, proposal.values[()], original=proposal.original)
     if source is None or not proposal.values:
         return None
     fields = {path: _origin(inputs, source, Field(*proposal.address, path)) for path in proposal.values}
@@ -40,9 +45,20 @@ def edit_of(inputs: Inputs, proposal: Proposal) -> Edit | None:
     for written, field in fields.items():
         if not _comes_from(value_at(source, written), value_at(before, field.path), field):
             return None
-        if not _set_value(after, field.path, proposal.values[written]):
+        value = proposal.values[written]
+        if isinstance(value, Derived) and (value := _derived_value(inputs, value)) is None:
+            return None
+        if not _set_value(after, field.path, value):
             return None
     return Edit(*address, before, after, proposal.remedy) if after != before else None
+
+
+def _derived_value(inputs: Inputs, derived: Derived) -> str | None:
+    source = derived.source
+    text = value_at(inputs.get(*source.address), source.path)
+    if not isinstance(text, str):
+        return None
+    return (derive_encoded if source.resource == SECRETS else derive)(text, derived.derivation)
 
 
 def _origin(inputs: Inputs, source: Obj, field: Field) -> Field:

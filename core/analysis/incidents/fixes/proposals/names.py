@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from core.analysis.incidents.fixes.proposals.candidates import is_forgotten, keys_of, meant_keys, meant_objects
 from core.analysis.incidents.fixes.proposals.model import Proposal, user_objects
+from core.analysis.incidents.fixes.proposals.namespaces import misplaced_object
 from core.analysis.references.inputs import PODS, Inputs
 from core.analysis.references.model import Kind, Path, Reference
 from core.analysis.references.names import FIELDS, SECRETS
@@ -29,8 +30,7 @@ def near_object(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
     """Replace the name of a missing object, but not with a claim that is in use."""
     if not (missing := reference.missing) or is_forgotten(inputs, missing):
         return
-    if reference.found:  # the object may have been created in the wrong namespace
-        yield Proposal(missing.address, {})
+    yield from misplaced_object(inputs, reference)
     names = _names(inputs, reference, missing.resource)
     pods = inputs.all(PODS, missing.namespace) if missing.resource == CLAIMS else []
     taken = {name for pod in pods for name in claims_of(pod).values()}

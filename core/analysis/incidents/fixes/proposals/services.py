@@ -10,6 +10,7 @@ from core.analysis.incidents.fixes.proposals.containers import (
     main_ports,
 )
 from core.analysis.incidents.fixes.proposals.model import Proposal, owner_of
+from core.analysis.incidents.fixes.proposals.namespaces import misplaced_service
 from core.analysis.incidents.fixes.proposals.texts import texts_of
 from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PODS, Inputs, PodSource, template_of
@@ -30,7 +31,8 @@ LOOPBACK_SETTING = re.compile(r"(^|\b(?:listen|bind|host|address|addr)[ =]+)(?:1
 
 def selector(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
     """Correct a selector that matches no Pod."""
-    return meant_selector(inputs, inputs.get(*reference.source.address) or {})
+    service = inputs.get(*reference.source.address) or {}
+    yield from list(meant_selector(inputs, service)) or misplaced_service(inputs, service)
 
 
 def meant_selector(inputs: Inputs, service: Obj) -> Iterator[Proposal]:
