@@ -8,6 +8,8 @@ from core.analysis.incidents.fixes.model import Edit
 from core.analysis.incidents.fixes.proposals.table import propose_edit
 from core.analysis.incidents.objects import workload_of
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.failure_series import SERIES_SECONDS
+from core.analysis.references.calls import recent_failures
 from core.analysis.references.model import Address
 from core.analysis.why.answer import Clause
 from core.analysis.why.calls.question import service_of
@@ -27,6 +29,9 @@ def subjects_on_path(view: ClusterView, call: FailedCall, clauses: Iterable[Clau
     The caller is among them only if its typed calls have failed often enough to be its problem.
     """
     addresses = [_address("services", service_of(view, call)), _address("pods", call.pod)]
+    if call.pod and call.status >= SERVER_ERROR:  # the server's own calls can be the reason
+        onward = (each for each in recent_failures(view, SERIES_SECONDS) if each.client == call.pod)
+        addresses += [_address("services", service_of(view, each)) for each in onward if not each.is_exec]
     if call.via.startswith("Ingress/"):
         addresses.append(_address(INGRESSES, call.via.partition("/")[2]))
     if request := TypedRequest.decode(call.request):
