@@ -1,10 +1,14 @@
 """The account or database that a refused login was meant for, and the variable that misses it."""
 
+import re
 from collections.abc import Iterator
+from itertools import product
 
 from core.analysis.why.answer import Clause
+from core.analysis.why.calls.encodings import LINE_BREAK, badly_encoded
+from core.analysis.why.corrections.derived import Derivation, Derived
 from core.analysis.why.databases import Running, ignored_clause, running_containers
-from core.analysis.why.mismatches import field_text, with_correction, wrong_field
+from core.analysis.why.mismatches import editable_field, field_text, with_correction, wrong_field
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.variables import misnamed_clause, misnamed_variables
 from core.analysis.why.view import View
@@ -19,6 +23,7 @@ PARTS: dict[str, str] = {
     Cause.NO_SUCH_DATABASE: "DATABASE",
     Cause.WRONG_PASSWORD: "PASSWORD",
 }
+PASSWORD = re.compile(r"(PASSWORD|PASSWD|(?<![A-Z])(PASS|PWD?))$")
 NOT_CREATED = {
     "USER": marked("{server} does not set {name}, so it has created only the user root"),
     "DATABASE": marked("{server} does not set {name}, so it has created no database"),
@@ -51,10 +56,50 @@ def near_login(view: View, call: FailedCall, caller: Obj) -> Clause | None:
     part = PARTS[call.cause]
     if client is None:
         changed = (name for name in server.ignored if name.endswith(part))
-        return next((ignored_clause(view, server, name) for name in changed), None) or _with_line_break(view, server)
+        return next((ignored_clause(view, server, name) for name in changed), None) or _of_plain_client(
+            view, caller, server, part
+        )
     if part == "PASSWORD" and client.values.get(client.application["database"]["user"], "root") == "root":
         part = "ROOT_PASSWORD"
     return _compared(view, client, call.verb, server, part)
+
+
+def _of_plain_client(view: View, caller: Obj, server: Running, part: str) -> Clause | None:
+    """A client such as psql can take its login from any variable. PostgreSQL reads only the first line of its own."""
+    is_postgres = server.application["program"] == "postgres"
+    names = [variable_for(server.values, each, is_postgres=is_postgres) for each in (part, f"ROOT_{part}")]
+    for client, name in product(running_containers(view, caller), filter(server.values.get, names)):
+        meant = server.values[name].partition("\n")[0] if is_postgres else server.values[name]
+        if meant in client.values.values():
+            continue
+        for variable in client.environment.variables:
+            if clause := _encoding_clause(view, client, variable.name, server, name, meant):
+                return clause
+    return _with_line_break(view, server) or (_only_password(view, caller, server) if part == "PASSWORD" else None)
+
+
+def _only_password(view: View, caller: Obj, server: Running) -> Clause | None:
+    """Compare the client's only password variable with the server's, if the server has only one too."""
+    own, theirs = (
+        [
+            (one, name)
+            for one in containers
+            for name in one.values
+            if PASSWORD.search(name) and one.environment.last(name)
+        ]
+        for containers in (list(running_containers(view, caller)), [server])
+    )
+    if len(own) != 1 or len(theirs) != 1 or own[0][0].is_database:
+        return None
+    ((client, variable),), ((_, name),) = own, theirs
+    return _difference(view, client, variable, server, name, "PASSWORD")
+
+
+def _encoding_clause(
+    view: View, client: Running, variable: str, server: Running, name: str, meant: str
+) -> Clause | None:
+    own = badly_encoded(view, client, variable, meant)
+    return own or badly_encoded(view, server, name, client.values.get(variable, ""))
 
 
 def _with_line_break(view: View, server: Running) -> Clause | None:
@@ -62,7 +107,7 @@ def _with_line_break(view: View, server: Running) -> Clause | None:
     for part in ("ROOT_PASSWORD", "PASSWORD") if server.application["program"] != "postgres" else ():
         variable = server.environment.last(variable_for(server.values, part))
         if variable and server.values.get(variable.name, "").endswith("\n"):
-            text = tr("On {server}, the value of {name} ends with a line break", server=server.name, name=variable.name)
+            text = tr(LINE_BREAK, server=server.name, name=variable.name)
             advice = tr("Encode the password with echo -n, and let the server initialize an empty data directory.")
             return wrong_field(view, text, advice, variable.key or variable.field, variable.field)
     return None
@@ -82,9 +127,15 @@ def _compared(view: View, client: Running, variable: str, server: Running, part:
         return ignored_clause(view, server, name)
     if name not in server.values:
         return _not_created(view, client, variable, server, part)
+    return _difference(view, client, variable, server, name, part)
+
+
+def _difference(view: View, client: Running, variable: str, server: Running, name: str, part: str) -> Clause | None:
     own, theirs = client.environment.last(variable), server.environment.last(name)
     if theirs is None or client.values.get(variable) == server.values[name]:
         return None
+    if encoding := _encoding_clause(view, client, variable, server, name, server.values[name]):
+        return encoding
     if part == "USER" and _has_only_root_password(client, server):
         return _as_root(view, client, variable, server)
     names = {"server": server.name, "name": name, "variable": variable}
@@ -97,8 +148,12 @@ def _compared(view: View, client: Running, variable: str, server: Running, part:
     if literal and not is_password:
         text = tr(LITERAL, value=literal, **names)
     else:
-        text = tr(STORED, source=field_text(view, theirs.key or theirs.field), **names)
+        text = tr(STORED, source=field_text(view, theirs.key or editable_field(view, theirs.field)), **names)
     clause = wrong_field(view, text, tr(USE, **names), field._replace(value=variable), *others)
+    if is_password and literal and "$(" not in literal and own and own.entry.get("value"):
+        source = theirs.field._replace(path=(*theirs.field.path, "value"))
+        target = own.field._replace(path=(*own.field.path, "value"))
+        return with_correction(clause, target, Derived(source, Derivation.COPY))
     is_reachable = theirs.key.namespace == field.namespace if theirs.key else not is_password and "$(" not in literal
     has_other_source = own and own.key and not (theirs.key and theirs.key.address == own.key.address)
     if not is_reachable or (has_other_source and not is_password):  # the client's own key may be what is wrong
