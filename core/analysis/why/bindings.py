@@ -2,9 +2,10 @@
 
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause
-from core.analysis.why.mismatches import field_text, with_correction, wrong_field
+from core.analysis.why.mismatches import field_text, with_correction, with_new_object, wrong_field
 from core.analysis.why.view import View
 from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BINDINGS, CLUSTER_ROLES, ROLES, role_key
+from core.lib.kube.manifests import manifest_of
 from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.language import marked, tr
 
@@ -73,7 +74,12 @@ def misplaced_role(view: View, binding: Obj) -> Clause | None:
             tr(ROLE_ELSEWHERE, other=role.namespace, **values),
             tr("Create both objects in the same namespace."),
         )
-        return wrong_field(view, text, advice, field, role, role._replace(namespace=home), found=role.namespace)
+        clause = wrong_field(view, text, advice, field, role, role._replace(namespace=home), found=role.namespace)
+        if role.namespace != "default" or view.versions(ROLES, home, name):
+            return clause  # only `default` shows that a namespace was forgotten
+        manifest = manifest_of(view.find(*role.address))
+        manifest["metadata"]["namespace"] = home
+        return with_new_object(clause, ROLES, manifest)
     if role and not home:
         text = tr(OTHER_ROLE_KIND, kind=kind, other=other, **values)
         advice = tr("A ClusterRoleBinding needs a ClusterRole. Create one, or bind the Role with a RoleBinding.")

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause
 from core.analysis.why.bindings import ACCOUNTS, account_in, binding_field, misplaced_role, wrong_subject
+from core.analysis.why.calls.misplaced_grants import READ_VERBS, bound_default, out_of_scope, with_own_grant
 from core.analysis.why.corrections.owners import pods_and_templates
 from core.analysis.why.mismatches import editable_field, field_text, with_correction, wrong_field
 from core.analysis.why.role_rules import mistake_clause, rule_mistakes
@@ -16,7 +17,6 @@ from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.objects import Key, Obj, key_of, labels_of
 from core.lib.language import marked, tr
 
-READ_VERBS = frozenset({"get", "list", "watch"})
 PRIVILEGED_VERBS = frozenset({"bind", "escalate", "impersonate"})
 PRIVILEGED_SUBRESOURCES = frozenset({"exec", "attach", "portforward", "proxy", "token", "ephemeralcontainers"})
 NO_VERB = marked("In the {role}, rules[{number}] covers this resource, but its verbs ({verbs}) lack “{verb}”")
@@ -35,8 +35,8 @@ def excluding_field(
     view: View, call: FailedCall, caller: Obj, account: Key, misses: Sequence[NearMiss], permission: str
 ) -> Clause | None:
     """Return the clause for the nearest of these bindings, if one field keeps it from allowing the request."""
-    if any(each.has_caller and each.has_permission for each in misses):  # only the scope is wrong
-        return None
+    for miss in (each for each in misses if each.has_caller and each.has_permission):
+        return out_of_scope(view, call, caller, account, miss)
     for miss in (each for each in misses if each.has_caller and each.is_in_scope):
         clause = misplaced_role(view, miss.binding) if miss.rules is None else _at_rules(view, call, miss, permission)
         if clause:
@@ -44,9 +44,11 @@ def excluding_field(
     granting = [each for each in misses if each.has_permission]
     for miss in granting:
         if miss.namesake is not None:
-            return wrong_subject(view, miss.binding, miss.namesake, account)
+            return with_own_grant(view, wrong_subject(view, miss.binding, miss.namesake, account), call, account, miss)
     if call.client and account == Key(key_of(caller).namespace, "default"):
         return _unused_account(view, caller, [each.binding for each in granting if each.is_in_scope])
+    if call.client and account.namespace == key_of(caller).namespace and not any(each.has_caller for each in misses):
+        return bound_default(view, call, account, [each.binding for each in granting if each.is_in_scope])
     return None
 
 

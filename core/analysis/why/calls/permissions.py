@@ -5,6 +5,7 @@ from functools import partial
 from core.analysis.references.calls import reference_of
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Answer, answer, fails
+from core.analysis.why.calls.misplaced_grants import OWN_NAMESPACE
 from core.analysis.why.calls.near_grants import ALLOW, excluding_field
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import wrong_field
@@ -27,7 +28,6 @@ USER_BIND = marked("This may be intended. If it is not, bind a role that allows 
 BIND = marked(
     "This may be intended. If it is not, bind a role that allows “{permission}” to the ServiceAccount of {caller}."
 )
-CLUSTER_WIDE = marked("This may be intended. If it is not, use a ClusterRole and a ClusterRoleBinding.")
 ADVICE = {
     "rules": ALLOW,
     "roleRef": marked("Create that role, or recreate the binding with the right roleRef."),
@@ -61,7 +61,6 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     if not fields:
         return answer(DENIED, fails(f"{text}. {detail}. {tr(bind, **values)[:-1]}", "apiserver/"))
     part = str(fields[0].path[0])
-    bind = CLUSTER_WIDE if part == "metadata" and not call.namespace else bind
     advice = tr(ADVICE.get(part, bind) if is_pod or part != "subjects" else bind, name=fields[0].name, **values)
     found = {"subjects": str(account), "metadata": namespace, "rules": permission}.get(part, "")
     if is_pod and part == "subjects" and account.name == "default" and _has_account_beside(view, misses[0], account):
@@ -90,7 +89,7 @@ def _near_miss(miss: NearMiss, account: Key) -> tuple[str, list[Field]]:
         text = tr("The {role} does not exist, although the {binding} names it in roleRef", **names)
         return text, [field(("roleRef", "name"), role["name"]), Field(*role_key(role, namespace))]
     if miss.has_permission:
-        text = tr("The {binding} grants that only in its own namespace, {namespace}", namespace=namespace, **names)
+        text = tr(OWN_NAMESPACE, namespace=namespace, **names)
         return text, [field(("metadata", "namespace"), namespace)]
     rules = short_list([_rule_text(rule.source) for rule in miss.rules]) or "[]"
     text = tr("Its {role} allows only {rules}", rules=rules, **names)
