@@ -10,7 +10,7 @@ from core.analysis.why import route_rules
 from core.analysis.why.answer import Answer, Clause, answer
 from core.analysis.why.formatting import NAMED_MAX, short_list
 from core.analysis.why.mismatches import CORRECT_NAME, field_text, nearest_names, reference_clause, wrong_field
-from core.analysis.why.route_parents import refusing_gateway
+from core.analysis.why.route_parents import refusing_gateway, ungranted
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_WORKING, Symptom
 from core.analysis.why.view import View
@@ -69,6 +69,8 @@ def broken_routes(view: View, sources: list[Address] | None = None) -> list[Refe
 
 def _clause(view: View, reference: Reference) -> Clause:
     if reference.kind == Kind.PARENT and not view.hidden and (refusal := refusing_gateway(view, reference)):
+        return refusal
+    if not view.hidden and (refusal := ungranted(view, reference)):
         return refusal
     text, missing = f"{field_text(view, reference.source)}: {reference.message.removesuffix('.')}", reference.missing
     if missing and missing.namespace and reference.found:

@@ -135,7 +135,7 @@ CALLS = {
         ["k create ns edge", gateway("edge", allowedRoutes={"namespaces": {"from": "All"}}), route()],
         GATEWAY,
         "looks for the Gateway x in the namespace default, but it is in edge … "
-        "Set the Gateway's namespace in parentRefs. Its listener must allow routes from other namespaces.",
+        "Add namespace: edge to this entry of parentRefs. The allowedRoutes of the Gateway's listener must also admit",
         True,
     ),
     "not admitted": (
@@ -282,7 +282,7 @@ LOGINS = {
     "no user": ({}, {"WORDPRESS_DB_USER": ""}, "db has MYSQL_USER=blog", True),
     "other database": ({"MYSQL_DATABASE": "posts"}, {}, "db has MYSQL_DATABASE=posts", True),
     "other key": ({}, {"WORDPRESS_DB_PASSWORD": "db/root"}, "takes MYSQL_PASSWORD from data.user in Secret db", True),
-    "line break": ({}, {"WORDPRESS_DB_PASSWORD": "other/user"}, "differ only in a line break", False),
+    "line break": ({}, {"WORDPRESS_DB_PASSWORD": "other/user"}, "ends with a line break", True),
     "client's name": (
         {},
         {"WORDPRESS_DB_USER": "", "WORDPRESS_DATABASE_USER": "blog"},
@@ -337,7 +337,8 @@ def test_a_refused_login_names_the_near_account(name: str) -> None:
     assert_says(clauses, expected, has_correction)
     if has_correction:
         correct(world, corrections_of(*clauses)[0])
-        assert run(world, f"sleep 50; {VISIT}").status == 0
+        restart = "k rollout restart deploy/blog; " * (corrections_of(*clauses)[-1].address[0] == "secrets")
+        assert run(world, f"{restart}sleep 50; {VISIT}").status == 0
 
 
 def test_a_password_that_changed_after_the_initialization_is_ignored() -> None:

@@ -32,7 +32,7 @@ def backend_problem(lookup: Lookup, route: Obj, backend: Obj) -> Problem | None:
     target = target_of(route, backend)
     if (backend["group"], backend["kind"]) != ("", "Service"):
         return Problem("InvalidKind", f"The backend {target} is not a Service")
-    if problem := _grant_problem(lookup, "HTTPRoute", route, backend):
+    if problem := grant_problem(lookup, "HTTPRoute", route, backend):
         return problem
     if (service := lookup.get("services", *target)) is None:
         return Problem("BackendNotFound", f"The Service {target} does not exist")
@@ -53,7 +53,7 @@ def certificate_problem(lookup: Lookup, gateway: Obj, listener: Obj) -> Problem 
         target = target_of(gateway, reference)
         if (reference["group"], reference["kind"]) != ("", "Secret"):
             return Problem("InvalidCertificateRef", f"The certificate {target} is not a Secret")
-        if problem := _grant_problem(lookup, "Gateway", gateway, reference):
+        if problem := grant_problem(lookup, "Gateway", gateway, reference):
             return problem
         if (secret := lookup.get("secrets", *target)) is None:
             return Problem("InvalidCertificateRef", f"The Secret {target} does not exist")
@@ -62,7 +62,8 @@ def certificate_problem(lookup: Lookup, gateway: Obj, listener: Obj) -> Problem 
     return None
 
 
-def _grant_problem(lookup: Lookup, kind: str, referrer: Obj, reference: Obj) -> Problem | None:
+def grant_problem(lookup: Lookup, kind: str, referrer: Obj, reference: Obj) -> Problem | None:
+    """Return a problem if a reference crosses namespaces without a ReferenceGrant."""
     namespace, target = key_of(referrer).namespace, target_of(referrer, reference)
     if target.namespace == namespace:
         return None
