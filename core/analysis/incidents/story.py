@@ -109,6 +109,7 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
     times = step_times(view, incident, clauses)
     mismatches = {each.mismatch.field._replace(value=""): each.mismatch for each in clauses if each.mismatch}
     advice = [each.advice for each in mismatches.values() if each.advice] or [each.advice for each in sections]
+    advice = advice if any(advice) else [each.advice for each in clauses]
     subjects = [
         *(each.subject for each in incident.problems),
         *(each.evidence.subject for each in clauses),

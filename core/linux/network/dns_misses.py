@@ -1,5 +1,6 @@
 """Why the cluster's DNS has no address for a name, and which name comes closest."""
 
+import re
 from difflib import get_close_matches
 from enum import Enum, auto
 from typing import NamedTuple
@@ -8,6 +9,8 @@ from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.services import selects
 from core.linux.network.dns import DOMAIN, answer, search_domains
 from core.linux.network.objects import ListedObjects
+
+WITH_EXTRAS = re.compile(r"""[\s"']*(?:\w+://)?([\w.-]+)(?::\d+)?/?[\s"']*""")
 
 
 class Reason(Enum):
@@ -20,15 +23,20 @@ class Reason(Enum):
     ENDPOINTS = auto()
     SUBDOMAIN = auto()
     HOSTNAME = auto()
+    SYNTAX = auto()
 
 
 class Miss(NamedTuple):
-    """`service` and `pod` are what the name stands for. `found` is the nearest name, or the value that rules it out."""
+    """`service` and `pod` are what the name stands for. `found` is the nearest name, or the value that rules it out.
+
+    `rivals` are other names that are as near.
+    """
 
     reason: Reason
     service: Key
     found: str = ""
     pod: Obj | None = None
+    rivals: tuple[str, ...] = ()
 
 
 def service_key(host: str, namespace: str) -> Key:
@@ -54,13 +62,18 @@ def why_unresolved(objects: ListedObjects, caller: Obj, host: str) -> Miss:
     names = [host, *(f"{host}.{domain}" for domain in search_domains(namespace))]
     if full := next((name for name in names if answer(objects, "A", name).data("A")), ""):
         return Miss(Reason.SEARCH, key, full)
+    if (bare := WITH_EXTRAS.fullmatch(host)) and bare[1] != host:
+        meant = why_unresolved(objects, caller, bare[1])
+        if meant.reason == Reason.SEARCH:
+            return Miss(Reason.SYNTAX, meant.service, bare[1])
     pod = objects.get("pods", parent.namespace, label)
     subdomain = pod["spec"].get("subdomain", "") if pod else ""
     has_namesake = any(key_of(each).name == label for each in objects.list_all("services"))
     is_for_pod = rest and not has_namesake and (objects.get("services", *parent) or subdomain == parent.name)
     key, prefix = (parent, f"{label}.") if is_for_pod else (key, "")
     if (service := objects.get("services", *key)) is None:
-        return Miss(Reason.SERVICE, key, "" if is_for_pod else _nearest(objects, caller, key))
+        nearest, *rivals = ([] if is_for_pod else _nearest(objects, caller, key)) or [""]
+        return Miss(Reason.SERVICE, key, nearest, rivals=tuple(rivals))
     if (full := f"{prefix}{key.name}.{key.namespace}.svc.{DOMAIN}") not in names:
         return Miss(Reason.DOMAIN, key, full)
     if alias := service["spec"].get("externalName"):
@@ -71,8 +84,8 @@ def why_unresolved(objects: ListedObjects, caller: Obj, host: str) -> Miss:
     return Miss(Reason.HOSTNAME, key, label, pod) if has_endpoints else Miss(Reason.ENDPOINTS, key)
 
 
-def _nearest(objects: ListedObjects, caller: Obj, desired: Key) -> str:
-    """Return the host name of a similar Service, or of one with this name in another namespace."""
+def _nearest(objects: ListedObjects, caller: Obj, desired: Key) -> list[str]:
+    """Return the host names of the Services that have this name in other namespaces, or else of similar ones."""
     others = (key_of(each) for each in objects.list_all("services") if not selects(each, caller))
     keys = [key for key in others if key != ("default", "kubernetes")]
     elsewhere = [f"{key.name}.{key.namespace}" for key in keys if key.name == desired.name]
@@ -80,4 +93,4 @@ def _nearest(objects: ListedObjects, caller: Obj, desired: Key) -> str:
     extended = [name for name in names if name.startswith(desired.name) or desired.name.startswith(name)]
     stems = {name.removesuffix("service").removesuffix("svc"): name for name in names}
     similar = get_close_matches(desired.name.removesuffix("service").removesuffix("svc"), stems, cutoff=0.65)
-    return next(iter([*elsewhere, *extended, *(stems[each] for each in similar)]), "")
+    return elsewhere or extended or [stems[each] for each in similar[:1]]

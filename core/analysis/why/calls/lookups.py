@@ -7,6 +7,7 @@ from core.analysis.references.model import Field
 from core.analysis.why import floods
 from core.analysis.why.answer import Answer, Clause, Mismatch, answer, fails, holds
 from core.analysis.why.corrections.hosts import with_dns_policy, with_expansion, with_full_alias, with_subdomain
+from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import editable_field, field_text, wrong_field
 from core.analysis.why.policies import blocked, caller_name, peer_of
 from core.analysis.why.request_paths import pods_of
@@ -41,6 +42,7 @@ TEXTS = {
     Reason.SEARCH: marked("{caller} asks for exactly {host}, without the search domains of /etc/resolv.conf"),
     Reason.SERVICE: marked("{caller} calls {host}, but the namespace {namespace} has no Service {name}"),
     Reason.DOMAIN: marked("{caller} calls {host}, which has the wrong domain"),
+    Reason.SYNTAX: marked("{caller} looks up {host}, but a host name has no scheme, port, quotes or spaces"),
     Reason.ALIAS: marked("{caller} calls the Service {name}, whose externalName {found} does not resolve"),
     Reason.ENDPOINTS: marked("{caller} calls the headless Service {name}, which has DNS records only for ready Pods"),
     Reason.HOSTNAME: marked("{caller} calls {host}, but no ready Pod of the Service {name} has the hostname {found}"),
@@ -143,7 +145,12 @@ def _missed(view: View, call: FailedCall, caller: Obj, miss: Miss) -> Answer:
         return answer(UNRESOLVED, with_subdomain(view, clause, field, service.name))
     if miss.reason == Reason.SERVICE and view.versions(*service.address):
         text, miss = tr(DELETED, **values), miss._replace(found="")
-    if miss.found:
+    if miss.reason == Reason.SYNTAX:
+        advice = tr("Write only {name} as the host name.", name=miss.found)
+    elif miss.found and miss.rivals:
+        text += ". " + tr("These Services have similar names: {names}", names=short_list([miss.found, *miss.rivals]))
+        advice = tr("Change the host name to that of the Service that you meant.")
+    elif miss.found:
         text += ". " + tr("The closest match is {name}", name=miss.found)
         advice = tr("If you meant that Service, change the host name to {name}.", name=miss.found)
     missing = service if miss.reason == Reason.SERVICE else None

@@ -14,7 +14,7 @@ from core.analysis.references.calls import recent_failures
 from core.analysis.references.inputs import PODS, Inputs
 from core.analysis.references.model import Field, State
 from core.analysis.why.corrections.fields import value_at
-from core.analysis.why.similarity import is_near
+from core.analysis.why.similarity import has_same_stem, is_near
 from core.lib.kube.failed_calls import ABSOLUTE, FailedCall
 from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, key_of
@@ -31,7 +31,7 @@ def near_host(inputs: Inputs, call: FailedCall, caller: Obj) -> Iterator[Proposa
     if MASK in inputs.view.secrets.masked(caller, call.target) or not is_internal(inputs.index, call.target):
         return
     miss = why_unresolved(inputs.index, caller, call.target)
-    if miss.reason == Reason.DOMAIN or (miss.reason == Reason.SEARCH and call.verb == ABSOLUTE):
+    if miss.reason in (Reason.DOMAIN, Reason.SYNTAX) or (miss.reason == Reason.SEARCH and call.verb == ABSOLUTE):
         yield from replaced_host(inputs, caller, call.target, miss.found)
     elif miss.reason == Reason.SERVICE and (host := HOST.fullmatch(call.target)):
         if is_forgotten(inputs, Field("services", *miss.service)):
@@ -54,9 +54,16 @@ def _near_hosts(inputs: Inputs, caller: Obj, host: re.Match[str]) -> list[str]:
 
 
 def _only_hosts(inputs: Inputs, caller: Obj, host: re.Match[str], miss: Miss) -> list[str]:
-    """The explanation names the most similar Service, so another one would be a second candidate."""
+    """The explanation names the most similar Services, so another one would be a second candidate.
+
+    Among several, such as a primary and its replica, only one that differs in generic words is clearly meant.
+    """
     names = meant_services(inputs, caller, miss.service)
-    return [name + host[0].removeprefix(host[1]) for name in names if miss.found in ("", name)]
+    if miss.rivals:
+        names = (name for name in names if has_same_stem(miss.service.name, name))
+    return [
+        name + host[0].removeprefix(host[1]) for name in names if not miss.found or name in (miss.found, *miss.rivals)
+    ]
 
 
 def refused_peer(inputs: Inputs, call: FailedCall, caller: Obj) -> Iterator[Proposal]:
