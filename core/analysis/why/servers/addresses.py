@@ -4,9 +4,11 @@ import re
 from dataclasses import replace
 from ipaddress import ip_address
 
+from core.analysis.references.model import Field
 from core.analysis.why.answer import Answer, Clause, fails, holds
 from core.analysis.why.containers import ContainerReport, reported
-from core.analysis.why.mismatches import field_text
+from core.analysis.why.mismatches import field_text, with_correction
+from core.analysis.why.request_paths import pods_of
 from core.analysis.why.servers import settings
 from core.analysis.why.servers.settings import Origin
 from core.analysis.why.subjects import Subject
@@ -159,14 +161,46 @@ def services_on(view: View, pod: Subject, port: int) -> list[str]:
     return [key_of(each).name for each in having if key_of(each).name != "kubernetes"]
 
 
+def _agreed_port(view: View, service: Obj) -> list[int]:
+    """Return a Service's only port, if it is also the target port, and its Pods listen there."""
+    ports, pods = service["spec"].get("ports") or [], pods_of(view, service)[:1]
+    listening = {each.port for pod in pods for each in listeners_of(view, pod)}
+    is_agreed = len(ports) == 1 and ports[0]["port"] == ports[0].get("targetPort") and ports[0]["port"] in listening
+    return [ports[0]["port"]] if is_agreed else []
+
+
+def _with_unnamed_port(view: View, pod: Subject, call: FailedCall, service: Obj, found: Answer) -> Answer:
+    """The port is a setting of its own, or else the program's default, which the Service should have."""
+    ports, last = service["spec"].get("ports") or [], found.clauses[-1]
+    is_unchanged = len(view.versions("services", *key_of(service))) == 1
+    if len(ports) != 1 or not is_unchanged or last.mismatch is None or last.mismatch.correction:
+        return found
+    pattern, is_target = settings.word_pattern(str(call.port)), ports[0].get("targetPort") == call.port
+    origins = _origins(view, pod, pattern)
+    if is_target and not origins:
+        last = with_correction(last, Field.of("services", service, ("spec", "ports", 0, "port")), call.port)
+    elif len(origins) == 1 and _is_port_setting(origins[0], call.port) and (is_target or _agreed_port(view, service)):
+        last = settings.with_replacement(last, origins[0], pattern, str(ports[0]["port"]))
+    return replace(found, clauses=(*found.clauses[:-1], last))
+
+
+def _is_port_setting(origin: Origin, port: int) -> bool:
+    """A plain `PORT` is the one on which the caller itself listens."""
+    is_variable = origin.variable.upper().endswith("PORT") and origin.variable.upper() != "PORT"
+    is_argument = not (origin.variable or origin.file)
+    return is_variable or (is_argument and (origin.text or "").count(str(port)) == 1)
+
+
 def _with_port(view: View, pod: Subject, call: FailedCall, service: Obj, found: Answer) -> Answer:
-    """Either end can be wrong. A caller clearly is if it took the `targetPort`, or if the Service works for others."""
+    """Either end can be wrong. A caller clearly is if it took the `targetPort`, or if the Service is known to work."""
     name, ports = key_of(service).name, service["spec"].get("ports") or ()
     host = rf"(?<![\w.-]){re.escape(name)}(?:\.[\w.-]+)?"
     called = re.compile(rf"{host}:{call.port}\b")
     origins = _origins(view, pod, called)
-    if not (origins and found.clauses):
+    if not found.clauses:
         return found
+    if not origins:
+        return _with_unnamed_port(view, pod, call, service, found)
     origin, port = origins[0], view.secrets.masked(pod.obj, call.port)
     address, last = f"{name}:{port}", found.clauses[-1]
     if len(origins) == 1 and (working := _working_port(view, service, call)):
@@ -176,7 +210,7 @@ def _with_port(view: View, pod: Subject, call: FailedCall, service: Obj, found: 
         clause = _with_other_port(clause, origin, called, working)
         return replace(found, clauses=(*(_without_advice(each, clause) for each in found.clauses), clause))
     clause = source_clause(view, pod, origin, address)._replace(fields=(origin.field,))
-    meant = [each["port"] for each in ports if each.get("targetPort") == call.port]
+    meant = [each["port"] for each in ports if each.get("targetPort") == call.port] or _agreed_port(view, service)
     is_unchanged = len(view.versions("services", *key_of(service))) == 1
     if len(meant) == len(origins) == 1 and is_unchanged and last.mismatch and not last.mismatch.correction:
         last = _with_other_port(last, origin, called, meant[0])

@@ -169,13 +169,24 @@ def _leads_to(request: Unserved, call: FailedCall, host: str, port: int) -> bool
 
 
 def _unrecorded_call(request: Unserved, host: str, port: int) -> FailedCall | None:
-    """A call that is still waiting has no record yet, but an address that nothing has will never answer."""
+    """A call that is still waiting has no record yet, but an address or a port that nothing has never answers."""
+    if request.reason.kind == ReasonKind.CALL_PENDING and (call := _to_missing_port(request, host, port)):
+        return call
     address = next(iter(ADDRESS.findall(f"{host} {request.reason.detail}")), "")
     if request.reason.kind != ReasonKind.CALL_PENDING or not is_address(address) or is_loopback(address):
         return None
     if addresses.is_in_use(request.view, address) or not ip_address(address).is_private:
         return None
     return FailedCall(str(request.pod.key), Cause.DROPPED, "", port=port, address=address, stop=Stop.UNKNOWN_ADDRESS)
+
+
+def _to_missing_port(request: Unserved, host: str, port: int) -> FailedCall | None:
+    key = service_key(host, request.pod.key.namespace)
+    spec = (request.view.objects.get("services", *key) or {}).get("spec", {})
+    address = spec.get("clusterIP", "")
+    if not is_address(address) or any(each["port"] == port for each in spec.get("ports") or ()):
+        return None
+    return FailedCall(str(request.pod.key), Cause.DROPPED, str(key), port=port, address=address)
 
 
 def _database_of_other_name(

@@ -6,6 +6,7 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.stops import Stop
 from core.linux.kernel import sockets, streams, traces
 from core.linux.kernel.calls.replay import UPDATED
 from core.linux.kernel.calls.typed import TypedCalls
@@ -196,7 +197,8 @@ class NetworkCalls(TypedCalls):
             del self.task.state.open_files[key]
             later = [at for at in times if at > self.kernel.now and connection.mode != PROFILE]
             if error.errno == Errno.ETIMEDOUT and later:
-                if route.policy and later[-1] - opened > LONG_WAIT:
+                is_misdirected = route.policy or (route.service and route.stop == Stop.NO_SERVICE_RULE)
+                if is_misdirected and later[-1] - opened > LONG_WAIT:
                     sockets.count_failure(self.kernel, self.task, connection, error, connection.weight)
                 elif connection.is_exec and is_stopped and opened == self.kernel.now:  # the user may press Ctrl-C
                     sockets.count_failure(self.kernel, self.task, connection, error, 0)
