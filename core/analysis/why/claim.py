@@ -19,6 +19,7 @@ from core.analysis.why.mismatches import (
 )
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
+from core.analysis.why.unset_class import unset_class_text, with_meant_class
 from core.analysis.why.view import View
 from core.analysis.why.volume_obstacles import Obstacle, class_advice, obstacles_between, with_class_correction
 from core.kubernetes.controllers.volumes.binding import LOST, PENDING
@@ -118,7 +119,10 @@ def _with_volumes(view: View, claim: Subject, failure: Clause, reference: Refere
         advice = tr(
             "Create a matching volume, or recreate the claim with a class and access mode that can be provisioned."
         )
-        yield with_field(view, failure, claim.field_at("spec", key), reference.desired, "", advice, reference)
+        unset = "" if name else unset_class_text(view, claim.obj)
+        failure = failure._replace(text=f"{failure.text} {unset}".strip())
+        clause = with_field(view, failure, claim.field_at("spec", key), reference.desired, "", advice, reference)
+        yield with_meant_class(view, clause, claim.obj) if unset and not volume else clause
     if volume and (other := claimed_by(volume)) and not is_reserved_for(volume, claim.obj):
         field = Field.of(VOLUMES, volume, ("spec", "claimRef"))
         text = tr("The PersistentVolume {name} is still reserved for the claim {claim}", name=field.name, claim=other)

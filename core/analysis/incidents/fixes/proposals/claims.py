@@ -4,11 +4,11 @@ from collections.abc import Iterator
 
 from core.analysis.incidents.fixes.proposals.model import Proposal
 from core.analysis.references.inputs import PODS, Inputs
-from core.analysis.references.model import Kind, Reference
+from core.analysis.references.model import Field, Kind, Reference
 from core.analysis.references.table import references_of
-from core.analysis.why.similarity import is_near
+from core.analysis.why.similarity import corrected_labels, is_near
 from core.kubernetes.apiserver.access.bootstrap.objects import STORAGE_CLASSES
-from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
 from core.lib.kube.storage import (
     CLAIMS,
     CLASSES,
@@ -71,6 +71,36 @@ def access_mode(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
     is_dynamic = inputs.get(CLASSES, "", class_of(claim)) and not (reference.missing or _free_volumes(inputs))
     if is_dynamic and multi_node_modes(claim) and len(users) == 1:
         yield Proposal(source.address, {("spec", "accessModes"): ["ReadWriteOnce"]})
+
+
+def prepared_volume(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Match the only free volume of the claim's class, if one field differs and no other claim waits for that class."""
+    claim = inputs.get(*reference.source.address) or {}
+    if reference.source.resource != CLAIMS or reference.missing:
+        return
+    volumes = [each for each in _free_volumes(inputs) if class_of(each) == class_of(claim)]
+    waiting = [each for each in inputs.all(CLAIMS) if phase_of(each) == "Pending" and class_of(each) == class_of(claim)]
+    found = list(obstacles(volumes[0], claim)) if len(volumes) == len(waiting) == 1 else []
+    if len(found) != 1:
+        return
+    volume, ((_, field, desired, actual),) = volumes[0], found
+    address, modes = reference.source.address, volume["spec"]["accessModes"]
+    if field == "accessModes" and _suffices(inputs, claim, modes):
+        yield Proposal(address, {("spec", "accessModes"): modes})
+    if field == "resources.requests.storage" and desired == f"{actual}i":  # the same number with another unit
+        yield Proposal(address, {("spec", "resources", "requests", "storage"): actual})
+    if field == "selector" and (written := claim["spec"]["selector"].get("matchLabels")):
+        if labels := corrected_labels(written, labels_of(volume), by_value=True):
+            yield Proposal(address, {("spec", "selector", "matchLabels"): labels})
+        elif not labels_of(volume):
+            yield Proposal(Field.of(VOLUMES, volume).address, {("metadata", "labels"): written})
+
+
+def _suffices(inputs: Inputs, claim: Obj, modes: list[str]) -> bool:
+    """Return whether access modes let all Pods of a claim write."""
+    namespace, name = key_of(claim)
+    users = [pod for pod in inputs.all(PODS, namespace) if name in claims_of(pod).values()]
+    return "ReadWriteMany" in modes or ("ReadWriteOnce" in modes and len(users) <= 1)
 
 
 def _free_volumes(inputs: Inputs) -> list[Obj]:

@@ -7,8 +7,8 @@ from core.analysis.incidents.fixes.proposals.model import Proposal
 from core.analysis.references.inputs import Inputs
 from core.analysis.references.model import Reference
 from core.analysis.why.corrections.fields import fields_in, value_at
-from core.analysis.why.similarity import corrected_labels, is_typo
-from core.lib.kube.objects import key_of, labels_of
+from core.analysis.why.similarity import NO_EVIDENCE, corrected_labels, is_typo
+from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import container_statuses
 from core.lib.kube.taints import taints_of, tolerates
 
@@ -40,6 +40,26 @@ def node_label(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
         for labels in found if len(term["values"]) == 1 and selector not in found else ():
             for key, value in labels.items():
                 yield Proposal(source.address, {path: term | {"key": key, "values": [value]}})
+
+
+def dedicated_nodes(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Tolerate the taint that reserves nodes for a purpose, if the Pod's `nodeSelector` asks for that very purpose."""
+    address = reference.source.address
+    spec = (inputs.get(*address) or {}).get("spec", {})
+    selector, written = spec.get("nodeSelector") or {}, spec.get("tolerations") or []
+    if any("tolerationSeconds" not in each for each in written):
+        return
+    nodes = [node for node in inputs.all("nodes") if selector and selector.items() <= labels_of(node).items()]
+    for taint in (taint for node in nodes for taint in taints_of(node)):
+        is_meant = selector.get(taint["key"]) == taint.get("value", "") or _is_purpose(taint, selector)
+        entry = {key: taint[key] for key in ("key", "value", "effect") if taint.get(key)}
+        yield Proposal(address, {("spec", "tolerations", len(written)): entry} if is_meant else {})
+
+
+def _is_purpose(taint: Obj, selector: dict[str, str]) -> bool:
+    """Return whether a taint such as `dedicated=db` has the value of a label such as `role=db`."""
+    value = taint.get("value", "")
+    return not NO_EVIDENCE.fullmatch(value) and value in selector.values()
 
 
 def toleration(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:

@@ -25,10 +25,16 @@ NAME = names.near_object, names.only_object
 RULES: dict[str, tuple[Callable[[Inputs, Reference], Iterable[Proposal]], ...]] = {
     Kind.SERVICE_ACCOUNT: NAME,
     Kind.STORAGE_CLASS: (claims.storage_class, claims.class_of_volume),
-    Kind.VOLUME: (names.near_object, claims.volume_name, claims.class_of_volume, claims.access_mode),
+    Kind.VOLUME: (
+        names.near_object,
+        claims.volume_name,
+        claims.class_of_volume,
+        claims.access_mode,
+        claims.prepared_volume,
+    ),
     Kind.CLAIM: NAME,
     Kind.NODE_AFFINITY: (nodes.node_name, nodes.node_label),
-    Kind.TOLERATION: (nodes.toleration,),
+    Kind.TOLERATION: (nodes.toleration, nodes.dedicated_nodes),
     Kind.REQUEST: (containers.smaller_request,),
     Kind.PULL_SECRET: NAME,
     Kind.MOUNT: (*NAME, names.near_key),
