@@ -149,7 +149,7 @@ def fix_of(edits: Sequence[Edit], operations: Sequence[Operation], outcome: str,
     if any(each.edit.resource == "secrets" and not secret_command(each) for each in operations):
         commands, note = (), tr("The commands would show the values of a Secret. Apply this fix in the dashboard.")
     elif any(each.verb == Verb.REPLACE for each in operations):
-        note = tr("kubectl replace discards later changes. If you edit the object first, find a fix again.")
+        note = tr("A replacement discards later changes. If you edit the object first, find a fix again.")
     return Fix(text, tuple(map(_diff, operations)), commands, note, tuple(edits), tuple(operations))
 
 
