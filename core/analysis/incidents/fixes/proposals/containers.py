@@ -58,6 +58,8 @@ def _near_images(image: str) -> list[str]:
     version, dash, last = tag.rpartition("-")
     words = (*entry.get("names", ()), *entry.get("variants", ()))
     typos = [image, *(stem + version + dash + word for word in words if is_typo(last, word))]
+    if re.fullmatch(r"v?\d[\w.-]*", tag):
+        typos.append(stem + (tag[1:] if tag.startswith("v") else f"v{tag}"))
     return list(filter(_exists, typos)) or list(filter(_exists, [stem + version] * is_near(tag, version)))
 
 
