@@ -8,9 +8,11 @@ from itertools import pairwise
 from core.analysis.references.model import Field, Kind, Reference
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.analysis.why.availability import explained_by
+from core.analysis.why.containers import reported
+from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.formatting import ago, capitalized, quoted, short_list
 from core.analysis.why.held_work import controller_unavailability
-from core.analysis.why.mismatches import broken_references, with_correction, with_field, with_reference
+from core.analysis.why.mismatches import broken_references, with_advice, with_correction, with_field, with_reference
 from core.analysis.why.rollout import LOOPS
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
@@ -19,11 +21,15 @@ from core.journal.actors import is_person
 from core.kubernetes.client.agenda import next_multiple
 from core.kubernetes.controllers.workloads.autoscaler.behavior import HELD_DOWN, HELD_UP, TOO_MANY, WINDOW_DOWN
 from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS, PERIOD
+from core.lib.kube.apiservices import is_available
+from core.lib.kube.consumption import METRICS
 from core.lib.kube.objects import Key, Obj, condition, is_deleting, key_of
-from core.lib.kube.resources import REGISTRY
+from core.lib.kube.pods import serving_containers
+from core.lib.kube.resources import API_SERVICES, REGISTRY
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
 
+CPU_REQUEST = "100m"
 NO_REQUEST = marked(
     "A container of {pod} has no {resource} request, so the autoscaler cannot calculate its utilization"
 )
@@ -95,7 +101,9 @@ def _from_conditions(view: View, scaler: Subject) -> Answer | None:
     found = {kind: condition(scaler.obj, kind) or {} for kind in ("AbleToScale", "ScalingActive", "ScalingLimited")}
     for kind in ("AbleToScale", "ScalingActive"):
         if found[kind].get("status") == "False":
-            return answer(NOT_SCALING, _failure(view, scaler, kind, found[kind]), then=look)
+            failure = _failure(view, scaler, kind, found[kind])
+            because = "" if failure.mismatch else _metrics_service(view, found[kind])
+            return answer(NOT_SCALING, failure, because=because, then=look)
     status = scaler.obj.get("status") or {}
     if not status.get("currentMetrics"):
         text = tr("It has not collected any metrics yet")
@@ -137,7 +145,8 @@ def _failure(view: View, scaler: Subject, kind: str, found: Obj) -> Clause:
             return with_field(view, fails(text, *shown), reference.source, "", "", tr("Correct the container's name."))
         clause = fails(tr(NO_REQUEST, pod=field.name, resource=field.path[-1]), *shown, fields=[reference.source])
         advice = tr("Set this request in each container.")
-        return with_field(view, clause._replace(message=message), field, reference.desired, "", advice, reference)
+        clause = with_field(view, clause._replace(message=message), field, reference.desired, "", advice, reference)
+        return _with_requests(view, clause, field) if field.path[-1] == "cpu" else clause
     if "did not receive metrics" in message:
         return fails(tr("Its Pods have no metrics yet: they have just started or are not ready"), *shown)
     failure = fails(quoted(capitalized(message.rstrip("."))), *shown, message=message)
@@ -150,6 +159,27 @@ def _failure(view: View, scaler: Subject, kind: str, found: Obj) -> Clause:
             )
             return with_field(view, failure, scaler.field_at("spec", "metrics", index), metric["type"], "", advice)
     return failure
+
+
+def _with_requests(view: View, clause: Clause, lacking: Field) -> Clause:
+    """Any CPU request lets the autoscaler work, so the correction uses a common amount."""
+    pod = view.find(*lacking.address)
+    paths = (each.path for each in reported(pod) if each.spec in serving_containers(pod["spec"]))
+    requests = ((*path, "resources", "requests", "cpu") for path in paths)
+    others = ((path, CPU_REQUEST) for path in requests if path != lacking.path and value_at(pod, path) is None)
+    advice = tr(
+        "Set this request in each container. Start with {amount}, and adjust it to what kubectl top shows.",
+        amount=CPU_REQUEST,
+    )
+    return with_advice(with_correction(clause, lacking, CPU_REQUEST, *others), advice)
+
+
+def _metrics_service(view: View, found: Obj) -> str:
+    """Return the address of the Service behind the resource metrics API, if that API is what fails."""
+    for api in view.objects.all(API_SERVICES) if "resource metrics API" in found.get("message", "") else ():
+        if api["spec"].get("group") == METRICS and not is_available(api) and (service := api["spec"].get("service")):
+            return address_of("services", Key(service["namespace"], service["name"]))
+    return ""
 
 
 def _passed_over(view: View, reference: Reference, failure: Clause) -> Clause:
