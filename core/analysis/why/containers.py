@@ -55,9 +55,14 @@ class ContainerReport:
         return self.last_end.get("exitCode") == 0 and not self.exits_repeatedly
 
     @property
+    def words(self) -> list[str]:
+        """The items of the spec's command and arguments."""
+        return [*(self.spec.get("command") or ()), *(self.spec.get("args") or ())]
+
+    @property
     def command(self) -> str:
         """The command and arguments of the spec, in which variables are not expanded."""
-        return command_text([*(self.spec.get("command") or ()), *(self.spec.get("args") or ())])
+        return command_text(self.words)
 
     @property
     def command_path(self) -> Path:

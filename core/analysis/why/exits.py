@@ -4,14 +4,16 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import PurePosixPath
+from stat import S_IROTH
 
 from core.analysis.references.configuration import ANY_KEY
 from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind, State
 from core.analysis.references.table import references_of
+from core.analysis.why import mounted_files, refused_starts
 from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.containers import ContainerReport
-from core.analysis.why.corrections.commands import with_script
+from core.analysis.why.corrections.commands import meant_after_error, meant_after_success, with_words
 from core.analysis.why.corrections.containers import (
     with_executable_mode,
     with_mebibytes,
@@ -27,6 +29,9 @@ from core.analysis.why.mismatches import (
     with_correction,
     with_field,
 )
+from core.analysis.why.mounted_files import COMES_FROM, FILE
+from core.analysis.why.prepared_variables import with_prepared_value
+from core.analysis.why.servers.settings import files_of
 from core.analysis.why.subjects import Subject
 from core.analysis.why.taken_ports import taken_port
 from core.analysis.why.variables import environment_of, misnamed_clause, misnamed_variables
@@ -46,7 +51,6 @@ from core.linux.kernel.inodes import Inode
 
 MAKE_EXECUTABLE = marked("Make the file executable, for example with the volume's defaultMode, or run it with sh.")
 PREFIX = 7  # characters that identify a message, in which later words can be masked
-FILE = re.compile(r"(?<![\w/:.])/[\w./-]*\w")
 CALL_ERROR = re.compile(LOOKUP_ERROR + "|connect|timed out|forbidden|unauthorized|HTTP/|access denied|authentication")
 
 
@@ -58,9 +62,10 @@ def causes(
         return
     if record:
         yield from taken_port(view, pod, container, record)
+        yield from refused_starts.causes(view, pod, container, record, log)
     paths = FILE.findall(log)
     if record and paths and "read-only file system" in log.lower():
-        yield from _read_only(view, pod, container, record, paths[-1])
+        yield from _read_only(view, pod, container, record, paths[-1], log)
     if record and re.search("(?i)permission denied|not permitted", log):
         yield from _denied(view, pod, container, record, paths[-1] if paths else "")
     if "a string of the shell can hold" in log:
@@ -69,12 +74,15 @@ def causes(
         yield with_field(view, fails(text, pod.address, "command"), field, container.command, log, advice)
     if re.search("/serviceaccount/|Unauthorized|401", log):
         yield from (reference_clause(view, each) for each in broken_references(view, pod.source, Kind.SERVICE_ACCOUNT))
+    yield from mounted_files.causes(view, pod, container, log)
+    if meant := meant_after_error(view, pod, container, container_image(record.config) if record else None, log):
+        yield with_words(_command(view, pod, container, log), pod, container, meant)
     if CALL_ERROR.search(log):  # the cause can be at the other end
         return
     for reference in references_of(view, Kind.MOUNT, sources=[pod.source], reads_nodes=False) if paths else ():
         if (path := reference.source.value) in paths and reference.found and not reference.is_problem:
             key = reference.found[0]._replace(value="")
-            text = tr("The file {path} comes from {name}", path=path, name=key.name)
+            text = tr(COMES_FROM, path=path, name=key.name)
             origin = holds(text, pod.address, "volumeMounts", cited=[key.address])
             yield with_field(view, origin, key, path, log, tr("Correct the file, and then restart the Pods."))
     for name in _required_variables(record, log) if record else ():
@@ -88,22 +96,26 @@ def causes(
         unset = with_field(view, unset, pod.field_at(*container.path, "env"), name, defined, advice)
         yield _with_near_name(view, unset, pod, container, record, name) if record else unset
     if container.command:
-        text = container.command_sentence
-        if "no such file" in log.lower() and (mounts := _mount_paths(container)):
-            text = tr("{sentence}, and has volumes at {paths}", sentence=text, paths=short_list(mounts))
-        found = tr("exit code {code}", code=container.last_end.get("exitCode"))
-        field, advice = pod.field_at(*container.command_path), tr(CORRECT_COMMAND)
-        command = with_field(view, holds(text, pod.address, "command"), field, container.command, found, advice)
-        yield with_script(view, command, pod, container)
+        yield _command(view, pod, container, log)
 
 
-def completed(view: View, pod: Subject, container: ContainerReport) -> Clause:
+def _command(view: View, pod: Subject, container: ContainerReport, log: str) -> Clause:
+    text = container.command_sentence
+    if "no such file" in log.lower() and (mounts := _mount_paths(container)):
+        text = tr("{sentence}, and has volumes at {paths}", sentence=text, paths=short_list(mounts))
+    found = tr("exit code {code}", code=container.last_end.get("exitCode"))
+    field, advice = pod.field_at(*container.command_path), tr(CORRECT_COMMAND)
+    return with_field(view, holds(text, pod.address, "command"), field, container.command, found, advice)
+
+
+def completed(view: View, pod: Subject, container: ContainerReport, record: Container | None) -> Clause:
     """Explain why a container is restarted although it has succeeded."""
     text = tr("{sentence}, which ends, but restartPolicy is Always", sentence=container.command_sentence)
     advice = tr("Run a command that stays in the foreground, or use a Job for work that ends.")
     values = tr("a process that keeps running"), tr("exit code {code}", code=0)
     ends = with_field(view, fails(text, pod.address, "command"), pod.field_at(*container.command_path), *values, advice)
-    return with_script(view, ends, pod, container)
+    meant = meant_after_success(view, container, container_image(record.config) if record else None)
+    return with_words(ends, pod, container, meant) if meant else ends
 
 
 def with_small_limit(view: View, pod: Subject, container: ContainerReport, failure: Clause) -> Clause:
@@ -136,7 +148,8 @@ def _with_near_name(
         if meant.partition("_")[2] == name.partition("_")[2]:
             near = misnamed_clause(view, environment, variable, meant)
             return unset._replace(text=f"{unset.text} {near.text}", mismatch=near.mismatch)
-    return with_variable_name(unset, pod, container, name)
+    renamed = with_variable_name(unset, pod, container, name)
+    return renamed if renamed != unset else with_prepared_value(view, unset, environment, name)
 
 
 def _required_variables(record: Container, log: str) -> list[str]:
@@ -154,10 +167,16 @@ def _required_variables(record: Container, log: str) -> list[str]:
     return [name for name in names if not record.config.env.get(name)]
 
 
-def _read_only(view: View, pod: Subject, container: ContainerReport, record: Container, path: str) -> Iterator[Clause]:
+def _read_only(
+    view: View, pod: Subject, container: ContainerReport, record: Container, path: str, log: str
+) -> Iterator[Clause]:
     mounts = enumerate(container.spec.get("volumeMounts") or ())
     covering = [(each["mountPath"], i) for i, each in mounts if PurePosixPath(path).is_relative_to(each["mountPath"])]
-    if covering:
+    if covering and "chmod: " in log and path in files_of(view, pod, container):
+        field = pod.field_at(*container.command_path)
+        text = tr("{path} is in a read-only volume", path=path)
+        advice = tr("Remove chmod, and set the volume's defaultMode to 0755. ConfigMaps and Secrets are read-only.")
+    elif covering:
         field = pod.field_at(*container.path, "volumeMounts", max(covering)[1])
         text = tr("{path} is in a read-only volume", path=path)
         advice = tr("Write to another path, or mount a writable volume. ConfigMaps and Secrets are always read-only.")
@@ -188,6 +207,7 @@ def _denied(view: View, pod: Subject, container: ContainerReport, record: Contai
         clause = fails(tr("The container runs as user {uid}; {owner}", uid=user.uid, owner=owner), *shown)
         mounts = (each for each in record.config.volume_mounts if PurePosixPath(path).is_relative_to(each.path))
         mount = max(mounts, key=lambda each: len(each.path), default=None)
+        has_group = "fsGroup" in (pod.obj["spec"].get("securityContext") or ())
         if container.last_end.get("exitCode") == 126:
             clause = with_field(view, clause, pod.field_at(*container.command_path), path, owner, tr(MAKE_EXECUTABLE))
             yield with_executable_mode(clause, pod, container)
@@ -195,10 +215,16 @@ def _denied(view: View, pod: Subject, container: ContainerReport, record: Contai
             group, field = str(user.gid or user.uid), pod.field_at("spec", "securityContext", "fsGroup")
             advice = tr("Set fsGroup to {group}, so that this user can write to the volume.", group=group)
             yield with_correction(with_field(view, clause, field, group, owner, advice), field, int(group))
+        elif user.uid and path in files_of(view, pod, container) and not has_group and not inode.mode & S_IROTH:
+            group, field = str(user.gid or user.uid), pod.field_at("spec", "securityContext", "fsGroup")
+            advice = tr("Set fsGroup to {group}, so that this user can read the volume's files.", group=group)
+            yield with_correction(with_field(view, clause, field, group, owner, advice), field, int(group))
         elif user.uid:
             advice = tr(
                 "Run as the owner, or mount a volume there that this user can use: an emptyDir, or one with fsGroup."
             )
+            if "/library/nginx" in container_image(record.config).name and mount is None:
+                advice = tr("This image expects to start as root. Use nginxinc/nginx-unprivileged, and its port 8080.")
             yield with_field(view, clause, security_field(pod, container, "runAsUser"), str(user.uid), owner, advice)
 
 

@@ -16,6 +16,8 @@ ERROR = re.compile(
 )
 LOOKUP_PHRASES = ("resol[vu]", "bad address", "not known", "host not found", "no such host", "command timed out")
 LOOKUP_ERROR = "(?i)" + "|".join(LOOKUP_PHRASES)
+EXEC_WRAPPING = re.compile(r"rpc error: .*unable to start container process: ")
+"""What the runtime puts before the reason why it could not run the command of a probe or hook."""
 
 
 def last_line(view: View, disk: Disk, container: Container, *, finds_error: bool = False) -> Iterator[Clause]:

@@ -3,15 +3,17 @@
 import re
 from collections.abc import Iterator
 
-from core.analysis.references.model import Kind, Path
+from core.analysis.references.model import Field, Kind, Path
+from core.analysis.why import loopback
 from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.calls.question import explain_call
 from core.analysis.why.containers import ContainerReport, command_text
-from core.analysis.why.corrections.commands import with_program
-from core.analysis.why.exits import FILE
+from core.analysis.why.corrections.commands import with_action
+from core.analysis.why.corrections.probes import with_handler, with_http_get, with_startup_probe
 from core.analysis.why.formatting import quoted, short_list
-from core.analysis.why.log_lines import last_line
+from core.analysis.why.log_lines import EXEC_WRAPPING, last_line
 from core.analysis.why.mismatches import ADVICE, broken_references, reference_clause, with_correction, with_field
+from core.analysis.why.mounted_files import FILE
 from core.analysis.why.servers import question as servers
 from core.analysis.why.servers.model import Finding
 from core.analysis.why.similarity import is_near
@@ -19,6 +21,7 @@ from core.analysis.why.subjects import Subject
 from core.analysis.why.unknown_image import port_assumption
 from core.analysis.why.view import View
 from core.kubernetes.kubelet import prober
+from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.records import Container
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import node_of
@@ -31,6 +34,7 @@ FAILING = marked("The {kind} probe of container {name} ({action}) is failing: {r
 KILLED = marked("The kubelet killed container {name} because its {kind} probe failed ({action}): {reason}")
 QUOTED_ACTION = re.compile(r'(?<=^Get ")[^"]*|(?<=^command\stimed\sout:\s").*(?=")')
 HEALTH_PATH = re.compile(r"(?:health|read[iy]|live|ping|status)\w*/?$")
+DELAY = re.compile(r"\bsleep \d+s?\s*(?:;|&&|\n)\s*(?!done\b)\w")
 SHORT = {
     # part of a probe's message → its summary
     "connection refused": marked("connection refused"),
@@ -57,7 +61,7 @@ def clauses(
     server_reason = next(iter(report.get("reason") or ()), "")
     status = re.search(r"statuscode: (\d+)", message)
     reason = f"HTTP {status[1]}" if status else next((tr(SHORT[part]) for part in SHORT if part in message), "")
-    message = view.secrets.masked_output(pod.obj, message.rpartition("\n")[2])
+    message = view.secrets.masked_output(pod.obj, EXEC_WRAPPING.sub("", message.rpartition("\n")[2]))
     if not view.shows_commands:
         message = QUOTED_ACTION.sub("…", message)
     code = tr("exit code {code}", code=report["code"]) if report.get("code") else ""
@@ -68,27 +72,20 @@ def clauses(
     text = tr(sentence, kind=kind, name=container.name, action=wanted, reason=reason)
     has_verdict = status or report.get("code") or (report.get("sockets") and "connection refused" in message)
     probed = path if has_verdict and sentence == FAILING else path[:-1]  # otherwise, the probe's timing matters too
-    fields = [pod.field_at(*probed), pod.field_at(*container.path)]
-    if sentence == KILLED:
-        fields.append(pod.field_at(*container.path, "startupProbe"))
-    if isinstance(action.get("port"), str):
-        fields.append(pod.field_at(*container.path, "ports"))
+    fields = _deciding_fields(pod, container, probed, action, is_killed=sentence == KILLED)
     failure = fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy"), message=message, fields=fields)
     finding = _finding(view, pod, report, action)
-    if handler == "exec" and finding and not finding.blames_request:
-        yield from (failure, *finding.clauses)
-    elif handler == "exec" and _shares_file(container, action) and report.get("code") not in (126, 127):
-        advice = tr("Look at when the container's command creates or removes the file that the probe checks.")
-        if sentence == KILLED:
-            advice += " " + tr("If the file appears late, raise the probe's initialDelaySeconds.")
-        yield failure
-        command = holds(container.command_sentence, pod.address, "command")
-        yield with_field(view, command, pod.field_at(*container.command_path), container.command, reason, advice)
-    elif handler == "exec":
-        advice = tr("Correct the probe's command, or provide what it checks.")
-        failure = with_field(view, failure, pod.field_at(*path, "command"), wanted, reason, advice)
-        yield with_program(view, failure, pod, (*path, "command"))
-        yield from finding.clauses if finding else ()
+    if handler == "exec":
+        command = _wrong_command(view, pod, container, kind, failure, wanted, reason)
+        is_about_file = _shares_file(container, action) and report.get("code") not in (126, 127)
+        if command.mismatch and command.mismatch.correction:
+            yield command
+        elif finding and not finding.blames_request:
+            yield from (failure, *finding.clauses)
+        elif is_about_file:
+            yield from (failure, _checked_file(view, pod, container, reason, is_killed=sentence == KILLED))
+        else:
+            yield from (command, *(finding.clauses if finding else ()))
     elif "HTTP response to HTTPS client" in message:
         yield _wrong_scheme(view, pod, container, kind, failure, "HTTP")
     elif server_reason == ReasonKind.EXPECTS_TLS:
@@ -101,9 +98,46 @@ def clauses(
     else:
         yield failure
         if not action.get("host"):
-            yield from _closed_port(view, pod, container, (*path, "port"), action, report.get("sockets"))
+            starts_late = sentence == KILLED and kind == prober.LIVENESS and _starts_late(view, container, record)
+            port = (*path, "port")
+            yield from _closed_port(view, pod, container, port, action, report.get("sockets"), starts_late=starts_late)
         if record and report.get("sockets") == []:
             yield from last_line(view, view.disk(node_of(pod.obj)), record)
+
+
+def _deciding_fields(
+    pod: Subject, container: ContainerReport, probed: Path, action: Obj, *, is_killed: bool
+) -> list[Field]:
+    fields = [pod.field_at(*probed), pod.field_at(*container.path)]
+    if is_killed:
+        fields.append(pod.field_at(*container.path, "startupProbe"))
+    if isinstance(action.get("port"), str):
+        fields.append(pod.field_at(*container.path, "ports"))
+    return fields
+
+
+def _checked_file(view: View, pod: Subject, container: ContainerReport, reason: str, *, is_killed: bool) -> Clause:
+    advice = tr("Look at when the container's command creates or removes the file that the probe checks.")
+    if is_killed:
+        advice += " " + tr("If the file appears late, raise the probe's initialDelaySeconds.")
+    command = holds(container.command_sentence, pod.address, "command")
+    return with_field(view, command, pod.field_at(*container.command_path), container.command, reason, advice)
+
+
+def _wrong_command(
+    view: View, pod: Subject, container: ContainerReport, kind: str, failure: Clause, wanted: str, reason: str
+) -> Clause:
+    path = (*container.path, f"{kind}Probe", "exec", "command")
+    advice = tr("Correct the probe's command, or provide what it checks.")
+    failure = with_field(view, failure, pod.field_at(*path), wanted, reason, advice)
+    failure = with_action(view, failure, pod, container, path)
+    return with_http_get(failure, pod, container, kind) if view.shows_commands else failure
+
+
+def _starts_late(view: View, container: ContainerReport, record: Container | None) -> bool:
+    """Return whether the image or the script is known to wait before it starts the server."""
+    is_slow = record and container_image(record.config).application.get("start_seconds")
+    return view.shows_commands and bool(is_slow or DELAY.search(" ".join(container.words)))
 
 
 def _finding(view: View, pod: Subject, report: Obj, action: Obj) -> Finding | None:
@@ -133,6 +167,10 @@ def _with_probe_field(
         return with_field(view, failure, pod.field_at(*probe, "httpGet", "port"), "", "", advice)
     if finding.blames_request and status:
         return _wrong_path(view, pod, container, kind, failure, status, finding)
+    if reason.kind == ReasonKind.OTHER_PROTOCOL and (action := container.spec[f"{kind}Probe"].get("httpGet")):
+        advice = tr("Use a tcpSocket probe, or an exec probe with the server's own client.")
+        failure = with_field(view, failure, pod.field_at(*probe, "httpGet"), "", "", advice)
+        return with_handler(failure, pod, container, kind, {"tcpSocket": {"port": action["port"]}})
     if reason.kind == ReasonKind.DELAYED:
         advice = tr("Raise the probe's timeoutSeconds.")
         return with_field(view, failure, pod.field_at(*probe, "timeoutSeconds"), "", "", advice)
@@ -221,7 +259,14 @@ def _action_text(handler: str, action: Obj) -> str:
 
 
 def _closed_port(
-    view: View, pod: Subject, container: ContainerReport, path: Path, action: Obj, sockets: list[tuple[str, int]] | None
+    view: View,
+    pod: Subject,
+    container: ContainerReport,
+    path: Path,
+    action: Obj,
+    sockets: list[tuple[str, int]] | None,
+    *,
+    starts_late: bool,
 ) -> Iterator[Clause]:
     port, addresses = prober.port_of(container.spec, action), (ANY_ADDRESS, pod.obj["status"].get("podIP"))
     if isinstance(port, str):
@@ -230,19 +275,25 @@ def _closed_port(
         return
     if sockets is None or any(address in addresses and each in (port, ANY_PORT) for address, each in sockets):
         return
+    shown = f"container/{pod.key}/{container.name}", trc("a proof", "its process")
+    if any(each == port for _, each in sockets):
+        text = tr(
+            "The server listens on port {port} only at 127.0.0.1, but the kubelet calls the Pod's IP address", port=port
+        )
+        yield loopback.with_setting(view, fails(text, *shown), pod, container, tr("Make the server listen on 0.0.0.0."))
+        return
     places = sorted({str(each) if address in addresses else f"{address}:{each}" for address, each in sockets})
     if ports := view.secrets.masked(pod.obj, short_list(places)):
         text = tr("Nothing is listening on port {port}; the container listens on {ports}", port=port, ports=ports)
-        is_local = any(each == port for _, each in sockets)
-        advice = tr("Make the server listen on 0.0.0.0.") if is_local else tr(ADVICE[Kind.PROBE])
+        advice = tr(ADVICE[Kind.PROBE])
     else:
         text = tr("Nothing is listening on port {port}; the container has no open ports", port=port)
         advice = tr("If the server is still starting, give it more time. Otherwise, correct the command or the probe.")
         path = path[:-2]  # no other port would work either
         if path[-1] != "readinessProbe":
             advice += " " + tr("For a slow start, use a startupProbe whose failureThreshold × periodSeconds covers it.")
-    closed = fails(text, f"container/{pod.key}/{container.name}", trc("a proof", "its process"))
-    yield with_field(view, closed, pod.field_at(*path), str(port), ports, advice)
+    closed = with_field(view, fails(text, *shown), pod.field_at(*path), str(port), ports, advice)
+    yield with_startup_probe(closed, pod, container) if starts_late and not ports else closed
     if ports:
         yield from port_assumption(view, pod.obj)
     elif container.command:

@@ -5,15 +5,15 @@ from collections.abc import Iterator
 from itertools import islice
 
 from core.analysis.gaps.workloads import LOOPS
-from core.analysis.why import exits, probes, slow_start
+from core.analysis.why import exits, mounted_files, probes, slow_start
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, clause, fails, holds
 from core.analysis.why.containers import ContainerReport, reported
-from core.analysis.why.corrections.commands import with_program
+from core.analysis.why.corrections.commands import with_action, with_start
 from core.analysis.why.corrections.containers import with_executable_mode, with_sub_path
 from core.analysis.why.formatting import ago, capitalized, quoted
 from core.analysis.why.held_work import controller_unavailability
 from core.analysis.why.kubelets import after_wait, sync_context_of, wait_for
-from core.analysis.why.log_lines import last_line
+from core.analysis.why.log_lines import EXEC_WRAPPING, last_line
 from core.analysis.why.mismatches import CORRECT_COMMAND, with_field
 from core.analysis.why.saturation import probe_clauses
 from core.analysis.why.subjects import Subject
@@ -28,6 +28,7 @@ from core.kubernetes.kubelet.pod.context import SyncContext, restart_policy
 from core.kubernetes.kubelet.pod.rules.probes import PROBE_KILLED
 from core.kubernetes.kubelet.pod.rules.restart import should_restart
 from core.kubernetes.kubelet.pod.rules.stop import KILLING
+from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.records import Container
 from core.kubernetes.runtime.tasks import START_ERROR, start_cause
 from core.lib.kube.events import COMBINED, about, happened_at, newest_about
@@ -157,7 +158,7 @@ def _exit_clauses(view: View, pod: Subject, container: ContainerReport) -> Itera
     if is_error:
         yield from islice(exits.causes(view, pod, container, record, " ".join(each.message for each in lines)), 1)
     elif code == 0 and container.exits > 1 and _always_restarts(pod.obj, container):
-        yield exits.completed(view, pod, container)
+        yield exits.completed(view, pod, container, record)
 
 
 def ended(view: View, pod: Subject, container: ContainerReport, verdict: Verdict) -> Clause:
@@ -205,6 +206,9 @@ def _with_full_node(view: View, pod: Subject, container: ContainerReport, failur
 
 def _with_start_field(view: View, pod: Subject, container: ContainerReport, failure: Clause) -> Clause:
     if "exec: " in failure.message:
+        if file := next(mounted_files.causes(view, pod, container, failure.message), None):
+            fields = (*failure.fields, *file.fields)
+            return file._replace(text=f"{failure.text} {file.text}", verdict=failure.verdict, fields=fields)
         key = "args" if container.spec.get("args") and not container.spec.get("command") else "command"
         advice = tr("Name a program that the image has, and put each argument into its own list item.")
         if key == "command" and container.command.startswith("-"):
@@ -214,7 +218,8 @@ def _with_start_field(view: View, pod: Subject, container: ContainerReport, fail
         failure = with_field(view, failure, field, container.command, failure.message, advice)
         if "permission denied" in failure.message:
             return with_executable_mode(failure, pod, container)
-        return with_program(view, failure, pod, field.path)
+        record = _last_record(view, pod, container)
+        return with_start(view, failure, pod, container, container_image(record.config) if record else None)
     if "mount" in failure.message:
         advice = tr("Mount the volume at a directory, or select one of its files with subPath.")
         failure = with_field(view, failure, pod.field_at(*container.path, "volumeMounts"), "", failure.message, advice)
@@ -234,7 +239,7 @@ def _killed(
 ) -> Iterator[Clause]:
     """Yield the hook or probe for which the kubelet stopped a container."""
     if record and (error := prober.hook_result(record, prober.POST_START)):
-        error = " ".join(error.rpartition(" - error: ")[2].split())
+        error = EXEC_WRAPPING.sub("", " ".join(error.rpartition(" - error: ")[2].split()))
         if not view.shows_commands:
             error = HOOK_ACTION.sub("…", error)
         error = view.secrets.masked_output(pod.obj, error)
@@ -245,7 +250,8 @@ def _killed(
         )
         failure = fails(text, pod.address, tr("the Event {reason}", reason="FailedPostStartHook"), message=error)
         field = pod.field_at(*container.path, "lifecycle", prober.POST_START)
-        yield with_field(view, failure, field, "", error, tr(CORRECT_COMMAND))
+        failure = with_field(view, failure, field, "", error, tr(CORRECT_COMMAND))
+        yield with_action(view, failure, pod, container, (*field.path, "exec", "command"))
         return
     for kind, message, at in islice(_failed_probes(view, pod, container, record, end), 1):
         first, *others = probes.clauses(view, pod, container, record, kind, message, probes.KILLED)

@@ -5,7 +5,9 @@ from collections.abc import Iterable
 from core.analysis.readmodel.packet_ends import is_up
 from core.analysis.references.model import Kind, Reference, State
 from core.analysis.references.table import references_of
+from core.analysis.why import loopback
 from core.analysis.why.answer import Answer, Clause, answer
+from core.analysis.why.containers import reported
 from core.analysis.why.corrections.ports import with_protocol
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import reference_clause, wrong_field
@@ -15,7 +17,7 @@ from core.analysis.why.symptoms import Symptom
 from core.analysis.why.unknown_image import listeners_of, port_assumption
 from core.analysis.why.view import View
 from core.kubernetes.controllers.network.endpointutil import target_port
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import marked, tr
@@ -88,7 +90,10 @@ def _clause(view: View, reference: Reference, port: Obj, pod: Obj) -> Clause | N
     elif f"127.0.0.1:{number}" in found.split(", "):
         advice = tr("Only the Pod itself can reach 127.0.0.1. Make the server listen on 0.0.0.0.")
         if found == f"127.0.0.1:{number}":  # no other target port would work
-            return wrong_field(view, text, advice, reference.found[0])
+            blamed = wrong_field(view, text, advice, reference.found[0])
+            container, *others = (each for each in reported(pod) if each.spec in pod["spec"]["containers"])
+            server = Subject(f"pod/{key_of(pod)}", "pods", obj=pod)
+            return blamed if others else loopback.with_setting(view, blamed, server, container, advice)
     elif protocol != "TCP":
         advice = tr("Check the protocol of the Service's port.")
     clause = reference_clause(view, reference, text, advice)

@@ -1,11 +1,11 @@
 """Pod not ready: the Pod is scheduled, but its containers have not all started or passed their probes."""
 
 from core.analysis.references.model import Kind
-from core.analysis.why import exits, impairments, probes, saturation, slow_start, unusable_probes
+from core.analysis.why import exits, impairments, probes, saturation, slow_start, unusable_probes, volume_items
 from core.analysis.why.addresses import without_address
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, waits
 from core.analysis.why.containers import ContainerReport, reported
-from core.analysis.why.corrections.containers import with_sidecar
+from core.analysis.why.corrections.containers import as_sidecar, with_numeric_user, with_sidecar
 from core.analysis.why.formatting import quoted, short_list
 from core.analysis.why.kubelets import after_wait, sync_context_of, waits_of
 from core.analysis.why.log_lines import last_line
@@ -168,6 +168,7 @@ def initializing(view: View, pod: Subject, sync: SyncContext, symptom: Symptom) 
     if (view.age(container.started_at) or 0.0) > INIT_SECONDS:
         advice = tr("Provide what the init container waits for, or correct its command so that it ends.")
         command = with_field(view, command, pod.field_at(*container.command_path), container.command, "", advice)
+        command = as_sidecar(command, pod, container) if record.task and record.task.listeners else command
     lines = last_line(view, view.disk(sync.node), record, finds_error=True)
     return answer(symptom, waits(text, pod.address, "status.initContainerStatuses"), command, *lines)
 
@@ -183,13 +184,20 @@ def _with_setting(view: View, pod: Subject, failure: Clause, name: str = "") -> 
     if "runAsNonRoot" in message or "non-root policy" in message:
         advice = tr("Set runAsUser to a number other than 0, and use an image that works without root.")
         failure = failure._replace(fields=(pod.field_at(*container.path),))
-        return with_field(view, failure, exits.security_field(pod, container, "runAsNonRoot"), "true", message, advice)
+        field = exits.security_field(pod, container, "runAsNonRoot")
+        return with_numeric_user(with_field(view, failure, field, "true", message, advice), pod, container)
     volumes = enumerate(pod.obj["spec"].get("volumes") or ())
     volume = next(
         (pod.field_at("spec", "volumes", i) for i, each in volumes if f'volume "{each["name"]}"' in message), None
     )
     for reference in broken_references(view, pod.source, Kind.MOUNT if volume else Kind.VARIABLE):
         if (reference.missing.name if reference.missing else reference.desired) in message:
+            if (
+                volume
+                and not reference.missing
+                and (listed := volume_items.clause(view, pod, failure, volume, reference))
+            ):
+                return listed
             return with_reference(view, failure, reference._replace(source=volume or reference.source))
     failure = exits.with_small_limit(view, pod, container, failure)
     if failure.mismatch or not volume:

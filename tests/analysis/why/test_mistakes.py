@@ -292,7 +292,10 @@ def test_the_object_that_almost_fits_is_shown_with_what_decides():
 
 @pytest.mark.parametrize(
     ("cases", "expected"),
-    [(CASES, {"read-only", "unit", "script", "path"}), (NEAR_MISSES, {"secret", "map", "kind", "probe"})],
+    [
+        (CASES, {"read-only", "unit", "script", "path", "ends", "metric", "typo"}),
+        (NEAR_MISSES, {"secret", "map", "kind", "probe"}),
+    ],
 )
 def test_the_search_proposes_each_correction(cases, expected):
     view = view_of(world_with(cases))
@@ -377,7 +380,6 @@ PHRASES = {
         "Add the key, or refer to one that exists.",
         "Correct the rule, or start those Pods.",
         "Correct the probe's command, or provide what it checks.",
-        "Name a program that the image has, and put each argument",
     ],
     "test_the_wording_of_rarer_mistakes": [
         "Correct the apiVersion and kind of the scale target.",
@@ -385,7 +387,6 @@ PHRASES = {
         "If this claim may use the volume's data, remove the volume's",
         "is in a read-only volume",
         "Write to another path, or mount a writable volume. ConfigMaps and",
-        ", and has volumes at",
         "Recreate the volume with a node affinity that matches a node",
         "HTTP response to HTTPS client",
         "Set the probe's scheme to HTTP.",

@@ -107,6 +107,27 @@ def with_sidecar(view: View, clause: Clause, pod: Subject, running: list[str]) -
     return clause
 
 
+def as_sidecar(clause: Clause, pod: Subject, container: ContainerReport) -> Clause:
+    """Let the Pod start beside an init container that is a server. With a command, it may be meant to end."""
+    if container.spec.get("command"):
+        return clause
+    clause = with_correction(clause, pod.field_at(*container.path, "restartPolicy"), "Always")
+    return with_advice(clause, tr("This init container is a server. To make it a sidecar, set restartPolicy: Always."))
+
+
+def with_numeric_user(clause: Clause, pod: Subject, container: ContainerReport) -> Clause:
+    """Name the image's own user by its number, so that the kubelet can tell that it is not root."""
+    with suppress(PullError):
+        image = pull(container.spec["image"])
+        accounts = (each.split(":") for each in image.application.get("users", ()))
+        for name, uid, *_ in accounts:
+            if f"user ({name})" in clause.message and int(uid):
+                field = pod.field_at(*container.path, "securityContext", "runAsUser")
+                advice = tr("Set runAsUser to {uid}, the number of the image's user {name}.", uid=uid, name=name)
+                return with_advice(with_correction(clause, field, int(uid)), advice)
+    return clause
+
+
 def _source_of(pod: Subject, volume: str) -> Path:
     """Return the path of a volume's `configMap` or `secret`, or an empty one for other types."""
     volumes = enumerate(pod.obj["spec"].get("volumes") or ())

@@ -1,9 +1,8 @@
 """Corrects what keeps the name of an existing Service from resolving."""
 
-import re
-
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause
+from core.analysis.why.corrections.command_lines import SHELL_VARIABLE
 from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.mismatches import with_correction
 from core.analysis.why.view import View
@@ -11,8 +10,6 @@ from core.kubernetes.controllers.network.endpointutil import is_headless
 from core.lib.kube.objects import Obj
 from core.linux.network.dns import DOMAIN
 from core.linux.network.dns_misses import service_key
-
-SHELL_VARIABLE = re.compile(r"\$\{(\w+)\}|\$(\w+)")
 
 
 def with_dns_policy(clause: Clause, caller: Obj, policy: str) -> Clause:

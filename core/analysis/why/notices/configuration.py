@@ -8,6 +8,7 @@ from posixpath import basename, dirname, join, normpath
 from core.analysis.references.stores import names_configuration
 from core.analysis.why.answer import Clause, holds
 from core.analysis.why.mismatches import path_text, with_correction, with_field
+from core.analysis.why.mounted_files import MOUNT_AT
 from core.analysis.why.nginx_paths import DEFAULT_SITE, SITE_PATTERN, TEMPLATES
 from core.analysis.why.notices.files import File, Files, files_of
 from core.analysis.why.notices.model import Notice, NoticeKind
@@ -23,7 +24,6 @@ NGINX_SCRIPTS = "/docker-entrypoint.d"
 HTTPD_FILE = MAIN_FILES[0]
 TEXT_MAX = 32 << 10  # characters of a file that are parsed
 UNREAD = marked("{server} does not read {path}, which comes from the ConfigMap {name}")
-MOUNT_AT = marked("Mount the file with mountPath: {path} and subPath: {name}.")
 
 
 def unread_configuration(view: View) -> Iterator[Notice]:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from itertools import islice
 from posixpath import basename, dirname, relpath
 
-from core.analysis.why import exits
+from core.analysis.why import exits, mounted_files
 from core.analysis.why.answer import Clause, fails, holds, waits
 from core.analysis.why.containers import ContainerReport
 from core.analysis.why.log_lines import ERROR, LINE_MAX, LINES_READ
@@ -167,7 +167,7 @@ def _unfinished(
 def _read_only(
     request: Unserved, writer: ContainerReport, own: list[Mounted], shared: Mounted | None, error: str
 ) -> Clause | None:
-    paths = exits.FILE.findall(error)
+    paths = mounted_files.FILE.findall(error)
     mount = covering(own, paths[-1]) if paths else shared
     if not (mount and mount.entry.get("readOnly") and "read-only" in error.lower()) or mount.is_projected:
         return None
@@ -183,7 +183,11 @@ def _no_directory(
     request: Unserved, writer: ContainerReport, served: Mounted | None, shared: Mounted | None, file: str, error: str
 ) -> Clause | None:
     """The command writes to a directory at which its container does not have the volume."""
-    tried = [each for each in exits.FILE.findall(error) if basename(each) == basename(file) and each in _script(writer)]
+    tried = [
+        each
+        for each in mounted_files.FILE.findall(error)
+        if basename(each) == basename(file) and each in _script(writer)
+    ]
     if not (served and tried and NO_DIRECTORY.search(error)) or (shared and shared.covers(tried[-1])):
         return None
     if shared:

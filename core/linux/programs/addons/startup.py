@@ -14,11 +14,15 @@ LOGGING = "v/v=INT vmodule=S logtostderr alsologtostderr stderrthreshold=S"
 TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token"
 
 
+def declared_flags(acting: golang.Flags, others: str) -> dict[str, Flag]:
+    """Return all flags of an add-on. The arguments are those of `read_flags`."""
+    return declare(f"{LOGGING} {others}") | {name: Flag(golang.KINDS[type(each)]) for name, each in acting.items()}
+
+
 def read_flags(system: System, acting: golang.Flags, others: str, arguments: Sequence[str]) -> golang.Flags:
     """Return the `acting` flags, given with their defaults. The log names those of the synopsis `others` that are used."""
-    declared = declare(f"{LOGGING} {others}") | {name: Flag(golang.KINDS[type(each)]) for name, each in acting.items()}
     try:
-        values = FlagSet(Syntax.PFLAG, declared).parse(arguments).values
+        values = FlagSet(Syntax.PFLAG, declared_flags(acting, others)).parse(arguments).values
     except FlagError as error:
         log(system, f"Error: {error}")
         system.exit(2)

@@ -3,25 +3,14 @@
 A case without an edit looks similar, but has another plausible edit, or may be intended.
 """
 
-from dataclasses import replace
-
 import pytest
 
 from core.analysis.incidents.detection import detect
 from core.analysis.incidents.explanations import explain
-from core.analysis.incidents.fixes.applying import perform
-from core.analysis.incidents.fixes.model import Edit
-from core.analysis.incidents.fixes.operations import operation_for, pod_replacements
-from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why.subjects import address_of
-from core.lib.kube.errors import ApiError
-from core.lib.kube.objects import Key, Obj
-from core.lib.kube.requests import ADMIN, Request
-from core.terminal.kubectl.manifest.resources import row_of
-from tests.support.analysis.incidents.corrections import agreed_proposal, summary
-from tests.support.analysis.incidents.manifests import claim, client, create, manifest, service, workload
+from core.lib.kube.objects import Obj
+from tests.support.analysis.incidents.corrections import agreed_proposal, apply, started, summary
+from tests.support.analysis.incidents.manifests import claim, client, manifest, service, workload
 from tests.support.traffic.clusters import view_of
-from tests.support.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
@@ -333,29 +322,6 @@ GROUPS = {
     "policies": POLICIES,
     "permissions": PERMISSIONS,
 }
-
-
-def started(cases: dict[str, tuple]) -> tuple[World, dict[str, str]]:
-    world, subjects = World(members=1, workers=1), {}
-    for namespace, (_, *objects) in cases.items():
-        create(world, manifest("Namespace", namespace))
-        world.run()
-        for obj in reversed(objects):
-            create(world, obj, namespace)
-        subjects[namespace] = address_of(row_of(objects[0]).name, Key(namespace, objects[0]["metadata"]["name"]))
-    return world, subjects
-
-
-def apply(world: World, view: ClusterView, edit: Edit, subject: str) -> None:
-    def execute(request: Request) -> Obj:
-        (response,) = world.host.transport.execute([replace(request, user=ADMIN)])
-        if isinstance(response, ApiError):
-            raise response
-        return response
-
-    operations = [operation_for(edit, execute)]
-    for operation in (*operations, *pod_replacements(view, operations, [subject])):
-        perform(operation, execute)
 
 
 @pytest.mark.parametrize("group", GROUPS)

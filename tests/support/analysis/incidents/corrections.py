@@ -1,16 +1,25 @@
 """Checks that the search proposes the edit that an explanation names."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from core.analysis.incidents.explanations import steps_of
+from core.analysis.incidents.fixes.applying import perform
 from core.analysis.incidents.fixes.model import Edit
+from core.analysis.incidents.fixes.operations import operation_for, pod_replacements
 from core.analysis.incidents.fixes.proposals import propose_edit
 from core.analysis.incidents.grouping import incidents
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Correction
 from core.analysis.why.corrections.derived import Derived
 from core.analysis.why.corrections.fields import fields_in, value_at
-from core.lib.kube.objects import Obj
+from core.analysis.why.subjects import address_of
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Key, Obj
+from core.lib.kube.requests import ADMIN, Request
+from core.terminal.kubectl.manifest.resources import row_of
+from tests.support.analysis.incidents.manifests import create, manifest
+from tests.support.world import World
 
 
 def named_correction(view: ClusterView, subjects: Sequence[str]) -> Correction | None:
@@ -52,6 +61,32 @@ def summary(before: Obj, after: Obj) -> str:
     words = [f"{path[-1]}={max(str(value).split(), key=len, default='')}" for path, value in changed]
     removed = (f"-{path[-1]}" for path, _ in fields_in(before) if value_at(after, path) is None)
     return " ".join([after["kind"], *(words or removed)])
+
+
+def started(cases: dict[str, tuple]) -> tuple[World, dict[str, str]]:
+    """Create the objects of each case in a namespace of its own. Return the first one of each as its subject."""
+    world, subjects = World(members=1, workers=1), {}
+    for namespace, (_, *objects) in cases.items():
+        create(world, manifest("Namespace", namespace))
+        world.run()
+        for obj in reversed(objects):
+            create(world, obj, namespace)
+        subjects[namespace] = address_of(row_of(objects[0]).name, Key(namespace, objects[0]["metadata"]["name"]))
+    return world, subjects
+
+
+def apply(world: World, view: ClusterView, edit: Edit, subject: str) -> None:
+    """Make an edit, and replace the Pods that a fix would replace."""
+
+    def execute(request: Request) -> Obj:
+        (response,) = world.host.transport.execute([replace(request, user=ADMIN)])
+        if isinstance(response, ApiError):
+            raise response
+        return response
+
+    operations = [operation_for(edit, execute)]
+    for operation in (*operations, *pod_replacements(view, operations, [subject])):
+        perform(operation, execute)
 
 
 def _removes_item(correction: Correction) -> bool:
