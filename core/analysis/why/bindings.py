@@ -3,6 +3,7 @@
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause
 from core.analysis.why.mismatches import field_text, with_correction, with_new_object, wrong_field
+from core.analysis.why.shared_sentences import SAME_NAMESPACE
 from core.analysis.why.view import View
 from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BINDINGS, CLUSTER_ROLES, ROLES, role_key
 from core.lib.kube.manifests import manifest_of
@@ -72,7 +73,7 @@ def misplaced_role(view: View, binding: Obj) -> Clause | None:
     if role and kind == "Role":
         text, advice = (
             tr(ROLE_ELSEWHERE, other=role.namespace, **values),
-            tr("Create both objects in the same namespace."),
+            tr(SAME_NAMESPACE),
         )
         clause = wrong_field(view, text, advice, field, role, role._replace(namespace=home), found=role.namespace)
         if role.namespace != "default" or view.versions(ROLES, home, name):

@@ -17,6 +17,7 @@ from core.analysis.why.mismatches import (
     with_field,
     with_reference,
 )
+from core.analysis.why.shared_sentences import REMOVE_CLAIM_REF
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.unset_class import unset_class_text, with_meant_class
@@ -126,7 +127,7 @@ def _with_volumes(view: View, claim: Subject, failure: Clause, reference: Refere
     if volume and (other := claimed_by(volume)) and not is_reserved_for(volume, claim.obj):
         field = Field.of(VOLUMES, volume, ("spec", "claimRef"))
         text = tr("The PersistentVolume {name} is still reserved for the claim {claim}", name=field.name, claim=other)
-        advice = tr("If this claim may use the volume's data, remove the volume's claimRef.")
+        advice = tr(REMOVE_CLAIM_REF)
         if phase_of(volume) == "Bound":
             field, advice = claim.field_at(), tr("A volume binds to only one claim. Create another volume.")
         yield with_field(view, fails(text, claim.address, CLASS), field, reference.desired, other, advice, reference)

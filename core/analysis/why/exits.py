@@ -32,6 +32,7 @@ from core.analysis.why.mismatches import (
 from core.analysis.why.mounted_files import COMES_FROM, FILE
 from core.analysis.why.prepared_variables import with_prepared_value
 from core.analysis.why.servers.settings import files_of
+from core.analysis.why.shared_sentences import FILE_OWNER, SET_VARIABLE
 from core.analysis.why.subjects import Subject
 from core.analysis.why.taken_ports import taken_port
 from core.analysis.why.variables import environment_of, misnamed_clause, misnamed_variables
@@ -92,7 +93,7 @@ def causes(
                 yield reference_clause(view, reference)
         unset = fails(tr("The variable {name} is not set", name=name), pod.address, "env")
         defined = short_list(sorted(record.config.env)) if record else ""
-        advice = tr("Set {name} in the container's environment.", name=name)
+        advice = tr(SET_VARIABLE, name=name)
         unset = with_field(view, unset, pod.field_at(*container.path, "env"), name, defined, advice)
         yield _with_near_name(view, unset, pod, container, record, name) if record else unset
     if container.command:
@@ -203,7 +204,7 @@ def _denied(view: View, pod: Subject, container: ContainerReport, record: Contai
     elif path and (found := _nearest_file(view, pod, record, path)):
         path, inode = found
         mode = f"{inode.mode & 0o7777:04o}"
-        owner = tr("{path} belongs to user {uid} and has mode {mode}", path=path, uid=inode.uid, mode=mode)
+        owner = tr(FILE_OWNER, path=path, uid=inode.uid, mode=mode)
         clause = fails(tr("The container runs as user {uid}; {owner}", uid=user.uid, owner=owner), *shown)
         mounts = (each for each in record.config.volume_mounts if PurePosixPath(path).is_relative_to(each.path))
         mount = max(mounts, key=lambda each: len(each.path), default=None)

@@ -11,6 +11,7 @@ from core.analysis.why.answer import Answer, Clause, answer
 from core.analysis.why.formatting import NAMED_MAX, short_list
 from core.analysis.why.mismatches import CORRECT_NAME, field_text, nearest_names, reference_clause, wrong_field
 from core.analysis.why.route_parents import refusing_gateway, ungranted
+from core.analysis.why.shared_sentences import SAME_NAMESPACE
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_WORKING, Symptom
 from core.analysis.why.view import View
@@ -76,7 +77,7 @@ def _clause(view: View, reference: Reference) -> Clause:
     if missing and missing.namespace and reference.found:
         other = short_list([each.namespace for each in reference.found])
         text += ". " + tr(ELSEWHERE, other=other, namespace=missing.namespace)
-        return reference_clause(view, reference, text, tr("Create both objects in the same namespace."))
+        return reference_clause(view, reference, text, tr(SAME_NAMESPACE))
     if missing and missing.namespace:
         names = nearest_names(view, missing)[:NAMED_MAX]
         reference = reference._replace(found=tuple(missing._replace(name=name, value=name) for name in names))

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 
 from core.analysis.why.answer import Clause, holds
+from core.analysis.why.shared_sentences import LAST_LOG_LINE
 from core.analysis.why.view import View
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.logs import last_lines
@@ -36,4 +37,4 @@ def last_line(view: View, disk: Disk, container: Container, *, finds_error: bool
 
 def quoted_line(line: str, subject: str) -> Clause:
     """Return the clause for the last line in the log of `subject`."""
-    return holds(tr("Its last log line: “{line}”", line=line), subject, trc("a proof", "its log"), message=line)
+    return holds(tr(LAST_LOG_LINE, line=line), subject, trc("a proof", "its log"), message=line)

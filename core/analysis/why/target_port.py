@@ -12,6 +12,7 @@ from core.analysis.why.corrections.ports import with_protocol
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import reference_clause, wrong_field
 from core.analysis.why.request_paths import dropping_policy, pods_of
+from core.analysis.why.shared_sentences import ALL_ADDRESSES, NO_SERVER
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.unknown_image import listeners_of, port_assumption
@@ -86,9 +87,9 @@ def _clause(view: View, reference: Reference, port: Obj, pod: Obj) -> Clause | N
         advice = tr("Use the same port name in the Service and the container, or use the number.")
     elif not found:
         text = tr("The Service {name} has targetPort {port}, but no process in its Pods listens on that port", **values)
-        advice = tr("Check that the container's command starts a server. containerPort alone opens no port.")
+        advice = tr(NO_SERVER)
     elif f"127.0.0.1:{number}" in found.split(", "):
-        advice = tr("Only the Pod itself can reach 127.0.0.1. Make the server listen on 0.0.0.0.")
+        advice = tr(ALL_ADDRESSES)
         if found == f"127.0.0.1:{number}":  # no other target port would work
             blamed = wrong_field(view, text, advice, reference.found[0])
             container, *others = (each for each in reported(pod) if each.spec in pod["spec"]["containers"])

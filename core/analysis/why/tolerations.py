@@ -11,9 +11,9 @@ from core.analysis.why.view import View
 from core.lib.kube.controlplane import ROLE_LABEL
 from core.lib.kube.objects import Obj
 from core.lib.kube.taints import NO_EXECUTE, excluding_field, taints_of, tolerates
+from core.lib.kube.wellknown import OLD_ROLE_LABEL
 from core.lib.language import marked, tr
 
-OLD_ROLE_LABEL = "node-role.kubernetes.io/master"
 DIFFERS = marked("In tolerations[{number}], the {field} is “{written}”, but the taint has “{value}”")
 NO_VALUE = marked(
     "In tolerations[{number}], the value is empty and the operator is Equal, but the taint has the value “{value}”"

@@ -14,6 +14,7 @@ BETA_ARCH, BETA_OS = "beta.kubernetes.io/arch", "beta.kubernetes.io/os"
 BETA_ZONE, BETA_REGION = "failure-domain.beta.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/region"
 ZONES, REGIONS = (ZONE, BETA_ZONE), (REGION, BETA_REGION)
 """Of a cloud's node; the second of each as it was before 1.17, which clouds still write."""
+OLD_ROLE_LABEL = "node-role.kubernetes.io/master"  # replaced by `node-role.kubernetes.io/control-plane`
 NAMESPACE_NAME = "kubernetes.io/metadata.name"  # of a namespace, so that selectors can name it
 INGRESS_CLASS = "kubernetes.io/ingress.class"  # the annotation that `ingressClassName` replaced
 SERVICE_NAME = "kubernetes.io/service-name"  # of an EndpointSlice: whose endpoints it lists

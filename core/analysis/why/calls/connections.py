@@ -12,6 +12,7 @@ from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import with_correction, wrong_field
 from core.analysis.why.policies import caller_name
 from core.analysis.why.request_paths import pods_of, policy_clause
+from core.analysis.why.shared_sentences import SET_PROTOCOL
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.unknown_image import listeners_of
 from core.analysis.why.view import View
@@ -73,7 +74,7 @@ def _at_service(view: View, call: FailedCall, caller: Obj, service: Obj) -> Clau
     field = Field.of("services", service, ("spec", "ports"), listed)
     text = tr(NO_PORT, ports=listed, **values)
     if (index := _with_wrong_protocol(view, call, service)) is not None:
-        advice = tr("Set the protocol of the Service's port to {protocol}.", protocol=call.protocol.upper())
+        advice = tr(SET_PROTOCOL, protocol=call.protocol.upper())
         protocol = field._replace(path=("spec", "ports", index, "protocol"))
         return with_correction(_without_port(view, text, advice, field, asked), protocol, call.protocol.upper())
     for port in service["spec"].get("ports") or ():

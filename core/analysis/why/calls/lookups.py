@@ -11,6 +11,7 @@ from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import editable_field, field_text, wrong_field
 from core.analysis.why.policies import blocked, caller_name, peer_of
 from core.analysis.why.request_paths import pods_of
+from core.analysis.why.shared_sentences import CHANGE_HOST
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.lib.kube.failed_calls import ABSOLUTE, Cause, FailedCall
@@ -152,7 +153,7 @@ def _missed(view: View, call: FailedCall, caller: Obj, miss: Miss) -> Answer:
         advice = tr("Change the host name to that of the Service that you meant.")
     elif miss.found:
         text += ". " + tr("The closest match is {name}", name=miss.found)
-        advice = tr("If you meant that Service, change the host name to {name}.", name=miss.found)
+        advice = tr(CHANGE_HOST, name=miss.found)
     missing = service if miss.reason == Reason.SERVICE else None
     mismatch = Mismatch(editable_field(view, field), host, miss.found, reference._replace(missing=missing), advice)
     clause = fails(text, f"pod/{call.client}", "spec", cited=[service.address], mismatch=mismatch)

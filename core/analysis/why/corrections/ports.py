@@ -4,6 +4,7 @@ from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause
 from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.mismatches import with_advice, with_correction
+from core.analysis.why.shared_sentences import SET_PROTOCOL
 from core.analysis.why.view import View
 from core.lib.language import tr
 
@@ -17,4 +18,4 @@ def with_protocol(view: View, clause: Clause, target: Field, number: int, listen
     if has_both or shown not in listening:
         return clause
     clause = with_correction(clause, target._replace(path=(*target.path[:3], "protocol")), protocol)
-    return with_advice(clause, tr("Set the protocol of the Service's port to {protocol}.", protocol=protocol))
+    return with_advice(clause, tr(SET_PROTOCOL, protocol=protocol))

@@ -8,6 +8,7 @@ from core.analysis.why.answer import holds
 from core.analysis.why.mismatches import path_text, with_correction, with_field
 from core.analysis.why.notices.model import Notice, NoticeKind
 from core.analysis.why.notices.templates import Server, contains, servers_of
+from core.analysis.why.shared_sentences import MOUNT_AT
 from core.analysis.why.subjects import address_of
 from core.analysis.why.view import View
 from core.lib.kube.objects import Key, Obj
@@ -83,7 +84,7 @@ def _notice(view: View, server: Server, misplaced: list[int], directory: str) ->
     if is_refused:  # initdb refuses the root of a disk, which has lost+found
         advice = tr("Mount the volume with mountPath: {path} and subPath: {name}.", path=target, name=SUB_PATH)
     else:
-        advice = tr("Mount the volume at {directory}.", directory=target)
+        advice = tr(MOUNT_AT, directory=target)
     advice += " " + tr("Back up the data first, because that change replaces the container.")
     text = tr(BESIDE, container=server.container["name"], directory=directory, name=mount["name"], path=field.value)
     clause = with_field(view, holds(text, template.panel, path_text(field.path)), field, field.value, directory, advice)

@@ -14,6 +14,7 @@ from core.analysis.why.notices.configuration import (
 from core.analysis.why.notices.files import Files, files_of
 from core.analysis.why.notices.model import Notice, NoticeKind
 from core.analysis.why.notices.templates import Server, contains, servers_of
+from core.analysis.why.shared_sentences import MOUNT_AT
 from core.analysis.why.view import View
 from core.lib.language import marked, tr
 
@@ -60,9 +61,7 @@ def _notice(view: View, server: Server, files: Files, misplaced: list[int], root
     target = f"{root}/{INDEX}" if is_one_file else root
     text = tr(UNSERVED, server=server.image.program, root=root, name=name, path=field.value)
     clause = holds(text, server.template.panel, path_text(field.path))
-    clause = with_field(
-        view, clause, field, field.value, root, tr("Mount the volume at {directory}.", directory=target)
-    )
+    clause = with_field(view, clause, field, field.value, root, tr(MOUNT_AT, directory=target))
     if len(misplaced) == 1:
         clause = with_correction(clause, field, target)
     return Notice(NoticeKind.UNSERVED_FILES, server.template.panel, clause)

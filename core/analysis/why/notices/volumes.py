@@ -10,6 +10,7 @@ from core.analysis.why.answer import Clause, holds
 from core.analysis.why.claim import cannot_be_bound
 from core.analysis.why.mismatches import editable_field, path_text, with_field
 from core.analysis.why.notices.model import Notice, NoticeKind
+from core.analysis.why.shared_sentences import REMOVE_CLAIM_REF
 from core.analysis.why.subjects import address_of
 from core.analysis.why.view import View
 from core.analysis.why.volume_obstacles import (
@@ -206,7 +207,7 @@ def _advice(view: View, miss: NearMiss) -> str:
     name, paths = key_of(volume).name, [each.field.path for each in obstacles]
     sentences = []
     if CLAIM_REF_PATH in paths:
-        sentences.append(tr("If this claim may use the volume's data, remove the volume's claimRef."))
+        sentences.append(tr(REMOVE_CLAIM_REF))
     if paths == [CLASS_PATH]:
         sentences.append(class_advice(obstacles[0]))
     elif paths != [CLAIM_REF_PATH]:

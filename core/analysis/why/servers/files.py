@@ -13,6 +13,7 @@ from core.analysis.why.mismatches import with_correction, with_field
 from core.analysis.why.servers import mounts, nginx, settings, writers
 from core.analysis.why.servers.model import INDEX, Finding, Unserved
 from core.analysis.why.servers.volumes import Mounted, covering, has_secret, mounts_of, source_text
+from core.analysis.why.shared_sentences import FILE_OWNER
 from core.kubernetes.runtime.tasks import observe
 from core.lib.kube.pods import node_of
 from core.lib.kube.server_reasons import ReasonKind
@@ -176,7 +177,7 @@ def _denied(request: Unserved, file: str, uid: int, gid: int) -> Iterator[Clause
         if files and inode and not files.allows(inode, EXECUTE if inode.kind == DIRECTORY else READ):
             mode = f"{inode.mode & 0o7777:04o}"
             text = tr(
-                "{path} belongs to user {uid} and has mode {mode}",
+                FILE_OWNER,
                 path=request.shown_file(path),
                 uid=inode.uid,
                 mode=mode,

@@ -8,7 +8,7 @@ from urllib.parse import unquote
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause, fails, waits
 from core.analysis.why.formatting import short_list
-from core.analysis.why.mismatches import ADD_KEY, with_correction, with_field
+from core.analysis.why.mismatches import ADD_KEY, CORRECT_NAME, with_correction, with_field
 from core.analysis.why.servers import settings
 from core.analysis.why.servers.model import INDEX, Unserved
 from core.analysis.why.servers.volumes import (
@@ -106,7 +106,7 @@ def _wrong_key(request: Unserved, mount: Mounted, file: str) -> Iterator[Clause]
     if absent and not keys:
         text = tr("The volume {name} is empty, because the {source} does not exist, and is optional", **values)
         missing = Field(absent[0].resource, request.pod.key.namespace, absent[0].name)
-        advice = tr("Correct the name, or create {name}.", name=absent[0].name)
+        advice = tr(CORRECT_NAME, name=absent[0].name)
         yield with_field(
             view, fails(text, request.pod.address, "spec.volumes", fields=[missing]), field, absent[0].name, "", advice
         )

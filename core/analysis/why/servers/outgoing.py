@@ -12,6 +12,7 @@ from core.analysis.why.formatting import quoted
 from core.analysis.why.servers import addresses, nginx, settings
 from core.analysis.why.servers.model import Finding, Unserved
 from core.analysis.why.servers.settings import Origin
+from core.analysis.why.shared_sentences import CHANGE_HOST
 from core.journal.events import FailuresCounted
 from core.lib.kube.failed_calls import CONNECTIONS, LOOKUPS, Cause, FailedCall
 from core.lib.kube.server_reasons import NO_RESOLVER, ReasonKind
@@ -200,7 +201,7 @@ def _database_of_other_name(
     if len(names) != 1:
         return None
     text = tr("Only the Service {name} has port {port}", name=names[0], port=port)
-    advice = tr("If you meant that Service, change the host name to {name}.", name=names[0])
+    advice = tr(CHANGE_HOST, name=names[0])
     clause = settings.with_origin(
         view, fails(text, request.pod.address, "spec.containers"), origin, advice, found=names[0]
     )

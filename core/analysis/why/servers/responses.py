@@ -4,8 +4,10 @@ from core.analysis.why.answer import Clause, fails, holds, waits
 from core.analysis.why.formatting import quoted, short_list
 from core.analysis.why.log_lines import last_line
 from core.analysis.why.mismatches import with_correction, with_field
+from core.analysis.why.mounted_files import COMES_FROM
 from core.analysis.why.servers import nginx, settings
 from core.analysis.why.servers.model import Finding, Unserved
+from core.analysis.why.shared_sentences import SET_VARIABLE
 from core.analysis.why.similarity import is_same_setting
 from core.lib.kube.pods import node_of
 from core.lib.language import marked, tr
@@ -76,7 +78,7 @@ def _login_setting(request: Unserved) -> list[Clause]:
         text = tr("It reads the accepted logins from {file}", file=request.shown_file(setting))
         origin = settings.files_of(*where).get(setting)
         if origin:
-            text += ". " + tr("The file {path} comes from {name}", path=origin.file, name=origin.field.name)
+            text += ". " + tr(COMES_FROM, path=origin.file, name=origin.field.name)
     elif origin := _origin_of(request, setting):
         text = tr("{setting} is set in {origin}", setting=setting, origin=origin.label)
     else:
@@ -130,7 +132,7 @@ def unset_variable(request: Unserved) -> Finding:
     text = tr(
         "Container {name} serves this path only if the variable {variable} is set", name=request.name, variable=name
     )
-    clause, advice = fails(text, *request.proof), tr("Set {name} in the container's environment.", name=name)
+    clause, advice = fails(text, *request.proof), tr(SET_VARIABLE, name=name)
     if name in variables:
         clause = clause._replace(text=f"{clause.text} {tr('It was empty when the container started.')}")
         return Finding((settings.with_origin(request.view, clause, variables[name], advice, name),))

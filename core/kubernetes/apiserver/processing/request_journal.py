@@ -34,7 +34,7 @@ def wait_reason(answer: Obj | ApiError) -> str:
 
 def _unstarted_pod(request: Request, pod: Obj | ApiError) -> FailedCall | None:
     """Return the failure for a deleted Pod of `kubectl run -i` that could not start, as when `--rm` gives up on it."""
-    if isinstance(pod, ApiError) or request.options.get("dryRun") or phase_of(pod) != "Pending":
+    if isinstance(pod, ApiError) or request.is_dry_run or phase_of(pod) != "Pending":
         return None
     if not any(each.get("stdinOnce") for each in pod.get("spec", {}).get("containers", ())):
         return None

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from core.lib.apimachinery.formats import label_value
 from core.lib.kube.objects import Obj
-from core.lib.kube.wellknown import BETA_ARCH, BETA_OS, BETA_REGION, BETA_ZONE
+from core.lib.kube.wellknown import BETA_ARCH, BETA_OS, BETA_REGION, BETA_ZONE, OLD_ROLE_LABEL
 
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
@@ -18,7 +18,7 @@ DEPRECATED_LABELS = {
     BETA_REGION: 'deprecated since v1.17; use "topology.kubernetes.io/region" instead',
     BETA_ZONE: 'deprecated since v1.17; use "topology.kubernetes.io/zone" instead',
     "beta.kubernetes.io/instance-type": 'deprecated since v1.17; use "node.kubernetes.io/instance-type" instead',
-    "node-role.kubernetes.io/master": 'use "node-role.kubernetes.io/control-plane" instead',
+    OLD_ROLE_LABEL: 'use "node-role.kubernetes.io/control-plane" instead',
 }
 
 

@@ -14,6 +14,7 @@ from core.lib.kube.gateways import GATEWAY_CLASSES
 from core.lib.kube.ingresses import INGRESS_CLASSES, NGINX_CLASS
 from core.lib.kube.objects import key_of
 from core.lib.kube.storage import CLAIMS, claims_of
+from core.lib.kube.wellknown import INGRESS_CLASS
 
 POD_FIELDS = FIELDS | {
     "imagePullSecrets": SECRETS,
@@ -22,7 +23,7 @@ POD_FIELDS = FIELDS | {
     "serviceAccount": "serviceaccounts",
 }
 NAME_FIELDS = ("name", "secretName", "claimName", "volumeName", "serviceAccountName", "serviceAccount")
-CLASS_ANNOTATION = "metadata", "annotations", "kubernetes.io/ingress.class"
+CLASS_ANNOTATION = "metadata", "annotations", INGRESS_CLASS
 INDIRECT = (Kind.VARIABLE, Kind.MOUNT, Kind.CLAIM)  # whose source has a name of its own
 
 

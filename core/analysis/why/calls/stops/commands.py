@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from core.analysis.why.answer import Answer, Clause, holds
 from core.analysis.why.calls.stops.stopped_call import StoppedCall
 from core.analysis.why.containers import command_text
+from core.analysis.why.shared_sentences import LAST_LOG_LINE
 from core.kubernetes.runtime.tasks import SHELLS
 from core.lib.kube.stops import Stop
 from core.lib.language import marked, tr
@@ -35,7 +36,7 @@ def _evidence(stopped: StoppedCall, words: list[str]) -> Iterator[Clause]:
             tr("Container {name} ran “{command}”", name=stopped.call.target, command=command_text(words)), subject
         )
     if stopped.call.stop == Stop.COMMAND_EXITED and stopped.detail:
-        yield holds(tr("Its last log line: “{line}”", line=stopped.detail), subject, message=stopped.detail)
+        yield holds(tr(LAST_LOG_LINE, line=stopped.detail), subject, message=stopped.detail)
 
 
 def _advice(stopped: StoppedCall, words: list[str], image: str) -> str:

@@ -12,6 +12,7 @@ from core.analysis.why.calls.stops import services
 from core.analysis.why.calls.stops.stopped_call import StoppedCall
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import with_correction, wrong_field
+from core.analysis.why.shared_sentences import ALL_ADDRESSES, NO_SERVER
 from core.analysis.why.subjects import Subject
 from core.analysis.why.unknown_image import listeners_of, port_assumption
 from core.kubernetes.controllers.network import endpointutil
@@ -33,8 +34,6 @@ NO_NODE_PORTS = marked("Port {port} of the node is closed, and no Service has a 
 NOT_PUBLISHED = marked("The Service {name} has port {port}, but its type ClusterIP opens no port on the nodes")
 ELSEWHERE = marked("{name} has hostPort {port}, but only on its own node, {node}")
 CALL_PORT = marked("Call port {number} instead.")
-ALL_ADDRESSES = marked("Only the Pod itself can reach 127.0.0.1. Make the server listen on 0.0.0.0.")
-NO_SERVER = marked("Check that the container's command starts a server. containerPort alone opens no port.")
 
 
 def at_pod(stopped: StoppedCall) -> Answer | None:
