@@ -8,7 +8,6 @@ from core.analysis.why.notices.templates import Template, templates_of
 from core.analysis.why.scheduler_reasons import TAINTS
 from core.analysis.why.similarity import is_typo
 from core.analysis.why.tolerations import (
-    OLD_ROLE_LABEL,
     NearToleration,
     all_taints,
     near_toleration,
@@ -16,6 +15,7 @@ from core.analysis.why.tolerations import (
 )
 from core.analysis.why.view import View
 from core.lib.kube.taints import first_untolerated, taint_name
+from core.lib.kube.wellknown import OLD_ROLE_LABEL
 from core.lib.language import marked, tr
 
 UNTOLERATED = marked("The Pod does not tolerate the taint {taint}, so it cannot be scheduled on those nodes")

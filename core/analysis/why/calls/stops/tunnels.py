@@ -8,6 +8,7 @@ from core.analysis.why.calls import connections
 from core.analysis.why.calls.stops import ports, services
 from core.analysis.why.calls.stops.stopped_call import StoppedCall
 from core.analysis.why.formatting import short_list
+from core.analysis.why.shared_sentences import NO_SERVER
 from core.analysis.why.subjects import Subject
 from core.analysis.why.unknown_image import listeners_of, port_assumption
 from core.kubernetes.controllers.network import endpointutil
@@ -59,7 +60,7 @@ def closed_port(stopped: StoppedCall) -> Answer | None:
         return None
     if not stopped.detail:
         if is_ready(server):
-            return stopped.explained(*port_assumption(view, server), advice=tr(ports.NO_SERVER))
+            return stopped.explained(*port_assumption(view, server), advice=tr(NO_SERVER))
         return stopped.explained(because=f"pod/{call.pod}")
     clause = fails(stopped.text(FORWARDS), f"pod/{call.pod}", "spec.containers")
     if of_service := tuple(_wrong_target_port(stopped, server)):
