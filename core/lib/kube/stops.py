@@ -49,6 +49,8 @@ class Stop(StrEnum):
     CLOSED_DOCKER_PORT = "closed-docker-port"  # the container's port
     FORWARDED_POD_GONE = "forwarded-pod-gone"
     FORWARDED_TLS = "forwarded-tls"
+    PROXY_TLS = "proxy-tls"
+    DOCKER_TLS = "docker-tls"
     KUBELET_UNREACHABLE = "kubelet-unreachable"  # the node
     NO_PROXY_PORT = "no-proxy-port"  # the port in the URL
 

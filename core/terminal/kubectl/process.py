@@ -63,7 +63,7 @@ class Process(Protocol):
     async def open_session(self, target: Exec | Attach, open_stream: Open) -> Connection:
         """Connect the terminal to one in a container. Raises ApiError."""
 
-    async def listen(self, port: int, connect: Connect) -> int:
+    async def listen(self, port: int, connect: Connect, *, is_proxy: bool = False) -> int:
         """Accept connections on the workstation's simulated loopback interface until the process ends.
 
         Port 0 selects a free port. Returns the port. Raises OSError if it is in use.

@@ -306,7 +306,7 @@ class WorkstationKernel(Kernel):
     containers  those of `docker run`, by name
     volumes     the files of their named volumes
     prompts     by the key of the terminal that they are for
-    forwarded   the ports on which client programs listen
+    forwarded   the ports on which client programs listen;  proxy_ports  those of `kubectl proxy` among them
     last_unseen_caller   the task and the pid of the last typed call that did not reach the cluster
     """
 
@@ -314,6 +314,7 @@ class WorkstationKernel(Kernel):
         super().__init__(self._find_program, NoSupervisor())
         self.prompts: dict[str, Prompt] = {}
         self.forwarded: dict[int, Connect] = {}
+        self.proxy_ports: set[int] = set()
         self.has_web_host: Callable[[str], bool] = lambda name: False
         self.may_download: set[str] = set()  # the tasks of RUN steps
         self.containers: dict[str, Any] = {}

@@ -58,7 +58,7 @@ async def _open(
     is_local = sockets.local_route(kernel.task.pod, address, port) is not None
     is_forwarded = is_local and port in kernel.forwarded and new.connection.report is None
     if is_forwarded and new.connection.tls is not None:
-        await _report(open_stream, ExternalDial(LOCALHOST, port, None, Cause.NO_TLS, Stop.FORWARDED_TLS))
+        await _report(open_stream, ExternalDial(LOCALHOST, port, None, Cause.NO_TLS, _stop_of_tls(kernel, port)))
         return None, DialResult()
     if is_forwarded:
         return await _open_forwarded(open_stream, kernel, port, typed), DialResult()
@@ -82,8 +82,7 @@ async def _open(
 
 async def _open_forwarded(open_stream: Open, kernel: WorkstationKernel, port: int, typed: str) -> Connection | None:
     """Connect through kubectl or docker. The cluster does not see a call to a container of docker, so report it."""
-    running = (each for each in kernel.containers.values() if each.status is None)
-    published = next((each.ports[port] for each in running if port in each.ports), None)
+    published = _container_port(kernel, port)
     try:
         far, report = await kernel.forwarded[port](typed), ExternalDial(LOCALHOST, port, failure=NO_FAILURE)
     except ApiError:  # kubectl accepts the connection, reports the error itself, and closes it
@@ -91,6 +90,18 @@ async def _open_forwarded(open_stream: Open, kernel: WorkstationKernel, port: in
     if published is not None:
         await _report(open_stream, report)
     return far
+
+
+def _container_port(kernel: WorkstationKernel, port: int) -> int | None:
+    """Return the port of a container that docker publishes at this one, if any."""
+    running = (each for each in kernel.containers.values() if each.status is None)
+    return next((each.ports[port] for each in running if port in each.ports), None)
+
+
+def _stop_of_tls(kernel: WorkstationKernel, port: int) -> Stop:
+    if port in kernel.proxy_ports:
+        return Stop.PROXY_TLS
+    return Stop.FORWARDED_TLS if _container_port(kernel, port) is None else Stop.DOCKER_TLS
 
 
 async def _report(open_stream: Open, report: ExternalDial) -> None:

@@ -224,7 +224,7 @@ class ClientProcess:
         """Send an event to the page, also after the process has ended."""
         await self.host.runner.call(lambda: self.attachment.tty.events.append(event))
 
-    async def listen(self, port: int, connect: Connect) -> int:
+    async def listen(self, port: int, connect: Connect, *, is_proxy: bool = False) -> int:
         """Accept connections on the workstation's loopback interface until the process ends."""
 
         def bind(system: DirectSystem) -> int:
@@ -236,6 +236,8 @@ class ClientProcess:
             if not is_free(chosen):
                 raise SystemCallError(Errno.EADDRINUSE)
             system.kernel.forwarded[chosen] = connect
+            if is_proxy:
+                system.kernel.proxy_ports.add(chosen)
             self._ports.append(chosen)
             system.kernel.exit_handlers[system.task.id, self._process.pid] = self._stop_listening
             return chosen
@@ -250,6 +252,7 @@ class ClientProcess:
     def _stop_listening(self, status: int) -> None:
         for port in self._ports:
             del self.host.kernel.forwarded[port]
+            self.host.kernel.proxy_ports.discard(port)
 
     def _system(self) -> DirectSystem:
         return DirectSystem(self.host.kernel, self.host.kernel.task, self._process)

@@ -152,7 +152,7 @@ class NodeProcess:
         """Send an event to the page."""
         await self.parent.report(event)
 
-    async def listen(self, port: int, connect: Connect) -> int:
+    async def listen(self, port: int, connect: Connect, *, is_proxy: bool = False) -> int:
         """Refuse."""
         raise Refused(tr(NO_PORTS))
 

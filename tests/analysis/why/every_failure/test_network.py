@@ -422,6 +422,21 @@ CASES = {
         f"{FORWARD}; curl -k https://localhost:8080",
         "A real cluster does … If the server speaks plain HTTP, use http://. Otherwise, call it from a Pod.",
     ),
+    "TLS to kubectl proxy": Case(
+        Stop.PROXY_TLS,
+        "kubectl proxy & sleep 2; curl -k https://localhost:8001/api",
+        "kubectl proxy serves only plain HTTP … Use http:// in the URL.",
+    ),
+    "TLS through a forward on the port of an ended proxy": Case(
+        Stop.FORWARDED_TLS,
+        f"kubectl proxy --port 8080 & sleep 2; kill $!; sleep 1; {FORWARD}; curl -k https://localhost:8080",
+        "A real cluster does",
+    ),
+    "TLS to docker": Case(
+        Stop.DOCKER_TLS,
+        "docker run -d -p 8080:80 nginx:1.27; sleep 2; curl -k https://localhost:8080",
+        "does not pass to a published port. Docker itself does … If the server speaks plain HTTP, use http://.",
+    ),
     "docker": Case(
         Stop.CLOSED_DOCKER_PORT,
         "docker run -d -p 8080:81 nginx:1.27; sleep 2; curl localhost:8080",

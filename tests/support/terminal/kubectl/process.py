@@ -98,7 +98,7 @@ class FakeProcess:
     async def open_session(self, target, open_stream):
         return await open_stream(target)
 
-    async def listen(self, port: int, connect: Connect) -> int:
+    async def listen(self, port: int, connect: Connect, *, is_proxy: bool = False) -> int:
         port = port or FIRST_FREE_PORT + len(self.listeners)
         if port in self.listeners:
             raise os_error(errno.EADDRINUSE)

@@ -72,6 +72,10 @@ FACTS: dict[str, str] = {
     Stop.FORWARDED_TLS: marked(
         "The client started TLS, which the simulator does not pass through a forwarded port. A real cluster does"
     ),
+    Stop.PROXY_TLS: marked("The client started TLS, but kubectl proxy serves only plain HTTP"),
+    Stop.DOCKER_TLS: marked(
+        "The client started TLS, which the simulator does not pass to a published port. Docker itself does"
+    ),
     Stop.KUBELET_UNREACHABLE: marked(
         "kubectl port-forward needs the kubelet and the container runtime of {detail}, and could not reach them"
     ),

@@ -43,6 +43,8 @@ EXAMINERS: dict[str, Callable[[StoppedCall], Answer | None]] = {
     Stop.CLOSED_DOCKER_PORT: tunnels.closed_docker_port,
     Stop.FORWARDED_POD_GONE: tunnels.pod_gone,
     Stop.FORWARDED_TLS: tunnels.with_tls,
+    Stop.PROXY_TLS: tunnels.proxy_with_tls,
+    Stop.DOCKER_TLS: tunnels.docker_with_tls,
     Stop.KUBELET_UNREACHABLE: tunnels.kubelet_unreachable,
     Stop.NO_PROXY_PORT: tunnels.no_proxy_port,
     Stop.PLAIN_PORT: tls.plain_port,

@@ -86,6 +86,16 @@ def with_tls(stopped: StoppedCall) -> Answer:
     return stopped.explained(advice=tr("If the server speaks plain HTTP, use http://. Otherwise, call it from a Pod."))
 
 
+def proxy_with_tls(stopped: StoppedCall) -> Answer:
+    """The mistake is in the URL."""
+    return stopped.explained(advice=tr("Use http:// in the URL."))
+
+
+def docker_with_tls(stopped: StoppedCall) -> Answer:
+    """No Pod can reach the container, so the only way is without TLS."""
+    return stopped.explained(advice=tr("If the server speaks plain HTTP, use http://."))
+
+
 def kubelet_unreachable(stopped: StoppedCall) -> Answer:
     """Continue with the node."""
     node = f"node/{stopped.call.stop_detail}"

@@ -54,7 +54,7 @@ async def _serve(call: Invocation, port: int, process: Process, open_stream: Ope
         return HttpConnection(application)
 
     try:
-        bound = await process.listen(port, connect)
+        bound = await process.listen(port, connect, is_proxy=True)
     except OSError as error:
         raise Failed(f"error: listen tcp {address}:{port}: bind: {str(error.strerror).lower()}") from None
     await process.write(f"Starting to serve on {address}:{bound}\n".encode())
