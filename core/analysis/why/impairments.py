@@ -5,11 +5,12 @@ from collections.abc import Iterable, Iterator
 from core.analysis.why.answer import Clause, fails
 from core.analysis.why.view import View
 from core.lib.impairments import IMPAIRMENTS, Links
-from core.lib.impairments.kinds import dns_errors, dns_random, duplication
-from core.lib.impairments.links import Active
+from core.lib.impairments.kinds import cpu_stress, dns_errors, dns_random, duplication, pod_failure
+from core.lib.impairments.links import Active, combined
 from core.lib.language import retold, tr, trc
 
 HARMLESS_TO_PROBES = (dns_errors.DNS_ERRORS.kind, dns_random.DNS_RANDOM.kind, duplication.DUPLICATION.kind)
+STALLING = (cpu_stress.CPU_STRESS.kind, pod_failure.POD_FAILURE.kind)
 
 
 def clauses(faults: Iterable[Active]) -> Iterator[Clause]:
@@ -22,6 +23,12 @@ def clauses(faults: Iterable[Active]) -> Iterator[Clause]:
             fault=retold(impairment.describe(fault.amount)),
         )
         yield fails(text, f"impair/{fault.target}", trc("a proof", "its faults"))
+
+
+def can_silence(fault: Active) -> bool:
+    """Return whether a fault can leave an open connection without a response, other than by delaying its data."""
+    link = combined([fault])
+    return link.is_cut or link.loss >= 1 or fault.kind in STALLING
 
 
 def of_api_link(view: View, node: str) -> list[Clause]:

@@ -49,7 +49,9 @@ def obstacles(view: View, service: str, pods: list[Obj], total: EdgeCount) -> It
         yield from dropping_policy(view, service, pods) or packet.blocking(total.policy.split(","))
 
 
-def injected_faults(view: View, service: str, pods: list[Obj], *, has_failed: bool = True) -> Iterator[Clause]:
+def injected_faults(
+    view: View, service: str, pods: list[Obj], *, has_failed: bool = True, only_silencing: bool = False
+) -> Iterator[Clause]:
     """Yield the faults between a Service's recent callers and these Pods."""
     if links := Links.of_status(view.status["faults"]):
         clients = sorted({path.client for path in view.recent_traffic.paths if path.service == service})
@@ -59,6 +61,8 @@ def injected_faults(view: View, service: str, pods: list[Obj], *, has_failed: bo
         entries = _nodes(callers) if "" not in clients else [name for name in view.parts if name.startswith("node/")]
         for ends in ((one, other) for one in entries for other in _nodes(pods)):
             faults += links.faults_between(*ends) + links.faults_between(*reversed(ends))
+        if only_silencing:
+            faults = list(filter(impairments.can_silence, faults))
         yield from impairments.clauses(faults)
         affected = [frozenset((fault.target, fault.peer)) for fault in faults]
         yield from packet.partitioned(view, affected if has_failed else ())

@@ -108,6 +108,7 @@ class Connection:
     delay           time that the peer has spent on the response;  spent  how much of it the client has waited for
     head            the first bytes of the response;  answered  when they arrived
     arrives         the time from which the received data can be read, if an injected fault delays it
+    lag             the time that injected faults have added to a client's handshake and data
     header_changes  `Forward.removed` and `Forward.added`, until the response starts
     via, policy, port   those of its `Route`;  path, is_exec, stop, stop_detail  those of a `FailedCall`
     typed           the `request` of a `FailedCall`
@@ -160,6 +161,7 @@ class Connection:
     reason: list[str] | None = None
     stop: str = ""
     stop_detail: str = ""
+    lag: int = 0
 
 
 @dataclass(slots=True, eq=False)

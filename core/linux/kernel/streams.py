@@ -111,7 +111,9 @@ def _is_intercepted(kernel: KernelTables, task: Task, key: str, data: str) -> bo
         return True
     server = found[2].connection if found is not None else None
     reader = client if server is None or transit.response else server
-    reader.arrives = max(reader.arrives, max(kernel.now, reader.opened) + transit.lag)
+    sent = max(kernel.now, reader.opened)
+    client.lag += max(sent + transit.lag - max(reader.arrives, sent), 0)  # pieces in transit wait at the same time
+    reader.arrives = max(reader.arrives, sent + transit.lag)
     if not transit.response:
         return False
     if found is not None:
@@ -128,6 +130,7 @@ def _reaches_client(kernel: KernelTables, sender: Task, receiver: Task, file: Op
         return True
     if lag := kernel.network.response_lag(receiver.pod, sender.pod, client, size):
         client.arrives = max(client.arrives, kernel.now) + lag
+        client.lag += lag
     return lag is not None
 
 
@@ -233,10 +236,10 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
         kernel.notify(found[0], found[1])
     del task.state.open_files[key]
     if (connection := file.connection) is not None and connection.is_client:
+        if connection.timed_out and connection.stop_detail and _is_late_by_lag(connection, kernel.now):
+            connection.stop = connection.stop or Stop.IMPAIRMENT
         if (connection.answered or 0) > kernel.now and connection.timed_out:
             connection.answered, connection.head = None, ""
-        if connection.timed_out and connection.answered is None and connection.stop_detail:
-            connection.stop = connection.stop or Stop.IMPAIRMENT  # it has delayed the data
         if connection.reason and not connection.pod and traces.status_of(connection.head) >= traces.FIRST_ERROR:
             task.local_reason = kernel.now, connection.reason
         is_answered = connection.answered is not None or not (connection.timed_out or file.eof)
@@ -250,6 +253,16 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
             count_rejection(kernel, task, connection, Cause.REJECTED)
         elif is_typed and is_answered and traces.status_of(connection.head) < traces.FIRST_ERROR:
             kernel.network.count_failure(_call_of(task, connection, Cause.NONE), 0)
+
+
+def _is_late_by_lag(client: Connection, now: int) -> bool:
+    """Return whether injected faults explain that a client has no response by now.
+
+    A server that has not responded might never do so. The faults then count only if they took half of the wait.
+    """
+    if client.answered is None:
+        return 2 * client.lag >= now - client.opened
+    return client.answered - client.lag <= now < client.answered
 
 
 def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str) -> None:

@@ -122,7 +122,9 @@ def _at_server(view: View, call: FailedCall) -> Answer:
     """A fault can keep a call from its server, and a server can pass on the failure of its own call."""
     pods, clauses = pods_in(view, f"Pod/{call.pod}"), [*results(view, [call])]
     if pods and call.cause in (Cause.DROPPED, Cause.NO_RESPONSE):
-        clauses = [*dead_endpoints(view, call.target, pods), *injected_faults(view, call.target, pods)] or clauses
+        is_connected = call.cause == Cause.NO_RESPONSE  # it would have a stop if a delay had made it fail
+        faults = injected_faults(view, call.target, pods, only_silencing=is_connected)
+        clauses = [*dead_endpoints(view, call.target, pods), *faults] or clauses
     if call.cause == Cause.BAD_CERTIFICATE:
         clauses += ingress.broken_certificates(view, call.target)
     is_passed_on = call.status >= SERVER_ERROR or call.cause == Cause.NO_RESPONSE

@@ -190,6 +190,7 @@ class NetworkCalls(TypedCalls):
             route = route._replace(error=Errno.ETIMEDOUT)
             times = [min(connects, times[-1]) if protocol == TCP else connects]
         elif route.handshake:
+            connection.lag = route.handshake
             route = route._replace(handshake=0)
         try:
             sockets.establish(self.kernel, self.task, key, route, lazy=self.process.lazy)

@@ -685,6 +685,23 @@ def test_an_ended_fault_is_still_named():
     assert "has ended since" in explanation(world)
 
 
+@pytest.mark.parametrize(
+    ("injected", "is_named"),
+    [
+        ("delay pod/default/app 5ms", False),
+        ("fail-dns pod/default/app 100%", False),
+        ("delay pod/default/app 700ms", True),
+    ],
+)
+def test_a_fault_is_named_only_if_it_can_have_kept_the_response_away(injected, is_named):
+    world = cluster()
+    run(world, "k run app --image=busybox -- sh -c 'sleep 1d | nc -l -p 80'; sleep 5")
+    fault(world, injected)
+    run(world, f"{CURL} $(ip app)")
+    assert ("injected fault" in (text := explanation(world))) == is_named, text
+    assert ("sent no response" in text) != is_named
+
+
 def test_a_denial_that_a_binding_has_ended_is_still_named():
     world = cluster()
     run(world, "k get pods --as jane; k create rolebinding b --clusterrole view --user jane")
