@@ -10,6 +10,7 @@ from typing import Any
 from core.lib.kube.resources import COMPONENT_STATUSES
 from core.lib.language import noted
 
+RUN_COMMAND = "kubectl run"
 OK, CREATED, ACCEPTED = 200, 201, 202
 READING = ("get", "list")
 
@@ -130,6 +131,7 @@ class Request:
     timeout     virtual seconds that its sender waits for webhooks, or for a commit
     duplicates  what was wrong with the body's text though it could be read: `duplicate field "spec.replicas"`
     field_order with duplicates, the paths of the body's fields in the order of its text
+    command     the header Kubectl-Command, such as `kubectl run`
 
     `is_component` says that the simulator itself sends it. Such a request gets no warnings or managed fields, and can take
     a shorter path. Every entry point for clients sets it to False.
@@ -175,6 +177,7 @@ class Request:
     audit_id: str = field(default="", compare=False, repr=False)
     timeout: float = inf
     is_component: bool = True
+    command: str = ""
 
     def __post_init__(self) -> None:
         if self.user_agent:  # no component has one

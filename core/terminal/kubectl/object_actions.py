@@ -88,9 +88,9 @@ def undo(client: Client, target: Target, to: str = "") -> str:
     return f"{target} rolled back"
 
 
-def delete(client: Client, target: Target, to: str = "") -> str:
+def delete(client: Client, target: Target, to: str = "", *, command: str = "") -> str:
     """With what it owns; `to` is another propagation policy, as Orphan."""
-    client.ask("delete", *place(target), options={"propagationPolicy": to or "Background"})
+    client.ask("delete", *place(target), options={"propagationPolicy": to or "Background"}, command=command)
     return f"{target.quoted} deleted"
 
 

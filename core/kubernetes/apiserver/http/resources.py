@@ -229,6 +229,7 @@ def request_of(incoming: Incoming, path: ResourcePath, verb: str) -> Request:
         query=incoming.query_string,
         audit_id=incoming.audit_id,
         is_component=False,
+        command=incoming.header(b"kubectl-command")[:256],
     )
 
 

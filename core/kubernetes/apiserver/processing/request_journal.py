@@ -14,7 +14,7 @@ from core.lib.kube.errors import ApiError, NotAuthorized, StoreTimeout, TooManyR
 from core.lib.kube.failed_calls import TEXT_MAX, Cause, FailedCall, denied_call
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import phase_of
-from core.lib.kube.requests import Request, Waiting
+from core.lib.kube.requests import RUN_COMMAND, Request, Waiting
 from core.lib.kube.stops import Stop
 from core.lib.language import noted
 
@@ -33,7 +33,9 @@ def wait_reason(answer: Obj | ApiError) -> str:
 
 
 def _unstarted_pod(request: Request, pod: Obj | ApiError) -> FailedCall | None:
-    """Return the failure for a deleted Pod of `kubectl run -i` that could not start, as when `--rm` gives up on it."""
+    """Return the failure for a Pod that could not start, and that `kubectl run -i --rm` has therefore deleted."""
+    if request.command != RUN_COMMAND:
+        return None
     if isinstance(pod, ApiError) or request.is_dry_run or phase_of(pod) != "Pending":
         return None
     if not any(each.get("stdinOnce") for each in pod.get("spec", {}).get("containers", ())):

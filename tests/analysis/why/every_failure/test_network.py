@@ -741,6 +741,22 @@ def test_a_call_that_stays_on_the_workstation_ends_the_offer(call):
     run(world, f"{CURL} wbe")
     output = run(world, call)
     assert not last_failure(view_of(world)), output
+def test_deleting_a_waiting_pod_by_hand_leaves_the_offer():
+    world = cluster()
+    run(world, "k run t -i --attach=false --image=busybox:9.9.9 -- sh; sleep 3")
+    run(world, f"{CURL} wbe")
+    assert "deleted" in run(world, "k delete pod t")
+    assert "closest match is web" in explanation(world)
+
+
+def test_an_external_kubectl_says_in_a_header_that_it_gives_up_on_its_pod():
+    world = cluster()
+    run(world, "k run t -i --attach=false --image=busybox:9.9.9 -- sh; sleep 3")
+    delete = (
+        "curl -X DELETE -A kubectl -H 'Kubectl-Command: kubectl run' localhost:8001/api/v1/namespaces/default/pods/t"
+    )
+    run(world, f"k proxy & sleep 2; curl localhost:8001/api; sleep 2; {delete}")
+    assert "was deleted before its container had started" in explanation(world)
 
 
 def test_the_calls_of_a_detached_docker_container_leave_the_offer():

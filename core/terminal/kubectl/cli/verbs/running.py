@@ -6,6 +6,7 @@ from contextlib import suppress
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready, phase_of
+from core.lib.kube.requests import RUN_COMMAND
 from core.lib.kube.resources import resource
 from core.linux.kernel.calls.processes import NOT_SIMULATED
 from core.terminal.kubectl.cli.grammar import Command
@@ -60,7 +61,7 @@ def run(call: Invocation) -> Output:
     except GeneratorExit:
         for target in created if command.has("rm") else ():
             with suppress(ApiError):
-                delete(call.client, target)
+                delete(call.client, target, command=RUN_COMMAND)
         raise
     yield from remove(call, created)
 
@@ -141,6 +142,6 @@ def remove(call: Invocation, targets: list[Target]) -> Output:
     if not call.command.has("rm"):
         return
     existing = {target: obj for target in targets if (obj := find(call, target))}
-    lines = [f"{delete(call.client, target)}\n" for target in existing]
+    lines = [f"{delete(call.client, target, command=RUN_COMMAND)}\n" for target in existing]
     yield "" if call.command.has("quiet") else "".join(lines)
     yield from await_deletion(call, existing)
