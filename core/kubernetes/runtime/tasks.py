@@ -68,8 +68,8 @@ def start_cause(message: str) -> str:
 
 
 def _is_typed(container: Container) -> bool:
-    """Return whether this is the first run of a command of `kubectl run -i`, and the kubelet has not stopped it."""
-    return container.config.stdin_once and not container.attempt and container.grace is None
+    """Return whether this is the first run of a container with an input, and the kubelet has not stopped it."""
+    return container.config.stdin and not container.attempt and container.grace is None
 
 
 class Tasks:
@@ -338,16 +338,22 @@ class Tasks:
         argv = command_line(container_image(container.config), container.config)
         words = [word.rpartition("/")[2] for word in argv if not word.startswith("-")]
         is_interactive = len(words) <= 1 or (words[-1] in SHELLS and "-c" not in argv)
-        if not (is_interactive and seconds >= 1) and code != SIGNALED + Signal.INT:
+        is_seen = container.config.stdin_once or bool(task.attached) or seconds < 1
+        if is_seen and not (is_interactive and seconds >= 1) and code != SIGNALED + Signal.INT:
             last_line = to_text(self._end_of_log(disk, task)).strip().rpartition("\n")[2]
             self._report_command(container, Stop.COMMAND_EXITED, code, last_line, seconds)
 
     def _report_command(self, container: Container, stop: Stop, code: int, detail: str, seconds: float) -> None:
-        """Record why the command of `kubectl run -i` has failed, because `--rm` deletes its Pod and its log."""
-        if _is_typed(container):
-            call = FailedCall(container.pod, Cause.COMMAND_FAILED, container.name, is_exec=True, status=code)
-            call = call._replace(stop=stop, stop_detail=detail[:DETAIL_MAX])
-            self.kernel.network.count_failure(call, 0, seconds)
+        """Record why the command of `kubectl run -i` has failed, because `--rm` deletes its Pod and its log.
+
+        The command of `kubectl debug -i` gets no explanation, and only ends the offer for an earlier call.
+        """
+        if not _is_typed(container):
+            return
+        call = FailedCall(container.pod, Cause.NONE, container.name, is_exec=True, status=code, stop=stop)
+        if container.config.stdin_once:
+            call = call._replace(cause=Cause.COMMAND_FAILED, stop_detail=detail[:DETAIL_MAX])
+        self.kernel.network.count_failure(call, 0, seconds)
 
     def _end_of_log(self, disk: Disk, task: Task) -> str:
         lines = self._lines(disk, task.id, task.state.log)

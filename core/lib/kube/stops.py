@@ -80,5 +80,6 @@ class Stop(StrEnum):
     POD_NOT_STARTED = "pod-not-started"
 
 
+OF_COMMANDS = (Stop.COMMAND_EXITED, Stop.COMMAND_NOT_STARTED, Stop.POD_NOT_STARTED)
 QUOTING = (Stop.BUILTIN_RESPONSE, Stop.COMMAND_EXITED, Stop.COMMAND_NOT_STARTED)
 """Their details can repeat any text of the caller."""

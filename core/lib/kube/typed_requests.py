@@ -8,6 +8,7 @@ import json
 import re
 from typing import NamedTuple, Self
 
+CLIENTS = frozenset({"curl", "dig", "host", "nc", "netcat", "nslookup", "ping", "telnet", "wget"})
 ENCODED_MAX, HEAD_MAX = 6000, 4096
 REQUEST_LINE = re.compile(r"([A-Z]{3,7}) (/[^\s?]*)(\?\S*)? HTTP/1\.[01]\r?\n")
 HEADER = re.compile(r"^([\w-]+): *(.*?)\r?$", re.MULTILINE)
@@ -86,3 +87,8 @@ class TypedRequest(NamedTuple):
 def certificates_in(text: str) -> str:
     """Return the certificates in PEM text, without a private key that it may also have."""
     return "\n".join(CERTIFICATE.findall(text))
+
+
+def is_client(command: str) -> bool:
+    """Return whether a command names a program that you run to make one call."""
+    return command.rpartition("/")[2] in CLIENTS

@@ -204,6 +204,8 @@ class Kernel(KernelTables):
         self.dirty[task.id] = task
         system = self.system_class(self, task, process)
         status = self._call_program(system)
+        if status and process.argv and not process.has_called:
+            system.report_unsent(process.argv[0])
         system.settle()
         if (after_step := task.after_step) is not None:
             task.after_step = None

@@ -38,6 +38,7 @@ class Process:
     hidden     a thread or a process of the kubelet, which `ps` does not list
     in_background   Ctrl-Z or `bg` has taken it out of the keyboard's reach (`jobs.py`)
     root       the mount point that `chroot` has made its root directory, if any
+    has_called   it is a typed command, and has tried a lookup or a connection
     """
 
     pid: int
@@ -75,6 +76,7 @@ class Process:
     mode: str = ""
     trace: Trace | None = None
     in_background: bool = False
+    has_called: bool = False
 
     @classmethod
     def from_row(cls, row: Row) -> Self:

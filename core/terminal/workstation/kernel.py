@@ -114,7 +114,13 @@ class OutgoingSystem(LimitedSystem):
         """Wait for the connection, which the relay opens."""
         return self.connect(call.address, call.port, timeout=call.timeout, tls=call.tls), 0
 
+    def report_unexplained(self, address: str) -> None:
+        """Pass the report to the cluster."""
+        if self._is_watched():
+            self._report(ExternalDial(address, 0, failure=NO_FAILURE))
+
     def _connect_outside(self, address: str, port: int, timeout: float | None, tls: str | None) -> int:
+        self.process.has_called = True
         self.note_request(self._request._replace(address=address))  # for a certificate that the client then rejects
         fd = self.once(lambda: self._open_outgoing(address, port, tls), "socket")
         try:
@@ -136,6 +142,7 @@ class OutgoingSystem(LimitedSystem):
         return self._install(key, fd)
 
     def _report(self, report: ExternalDial) -> None:
+        self.process.has_called = True
         if self._next >= len(self.process.results):
             connection = Outgoing(TCP, "", f"{report.address}:{report.port}", self.kernel.now, True, report=report)
             stream = outside.Stream(self.kernel, OpenFile(SOCKET))

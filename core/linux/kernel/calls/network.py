@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.stops import Stop
+from core.lib.kube.typed_requests import is_client
 from core.linux.kernel import sockets, streams, traces
 from core.linux.kernel.calls.replay import UPDATED
 from core.linux.kernel.calls.typed import TypedCalls
@@ -22,6 +23,7 @@ from core.linux.kernel.task import ANY_ADDRESS, LOOPBACK
 SYN_RETRIES = (1, 3, 7, 15, 31, 63, 127)  # seconds after the first SYN; the last is when Linux gives up
 FIRST_PORT, PORTS = 32768, 28232  # net.ipv4.ip_local_port_range
 LISTENERS_MAX = 128
+LOCALHOST = "127.0.0.1"
 NODE_DAEMON = "node"  # the built-in server for the ports of the kubelet and kube-proxy
 PROFILE_TRIES = 16
 LONG_WAIT = 30 * SECOND  # for a connection; a policy's drops are reported before such a wait ends
@@ -179,6 +181,7 @@ class NetworkCalls(TypedCalls):
         local = f"{source or self.address}:{FIRST_PORT + seed % PORTS}"
         connection = Connection(protocol, local, f"{address}:{port}", opened, True, self.process.weight, tls)
         connection.is_exec = self.task.is_exec(self.process)
+        self.process.has_called |= connection.is_exec
         connection.typed = self.typed_request(address, port, protocol) if connection.is_exec else ""
         self._trace_connection(connection, limit)
         fd = self._free_fd()
@@ -242,6 +245,7 @@ class NetworkCalls(TypedCalls):
 
     def report_failure(self, cause: Cause, host: str, verb: str = "", *, stop: str = "", detail: str = "") -> None:
         """Count a failure that only the client sees."""
+        self.process.has_called |= self.is_typed
         if self._next >= len(self.process.results):
             call = FailedCall(self.task.pod.name, cause, host, verb=verb, is_exec=self.task.is_exec(self.process))
             call = call._replace(node=self.task.pod.node, stop=stop, stop_detail=detail, request=self.typed_request())
@@ -252,6 +256,11 @@ class NetworkCalls(TypedCalls):
         if self.is_typed and self._next >= len(self.process.results):
             call = FailedCall(self.task.pod.name, Cause.NONE, "", is_exec=True, address=address)
             self.kernel.network.count_failure(call, 0)
+
+    def report_unsent(self, command: str) -> None:
+        """Report that a command has failed without making a call. For a client, that failure has no explanation."""
+        if is_client(command):
+            self.report_unexplained(LOCALHOST)
 
     def connect_time(self, fd: int) -> float:
         """Return the seconds since this process began to open a connection."""

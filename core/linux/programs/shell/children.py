@@ -203,6 +203,7 @@ def report_launch_error(shell: Shell, command: str, error: SystemCallError) -> i
     elif is_missing:
         message = f"{command}: not found" if shell.builtin else NOT_FOUND.of(shell.flavor, command)
     shell.complain(message)
+    shell.system.report_unsent(command)
     if is_missing:
         explain_missing_program(shell.system, command)
     return MISSING if is_missing else CANNOT_EXECUTE

@@ -6,6 +6,7 @@ from math import inf
 from core.journal.events import CallTyped, FailuresCounted
 from core.kubernetes.etcd import Transaction
 from core.lib.kube.failed_calls import LOOKUPS, Cause, FailedCall
+from core.lib.kube.stops import OF_COMMANDS
 from core.linux.kernel.interfaces import ICMP
 from core.linux.programs import dns_messages
 
@@ -63,7 +64,7 @@ class FailureCounts:
     def _add_typed(self, call: FailedCall, start: float, now: float) -> None:
         last, is_loop = self._last_typed, now - self._typed_at < LOOP_SECONDS
         has_failed_call = last.cause and last.client == call.client and self._typed_at >= start
-        if call.cause == Cause.COMMAND_FAILED and has_failed_call:  # that call says more than the exit code
+        if call.stop in OF_COMMANDS and has_failed_call:  # that call says more than the exit code
             return
         if call.cause:
             self._typed = CallTyped((_stored(call, 1),))
@@ -88,7 +89,7 @@ class FailureCounts:
 
 def _replaces(success: FailedCall, last: FailedCall, *, is_loop: bool) -> bool:
     """A loop keeps one endpoint's refusal. A successful lookup or ping has no port, and replaces only a failed one."""
-    if success.address:  # it may have failed, but in a way that has no explanation
+    if success.address or success.stop in OF_COMMANDS:  # it may have failed, but in a way that has no explanation
         return True
     is_other_endpoint = last.target and last.pod and success.target == last.target and success.pod != last.pod
     is_same_call = last.cause == Cause.BAD_CERTIFICATE and not success.status  # the client closes the connection

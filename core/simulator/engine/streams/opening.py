@@ -29,7 +29,7 @@ from core.lib.kube.streams import (
     PortForward,
     Target,
 )
-from core.lib.kube.typed_requests import TypedRequest
+from core.lib.kube.typed_requests import TypedRequest, is_client
 from core.linux.kernel import outside, sockets
 from core.linux.kernel.encoding import from_text
 from core.linux.kernel.errors import Errno, SystemCallError
@@ -112,6 +112,10 @@ class Opener:
         except SystemCallError as error:
             if error.notice:
                 raise TooManyRequests(f"cluster-viz: {error.notice}") from None
+            if argv and is_client(argv[0]):  # so that the user is not offered an earlier call
+                self.network.count_failure(
+                    FailedCall(container.pod, Cause.NONE, "", is_exec=True, address=LOCALHOST), 0
+                )
             exec_id = hashlib.sha256(f"{task.id}:{self.now()}".encode()).hexdigest()
             raise ApiError(CANNOT_EXEC.format(id=exec_id, why=exec_error("".join(target.command[:1]), error))) from None
         if target.from_page:

@@ -741,6 +741,47 @@ def test_a_call_that_stays_on_the_workstation_ends_the_offer(call):
     run(world, f"{CURL} wbe")
     output = run(world, call)
     assert not last_failure(view_of(world)), output
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "curl --no-such-option web",
+        "curl http://web:port",
+        "wget",
+        f"{EXEC} curl http://web:port",
+        f"{EXEC} nc web",
+        "k exec idle -- wget --no-such-option web",
+        "k exec idle -- curl web",
+        "k exec idle -- sh -c 'curl web'",
+        "ssh worker-1 curl",
+        "docker run --rm busybox wget",
+        "k debug web -i --image=busybox -- curl web",
+        "k debug web -i --image=busybox -- sh wget web",
+        "k run t -i --image=busybox:9.9.9 --pod-running-timeout 3s -- wget web",
+    ],
+)
+def test_a_client_that_fails_before_its_call_ends_the_offer(command):
+    world = cluster()
+    run(world, f"{CURL} wbe")
+    output = run(world, command)
+    assert not last_failure(view_of(world)), output
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        f"{EXEC} ls /missing",
+        f"{EXEC} curl --version",
+        "k run app --image=busybox -- sh -c 'while sleep 1; do wget; curl web; done'; sleep 8",
+    ],
+)
+def test_a_command_that_is_no_failed_client_leaves_the_offer(command):
+    world = cluster()
+    run(world, f"{CURL} wbe; {command}")
+    assert "closest match is web" in explanation(world)
+
+
 def test_deleting_a_waiting_pod_by_hand_leaves_the_offer():
     world = cluster()
     run(world, "k run t -i --attach=false --image=busybox:9.9.9 -- sh; sleep 3")

@@ -5,7 +5,7 @@ from typing import Any
 
 from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.server_reasons import ReasonKind, ServerReason
-from core.lib.kube.stops import Stop
+from core.lib.kube.stops import OF_COMMANDS
 from core.simulator.engine.history.clusterfile.type_checks import fits
 
 PATH, SECONDS = "/.*", r"-?[0-9]{1,20}(\.[0-9]{1,20})?(e[+-][0-9]{1,2})?"
@@ -16,7 +16,6 @@ PATTERNS: dict[str, tuple[str, str]] = {
     ReasonKind.DELAYED: (SECONDS, ".*"),
     ReasonKind.BUILT_IN: (f"({SECONDS})?", ".*"),
 }
-OF_COMMANDS = (Stop.COMMAND_EXITED, Stop.COMMAND_NOT_STARTED, Stop.POD_NOT_STARTED)
 
 
 def is_valid_call(call: FailedCall) -> bool:

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Generator
 from contextlib import suppress
 
+from core.journal.events import CallTyped
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready, phase_of
@@ -120,6 +121,8 @@ def await_pod(
     is_late = call.timer(seconds)
     while not is_reached(pod := call.get(target)):
         if is_late():
+            if phase_of(pod) == "Pending":  # its command has made no call, so do not offer an earlier one
+                call.client.entry.server.record_typed(CallTyped())
             raise Failed(TIMED_OUT)
         yield None
     return pod
