@@ -19,6 +19,7 @@ from core.analysis.why.servers.model import Finding
 from core.analysis.why.similarity import is_near
 from core.analysis.why.subjects import Subject
 from core.analysis.why.unknown_image import port_assumption
+from core.analysis.why.unusable_probes import simulator_limit
 from core.analysis.why.view import View
 from core.kubernetes.kubelet import prober
 from core.kubernetes.runtime.built.images import container_image
@@ -101,6 +102,8 @@ def clauses(
             starts_late = sentence == KILLED and kind == prober.LIVENESS and _starts_late(view, container, record)
             port = (*path, "port")
             yield from _closed_port(view, pod, container, port, action, report.get("sockets"), starts_late=starts_late)
+        elif "connection refused" in message and (limit := simulator_limit(view, pod, container, kind)):
+            yield limit
         if record and report.get("sockets") == []:
             yield from last_line(view, view.disk(node_of(pod.obj)), record)
 

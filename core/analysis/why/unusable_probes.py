@@ -4,17 +4,22 @@ import re
 from enum import Enum, auto
 
 from core.analysis.references.model import Kind, Path
-from core.analysis.why.answer import Clause, fails
+from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.containers import ContainerReport
 from core.analysis.why.mismatches import broken_references, reference_clause, with_correction, with_field
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.kubernetes.kubelet import prober
-from core.lib.kube.objects import Obj
-from core.lib.language import tr
+from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import ANY_ADDRESS, host_ports, is_finished, node_of
+from core.lib.language import marked, tr
 
 LOOPBACK_HOST = re.compile(r"localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0")
 SERVICE_HOST = re.compile(r"[a-z0-9-]+|.+\.svc(\.cluster\.local)?")
+NOT_FORWARDED = marked(
+    "This is a limit of the simulator: its nodes do not forward calls on localhost to the hostPort {port} of {pod}. "
+    "On a real cluster, the probe can succeed"
+)
 
 
 class Mistake(Enum):
@@ -32,7 +37,8 @@ def mistake_of(pod: Obj, container: Obj, kind: str) -> Mistake | None:
     if isinstance(prober.port_of(container, action), str):
         return Mistake.UNDECLARED_PORT
     if LOOPBACK_HOST.fullmatch(host):
-        return None if pod["spec"].get("hostNetwork") else Mistake.LOOPBACK_HOST
+        is_on_node = pod["spec"].get("hostNetwork") or _has_host_port(pod, host, prober.port_of(container, action))
+        return None if is_on_node else Mistake.LOOPBACK_HOST
     is_node = host == pod["spec"].get("nodeName")
     return Mistake.SERVICE_HOST if SERVICE_HOST.fullmatch(host) and not is_node else None
 
@@ -42,7 +48,7 @@ def clause(view: View, pod: Subject, container: ContainerReport, kind: str) -> C
     mistake = mistake_of(pod.obj, container.spec, kind)
     handler, action = action_of(container.spec, kind)
     path: Path = (*container.path, f"{kind}Probe", handler)
-    if mistake is None:
+    if mistake is None or _host_port_owner(view, pod.obj, container.spec, action):
         return None
     if mistake == Mistake.UNDECLARED_PORT:
         references = broken_references(view, pod.source, Kind.PROBE)
@@ -57,6 +63,34 @@ def clause(view: View, pod: Subject, container: ContainerReport, kind: str) -> C
     host = action["host"] if view.shows_commands else "…"
     failure = with_field(view, fails(text, pod.address, "spec.containers"), field, host, "", advice)
     return with_correction(failure, field, None) if mistake == Mistake.LOOPBACK_HOST else failure
+
+
+def simulator_limit(view: View, pod: Subject, container: ContainerReport, kind: str) -> Clause | None:
+    """Explain a probe that calls a hostPort on localhost. Most CNI plugins forward such a call."""
+    handler, action = action_of(container.spec, kind)
+    owner = _host_port_owner(view, pod.obj, container.spec, action)
+    if owner is None:
+        return None
+    text = tr(NOT_FORWARDED, port=prober.port_of(container.spec, action), pod=key_of(owner).name)
+    field = pod.field_at(*container.path, f"{kind}Probe", handler, "host")
+    advice = tr("To run it here, remove the probe's host, and use a port on which this Pod listens.")
+    host = action["host"] if view.shows_commands else "…"
+    return with_field(view, holds(text, pod.address, "spec.containers"), field, host, "", advice)
+
+
+def _host_port_owner(view: View, pod: Obj, container: Obj, action: Obj) -> Obj | None:
+    """Return the Pod on the same node whose hostPort a probe calls on localhost."""
+    host, port = action.get("host", ""), prober.port_of(container, action)
+    if not LOOPBACK_HOST.fullmatch(host):
+        return None
+    neighbors = (each for each in view.objects.all("pods") if node_of(each) == node_of(pod) and not is_finished(each))
+    forwarded = (each for each in neighbors if not each["spec"].get("hostNetwork"))
+    return next((each for each in forwarded if _has_host_port(each, host, port)), None)
+
+
+def _has_host_port(pod: Obj, host: str, port: int | str) -> bool:
+    address = "127.0.0.1" if host in ("localhost", ANY_ADDRESS) else host
+    return any((each, "TCP", port) in host_ports(pod["spec"]) for each in (ANY_ADDRESS, address))
 
 
 def action_of(container: Obj, kind: str) -> tuple[str, Obj]:

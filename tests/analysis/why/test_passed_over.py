@@ -486,6 +486,30 @@ def test_a_failing_pod_names_what_was_passed_over(name: str) -> None:
         correct(world, corrections_of(*chain.clauses)[0])
         world.run(60)
         assert any(is_ready(pod) for pod in view_of(world).objects.all("pods") if pod["metadata"]["name"][:4] == "app-")
+@pytest.mark.parametrize("kind", ["readinessProbe", "livenessProbe"])
+@pytest.mark.parametrize("owner", ["app", "agent"])
+def test_a_probe_of_a_host_port_fails_only_in_the_simulator(kind: str, owner: str) -> None:
+    probe = {"httpGet": {"host": "127.0.0.1", "port": 8080}, "periodSeconds": 2}
+    ports = {"ports": [{"containerPort": 80, "hostPort": 8080}]}
+    lines = [deployment("app", "nginx:1.27", **{kind: probe}, **(ports if owner == "app" else {}))]
+    lines += [deployment("agent", "nginx:1.27", **ports)] if owner == "agent" else []
+    chain = ask(view_of(staged(cluster(), *lines, seconds=40)), "object/deployments.apps/default/app")
+    assert chain is not None
+    assert "never succeed" not in text_of(*chain.clauses)
+    expected = (
+        f"This is a limit of the simulator: its nodes do not forward calls on localhost to the hostPort 8080 of {owner}"
+        " … On a real cluster, the probe can succeed … To run it here, remove the probe's host"
+    )
+    assert_says(chain.clauses, expected, False)
+
+
+@pytest.mark.parametrize("port", [{"hostPort": 8081}, {"protocol": "UDP"}, {"hostIP": "10.0.0.1"}])
+def test_another_host_port_does_not_help_a_probe_of_localhost(port: dict[str, object]) -> None:
+    probe = {"httpGet": {"host": "localhost", "port": 8080}}
+    app = deployment("app", "nginx:1.27", readinessProbe=probe, ports=[{"containerPort": 80, "hostPort": 8080} | port])
+    chain = ask(view_of(staged(cluster(), app)), "object/deployments.apps/default/app")
+    assert chain is not None
+    assert "can never succeed" in text_of(*chain.clauses)
 
 
 @pytest.mark.parametrize("name", ["no port", "unnamed", "effect"])
