@@ -9,6 +9,7 @@ from core.analysis.incidents.fixes.client import find_fix_for_inline
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secret_filter import SecretFilter
 from core.analysis.why.calls.question import explain_call
+from core.analysis.why.notices.table import notices_of
 from core.journal.events import FailuresCounted
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.servers import (
@@ -133,6 +134,28 @@ def test_a_killed_server_still_shows_its_unread_configuration():
     text = text_of(explained(world))
     assert "nginx does not read /etc/nginx/sites-enabled/site" in text
     assert WRONG_PATH not in text
+
+
+@pytest.mark.parametrize(
+    ("path", "is_read"), [("sites/a.conf", True), ("conf.d/old/a.conf", False), ("templates/a.template", False)]
+)
+def test_a_notice_and_a_killed_server_agree_on_what_nginx_reads(path, is_read):
+    files = {
+        "main": "events {} http { include conf.d/*.conf; include sites/*; }",
+        "site": "server { listen 81; location /health { return 200; } }",
+    }
+    objects = pages({"site": files["site"]}, mount(f"/etc/nginx/{path}", subPath="site"))
+    objects.insert(0, manifest("ConfigMap", "main") | {"data": {"main": files["main"]}})
+    spec = objects[-1]["spec"]
+    spec["volumes"].append({"name": "main", "configMap": {"name": "main"}})
+    spec["containers"][0]["volumeMounts"].append(
+        {"name": "main", "mountPath": "/etc/nginx/nginx.conf", "subPath": "main"}
+    )
+    spec["containers"][0]["livenessProbe"] = probe("/health") | {"failureThreshold": 1}
+    world = started(objects, 100)
+    assert "CrashLoopBackOff" in run(world, "kubectl get pod web")
+    unread = [each.is_notice for each in explained(world).clauses if "nginx does not read" in each.text]
+    assert (False in unread) == bool(notices_of(view_of(world))) == (not is_read)
 
 
 def test_an_init_container_that_waits_gets_the_reason():

@@ -2,14 +2,13 @@
 
 import re
 from collections.abc import Iterator
-from fnmatch import fnmatchcase
-from posixpath import basename, dirname, join, normpath
+from posixpath import basename, dirname
 
 from core.analysis.references.stores import names_configuration
 from core.analysis.why.answer import Clause, holds
 from core.analysis.why.mismatches import path_text, with_correction, with_field
 from core.analysis.why.mounted_files import MOUNT_AT
-from core.analysis.why.nginx_paths import DEFAULT_SITE, SITE_PATTERN, TEMPLATES
+from core.analysis.why.nginx_paths import SITE_PATTERN, SUFFIX, TEMPLATES, is_read, read_patterns, right_path
 from core.analysis.why.notices.files import File, Files, files_of
 from core.analysis.why.notices.model import Notice, NoticeKind
 from core.analysis.why.notices.templates import Server, contains, servers_of
@@ -17,7 +16,7 @@ from core.analysis.why.view import View
 from core.lib.language import marked, tr
 from core.linux.programs.servers.apache import MAIN_FILES
 from core.linux.programs.servers.nginx.main import MAIN_FILE
-from core.linux.programs.servers.nginx.syntax import parse, walk
+from core.linux.programs.servers.nginx.syntax import parse
 
 NGINX_IMAGES = re.compile(r"/(?:library/nginx|nginx/nginx|nginxinc/nginx-unprivileged)[:@]")
 NGINX_SCRIPTS = "/docker-entrypoint.d"
@@ -72,7 +71,7 @@ def _of_nginx(view: View, server: Server, files: Files) -> Iterator[Clause]:
     if patterns is None:
         return
     candidates = [each for each in files.known if is_nginx_configuration(each)]
-    used = {each.configmap for each in candidates if any(_matches(each.path, pattern) for pattern in patterns)}
+    used = {each.configmap for each in candidates if is_read(each.path, patterns)}
     for file in {each.configmap: each for each in reversed(candidates) if each.configmap not in used}.values():
         is_main = "http" in _top_blocks(file)
         if not is_main and SITE_PATTERN not in patterns:
@@ -81,7 +80,7 @@ def _of_nginx(view: View, server: Server, files: Files) -> Iterator[Clause]:
             yield _clause(view, server, file, "nginx", reason, advice)
             continue
         reason = tr("It reads {main}, which includes {pattern}", main=MAIN_FILE, pattern=SITE_PATTERN)
-        yield _moved(view, server, files, file, "nginx", reason, MAIN_FILE if is_main else DEFAULT_SITE)
+        yield _moved(view, server, files, file, "nginx", reason, right_path(file.path, is_main=is_main))
 
 
 def _nginx_patterns(server: Server, files: Files) -> list[str] | None:
@@ -90,28 +89,17 @@ def _nginx_patterns(server: Server, files: Files) -> list[str] | None:
     may_move_templates = server.container.get("envFrom") or any(name.startswith("NGINX_ENVSUBST") for name in variables)
     if may_move_templates or any(len(each.text) > TEXT_MAX for each in files.known if is_nginx_configuration(each)):
         return None
-    patterns = [MAIN_FILE, f"{TEMPLATES}*.template", f"{TEMPLATES}*/*.template"]
-    if all(each.path != MAIN_FILE for each in files.known):
-        if any(contains(each["mountPath"], MAIN_FILE) for each in server.mounts):  # unknown, or nginx does not start
-            return None
-        patterns.append(SITE_PATTERN)
-    unread = list(files.known)
-    for pattern in patterns:  # the list grows with each include
-        if "$" in pattern or any(_may_provide(path, pattern) for path in files.unknown):
-            return None
-        for file in [each for each in unread if _matches(each.path, pattern)]:
-            unread.remove(file)
-            includes = (each for each in walk(parse(file.text[:TEXT_MAX], file.path)) if each.name == "include")
-            patterns += (normpath(join(dirname(MAIN_FILE), each.args[0])) for each in includes if each.args)
-    return patterns
-
-
-def _matches(path: str, pattern: str) -> bool:
-    return path.count("/") == pattern.count("/") and fnmatchcase(path, pattern)
+    has_main = any(each.path == MAIN_FILE for each in files.known)
+    if not has_main and any(contains(each["mountPath"], MAIN_FILE) for each in server.mounts):
+        return None  # it is unknown, or nginx does not start
+    patterns = read_patterns({each.path: each.text[:TEXT_MAX] for each in files.known})
+    inputs = [*patterns, f"{TEMPLATES}*{SUFFIX}", f"{TEMPLATES}*/*{SUFFIX}"]
+    is_unknown = any("$" in each or any(_may_provide(path, each) for path in files.unknown) for each in inputs)
+    return None if is_unknown else patterns
 
 
 def _may_provide(mount_path: str, pattern: str) -> bool:
-    return contains(mount_path, pattern) or _matches(mount_path, pattern)
+    return contains(mount_path, pattern) or is_read(mount_path, [pattern])
 
 
 def _of_httpd(view: View, server: Server, files: Files) -> Iterator[Clause]:

@@ -1,12 +1,11 @@
 """Finds the part of an nginx configuration that would have served a request, but that nginx does not use."""
 
 from collections.abc import Iterator, Mapping
-from fnmatch import fnmatchcase
 from posixpath import dirname, join, normpath, relpath
 
 from core.analysis.why.answer import Clause, fails
 from core.analysis.why.mismatches import with_correction, with_field
-from core.analysis.why.nginx_paths import DEFAULT_SITE, SITE_PATTERN, SITES, TEMPLATES
+from core.analysis.why.nginx_paths import DEFAULT_SITE, is_read, read_patterns, right_path, written_path
 from core.analysis.why.servers import addresses, settings
 from core.analysis.why.servers.model import Unserved
 from core.analysis.why.servers.settings import Origin
@@ -26,24 +25,19 @@ def _loaded(request: Unserved) -> Mapping[str, str | None]:
     return next((each.state["loaded"]["files"] for each in processes if "files" in each.state.get("loaded", ())), {})
 
 
-def _is_read(request: Unserved, path: str) -> bool:
-    """After nginx has exited, go by the files that its image includes."""
-    if path.startswith(TEMPLATES) and path.endswith(".template"):
-        path = SITES + path.removeprefix(TEMPLATES).removesuffix(".template")
-    if loaded := _loaded(request):
-        return path in loaded
-    return request.reason.place.startswith(dirname(MAIN_FILE)) and (
-        path == MAIN_FILE or fnmatchcase(path, SITE_PATTERN)
-    )
-
-
 def _origins(request: Unserved) -> dict[str, Origin]:
     return settings.files_of(request.view, request.pod, request.container)
 
 
 def loaded_origins(request: Unserved) -> list[Origin]:
-    """Return the files from ConfigMaps and Secrets that nginx has read."""
-    return [each for path, each in _origins(request).items() if _is_read(request, path)]
+    """Return the files from ConfigMaps and Secrets that nginx has read. After it has exited, go by their includes."""
+    origins = _origins(request)
+    if loaded := _loaded(request):
+        return [each for path, each in origins.items() if written_path(path) in loaded]
+    if not request.reason.place.startswith(dirname(MAIN_FILE)):
+        return []
+    patterns = read_patterns({path: each.text[:SIZE_MAX] for path, each in origins.items() if each.text is not None})
+    return [each for path, each in origins.items() if is_read(path, patterns)]
 
 
 def _directives(origin: Origin) -> list[Directive]:
@@ -85,12 +79,19 @@ def unused_configuration(request: Unserved) -> Clause | None:
     place = request.reason.place
     if not place.startswith(DEFAULT_SITE) or settings.at_place(request.view, request.pod, request.container, place):
         return None
-    for path, origin in _origins(request).items():
+    for origin in _origins(request).values():
         directives = _directives(origin)
         has_server = any(each.name == "server" and each.block for each in directives)
         if has_server and _serves(directives, request.path):
-            return _other_server(request, origin) if _is_read(request, path) else _unread(request, origin, directives)
+            if origin in loaded_origins(request):
+                return _other_server(request, origin)
+            return None if _has_unknown_includes(request) else _unread(request, origin, directives)
     return None
+
+
+def _has_unknown_includes(request: Unserved) -> bool:
+    """Return whether nginx has exited, and has read a file from a Secret."""
+    return not _loaded(request) and any(each.text is None for each in loaded_origins(request))
 
 
 def _serves(directives: list[Directive], path: str) -> bool:
@@ -121,7 +122,7 @@ def _unread(request: Unserved, origin: Origin, directives: list[Directive]) -> C
     mount = covering(list(mounts_of(request, request.container)), origin.file)
     if mount is None:
         return clause
-    field, wanted = request.pod.field_at(*mount.path, "mountPath"), MAIN_FILE if is_main else DEFAULT_SITE
+    field, wanted = request.pod.field_at(*mount.path, "mountPath"), right_path(origin.file, is_main=is_main)
     advice = tr("Mount the file at {path}, with subPath.", path=wanted)
     clause = with_field(request.view, clause, field, mount.entry["mountPath"], wanted, advice)
     siblings = [each for each in _origins(request) if mount.covers(each)]

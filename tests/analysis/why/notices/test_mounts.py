@@ -87,6 +87,10 @@ NOTICED = {
         "Mount the file with mountPath: /etc/nginx/conf.d/default.conf and subPath: site",
     ),
     "nginx main": (configured("nginx", "/etc/config", {"nginx.conf": MAIN}), "mountPath: /etc/nginx/nginx.conf and"),
+    "nginx template": (
+        configured("nginx", "/etc/nginx/templates", {"a.template": SITE}),
+        "mountPath: /etc/nginx/templates/default.conf.template and",
+    ),
     "nginx include": (with_main_file(MAIN, "/etc/nginx/conf.d"), "has no include for it"),
     "httpd": (configured("httpd", "/etc/httpd/conf", {"httpd.conf": ""}), "/usr/local/apache2/conf/httpd.conf"),
     "redis file": (
@@ -167,6 +171,7 @@ def test_a_mount_with_one_plausible_place_has_a_correction() -> None:
         "nginx site": ["/etc/nginx/conf.d/default.conf", "a.conf"],
         "nginx suffix": ["/etc/nginx/conf.d/default.conf", "site"],
         "nginx main": ["/etc/nginx/nginx.conf", "nginx.conf"],
+        "nginx template": ["/etc/nginx/templates/default.conf.template", "a.template"],
         "nginx pages": ["/usr/share/nginx/html"],
         "httpd pages": ["/usr/local/apache2/htdocs"],
     }
