@@ -467,6 +467,11 @@ PODS = {
         "The image has no shell. Run the program directly, or use an image that has one.",
         False,
     ),
+    "line without a shell": (
+        [deployment("app", "hashicorp/http-echo", command=["date; sleep 1d"])],
+        "The image has no shell.",
+        False,
+    ),
     "split script": (
         [deployment("app", "busybox", command=["sh", "-c", "sleep", "1d"])],
         "The shell runs only the first item after -c. Write the whole script as one item.",
@@ -486,6 +491,19 @@ def test_a_failing_pod_names_what_was_passed_over(name: str) -> None:
         correct(world, corrections_of(*chain.clauses)[0])
         world.run(60)
         assert any(is_ready(pod) for pod in view_of(world).objects.all("pods") if pod["metadata"]["name"][:4] == "app-")
+
+
+@pytest.mark.parametrize("name", ["bash", "no shell"])
+def test_a_view_of_the_past_knows_whether_the_image_has_a_shell(name: str) -> None:
+    lines, expected, has_correction = PODS[name]
+    world = staged(cluster(), *lines, seconds=20)
+    past = ClusterView.at(view_of(world).cluster, view_of(world).now - 2)
+    chain = ask(past, "object/deployments.apps/default/app")
+    assert past.is_past
+    assert chain is not None
+    assert_says(chain.clauses, expected, has_correction)
+
+
 @pytest.mark.parametrize("kind", ["readinessProbe", "livenessProbe"])
 @pytest.mark.parametrize("owner", ["app", "agent"])
 def test_a_probe_of_a_host_port_fails_only_in_the_simulator(kind: str, owner: str) -> None:

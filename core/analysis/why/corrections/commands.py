@@ -18,7 +18,8 @@ from core.analysis.why.subjects import Subject
 from core.analysis.why.variables import environment_of
 from core.analysis.why.view import View
 from core.kubernetes.runtime.built.images import container_image
-from core.kubernetes.runtime.images import Image
+from core.kubernetes.runtime.images import Image, PullError, description_for, image_of
+from core.lib.kube.objects import Obj
 from core.lib.kube.pods import node_of
 from core.lib.language import marked, tr
 from core.linux.programs.addons import ingress_nginx, metrics_server
@@ -43,8 +44,9 @@ def with_program(view: View, clause: Clause, pod: Subject, path: Path) -> Clause
     if first.startswith("-") and path[3:] == ("command",):
         return as_arguments(clause, pod, path[:3])
     is_missing = re.search("not found|no such file", clause.message) and f'"{first}"' in clause.message
-    if is_missing and is_shell(first) and _has_no_shell(view, pod, value_at(pod.obj, (*path[:3], "name"))):
-        return with_advice(clause, tr(NO_SHELL))
+    container = value_at(pod.obj, path[:3])
+    if is_missing and is_shell(first) and (unusable := _without_shell(view, clause, pod, container)):
+        return unusable
     if is_missing and first in ("bash", "/bin/bash", "/usr/bin/bash"):
         return with_advice(with_correction(clause, field, ["sh", *rest]), tr(NO_BASH))
     if is_missing and "/" in first and PurePosixPath(first).name == "sh" and first != "/bin/sh":
@@ -56,7 +58,7 @@ def with_program(view: View, clause: Clause, pod: Subject, path: Path) -> Clause
     if (SHELL_SYNTAX.search(first) or lines.BUILT_IN.fullmatch(words[0])) and not is_shell(words[0]):
         has_arguments = rest or (path[-1] == "command" and value_at(pod.obj, (*path[:-1], "args")))
         corrected = with_advice(with_correction(clause, field, ["sh", "-c", first]), tr(NEEDS_SHELL))
-        return clause if has_arguments else corrected
+        return clause if has_arguments else _without_shell(view, clause, pod, container) or corrected
     if is_shell(words[0]) and words[1] == "-c" and len(words) > 3:
         words = first.split(None, 2)
     return with_advice(with_correction(clause, field, [*words, *rest]), tr(SPLIT))
@@ -78,8 +80,7 @@ def with_start(view: View, clause: Clause, pod: Subject, container: ContainerRep
         advice = tr("The image has no entrypoint that could take these args. Set command to {name}.", name=program)
         return with_advice(with_correction(clause, pod.field_at(*container.path, "command"), [program]), advice)
     if view.shows_commands and (meant := lines.through_shell(words, clause.message)):
-        meant = Meant((), tr(NO_SHELL)) if _has_no_shell(view, pod, container.name) else meant
-        return with_words(clause, pod, container, meant)
+        return _without_shell(view, clause, pod, container.spec) or with_words(clause, pod, container, meant)
     if view.shows_commands and image and image.known and (meant := _with_near_program(words, clause.message, image)):
         return with_words(clause, pod, container, meant)
     key = "command" if container.spec.get("command") or not words else "args"
@@ -97,8 +98,8 @@ def with_action(view: View, clause: Clause, pod: Subject, container: ContainerRe
         or lines.through_shell(words, clause.message)
         or lines.with_shell_variables(words, _variables(view, pod, container), () if "lifecycle" in path else literal)
     )
-    if meant and _has_no_shell(view, pod, container.name):
-        return with_advice(clause, tr(NO_SHELL))
+    if meant and (unusable := _without_shell(view, clause, pod, container.spec)):
+        return unusable
     if meant:
         clause = with_advice(clause, meant.advice)
     if meant and meant.words:
@@ -195,12 +196,26 @@ def _idle(container: ContainerReport, image: Image) -> Meant | None:
     return Meant(() if has_purpose else IDLE, advice)
 
 
-def _has_no_shell(view: View, pod: Subject, name: str) -> bool:
-    """Return whether a container's image is known to lack sh, too. A Dockerfile can have added one."""
+def _without_shell(view: View, clause: Clause, pod: Subject, container: Obj) -> Clause | None:
+    """Return the clause for an image that lacks sh or may lack it, and None for one that has it."""
+    image = _image_of(view, pod, container)
+    if image is None:
+        return clause
+    if image.base not in BARE_BASES or "/bin/sh" in image.application.get("executables", ()):
+        return None
+    return clause if image.manifest else with_advice(clause, tr(NO_SHELL))  # a Dockerfile can have added one
+
+
+def _image_of(view: View, pod: Subject, container: Obj) -> Image | None:
+    """Without a record of the container, as in the past, only an image of the catalog or with a description is known."""
     records = () if view.is_past else view.disk(node_of(pod.obj)).containers.of_pod(str(pod.key))
-    images = (container_image(each.config) for each in records if each.name == name)
-    bare = (each for each in images if each.base in BARE_BASES and not each.manifest)
-    return any("/bin/sh" not in each.application.get("executables", ()) for each in bare)
+    if record := next((each for each in records if each.name == container["name"]), None):
+        return container_image(record.config)
+    try:
+        image = image_of(container["image"], description_for(container["image"], pod.key.namespace, view.objects.get))
+    except PullError:
+        return None
+    return image if image.known else None
 
 
 def _variables(view: View, pod: Subject, container: ContainerReport) -> Collection[str]:
