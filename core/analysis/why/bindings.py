@@ -19,6 +19,13 @@ MISPLACED = marked(
     "The {binding} is in the namespace {written}, so it applies only there, and not to the ServiceAccount {name} "
     "in {namespace}"
 )
+NOT_YET = marked("The namespace {written} has no such account yet. If the binding is meant for that one, create it.")
+MOVE_SUBJECT = marked("Otherwise, set the subject's namespace to {namespace}.")
+MOVE_BINDING = marked("Otherwise, create the binding and its Role in {namespace}.")
+IF_ACCOUNT = marked(
+    "If the binding is meant for that ServiceAccount, give the subject the kind ServiceAccount, the name {name} "
+    "and the namespace {namespace}."
+)
 OTHER_ROLE_KIND = marked("The {binding} names the {kind} {name}, which does not exist. A {other} has that name")
 ROLE_ELSEWHERE = marked("The {binding} names the Role {name}, but that Role is in the namespace {other}")
 
@@ -54,6 +61,18 @@ def wrong_subject(view: View, binding: Obj, number: int, account: Key) -> Clause
     if subject["kind"] == "ServiceAccount" and view.objects.get(ACCOUNTS, *account_in(binding, subject)):
         return clause  # the correction would take the role away from that account
     return with_correction(clause, field, {"kind": "ServiceAccount", **account._asdict()})
+
+
+def unmatched_subject(view: View, binding: Obj, number: int, account: Key) -> Clause:
+    """Like `wrong_subject`, but without a denied request. The subject may be meant as it is, so there is no correction."""
+    subject, clause = binding["subjects"][number], wrong_subject(view, binding, number, account)
+    written = account_in(binding, subject).namespace
+    if subject["kind"] != "ServiceAccount":
+        advice = tr(IF_ACCOUNT, name=account.name, namespace=account.namespace)
+    else:
+        otherwise = MOVE_BINDING if written == key_of(binding).namespace else MOVE_SUBJECT
+        advice = f"{tr(NOT_YET, written=written)} {tr(otherwise, namespace=account.namespace)}"
+    return clause._replace(mismatch=clause.mismatch and clause.mismatch._replace(advice=advice, correction=None))
 
 
 def misplaced_role(view: View, binding: Obj) -> Clause | None:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from itertools import product
 
 from core.analysis.references.model import Field
-from core.analysis.why.bindings import ACCOUNTS, account_in, binding_field, misplaced_role, wrong_subject
+from core.analysis.why.bindings import ACCOUNTS, account_in, binding_field, misplaced_role, unmatched_subject
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import wrong_field
 from core.analysis.why.notices.model import Notice, NoticeKind
@@ -49,7 +49,7 @@ def missed_accounts(view: View) -> Iterator[Notice]:
             name, role = subject["name"].replace("/", ":").rpartition(":")[2], binding["roleRef"]["name"]
             meant = [key for key in users if key.name == name and (service_account(*key).name, role) not in granted]
             if len(meant) == 1 and name != "default" and _is_unmatched(view, binding, subject, meant[0]):
-                clause = wrong_subject(view, binding, number, meant[0])
+                clause = unmatched_subject(view, binding, number, meant[0])
                 related = address_of(ACCOUNTS, meant[0]), *users[meant[0]]
                 yield Notice(NoticeKind.MISSED_ACCOUNT, _panel(binding_field(binding)), clause, related)
 

@@ -67,10 +67,22 @@ NOTICES = {
     ),
     "subject's namespace": (
         [APP, "k create clusterrolebinding b --clusterrole view --serviceaccount prod:app"],
-        "in the namespace prod, not for the one in default",
-        True,
+        "in the namespace prod, not for the one in default … "
+        "The namespace prod has no such account yet. If the binding is meant for that one, create it. "
+        "Otherwise, set the subject's namespace to default.",
+        False,
     ),
-    "subject's kind": ([APP, role("pods"), binding("--user app")], "for the User app", True),
+    "binding of another team": (
+        [APP, "k create ns prod; k create rolebinding b -n prod --clusterrole view --serviceaccount prod:app"],
+        "so it applies only there … The namespace prod has no such account yet. … "
+        "Otherwise, create the binding and its Role in default.",
+        False,
+    ),
+    "subject's kind": (
+        [APP, role("pods"), binding("--user app")],
+        "for the User app … If the binding is meant for that ServiceAccount, give the subject",
+        False,
+    ),
     "role's kind": ([role("pods", kind="ClusterRole"), binding()], "A ClusterRole has that name", True),
     "group": ([role("pods deployments")], 'deployments is in the API group "apps"', True),
     "subresource": ([role("pods pods/logs")], "calls that resource “pods/log”", True),
