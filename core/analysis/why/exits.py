@@ -115,7 +115,7 @@ def completed(view: View, pod: Subject, container: ContainerReport, record: Cont
     advice = tr("Run a command that stays in the foreground, or use a Job for work that ends.")
     values = tr("a process that keeps running"), tr("exit code {code}", code=0)
     ends = with_field(view, fails(text, pod.address, "command"), pod.field_at(*container.command_path), *values, advice)
-    meant = meant_after_success(view, container, container_image(record.config) if record else None)
+    meant = meant_after_success(view, pod, container, container_image(record.config) if record else None)
     return with_words(ends, pod, container, meant) if meant else ends
 
 

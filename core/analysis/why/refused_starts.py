@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from core.analysis.why.answer import Clause, fails
 from core.analysis.why.containers import ContainerReport
 from core.analysis.why.corrections.commands import as_arguments
+from core.analysis.why.corrections.earlier import has_changed
 from core.analysis.why.mismatches import with_correction, with_field
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
@@ -21,7 +22,7 @@ SUB_PATH = "data"
 
 def causes(view: View, pod: Subject, container: ContainerReport, record: Container, log: str) -> Iterator[Clause]:
     """Yield the setting behind a server's message in `log`."""
-    if NOT_EMPTY.search(log):
+    if NOT_EMPTY.search(log) and _has_only_lost_and_found(view, pod, container, record, log):
         yield from _mount_point(view, pod, container, record)
     if '"root" execution' in log and (container.spec.get("command") or [""])[0] == "postgres":
         text = tr("command replaces the image's entrypoint, which would switch to the user postgres")
@@ -30,6 +31,14 @@ def causes(view: View, pod: Subject, container: ContainerReport, record: Contain
         yield as_arguments(clause, pod, container.path) if view.shows_commands else clause
     if 'MYSQL_USER="root"' in log:
         yield from _root_as_user(view, pod, container)
+
+
+def _has_only_lost_and_found(view: View, pod: Subject, container: ContainerReport, record: Container, log: str) -> bool:
+    """A new directory would hide other files, which can be a database. Of MySQL, only version 5 refuses lost+found."""
+    if "initdb" in log:
+        return "mount point" in log
+    is_strict = container_image(record.config).application.get("major") == "5"
+    return is_strict and not has_changed(view, pod.field_at(*container.path, "volumeMounts"))
 
 
 def _mount_point(view: View, pod: Subject, container: ContainerReport, record: Container) -> Iterator[Clause]:

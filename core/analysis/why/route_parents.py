@@ -144,7 +144,9 @@ def ungranted(view: View, reference: Reference) -> Clause | None:
     advice = tr(CREATE_GRANT, source=referrer["kind"], home=source.namespace, **names)
     grants = view.objects.all(REFERENCE_GRANTS, namespace)
     clause = wrong_field(view, text, advice, source, *(Field.of(REFERENCE_GRANTS, each, ("spec",)) for each in grants))
-    if grants or kind == "Secret":  # the owner of the namespace has chosen whom to admit, or must choose
+    if grants or kind == "Secret" or namespace.startswith("kube-"):  # the owner of the namespace chooses whom to admit
+        return clause
+    if view.objects.get("services", source.namespace, name):  # the route can be meant for its own Service
         return clause
     spec = {
         "from": [{"group": GROUP, "kind": referrer["kind"], "namespace": source.namespace}],

@@ -149,7 +149,7 @@ PROBES = {
     "loopback": (
         "only at 127.0.0.1, but the kubelet calls the Pod's IP address. The loopback address comes from the "
         "container's command. See spec.template.spec.containers[0].command[5]",
-        private("readinessProbe: {tcpSocket: {port: 80}}"),
+        private("ports: [{containerPort: 80}], readinessProbe: {tcpSocket: {port: 80}}"),
     ),
     "service": ("See spec.template.spec.containers[0].command[5]", service(), private()),
 }
@@ -158,6 +158,15 @@ SERVERS = {
         "is the root of the volume v, which has lost+found. See spec.template.spec.containers[0].volumeMounts[0].subPath "
         "in Deployment web. Set the mount's subPath to data, so that the server gets an empty directory",
         mounting("/var/lib/postgresql/data", "persistentVolumeClaim: {claimName: data}", f"{POSTGRES}, {PASSWORD}"),
+        claim("data"),
+    ),
+    "mysql-mount-point": (
+        "which has lost+found",
+        mounting(
+            "/var/lib/mysql",
+            "persistentVolumeClaim: {claimName: data}",
+            "image: 'mysql:5.7', env: [{name: MYSQL_ROOT_PASSWORD, value: a}]",
+        ),
         claim("data"),
     ),
     "as-root": (
@@ -276,6 +285,7 @@ def test_a_flag_is_corrected_only_if_one_is_near():
 
 def test_commands_that_need_no_shell_are_left_alone():
     assert through_shell(["find", "/", "-exec", "true", ";"], "") is None
+    assert through_shell(["psql", "-F", "|", "shop"], "") is None
     assert with_shell_variables(["awk", "{print $1}"], ["PORT"], []) is None
     assert with_shell_variables(["nc", "-z", "localhost", "$(PORT)"], ["PORT"], ["PORT"]) is None
 

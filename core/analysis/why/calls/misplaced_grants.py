@@ -17,6 +17,7 @@ from core.lib.kube.times import parse_timestamp
 from core.lib.language import marked, tr
 
 READ_VERBS = frozenset({"get", "list", "watch"})
+PRIVILEGED_SUBRESOURCES = frozenset({"exec", "attach", "portforward", "proxy", "token", "ephemeralcontainers"})
 TOGETHER_SECONDS = 120  # between the creation of an account and of the binding that was made for it
 OWN_NAMESPACE = marked("The {binding} grants that only in its own namespace, {namespace}")
 BIND_THERE = marked(
@@ -40,7 +41,10 @@ def out_of_scope(view: View, call: FailedCall, caller: Obj, account: Key, miss: 
         advice += " " + tr("Its Role must be in that namespace too.")
     field = binding_field(binding, "metadata", "namespace")._replace(value=home)
     clause = wrong_field(view, text, advice, field, found=call.namespace)
-    return _with_grant(view, clause, call.namespace, account, binding) if _may_extend(view, call, miss) else clause
+    has_namesake = call.namespace != account.namespace and view.objects.get(ACCOUNTS, call.namespace, account.name)
+    if has_namesake or not _may_extend(view, call, miss):  # a namesake belongs to another installation
+        return clause
+    return _with_grant(view, clause, call.namespace, account, binding)
 
 
 def with_own_grant(view: View, clause: Clause, call: FailedCall, account: Key, miss: NearMiss) -> Clause:
@@ -58,15 +62,20 @@ def with_own_grant(view: View, clause: Clause, call: FailedCall, account: Key, m
 
 
 def _may_extend(view: View, call: FailedCall, miss: NearMiss) -> bool:
-    """Only a workload's own request for a role that reads no Secrets is taken for a mistake, and not for a limit."""
-    rules = miss.rules or ()
-    only_reads = all(each.verbs <= READ_VERBS and each.resources.isdisjoint(("secrets", "*")) for each in rules)
+    """Only a workload's own request for a role that only reads is taken for a mistake, and not for a limit."""
     namespace_exists = not call.namespace or view.objects.get("namespaces", "", call.namespace)
     is_for_one = [each["kind"] for each in miss.binding["subjects"]] == ["ServiceAccount"]
     is_program = bool(call.client) and not call.is_exec
-    return bool(
-        is_program and only_reads and is_for_one and namespace_exists and not call.namespace.startswith("kube-")
-    )
+    is_open = namespace_exists and not call.namespace.startswith("kube-")
+    return bool(is_program and _only_reads(miss) and is_for_one and is_open)
+
+
+def _only_reads(miss: NearMiss) -> bool:
+    """Reading a Secret gives more than a view, and so does `get` on a subresource such as `pods/exec`."""
+    rules = miss.rules or ()
+    parts = {part for rule in rules for resource in rule.resources for part in resource.split("/")}
+    is_privileged = not parts.isdisjoint(("secrets", "*", *PRIVILEGED_SUBRESOURCES))
+    return all(rule.verbs <= READ_VERBS for rule in rules) and not is_privileged
 
 
 def _with_grant(view: View, clause: Clause, namespace: str, account: Key, binding: Obj) -> Clause:
@@ -92,23 +101,24 @@ def _with_grant(view: View, clause: Clause, namespace: str, account: Key, bindin
     return with_new_object(clause, resource, manifest | {"roleRef": reference, "subjects": subjects})
 
 
-def bound_default(view: View, call: FailedCall, account: Key, bindings: Sequence[Obj]) -> Clause | None:
+def bound_default(view: View, call: FailedCall, account: Key, misses: Sequence[NearMiss]) -> Clause | None:
     """Return the clause for the only binding that names `default` in place of an account without any binding."""
     default = Key(account.namespace, "default")
     places = [
-        (binding, number)
-        for binding in bindings
-        for number, subject in enumerate(binding.get("subjects") or ())
-        if subject["kind"] == "ServiceAccount" and account_in(binding, subject) == default
+        (miss, number)
+        for miss in misses
+        for number, subject in enumerate(miss.binding.get("subjects") or ())
+        if subject["kind"] == "ServiceAccount" and account_in(miss.binding, subject) == default
     ]
     if len(places) != 1:
         return None
-    ((binding, number),) = places
+    ((miss, number),) = places
+    binding = miss.binding
     text = tr(IDLE_DEFAULT, binding=field_text(view, binding_field(binding)), name=account.name)
     field = binding_field(binding, "subjects", number, "name")._replace(value="default")
     others = binding_field(binding, "subjects"), Field(ACCOUNTS, *account)
     clause = wrong_field(view, text, tr(NAME_ACCOUNT, name=account.name), field, *others, found=str(account))
-    if call.is_exec or not _is_made_for(view, binding, account):
+    if call.is_exec or not _is_made_for(view, miss, account):
         return clause
     used = {pod["spec"].get("serviceAccountName") or "default" for pod in pods_and_templates(view, account.namespace)}
     if "default" not in used:
@@ -119,11 +129,13 @@ def bound_default(view: View, call: FailedCall, account: Key, bindings: Sequence
     return with_correction(clause, binding_field(binding, "subjects", len(binding["subjects"])), subject)
 
 
-def _is_made_for(view: View, binding: Obj, account: Key) -> bool:
-    """An account that was added later can be meant to have fewer permissions."""
+def _is_made_for(view: View, miss: NearMiss, account: Key) -> bool:
+    """An account can be meant to have fewer permissions, if it was added later or if the role does more than read."""
+    binding = miss.binding
     obj = view.objects.get(ACCOUNTS, *account) or binding
     first, second = (parse_timestamp(each["metadata"]["creationTimestamp"]) for each in (obj, binding))
-    return _is_named_after(binding, account) or abs(first - second) < TOGETHER_SECONDS
+    are_together = abs(first - second) < TOGETHER_SECONDS
+    return _is_named_after(binding, account) or (are_together and _only_reads(miss))
 
 
 def _is_named_after(binding: Obj, account: Key) -> bool:

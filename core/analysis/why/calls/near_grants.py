@@ -5,7 +5,13 @@ from collections.abc import Sequence
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause
 from core.analysis.why.bindings import ACCOUNTS, account_in, binding_field, misplaced_role, wrong_subject
-from core.analysis.why.calls.misplaced_grants import READ_VERBS, bound_default, out_of_scope, with_own_grant
+from core.analysis.why.calls.misplaced_grants import (
+    PRIVILEGED_SUBRESOURCES,
+    READ_VERBS,
+    bound_default,
+    out_of_scope,
+    with_own_grant,
+)
 from core.analysis.why.corrections.owners import pods_and_templates
 from core.analysis.why.mismatches import editable_field, field_text, with_correction, wrong_field
 from core.analysis.why.role_rules import mistake_clause, rule_mistakes
@@ -18,7 +24,6 @@ from core.lib.kube.objects import Key, Obj, key_of, labels_of
 from core.lib.language import marked, tr
 
 PRIVILEGED_VERBS = frozenset({"bind", "escalate", "impersonate"})
-PRIVILEGED_SUBRESOURCES = frozenset({"exec", "attach", "portforward", "proxy", "token", "ephemeralcontainers"})
 NO_VERB = marked("In the {role}, rules[{number}] covers this resource, but its verbs ({verbs}) lack “{verb}”")
 NO_SUBRESOURCE = marked(
     "In the {role}, rules[{number}] covers {parent}, but a subresource such as {entry} needs its own entry"
@@ -48,7 +53,7 @@ def excluding_field(
     if call.client and account == Key(key_of(caller).namespace, "default"):
         return _unused_account(view, caller, [each.binding for each in granting if each.is_in_scope])
     if call.client and account.namespace == key_of(caller).namespace and not any(each.has_caller for each in misses):
-        return bound_default(view, call, account, [each.binding for each in granting if each.is_in_scope])
+        return bound_default(view, call, account, [each for each in granting if each.is_in_scope])
     return None
 
 

@@ -24,6 +24,7 @@ PARTS: dict[str, str] = {
     Cause.WRONG_PASSWORD: "PASSWORD",
 }
 PASSWORD = re.compile(r"(PASSWORD|PASSWD|(?<![A-Z])(PASS|PWD?))$")
+FOR_DATABASE = re.compile(r"^(PG|PASS)|(?<![A-Z])(DB|DATABASE|MYSQL|MARIADB|POSTGRES)")
 NOT_CREATED = {
     "USER": marked("{server} does not set {name}, so it has created only the user root"),
     "DATABASE": marked("{server} does not set {name}, so it has created no database"),
@@ -92,6 +93,10 @@ def _only_password(view: View, caller: Obj, server: Running) -> Clause | None:
     if len(own) != 1 or len(theirs) != 1 or own[0][0].is_database:
         return None
     ((client, variable),), ((_, name),) = own, theirs
+    container = client.environment.container
+    command = " ".join([*(container.get("command") or ()), *(container.get("args") or ())])
+    if variable not in command and not FOR_DATABASE.search(variable):  # it can be for another server
+        return None
     return _difference(view, client, variable, server, name, "PASSWORD")
 
 

@@ -5,6 +5,7 @@ import shlex
 from collections.abc import Collection, Sequence
 from contextlib import suppress
 from difflib import get_close_matches
+from itertools import pairwise
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
@@ -14,6 +15,7 @@ SHELLS = ("sh", "bash", "ash", "dash")
 SHELL_SYNTAX = re.compile(r"[;&|<>`*\n]|\$(?!\(\w+\))")
 BUILT_IN = re.compile(r"exit|cd|export|source|\.|set|exec|eval|while|until|for|if|ulimit|umask|trap|command|type")
 OPERATOR = re.compile(r"\|\|?|&&|;|<|[12]?>>?(?:&[12]|/[\w./-]+)?")
+SEPARATOR = re.compile(r"-[dF]|--[\w-]*(?:delimiter|separator|sep)")
 SHELL_VARIABLE = re.compile(r"\$\{(\w+)\}|\$(\w+)")
 KUBELET_VARIABLE = re.compile(r"\$\((\w+)\)")
 UNKNOWN_FLAG = re.compile(r"unknown flag: --([\w-]+)")
@@ -56,7 +58,7 @@ def through_shell(words: Sequence[str], output: str) -> Meant | None:
         return None
     if BUILT_IN.fullmatch(words[0]) and f'"{words[0]}"' in output:
         advice = tr("{word} is built into the shell, and is not a program. Pass the command to sh -c.", word=words[0])
-    elif operator := next(filter(OPERATOR.fullmatch, words[1:]), None):
+    elif operator := _operator_in(words):
         advice = tr("Without a shell, “{word}” is an ordinary argument. Pass the command to sh -c.", word=operator)
     else:
         return None
@@ -154,6 +156,12 @@ def split(line: str) -> list[str]:
 def is_shell(program: str) -> bool:
     """Return whether a word names a shell."""
     return PurePosixPath(program).name in SHELLS
+
+
+def _operator_in(words: Sequence[str]) -> str:
+    """Return the first operator that is not the value of an option for a separator, as in `cut -d ";"`."""
+    pairs = pairwise(words)
+    return next((word for option, word in pairs if OPERATOR.fullmatch(word) and not SEPARATOR.fullmatch(option)), "")
 
 
 def _shell_variables(words: Sequence[str]) -> set[str]:

@@ -11,6 +11,7 @@ from core.analysis.why.answer import Clause
 from core.analysis.why.containers import ContainerReport
 from core.analysis.why.corrections import command_lines as lines
 from core.analysis.why.corrections.command_lines import SHELL_SYNTAX, SPLIT, Meant, is_shell
+from core.analysis.why.corrections.earlier import has_changed
 from core.analysis.why.corrections.fields import fields_in, value_at
 from core.analysis.why.mismatches import with_advice, with_correction
 from core.analysis.why.similarity import is_typo
@@ -31,7 +32,9 @@ NO_SHELL = marked("The image has no shell. Run the program directly, or use an i
 BARE_BASES = ("distroless", "scratch")
 ADDONS = {"metrics-server": metrics_server, "nginx-ingress-controller": ingress_nginx}
 WEB_FILES = re.compile(r"/usr/share/nginx/html|/etc/nginx/|/usr/local/apache2/")
+WEB_SERVERS = ("nginx", "httpd-foreground")  # how the default commands of their images begin
 COMMON_PROGRAMS = "sleep", "echo"
+PROGRAM_FIELDS = "image", "command", "args"
 IDLE = "sleep", "infinity"
 
 
@@ -136,7 +139,7 @@ def meant_after_error(
     )
 
 
-def meant_after_success(view: View, container: ContainerReport, image: Image | None) -> Meant | None:
+def meant_after_success(view: View, pod: Subject, container: ContainerReport, image: Image | None) -> Meant | None:
     """Return the command that would keep a container running, if no other is plausible."""
     if not view.shows_commands:
         return None
@@ -145,7 +148,8 @@ def meant_after_success(view: View, container: ContainerReport, image: Image | N
         return meant
     if image is None or not image.known:
         return None
-    return lines.in_foreground(words, image.program) or _with_server(container, image) or _idle(container, image)
+    meant = lines.in_foreground(words, image.program) or _with_server(container, image)
+    return meant or _idle(view, pod, container, image)
 
 
 def with_words(clause: Clause, pod: Subject, container: ContainerReport, meant: Meant) -> Clause:
@@ -175,7 +179,8 @@ def _with_server(container: ContainerReport, image: Image) -> Meant | None:
     words = container.words
     if len(words) != 3 or not is_shell(words[0]) or not WEB_FILES.search(script := words[2].rstrip("; \n")):
         return None
-    if not image.application.get("ports") or re.search(rf"(?<![/\w]){re.escape(image.cmd[0])}(?![/\w.])", script):
+    server = next(iter(image.cmd), "")
+    if server not in WEB_SERVERS or re.search(rf"(?<![/\w]){server}(?![/\w.])", script):
         return None
     start = shlex.join(image.cmd)
     advice = tr("Your script replaces the command that starts the server. End it with: exec {command}", command=start)
@@ -183,17 +188,23 @@ def _with_server(container: ContainerReport, image: Image) -> Meant | None:
     return Meant([*words[:2], f"{script}{separator}exec {start}"], advice)
 
 
-def _idle(container: ContainerReport, image: Image) -> Meant | None:
-    """With ports, probes, variables or mounts, the container is meant to run a program that only the user knows."""
+def _idle(view: View, pod: Subject, container: ContainerReport, image: Image) -> Meant | None:
     words = container.words or [*image.entrypoint, *image.cmd]
-    mounts = [each for each in container.spec.get("volumeMounts") or () if "/serviceaccount" not in each["mountPath"]]
-    has_purpose = mounts or any(key.endswith(("ports", "Probe", "env", "envFrom")) for key in container.spec)
     if len(words) != 1 or not is_shell(words[0]) or image.manifest or image.program:
         return None
     advice = tr(
         "A shell without input exits at once. Set command to your program, or to sleep infinity to keep it idle."
     )
-    return Meant(() if has_purpose else IDLE, advice)
+    return Meant(() if _has_purpose(view, pod, container) else IDLE, advice)
+
+
+def _has_purpose(view: View, pod: Subject, container: ContainerReport) -> bool:
+    """Return whether a container is set up for a program, which only the user knows."""
+    mounts = [each for each in container.spec.get("volumeMounts") or () if "/serviceaccount" not in each["mountPath"]]
+    has_settings = any(key.endswith(("ports", "Probe", "env", "envFrom", "workingDir")) for key in container.spec)
+    has_account = pod.obj["spec"].get("serviceAccountName", "default") != "default"
+    had_program = any(has_changed(view, pod.field_at(*container.path, key)) for key in PROGRAM_FIELDS)
+    return bool(mounts) or has_settings or has_account or had_program
 
 
 def _without_shell(view: View, clause: Clause, pod: Subject, container: Obj) -> Clause | None:

@@ -21,6 +21,7 @@ from core.lib.language import tr
 SCRATCH_DIRECTORY = re.compile(r"(/tmp|/run|/var/run|/var/tmp|/var/(?:cache|log)/[\w-]+)/")
 """Where an empty volume hides no file that the program needs, and keeps no data that must last."""
 EXECUTABLE = 0o755
+TASK_NAME = re.compile(r"init|wait|check|migrat|setup|seed|copy|prepare|create|restore")  # of an init container
 
 
 def with_sub_path(view: View, clause: Clause, pod: Subject, container: ContainerReport) -> Clause:
@@ -108,8 +109,8 @@ def with_sidecar(view: View, clause: Clause, pod: Subject, running: list[str]) -
 
 
 def as_sidecar(clause: Clause, pod: Subject, container: ContainerReport) -> Clause:
-    """Let the Pod start beside an init container that is a server. With a command, it may be meant to end."""
-    if container.spec.get("command"):
+    """Let the Pod start beside an init container that is a server. A command or a name can say that it must end."""
+    if container.spec.get("command") or TASK_NAME.search(container.name):
         return clause
     clause = with_correction(clause, pod.field_at(*container.path, "restartPolicy"), "Always")
     return with_advice(clause, tr("This init container is a server. To make it a sidecar, set restartPolicy: Always."))

@@ -4,6 +4,8 @@ import re
 from dataclasses import replace
 from ipaddress import ip_address
 
+from core.analysis.references.hosts import settings_of
+from core.analysis.references.inputs import Inputs
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Answer, Clause, fails, holds
 from core.analysis.why.containers import ContainerReport, reported
@@ -177,11 +179,20 @@ def _with_unnamed_port(view: View, pod: Subject, call: FailedCall, service: Obj,
         return found
     pattern, is_target = settings.word_pattern(str(call.port)), ports[0].get("targetPort") == call.port
     origins = _origins(view, pod, pattern)
-    if is_target and not origins:
+    if is_target and not origins and not _is_port_in_use(view, service, call):
         last = with_correction(last, Field.of("services", service, ("spec", "ports", 0, "port")), call.port)
     elif len(origins) == 1 and _is_port_setting(origins[0], call.port) and (is_target or _agreed_port(view, service)):
         last = settings.with_replacement(last, origins[0], pattern, str(ports[0]["port"]))
     return replace(found, clauses=(*found.clauses[:-1], last))
+
+
+def _is_port_in_use(view: View, service: Obj, call: FailedCall) -> bool:
+    """Return whether the only port of a Service works for other clients, or is in the settings of one that is idle."""
+    name, port = key_of(service).name, service["spec"]["ports"][0]["port"]
+    address = re.compile(rf"(?<![\w.-]){re.escape(name)}(?:\.[\w.-]+)?:{port}\b")
+    sources = Inputs(view, None, reads_nodes=False).pods_and_templates
+    texts = (text for source in sources for _, text, _ in settings_of(view, source))
+    return bool(_working_port(view, service, call)) or any(map(address.search, texts))
 
 
 def _is_port_setting(origin: Origin, port: int) -> bool:

@@ -8,8 +8,9 @@ from core.analysis.references.model import Field, Kind, Reference
 from core.analysis.references.table import references_of
 from core.analysis.why.similarity import corrected_labels, is_near
 from core.kubernetes.apiserver.access.bootstrap.objects import STORAGE_CLASSES
-from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
+from core.lib.kube.objects import Obj, annotations_of, is_deleting, key_of, labels_of
 from core.lib.kube.storage import (
+    BOUND_BY_CONTROLLER,
     CLAIMS,
     CLASSES,
     VOLUMES,
@@ -92,8 +93,14 @@ def prepared_volume(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
     if field == "selector" and (written := claim["spec"]["selector"].get("matchLabels")):
         if labels := corrected_labels(written, labels_of(volume), by_value=True):
             yield Proposal(address, {("spec", "selector", "matchLabels"): labels})
-        elif not labels_of(volume):
+        elif not (labels_of(volume) or _was_claimed(inputs, volume)):
             yield Proposal(Field.of(VOLUMES, volume).address, {("metadata", "labels"): written})
+
+
+def _was_claimed(inputs: Inputs, volume: Obj) -> bool:
+    """Such a volume has the data of its earlier claim."""
+    earlier = (each.obj for each in inputs.view.versions(*Field.of(VOLUMES, volume).address) if each.obj)
+    return BOUND_BY_CONTROLLER in annotations_of(volume) or any(map(claimed_by, earlier))
 
 
 def _suffices(inputs: Inputs, claim: Obj, modes: list[str]) -> bool:

@@ -1,5 +1,6 @@
 """The rules for an object that is in another namespace than the objects that it belongs with."""
 
+import re
 from collections.abc import Iterator
 
 from core.analysis.incidents.fixes.model import Edit
@@ -17,6 +18,7 @@ from core.lib.kube.storage import CLAIMS, phase_of
 
 COPIED = (CONFIGMAPS, SECRETS)  # a program can read the original from the API, so it stays
 DEFAULT = "default"  # where an object lands if you forget its namespace
+OF_CONTROLLER = re.compile(r"ingress|traefik|cert-manager|kube-system")  # a namespace that belongs to no application
 
 
 def misplaced_object(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
@@ -49,7 +51,10 @@ def removal_of_original(edit: Edit) -> list[Edit]:
 
 
 def _reunion(inputs: Inputs, reference: Reference, home: str) -> Proposal | None:
-    """An Ingress or an autoscaler follows its target. What a Pod needs follows the Pod, unless that is in `default`."""
+    """An Ingress or an autoscaler follows its target, and what a Pod needs follows the Pod.
+
+    Nothing leaves the namespace of an application, because the other one can be another environment.
+    """
     source, found = reference.source, reference.found[0]
     referrer, target = inputs.get(*source.address), inputs.get(*found.address)
     if not (referrer and target) or target not in user_objects(inputs, found.resource, found.namespace):
@@ -57,12 +62,17 @@ def _reunion(inputs: Inputs, reference: Reference, home: str) -> Proposal | None
     if reference.kind == Kind.SCALE_TARGET or (reference.kind, source.resource) == (Kind.BACKEND, INGRESSES):
         belongs_there = _has_all_targets_in(inputs, source.address, found.namespace) and not controller_of(referrer)
         is_free = not _is_used(inputs, found.address)
-        return _copy(source.resource, referrer, found.namespace) if belongs_there and is_free else None
+        is_meant = belongs_there and is_free and _is_shared(source.namespace)
+        return _copy(source.resource, referrer, found.namespace) if is_meant else None
     is_movable = found.resource in COPIED or (found.resource == CLAIMS and phase_of(target) == "Pending")
-    is_left_behind = found.namespace == DEFAULT or reference.kind == Kind.TLS
+    is_left_behind = _is_shared(found.namespace) if reference.kind == Kind.TLS else found.namespace == DEFAULT
     if is_movable and is_left_behind and not (controller_of(target) or _is_used(inputs, found.address)):
         return _copy(found.resource, target, home)
     return None
+
+
+def _is_shared(namespace: str) -> bool:
+    return namespace == DEFAULT or bool(OF_CONTROLLER.search(namespace))
 
 
 def _has_all_targets_in(inputs: Inputs, source: Address, namespace: str) -> bool:

@@ -1,5 +1,6 @@
 """The rules for the names, labels and taints of the nodes that a Pod asks for."""
 
+import re
 from collections.abc import Iterator
 from itertools import product
 
@@ -11,6 +12,8 @@ from core.analysis.why.similarity import NO_EVIDENCE, corrected_labels, is_typo
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import container_statuses
 from core.lib.kube.taints import taints_of, tolerates
+
+RESERVING_KEY = re.compile(r"(?i)dedicated|reserved|purpose|(?:role|pool|group|type|tier|team|workload|app|node)$")
 
 
 def node_name(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
@@ -57,9 +60,13 @@ def dedicated_nodes(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
 
 
 def _is_purpose(taint: Obj, selector: dict[str, str]) -> bool:
-    """Return whether a taint such as `dedicated=db` has the value of a label such as `role=db`."""
+    """Return whether a taint such as `dedicated=db` has the value of a label such as `role=db`.
+
+    Another key, such as `maintenance`, can say that the Pods must stay away.
+    """
     value = taint.get("value", "")
-    return not NO_EVIDENCE.fullmatch(value) and value in selector.values()
+    has_label = not NO_EVIDENCE.fullmatch(value) and value in selector.values()
+    return has_label and bool(RESERVING_KEY.search(taint["key"]))
 
 
 def toleration(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:

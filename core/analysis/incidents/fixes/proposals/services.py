@@ -22,7 +22,7 @@ from core.analysis.why.similarity import corrected_labels, has_same_stem, is_nea
 from core.kubernetes.controllers.network.endpointutil import target_port
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
-from core.lib.kube.pods import is_finished, workload_of
+from core.lib.kube.pods import is_finished, serving_containers, workload_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.services import selector_of, selects, selects_labels
 
@@ -79,10 +79,16 @@ def any_address(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
     """Make a server that a Service selects listen on all addresses, if it listens only on the loopback address."""
     for found in reference.found:
         pod = inputs.get(*found.address) or {}
-        if re.fullmatch(r"127\.0\.0\.1:\d+", found.value):
+        if re.fullmatch(r"127\.0\.0\.1:\d+", found.value) and not _may_have_proxy(inputs, pod):
             places = [each for each in texts_of(inputs, pod) if LOOPBACK_SETTING.search(each.text)]
             for place in places:
                 yield Proposal(place.address, {place.path: LOOPBACK_SETTING.sub(r"\g<1>0.0.0.0", place.text)})
+
+
+def _may_have_proxy(inputs: Inputs, pod: Obj) -> bool:
+    """Another container that accepts connections can be meant as the only way to a private server."""
+    containers = serving_containers(pod["spec"])
+    return len(containers) > 1 and any(listening_ports(inputs, pod, each["name"]) for each in containers)
 
 
 def only_service_port(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
