@@ -5,10 +5,15 @@ from typing import NamedTuple
 
 import pytest
 
+from core.analysis.incidents.fixes.applying import apply_fix
+from core.analysis.incidents.fixes.client import find_fix_for_inline
 from core.lib.kube.objects import Obj
+from core.lib.kube.requests import Request
+from core.simulator.faults import NothingToDo
 from tests.support.analysis.incidents.manifests import claim, client, manifest, service, workload
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.lookups import binding, gateway, role, route, staged
+from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -179,3 +184,17 @@ def test_a_fix_that_can_be_wrong_is_not_offered(name: str) -> None:
     assert "Incident" in text
     assert case.wrong not in text, text
     assert case.right in text, text
+
+
+def test_a_copy_is_refused_after_its_original_has_changed() -> None:
+    (reader,) = within("shop", workload(container="envFrom: [{secretRef: {name: login}}]"))
+    world = staged(empty(), SHOP, "k create secret generic login --from-literal a=1", f"{line_of(reader)}\nsleep 60")
+    fix = find_fix_for_inline(view_of(world), "object/deployments.apps/shop/web").fix
+    assert fix is not None
+    staged(world, """k patch secret login -p '{"stringData":{"a":"2"}}'""", seconds=1)
+
+    def execute(request: Request) -> Obj:
+        return world.api(request.verb, request.resource, request.namespace, request.name, body=request.body)
+
+    with pytest.raises(NothingToDo, match="default/login has changed"):
+        apply_fix(fix, execute)

@@ -23,11 +23,10 @@ def apply_fix(fix: Fix, execute: Execute) -> None:
     """Perform a fix's operations. Raises ApiError, or NothingToDo before any write if an object has changed since."""
     are_independent = all(each.verb in (Verb.PATCH, Verb.RESTART) and each.edit.namespace for each in fix.operations)
     for operation in fix.operations:
-        if not _deletes_pod(operation) and _has_changed(operation.edit, execute):
-            name = Key(operation.edit.namespace, operation.edit.name)
-            raise NothingToDo(tr("{name} has changed since this fix was tried; find a fix again", name=name))
+        if not _deletes_pod(operation):
+            _check_unchanged(operation.edit, execute)
         if original := operation.edit.original:  # you can copy only what you may read
-            execute(Request("get", operation.edit.resource, *key_of(original)))
+            _check_unchanged(Edit(operation.edit.resource, *key_of(original), original, original), execute)
         for request in _requests(operation, **DRY_RUN):
             try:
                 execute(request)
@@ -86,6 +85,12 @@ def _requests(operation: Operation, **options: Any) -> list[Request]:
 def _deletes_pod(operation: Operation) -> bool:
     """Such a Pod has a controller, which may have replaced it already."""
     return operation.verb == Verb.DELETE and operation.edit.resource == "pods"
+
+
+def _check_unchanged(edit: Edit, execute: Execute) -> None:
+    if _has_changed(edit, execute):
+        name = Key(edit.namespace, edit.name)
+        raise NothingToDo(tr("{name} has changed since this fix was tried; find a fix again", name=name))
 
 
 def _has_changed(edit: Edit, execute: Execute) -> bool:
