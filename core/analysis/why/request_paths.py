@@ -68,9 +68,13 @@ def injected_faults(
         yield from packet.partitioned(view, affected if has_failed else ())
 
 
-def dropping_policy(view: View, service: str, pods: list[Obj]) -> list[Clause]:
-    """Return the clause for the first NetworkPolicy that is dropping calls to a Service or its Pods, if any."""
+def dropping_policy(view: View, service: str, pods: list[Obj], port: int = 0) -> list[Clause]:
+    """Return the clause for the first NetworkPolicy that is dropping calls to a Service or its Pods, if any.
+
+    With `port`, it must also drop these calls if they went to that port.
+    """
     calls = sorted(each.call for series in view.failure_series.values() for each in series if each.is_ongoing)
+    calls = [call._replace(port=port or call.port) for call in calls]
     servers = {service, *(str(key_of(pod)) for pod in pods)}
     clauses = (policy_clause(view, call) for call in calls if call.policy and (call.target or call.pod) in servers)
     return list(islice(filter(None, clauses), 1))

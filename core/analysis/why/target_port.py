@@ -1,6 +1,7 @@
 """Target port closed: a Service has ready Pods, but none of them listens on the port to which it forwards."""
 
 from collections.abc import Iterable
+from functools import partial
 
 from core.analysis.readmodel.packet_ends import is_up
 from core.analysis.references.model import Kind, Reference, State
@@ -43,9 +44,17 @@ def closed_port(view: View, service: Subject, references: Iterable[Reference]) -
         for port in service.obj["spec"]["ports"][index : index + 1]:
             is_needed = port.get("protocol", "TCP") == "TCP" or not open_ports
             if pod and is_needed and (clause := _clause(view, reference, port, pod)):
-                policy = dropping_policy(view, str(service.key), [pod])
-                return answer(REFUSES, *policy, clause, *port_assumption(view, pod))
+                return answer(REFUSES, *_policy(view, service, pod), clause, *port_assumption(view, pod))
     return None
+
+
+def _policy(view: View, service: Subject, pod: Obj) -> list[Clause]:
+    """A policy that admits the calls on an open port is right, although it drops them on the closed one."""
+    dropping = partial(dropping_policy, view, str(service.key), [pod])
+    clauses = dropping()
+    if clauses and any(each.port and not dropping(each.port) for each in listeners_of(view, pod)):
+        return [each._replace(mismatch=None, fields=(), cited=()) for each in clauses]
+    return clauses
 
 
 def has_closed_port(view: View, service: Obj) -> bool:

@@ -265,7 +265,25 @@ def proxy_to(port):
 def test_an_address_in_a_file_leads_to_its_config_map():
     chain = typed_failure(started(proxy_to(8080), 30), f"{CURL} web")
     assert "in ConfigMap web" in next(each.text for each in chain.clauses if "comes from line 4" in each.text)
-    assert not corrections_of(chain)
+    [correction] = corrections_of(chain)
+    assert "http://api:80;" in correction.values[0][1]
+    assert chain.advice == "Use port 80, which the Service has, or else change the Service's port."
+
+
+def test_a_proxy_that_passes_a_wrong_path_on_is_not_blamed():
+    chain = typed_failure(started(proxy_to(80), 30), f"{CURL} web/missing")
+    assert "/usr/share/nginx/html/missing" in text_of(chain)
+    assert chain.advice == "Request a path that the server has, or provide that page."
+
+
+def test_a_policy_for_the_open_port_is_not_blamed_for_a_wrong_target_port():
+    spec = {"podSelector": {"matchLabels": {"app": "api"}}, "ingress": [{"ports": [{"port": 80}]}]}
+    policy = manifest("NetworkPolicy", "api", "networking.k8s.io/v1", spec=spec)
+    user = app(script("user", "while sleep 1; do wget -T 1 -qO- api; done"), name="user")[1]
+    world = started([*app(container("api", NGINX), name="api", target=81), policy, user], 60)
+    [incident] = [each for each in why(world).split("Incident: ") if "NetworkPolicy" in each]
+    assert "Set targetPort" in incident
+    assert "This may be intended" not in incident
 
 
 def test_a_service_without_the_called_port_is_found_with_its_own():

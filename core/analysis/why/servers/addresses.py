@@ -9,7 +9,7 @@ from core.analysis.references.inputs import Inputs
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Answer, Clause, fails, holds
 from core.analysis.why.containers import ContainerReport, reported
-from core.analysis.why.mismatches import field_text, with_correction
+from core.analysis.why.mismatches import field_text, with_advice, with_correction
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.servers import settings
 from core.analysis.why.servers.settings import Origin
@@ -25,6 +25,7 @@ from core.lib.language import marked, tr
 from core.linux.network.addresses import is_loopback
 from core.linux.network.objects import ListedObjects, nodes_by_address, services_by_address
 
+USE_PORT = marked("Use port {port}, which the Service has, or else change the Service's port.")
 COMES_FROM = marked("The address {address} comes from {origin}")
 LOCALHOST = re.compile(r"(?<![\w.-])(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?![\w-]|\.\w)")
 
@@ -183,6 +184,7 @@ def _with_unnamed_port(view: View, pod: Subject, call: FailedCall, service: Obj,
         last = with_correction(last, Field.of("services", service, ("spec", "ports", 0, "port")), call.port)
     elif len(origins) == 1 and _is_port_setting(origins[0], call.port) and (is_target or _agreed_port(view, service)):
         last = settings.with_replacement(last, origins[0], pattern, str(ports[0]["port"]))
+        last = with_advice(last, tr(USE_PORT, port=ports[0]["port"]))
     return replace(found, clauses=(*found.clauses[:-1], last))
 
 
@@ -224,7 +226,7 @@ def _with_port(view: View, pod: Subject, call: FailedCall, service: Obj, found: 
     meant = [each["port"] for each in ports if each.get("targetPort") == call.port] or _agreed_port(view, service)
     is_unchanged = len(view.versions("services", *key_of(service))) == 1
     if len(meant) == len(origins) == 1 and is_unchanged and last.mismatch and not last.mismatch.correction:
-        last = _with_other_port(last, origin, called, meant[0])
+        last = with_advice(_with_other_port(last, origin, called, meant[0]), tr(USE_PORT, port=meant[0]))
     return replace(found, clauses=(*found.clauses[:-1], last, clause))
 
 

@@ -67,6 +67,9 @@ def explain(request: Unserved) -> Finding:
     has_arrived = finding is not None or (own is not None and own.cause in logins.REASONS)
     source = [] if is_named or has_arrived else [*_source(request, origin, host)]
     if own and origin and finding and finding.blames_request and not own.via:
+        if own.path == request.path and _location_of(origin) == "/":  # the proxy has only passed the request on
+            set_up = holds(tr(SET_UP, origin=origin.label), request.pod.address, "spec.containers")
+            return Finding((first, set_up, *later), blames_request=True, paths=finding.paths)
         return Finding((first, *later, _wrong_request(request, origin, own, finding)))
     unset = Origin(request.pod.field_at(*request.container.path, "env"), None) if reason.place[:1] == "$" else None
     if own and (place := origin or unset) and (other := _database_of_other_name(request, place, own, port, later)):
@@ -214,6 +217,13 @@ def _troubled_service(request: Unserved, host: str) -> str:
     return f"service/{key}" if request.view.objects.get("services", *key) else ""
 
 
+def _location_of(origin: Origin) -> str:
+    """Return the prefix of the nginx location that has this line, or nothing for another kind of setting."""
+    above = "\n".join((origin.text or "").split("\n")[: origin.line])
+    locations = re.findall(r"location\s+(?:\^~\s+)?(/[^\s{]*)\s*\{", above)
+    return locations[-1] if locations else ""
+
+
 def _wrong_request(request: Unserved, origin: Origin, call: FailedCall, finding: Finding) -> Clause:
     """The other server works, but not for the request that this one sends."""
     view, shown = request.view, (request.pod.address, "spec.containers")
@@ -223,8 +233,8 @@ def _wrong_request(request: Unserved, origin: Origin, call: FailedCall, finding:
     path, lines = call.path, (origin.text or "").split("\n")
     line = lines[origin.line - 1] if 0 < origin.line <= len(lines) else ""
     bare = re.search(r"proxy_pass\s+\w+://[^\s/;$]+(?=\s*;)", line)
-    locations = re.findall(r"location\s+(?:\^~\s+)?(/[^\s{]+)\s*\{", "\n".join(lines[: origin.line]))
-    prefix = locations[-1] if locations and path.startswith(locations[-1]) else ""
+    location = _location_of(origin)
+    prefix = location if location != "/" and path.startswith(location) else ""
     if not (bare and prefix and "/" + path.removeprefix(prefix).removeprefix("/") in finding.paths):
         advice = tr("Make the server send a request that the other one serves, or check that it calls the right one.")
         return settings.with_origin(view, clause, origin, advice)
