@@ -418,7 +418,9 @@ CASES = {
         is_corrected=True,
     ),
     "host": Case(Kind.CALL_FAILED, wordpress("mysql"), GET, "Only the Service db has port 3306", is_corrected=True),
-    "database password": Case(Kind.CALL_FAILED, wordpress("db", "a"), GET, "WORDPRESS_DB_PASSWORD comes from"),
+    "database password": Case(
+        Kind.CALL_FAILED, wordpress("db", "a"), GET, "WORDPRESS_DB_PASSWORD comes from", is_corrected=True
+    ),
     "recreated Service": Case(
         Kind.CALL_FAILED,
         [*API, *nginx("location / { proxy_pass http://api; proxy_connect_timeout 1; }")],

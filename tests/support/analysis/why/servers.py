@@ -6,8 +6,11 @@ from contextlib import closing
 from copy import deepcopy
 from typing import Any
 
+from core.analysis.incidents.fixes.proposals.model import value_at
 from core.analysis.incidents.typed_call import explain_failure, last_failure
-from core.analysis.why.answer import Chain, Correction
+from core.analysis.references.model import Address
+from core.analysis.why.answer import Chain, Correction, Derived
+from core.analysis.why.corrections.derived import derive
 from core.lib.kube.objects import Obj
 from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.support.traffic.clusters import view_of
@@ -43,13 +46,22 @@ def applied(world: World, objects: Sequence[Obj], seconds: int = 15) -> World:
     return world
 
 
-def corrected(objects: Sequence[Obj], correction: Correction) -> list[Obj]:
-    objects = deepcopy(list(objects))
-    resource, _, name = correction.address
+def _object_at(objects: Sequence[Obj], address: Address) -> Obj:
+    resource, _, name = address
     (obj,) = (
         each for each in objects if resource.startswith(each["kind"].lower()) and each["metadata"]["name"] == name
     )
-    for path, value in correction.values:
+    return obj
+
+
+def corrected(objects: Sequence[Obj], correction: Correction) -> list[Obj]:
+    objects = deepcopy(list(objects))
+    obj = _object_at(objects, correction.address)
+    for path, written in correction.values:
+        value = written
+        if isinstance(written, Derived):
+            source = _object_at(objects, written.source.address)
+            value = derive(value_at(source, written.source.path), written.derivation)
         parent: Any = obj
         for key in path[:-1]:
             parent = parent[key] if isinstance(key, int) else parent.setdefault(key, {})
