@@ -9,8 +9,8 @@ from typing import Any
 from core.analysis.incidents.fixes.proposals.model import value_at
 from core.analysis.incidents.typed_call import explain_failure, last_failure
 from core.analysis.references.model import Address
-from core.analysis.why.answer import Chain, Correction, Derived
-from core.analysis.why.corrections.derived import derive
+from core.analysis.why.answer import Chain, Correction
+from core.analysis.why.corrections.derived import Derived, derive
 from core.lib.kube.objects import Obj
 from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.support.traffic.clusters import view_of
