@@ -11,9 +11,11 @@ from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj
+from core.lib.kube.server_reasons import ReasonKind
 from core.lib.language import marked, tr
 
 NO_LOGIN = Symptom(marked("Why does the login fail?"), marked("{subject} has failing database logins"))
+SEND_LOGIN = marked("Send a login that the server accepts.")
 REASONS: dict[str, tuple[str, str]] = {
     Cause.WRONG_PASSWORD: (
         marked("{host} refuses the login of {caller}, because the password is wrong"),
@@ -52,6 +54,16 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer:
         fields = tuple(dict.fromkeys((*near.fields, *clause.fields)))
         clause = near._replace(text=f"{clause.text} {near.text}", fields=fields, cited=(*clause.cited, *near.cited))
     return answer(NO_LOGIN, clause._replace(evidence=Evidence(f"pod/{call.client}", "spec.containers")))
+
+
+def explain_missing(view: View, call: FailedCall, caller: Obj) -> Answer | None:
+    """Explain a command that Redis in another Pod has rejected with NOAUTH."""
+    if call.reason != ReasonKind.NO_LOGIN or call.is_exec or call.pod in ("", call.client):
+        return None
+    names = {"server": call.pod.partition("/")[2], "caller": caller_name(caller)}
+    text = tr("{server} requires a password, but {caller} sends none", **names)
+    field = editable_field(view, Field.of("pods", caller, ("spec", "containers")))
+    return answer(NO_LOGIN, wrong_field(view, text, tr(SEND_LOGIN), field))
 
 
 def _source(view: View, pod: PodSource, variable: str) -> Field | None:

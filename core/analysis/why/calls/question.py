@@ -36,6 +36,7 @@ EXPLAINERS: dict[str, Callable[[View, FailedCall, Obj], Answer | None]] = {
     **dict.fromkeys(LOOKUP_REASONS, lookups.explain),
     **dict.fromkeys(CONNECTIONS, connections.explain),
     **dict.fromkeys(logins.REASONS, logins.explain),
+    Cause.REJECTED: logins.explain_missing,
     Cause.FORBIDDEN: permissions.explain,
     Cause.NO_RULE: ingress.unrouted,
 }

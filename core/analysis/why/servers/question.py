@@ -8,6 +8,7 @@ from functools import partial
 from core.analysis.references.calls import caller_of
 from core.analysis.why.answer import Answer, answer, fails, holds
 from core.analysis.why.calls.connections import UNCONNECTED
+from core.analysis.why.calls.logins import SEND_LOGIN
 from core.analysis.why.containers import reported
 from core.analysis.why.servers import files, outgoing, responses, rewrites
 from core.analysis.why.servers.model import Finding, Unserved
@@ -58,7 +59,7 @@ OTHER_PATH = marked("Request a path that the server has, or provide that page.")
 ADVICE: dict[str, str] = {
     # for a request that is itself the mistake
     ReasonKind.WRONG_METHOD: marked("Send the request with a method that the server accepts."),
-    **dict.fromkeys((ReasonKind.NO_LOGIN, ReasonKind.WRONG_LOGIN), marked("Send a login that the server accepts.")),
+    **dict.fromkeys((ReasonKind.NO_LOGIN, ReasonKind.WRONG_LOGIN), SEND_LOGIN),
     ReasonKind.REQUESTED: marked("Request another path."),
 }
 DEPTH_MAX = 5  # servers that one explanation leads through
