@@ -10,7 +10,7 @@ from core.analysis.references.configuration import ANY_KEY
 from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind, State
 from core.analysis.references.table import references_of
-from core.analysis.why import mounted_files, refused_starts
+from core.analysis.why import mounted_files, refused_starts, service_links
 from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.containers import ContainerReport
 from core.analysis.why.corrections.commands import meant_after_error, meant_after_success, with_words
@@ -76,6 +76,7 @@ def causes(
     if re.search("/serviceaccount/|Unauthorized|401", log):
         yield from (reference_clause(view, each) for each in broken_references(view, pod.source, Kind.SERVICE_ACCOUNT))
     yield from mounted_files.causes(view, pod, container, log)
+    yield from service_links.causes_of_exit(view, pod, container, log)
     if meant := meant_after_error(view, pod, container, container_image(record.config) if record else None, log):
         yield with_words(_command(view, pod, container, log), pod, container, meant)
     if CALL_ERROR.search(log):  # the cause can be at the other end

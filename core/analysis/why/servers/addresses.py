@@ -7,6 +7,7 @@ from ipaddress import ip_address
 from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import Inputs
 from core.analysis.references.model import Field
+from core.analysis.why import service_links
 from core.analysis.why.answer import Answer, Clause, fails, holds
 from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.mismatches import field_text, with_advice, with_correction
@@ -39,6 +40,9 @@ def with_address_origin(view: View, found: Answer) -> Answer:
     if caller is None or not view.shows_commands:
         return found
     pod = Subject(f"pod/{call.client}", "pods", obj=caller)
+    links = (each for one in reported(caller) for each in service_links.causes(view, pod, one))
+    if not call.port and (link := next(links, None)):  # some programs read a URL as the number 0
+        return replace(found, clauses=(*(_as_consequence(each) for each in found.clauses), link))
     if service := view.objects.get("services", *call.target.partition("/")[::2]):
         is_wrong_port = all(each["port"] != call.port for each in service["spec"].get("ports") or ())
         return _with_port(view, pod, call, service, found) if is_wrong_port and not call.pod else found
@@ -49,6 +53,10 @@ def with_address_origin(view: View, found: Answer) -> Answer:
         return found
     earlier = (_without_advice(each, clause) for each in found.clauses)
     return replace(found, clauses=(*earlier, clause))
+
+
+def _as_consequence(clause: Clause) -> Clause:
+    return clause._replace(mismatch=None, advice="", fields=())
 
 
 def _without_advice(general: Clause, specific: Clause) -> Clause:
