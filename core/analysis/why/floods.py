@@ -1,12 +1,11 @@
 """System server overloaded: which clients flood CoreDNS or the API server, and what limits that server."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from typing import NamedTuple
 
 from core.analysis.references.calls import pods_in
 from core.analysis.references.model import Field
-from core.analysis.why import restarting, saturation
+from core.analysis.why import exit_status, saturation
 from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, holds
 from core.analysis.why.containers import reported
 from core.analysis.why.mismatches import wrong_field
@@ -40,8 +39,6 @@ class Client(NamedTuple):
 
 def why(view: View, subject: Subject) -> Answer | None:
     """Explain the Service of either server. The API server's own panel leads to its Service."""
-    if subject.kind == "pods":
-        return _why_restarting(view, subject)
     if subject.kind == APISERVER and overloaded_api_server(view):
         return answer(OVERLOADED, fails(tr("The API server cannot keep up with its requests"), API), because=API)
     if subject.address == API and (server := overloaded_api_server(view)):
@@ -52,13 +49,10 @@ def why(view: View, subject: Subject) -> Answer | None:
     return None
 
 
-def _why_restarting(view: View, pod: Subject) -> Answer | None:
-    """Continue from a CoreDNS Pod that has run out of memory to the queries that filled it."""
+def has_filled_memory(view: View, pod: Subject) -> bool:
+    """Return whether this is a CoreDNS Pod that has run out of memory because of too many queries."""
     is_coredns = pod.key.namespace == SYSTEM and labels_of(pod.obj).get("k8s-app") == "kube-dns"
-    if not (is_coredns and any(_oom_kills(view, pod.obj)) and dns_symptoms(view)):
-        return None
-    found = restarting.why(view, pod)
-    return found and replace(found, clauses=(), because=DNS)
+    return is_coredns and any(_oom_kills(view, pod.obj)) and bool(dns_symptoms(view))
 
 
 def overloaded_api_server(view: View) -> Server | None:
@@ -123,7 +117,7 @@ def _oom_kills(view: View, pod: Obj) -> Iterator[Clause]:
     for container in reported(pod):
         end = container.last_end
         if end.get("reason") == OOM_KILLED and (view.age(end.get("finishedAt")) or 0.0) <= RESET_AFTER:
-            yield restarting.ended(view, Subject(f"pod/{key_of(pod)}", "pods", obj=pod), container, Verdict.FAILS)
+            yield exit_status.ended(view, Subject(f"pod/{key_of(pod)}", "pods", obj=pod), container, Verdict.FAILS)
 
 
 def _limits(view: View, server: Server) -> list[Clause]:

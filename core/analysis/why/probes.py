@@ -67,9 +67,8 @@ def clauses(
         message = QUOTED_ACTION.sub("…", message)
     code = tr("exit code {code}", code=report["code"]) if report.get("code") else ""
     reason = reason or ", ".join(filter(None, (code, message and quoted(message)))) or tr("no output")
-    wanted = _action_text(
-        handler, action if view.shows_commands else action | {"command": None, "path": "…", "host": ""}
-    )
+    shown = action if view.shows_commands else action | {"command": None, "path": "…", "host": ""}
+    wanted = _action_text(handler, shown)
     text = tr(sentence, kind=kind, name=container.name, action=wanted, reason=reason)
     has_verdict = status or report.get("code") or (report.get("sockets") and "connection refused" in message)
     probed = path if has_verdict and sentence == FAILING else path[:-1]  # otherwise, the probe's timing matters too

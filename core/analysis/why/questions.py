@@ -75,7 +75,7 @@ QUESTIONS = (
     Question("object not deleted", (), deletion.why),
     Question("several containers failing", ("pods",), calls.with_calls(failing_containers.why)),
     Question("image not pulled", ("pods",), image.why),
-    Question("system server overloaded", ("pods", "services", APISERVER), floods.why),
+    Question("system server overloaded", ("services", APISERVER), floods.why),
     Question("container restarting", ("pods",), calls.with_calls(restarting.why)),
     Question("pod not ready", ("pods",), calls.with_calls(unready.why)),
     Question("rollout stuck", tuple(rollout.LOOPS), rollout.why),

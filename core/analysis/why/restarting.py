@@ -2,15 +2,16 @@
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import islice
 
 from core.analysis.gaps.workloads import LOOPS
-from core.analysis.why import exits, mounted_files, probes, slow_start
-from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, clause, fails, holds
+from core.analysis.why import exits, floods, probes, slow_start
+from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, holds
 from core.analysis.why.containers import ContainerReport, reported
-from core.analysis.why.corrections.commands import with_action, with_start
-from core.analysis.why.corrections.containers import with_executable_mode, with_sub_path
-from core.analysis.why.formatting import ago, capitalized, quoted
+from core.analysis.why.corrections.commands import with_action
+from core.analysis.why.exit_status import ended, last_record, with_full_node
+from core.analysis.why.formatting import capitalized, quoted
 from core.analysis.why.held_work import controller_unavailability
 from core.analysis.why.kubelets import after_wait, sync_context_of, wait_for
 from core.analysis.why.log_lines import EXEC_WRAPPING, last_line
@@ -28,9 +29,7 @@ from core.kubernetes.kubelet.pod.context import SyncContext, restart_policy
 from core.kubernetes.kubelet.pod.rules.probes import PROBE_KILLED
 from core.kubernetes.kubelet.pod.rules.restart import should_restart
 from core.kubernetes.kubelet.pod.rules.stop import KILLING
-from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.records import Container
-from core.kubernetes.runtime.tasks import START_ERROR, start_cause
 from core.lib.kube.events import COMBINED, about, happened_at, newest_about
 from core.lib.kube.objects import Obj, controller_of
 from core.lib.kube.pods import is_finished, is_mirror, is_ready, serving_containers
@@ -41,14 +40,6 @@ from core.linux.kernel.errors import Signal
 from core.linux.kernel.processes import OOM_KILLED
 
 RESTARTED = Symptom(marked("Why was it restarted?"), marked("{subject} was restarted"))
-CODES = {
-    # exit code → its meaning
-    0: marked("completed successfully"),
-    126: marked("command not executable"),
-    127: marked("command not found"),
-    137: "SIGKILL",
-    143: "SIGTERM",
-}
 PROBED = re.compile(PROBE_KILLED.format(name=r"(\S+)", kind=r"(\w+)", restarted=""), re.IGNORECASE)
 UNHEALTHY = re.compile(r"(Liveness|Startup) probe failed")
 HOOK_ACTION = re.compile(r"""(?<=^command ').*(?='\sexited\swith\s)|(?<=^Get ")[^"]*""")
@@ -73,7 +64,10 @@ def why(view: View, pod: Subject) -> Answer | None:
     containers = [each for each in reported(pod.obj) if _has_exit(view, pod.obj, each)]
     failing = [each for each in containers if is_failing(view, pod.obj, each)]
     recent = [each for each in containers if is_ready(pod.obj) or not _has_recovered(view, each)]
-    return next((explain(view, pod, each) for each in failing or recent), None)
+    found = next((explain(view, pod, each) for each in failing or recent), None)
+    if found and floods.has_filled_memory(view, pod):
+        return replace(found, clauses=(), because=floods.DNS)
+    return found
 
 
 def is_failing(view: View, pod: Obj, container: ContainerReport) -> bool:
@@ -101,7 +95,7 @@ def explain(view: View, pod: Subject, container: ContainerReport) -> Answer:
 def was_killed(view: View, pod: Subject, container: ContainerReport) -> bool:
     """Return whether the kubelet ended a container's last run because of a probe."""
     end = view.now - (view.age(container.last_end.get("finishedAt")) or 0.0)
-    return any(_failed_probes(view, pod, container, _last_record(view, pod, container), end))
+    return any(_failed_probes(view, pod, container, last_record(view, pod, container), end))
 
 
 def is_in_crash_loop(view: View, container: ContainerReport) -> bool:
@@ -132,7 +126,7 @@ def _always_restarts(pod: Obj, container: ContainerReport) -> bool:
 
 def _exit_clauses(view: View, pod: Subject, container: ContainerReport) -> Iterator[Clause]:
     """If the kubelet has stopped the container, its exit code and log only show the shutdown."""
-    record, code = _last_record(view, pod, container), container.last_end.get("exitCode", 0)
+    record, code = last_record(view, pod, container), container.last_end.get("exitCode", 0)
     end = view.now - (view.age(container.last_end.get("finishedAt")) or 0.0)
     if container.last_end.get("reason") != OOM_KILLED and (killed := list(_killed(view, pod, container, record, end))):
         yield from killed
@@ -159,79 +153,6 @@ def _exit_clauses(view: View, pod: Subject, container: ContainerReport) -> Itera
         yield from islice(exits.causes(view, pod, container, record, " ".join(each.message for each in lines)), 1)
     elif code == 0 and container.exits > 1 and _always_restarts(pod.obj, container):
         yield exits.completed(view, pod, container, record)
-
-
-def ended(view: View, pod: Subject, container: ContainerReport, verdict: Verdict) -> Clause:
-    """Return how and when a container's process ended."""
-    end, name = container.last_end, container.name
-    code, reason = end.get("exitCode", 0), end.get("reason", "")
-    shown = f"container/{pod.key}/{name}", trc("a proof", "its process")
-    age = view.age(end.get("finishedAt"))
-    when = tr("at an unknown time") if age is None else ago(age)
-    if reason == OOM_KILLED:
-        limits = (container.spec.get("resources") or {}).get("limits", {})
-        limit = limits.get("memory", trc("a limit", "not set"))
-        text = tr(
-            "Container {name} was OOM-killed {ago}: it used too much memory (limit: {limit})",
-            name=name,
-            ago=when,
-            limit=limit,
-        )
-        field = pod.field_at(*container.path, "resources", "limits", "memory")
-        advice = tr("Raise the memory limit, or make the program use less memory.")
-        if "memory" not in limits:
-            return _with_full_node(view, pod, container, clause(verdict, text, *shown))
-        return with_field(view, clause(verdict, text, *shown), field, limit, OOM_KILLED, advice)
-    if reason == START_ERROR:
-        cause = start_cause(end.get("message", ""))
-        message = view.secrets.masked_output(pod.obj, cause)
-        text = tr("Container {name} could not be started: {message}", name=name, message=message)
-        return _with_start_field(view, pod, container, clause(verdict, text, *shown, message=message))
-    meaning = f" ({tr(CODES[code])})" if code in CODES else ""
-    text = tr(
-        "Container {name} exited {ago} with code {code}{meaning}", name=name, code=code, meaning=meaning, ago=when
-    )
-    return clause(verdict, text, *shown)
-
-
-def _with_full_node(view: View, pod: Subject, container: ContainerReport, failure: Clause) -> Clause:
-    """Add the node and the missing memory limit to an OOM kill or an eviction."""
-    if any("memory" in (each.get("resources") or {}).get("limits", {}) for each in (container.spec, pod.obj["spec"])):
-        return failure
-    text = f"{failure.text} {tr('Its node {node} ran out of memory.', node=pod.obj['spec']['nodeName'])}"
-    advice = tr("Set memory requests and limits for the Pods on this node. If one keeps growing, look for a leak.")
-    field = pod.field_at(*container.path, "resources", "limits", "memory")
-    return with_field(view, failure._replace(text=text), field, trc("a limit", "not set"), "", advice)
-
-
-def _with_start_field(view: View, pod: Subject, container: ContainerReport, failure: Clause) -> Clause:
-    if "exec: " in failure.message:
-        if file := next(mounted_files.causes(view, pod, container, failure.message), None):
-            fields = (*failure.fields, *file.fields)
-            return file._replace(text=f"{failure.text} {file.text}", verdict=failure.verdict, fields=fields)
-        key = "args" if container.spec.get("args") and not container.spec.get("command") else "command"
-        advice = tr("Name a program that the image has, and put each argument into its own list item.")
-        if key == "command" and container.command.startswith("-"):
-            advice = tr("Move the options to args, because command replaces the image's entrypoint.")
-        advice = tr(exits.MAKE_EXECUTABLE) if "permission denied" in failure.message else advice
-        field = pod.field_at(*container.path, key)
-        failure = with_field(view, failure, field, container.command, failure.message, advice)
-        if "permission denied" in failure.message:
-            return with_executable_mode(failure, pod, container)
-        record = _last_record(view, pod, container)
-        return with_start(view, failure, pod, container, container_image(record.config) if record else None)
-    if "mount" in failure.message:
-        advice = tr("Mount the volume at a directory, or select one of its files with subPath.")
-        failure = with_field(view, failure, pod.field_at(*container.path, "volumeMounts"), "", failure.message, advice)
-        return with_sub_path(view, failure, pod, container)
-    return exits.with_small_limit(view, pod, container, failure)
-
-
-def _last_record(view: View, pod: Subject, container: ContainerReport) -> Container | None:
-    if view.is_past:
-        return None
-    id = container.last_end.get("containerID", "").rpartition("/")[2]
-    return view.disk(pod.obj["spec"]["nodeName"]).containers.get(id)
 
 
 def _killed(
@@ -319,7 +240,7 @@ def _with_eviction_limit(view: View, pod: Subject, failure: Clause) -> Clause:
             return with_field(view, failure, field, "", failure.message, advice)
     for container in reported(pod.obj):
         if "resource: memory" in failure.message and f"Container {container.name} was using" in failure.message:
-            return _with_full_node(view, pod, container, failure)
+            return with_full_node(view, pod, container, failure)
         limit = ((container.spec.get("resources") or {}).get("limits") or {}).get("ephemeral-storage")
         if limit and failure.message.startswith(("Pod ephemeral", f"Container {container.name} exceeded")):
             field = pod.field_at(*container.path, "resources", "limits", "ephemeral-storage")
