@@ -37,13 +37,14 @@ def unset_class_text(view: View, claim: Obj) -> str:
 
 def with_meant_class(view: View, clause: Clause, claim: Obj) -> Clause:
     """Add the advice, and the class if only one fits. A claim that selects or can get a prepared volume needs none."""
-    clause = with_advice(clause, tr(CHOOSE if names_no_class(claim) else REMOVE))
+    advice = tr(CHOOSE if names_no_class(claim) else REMOVE)
     has_volume = any(phase_of(each) != "Bound" for each in view.objects.all(VOLUMES))
     classes = view.objects.all(CLASSES)
     name = default_class(classes) or _only_class(classes)
     if has_volume or claim["spec"].get("selector") or not name:
-        return clause
-    return with_correction(clause, Field.of(CLAIMS, claim, CLASS_PATH), name)
+        return with_advice(clause, advice)
+    advice += " " + tr("If you have no preference, use {name}.", name=name)
+    return with_correction(with_advice(clause, advice), Field.of(CLAIMS, claim, CLASS_PATH), name)
 
 
 def _only_class(classes: list[Obj]) -> str:

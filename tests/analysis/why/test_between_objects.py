@@ -215,7 +215,11 @@ CASES = {
     "empty class": Case(
         [claim("data", "storageClassName: ''"), MOUNTS],
         [RECREATE_CLAIM],
-        ("turns off dynamic provisioning", "recreate the claim with the name of a class"),
+        (
+            "turns off dynamic provisioning",
+            "recreate the claim with the name of a class",
+            "no preference, use standard",
+        ),
     ),
     "access mode": Case(
         [volume(), claim("data", "storageClassName: own, accessModes: [ReadWriteMany]"), MOUNTS], [RECREATE_CLAIM]
