@@ -156,6 +156,23 @@ CASES = {
         ],
         "SMTP_PASSWORD",
     ),
+    "password of a server in another namespace": Case(
+        [
+            *(SHOP, *within("shop", workload("db", MYSQL), service("db", ports="{port: 3306}"))),
+            repeats('mysql -h db.shop -uroot -p$DB_PASS -e "select 1"', "mysql:8", "env: [{name: DB_PASS, value: b}]"),
+        ],
+        "Change Deployment",
+        "Give DB_PASS the same value",
+    ),
+    "annotation that repeats a Secret": Case(
+        [
+            f"{SHOP}; k create secret generic login --from-literal a=sesame",
+            """k annotate secret login kapp.k14s.io/original='{"stringData":{"a":"sesame"}}'""",
+            *within("shop", workload(container="envFrom: [{secretRef: {name: login}}]")),
+        ],
+        "sesame",
+        "Create Secret shop/login",
+    ),
     "Service whose port others name": Case(
         [
             *(workload(), service(ports="{port: 8080, targetPort: 80}"), client("web")),

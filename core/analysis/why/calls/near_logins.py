@@ -155,7 +155,8 @@ def _difference(view: View, client: Running, variable: str, server: Running, nam
     else:
         text = tr(STORED, source=field_text(view, theirs.key or editable_field(view, theirs.field)), **names)
     clause = wrong_field(view, text, tr(USE, **names), field._replace(value=variable), *others)
-    if is_password and literal and "$(" not in literal and own and own.entry.get("value"):
+    is_neighbor = theirs.field.namespace == field.namespace  # another namespace may not be meant to have the password
+    if is_password and is_neighbor and literal and "$(" not in literal and own and own.entry.get("value"):
         source = theirs.field._replace(path=(*theirs.field.path, "value"))
         target = own.field._replace(path=(*own.field.path, "value"))
         return with_correction(clause, target, Derived(source, Derivation.COPY))

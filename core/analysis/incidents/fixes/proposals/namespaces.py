@@ -89,4 +89,6 @@ def _is_used(inputs: Inputs, address: Address) -> bool:
 def _copy(resource: str, obj: Obj, namespace: str) -> Proposal:
     manifest = manifest_of(obj)
     manifest["metadata"]["namespace"] = namespace
+    if resource == SECRETS:  # a deployment tool can repeat the values there, and the command would print them
+        manifest["metadata"].pop("annotations", None)
     return Proposal((resource, namespace, key_of(obj).name), {(): manifest}, original=obj)
