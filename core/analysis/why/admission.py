@@ -34,6 +34,7 @@ NAMED = {
     "priorityClassName": (Kind.CLASS, priority.CLASSES, priority.NO_CLASS),
     "runtimeClassName": (Kind.CLASS, runtimeclass.CLASSES, runtimeclass.NO_CLASS),
 }
+POD_COUNTS = ("pods", "count/pods")  # the quotas for which the size of a Pod makes no difference
 
 
 def rejection(view: View, workload: Subject, message: str, what: str) -> tuple[tuple[Clause, ...], str]:
@@ -95,6 +96,8 @@ def _quotas(view: View, template: PodSource, message: str) -> Iterator[Clause]:
         fields = [template.field((*path, "resources")) for path, _ in template.containers()]
         if "=" in reference.desired:
             field, advice = limit, tr("Run fewer or smaller Pods, or raise the quota.")
+            if limit.path[-1] in POD_COUNTS:
+                advice = tr("Run fewer Pods in the namespace, or raise the quota.")
             fields += replica_fields(view, fields)
             if compare(*limit.value.split("/")) > 0:  # a quota below the usage refuses any Pod
                 fields = []

@@ -36,6 +36,7 @@ from core.linux.network.policy import (
     admits,
     decide,
     label_keys,
+    namespace_labels,
     nearest_rule,
     rules_of,
 )
@@ -153,10 +154,13 @@ def _namespace_labels(view: View, miss: NearMiss, direction: str, pod: Obj | Non
     """Yield the labels of a rejected peer's namespace, if the policy asks only for others."""
     entries = (entry for _, peers in rules_of(miss.policy, direction) for entry in peers)
     wanted = [entry["namespaceSelector"] for entry in entries if entry.get("namespaceSelector")]
-    namespace = pod and view.objects.get("namespaces", "", key_of(pod).namespace)
-    if namespace and not miss.has_peer and wanted and not any(matches(each, labels_of(namespace)) for each in wanted):
-        labels = selector_text({"matchLabels": labels_of(namespace)})
-        yield tr("The namespace {name} has only the labels {labels}", name=key_of(namespace).name, labels=labels)
+    if pod is None or miss.has_peer or not wanted:
+        return
+    name = key_of(pod).namespace
+    labels = namespace_labels(ListedObjects(view.objects.all), name)
+    if not any(matches(each, labels) for each in wanted):
+        text = selector_text({"matchLabels": labels})
+        yield tr("The namespace {name} has only the labels {labels}", name=name, labels=text)
 
 
 def _pods_text(selector: Obj) -> str:

@@ -34,6 +34,7 @@ from core.linux.kernel.task import ANY_ADDRESS
 FAILING = marked("The {kind} probe of container {name} ({action}) is failing: {reason}")
 KILLED = marked("The kubelet killed container {name} because its {kind} probe failed ({action}): {reason}")
 QUOTED_ACTION = re.compile(r'(?<=^Get ")[^"]*|(?<=^command\stimed\sout:\s").*(?=")')
+TIMED_OUT = "command timed out"
 HEALTH_PATH = re.compile(r"(?:health|read[iy]|live|ping|status)\w*/?$")
 DELAY = re.compile(r"\bsleep \d+s?\s*(?:;|&&|\n)\s*(?!done\b)\w")
 SHORT = {
@@ -75,17 +76,13 @@ def clauses(
     fields = _deciding_fields(pod, container, probed, action, is_killed=sentence == KILLED)
     failure = fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy"), message=message, fields=fields)
     finding = _finding(view, pod, report, action)
-    if handler == "exec":
+    if handler == "exec" and message.startswith(TIMED_OUT) and not finding:
+        yield _slow_command(view, pod, container, kind, failure)
+    elif handler == "exec":
         command = _wrong_command(view, pod, container, kind, failure, wanted, reason)
         is_about_file = _shares_file(container, action) and report.get("code") not in (126, 127)
-        if command.mismatch and command.mismatch.correction:
-            yield command
-        elif finding and not finding.blames_request:
-            yield from (failure, *finding.clauses)
-        elif is_about_file:
-            yield from (failure, _checked_file(view, pod, container, reason, is_killed=sentence == KILLED))
-        else:
-            yield from (command, *(finding.clauses if finding else ()))
+        file = _checked_file(view, pod, container, reason, is_killed=sentence == KILLED) if is_about_file else None
+        yield from _of_command(failure, command, finding, file)
     elif "HTTP response to HTTPS client" in message:
         yield _wrong_scheme(view, pod, container, kind, failure, "HTTP")
     elif server_reason == ReasonKind.EXPECTS_TLS:
@@ -107,6 +104,17 @@ def clauses(
             yield from last_line(view, view.disk(node_of(pod.obj)), record)
 
 
+def _of_command(failure: Clause, command: Clause, finding: Finding | None, file: Clause | None) -> tuple[Clause, ...]:
+    """Choose what an exec probe's failure is due to: its command, the server that it calls, or the file that it checks."""
+    if command.mismatch and command.mismatch.correction:
+        return (command,)
+    if finding and not finding.blames_request:
+        return failure, *finding.clauses
+    if file:
+        return failure, file
+    return command, *(finding.clauses if finding else ())
+
+
 def _deciding_fields(
     pod: Subject, container: ContainerReport, probed: Path, action: Obj, *, is_killed: bool
 ) -> list[Field]:
@@ -124,6 +132,14 @@ def _checked_file(view: View, pod: Subject, container: ContainerReport, reason: 
         advice += " " + tr("If the file appears late, raise the probe's initialDelaySeconds.")
     command = holds(container.command_sentence, pod.address, "command")
     return with_field(view, command, pod.field_at(*container.command_path), container.command, reason, advice)
+
+
+def _slow_command(view: View, pod: Subject, container: ContainerReport, kind: str, failure: Clause) -> Clause:
+    field = pod.field_at(*container.path, f"{kind}Probe", "timeoutSeconds")
+    advice = tr(
+        "If the command needs more time, raise the probe's timeoutSeconds. Otherwise, find out what it waits for."
+    )
+    return with_field(view, failure, field, "", "", advice)
 
 
 def _wrong_command(

@@ -120,11 +120,11 @@ def _selects(objects: Objects, entry: Obj, namespace: str, peer: Peer) -> bool:
     home = key_of(peer.pod).namespace
     if entry.get("namespaceSelector") is None:
         return home == namespace
-    return matches(entry["namespaceSelector"], _namespace_labels(objects, home))
+    return matches(entry["namespaceSelector"], namespace_labels(objects, home))
 
 
-def _namespace_labels(objects: Objects, name: str) -> Mapping[str, str]:
-    """The namespace of the simulated ingress controller need not exist."""
+def namespace_labels(objects: Objects, name: str) -> Mapping[str, str]:
+    """Return a namespace's labels. The namespace of the simulated ingress controller need not exist."""
     found = objects.get("namespaces", "", name)
     return labels_of(found) if found is not None else {NAMESPACE_NAME: name}
 

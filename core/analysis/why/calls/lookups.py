@@ -32,6 +32,10 @@ HIDDEN = marked(
     "{caller} looks up a host name that does not exist. The name can come from a Secret, so check the Pod's log"
 )
 OUTSIDE = marked("Only Pods use the cluster's DNS. Call a Service from a Pod, or add an Ingress's host to /etc/hosts")
+POD_NAME = marked(
+    "Create a Service for {name}. Or give the Pod a hostname, set its subdomain to the name of a headless Service "
+    "that selects it, and call HOSTNAME.SUBDOMAIN."
+)
 DELETED = marked("{caller} calls {host}, but the Service {name} has been deleted")
 RESOLVES = marked(
     "The name has an address now. Repeat the lookup. If it still fails, check which DNS server "
@@ -148,6 +152,9 @@ def _missed(view: View, call: FailedCall, caller: Obj, miss: Miss) -> Answer:
         text, miss = tr(DELETED, **values), miss._replace(found="")
     if miss.reason == Reason.SYNTAX:
         advice = tr("Write only {name} as the host name.", name=miss.found)
+    elif miss.reason == Reason.SERVICE and _names_only_a_pod(view, miss):
+        text += ". " + tr("{name} is a Pod, and the name of a Pod is not in the cluster's DNS", **values)
+        advice = tr(POD_NAME, **values)
     elif miss.found and miss.rivals:
         text += ". " + tr("These Services have similar names: {names}", names=short_list([miss.found, *miss.rivals]))
         advice = tr("Change the host name to that of the Service that you meant.")
@@ -158,6 +165,12 @@ def _missed(view: View, call: FailedCall, caller: Obj, miss: Miss) -> Answer:
     mismatch = Mismatch(editable_field(view, field), host, miss.found, reference._replace(missing=missing), advice)
     clause = fails(text, f"pod/{call.client}", "spec", cited=[service.address], mismatch=mismatch)
     return answer(UNRESOLVED, clause._replace(fields=tuple(filter(None, (missing, field if field.path else None)))))
+
+
+def _names_only_a_pod(view: View, miss: Miss) -> bool:
+    """A Service that has been deleted, or that has a similar name, is the likelier target."""
+    has_other_target = miss.found or view.versions("services", *miss.service)
+    return not has_other_target and view.objects.get("pods", *miss.service) is not None
 
 
 def with_obstacle(view: View, pod: Obj, found: Answer) -> Answer:
