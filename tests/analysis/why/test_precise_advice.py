@@ -3,6 +3,7 @@
 import pytest
 
 from core.analysis.incidents.explanations import explain
+from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.servers import (
     CURL,
     NGINX,
@@ -10,6 +11,7 @@ from tests.support.analysis.why.servers import (
     container,
     manifest,
     run,
+    script,
     started,
     text_of,
     typed_failure,
@@ -51,3 +53,14 @@ def test_smaller_pods_do_not_help_against_a_quota_on_their_number():
     run(world, f"kubectl create quota team --hard=pods=1; sleep 2; kubectl create deploy more --image={NGINX}; sleep 5")
     chain = explain(view_of(world), "object/deployments.apps/default/more")
     assert chain.advice == "Run fewer Pods in the namespace, or raise the quota."
+
+
+def test_a_call_that_reached_a_dead_endpoint_is_not_blamed_on_the_services_port():
+    service = manifest("Service", "db", spec={"ports": [{"port": 80, "targetPort": 8080}]})
+    endpoints = {"addressType": "IPv4", "ports": [{"port": 8080}], "endpoints": [{"addresses": ["10.244.1.200"]}]}
+    listed = manifest("EndpointSlice", "db", "discovery.k8s.io/v1", **endpoints)
+    listed["metadata"]["labels"] = {"kubernetes.io/service-name": "db"}
+    _, user = app(script("user", "while sleep 1; do wget -T 1 -qO- db; done"), name="user")
+    world = started([service, listed, user], 40)
+    assert "10.244.1.200" in text_of(typed_failure(world, f"{CURL} db"))
+    assert "has no port 8080" not in why(world)

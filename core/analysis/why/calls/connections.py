@@ -21,6 +21,7 @@ from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_ready, workload_of
 from core.lib.kube.services import selector_of, selects
+from core.lib.kube.stops import Stop
 from core.lib.language import marked, tr
 from core.linux.kernel.task import ANY_ADDRESS
 from core.linux.network.addresses import is_loopback
@@ -29,6 +30,15 @@ from core.linux.programs import dns_messages
 
 UNCONNECTED = Symptom(marked("Why do connections fail?"), marked("{subject} has failing connections"))
 CLUSTER_DNS_SERVICE = "kube-system/kube-dns"
+BEYOND_SERVICE = (
+    Stop.UNKNOWN_ADDRESS,
+    Stop.UNUSED_POD_ADDRESS,
+    Stop.NO_INTERNET,
+    Stop.NODE_DOWN,
+    Stop.PARTITION,
+    Stop.IMPAIRMENT,
+    Stop.DEAD_CONNECTION,
+)
 NO_PORT = marked("The Service {name} has no port {port}, which {caller} calls. Its spec.ports has {ports}")
 LOCAL_ONLY = marked("The Service {name} has {field}: Local, and the call came through a node without one of its Pods")
 DIRECT = marked("{caller} connects directly to port {port} of {pod}, which listens on {ports}")
@@ -58,6 +68,8 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
 
 def _at_service(view: View, call: FailedCall, caller: Obj, service: Obj) -> Clause | None:
     """Read the Service as kube-proxy does."""
+    if call.stop in BEYOND_SERVICE:  # the call has an endpoint's port, and not the one that its client asked for
+        return None
     ports = list(service_ports(service, ListedObjects(view.objects.all).find(SLICES, slices_by_service, call.target)))
     asked = f"{view.secrets.masked(caller, call.port)}/{call.protocol.upper()}"
     values = {"caller": caller_name(caller), "port": asked, "name": key_of(service).name}
