@@ -256,7 +256,7 @@ __all__ = ["expected_phrases"]  # a fixture
 PHRASES = {
     "test_the_wording_of_failed_calls": [
         "Set the listed requests and limits, or add a LimitRange that",
-        "Change either the Service's port or the port that",
+        "which the Service has, or else change the Service's port",
         "connects directly to port",
         "Why does the login fail?",
         ", because the password is wrong",

@@ -64,3 +64,11 @@ def test_a_call_that_reached_a_dead_endpoint_is_not_blamed_on_the_services_port(
     world = started([service, listed, user], 40)
     assert "10.244.1.200" in text_of(typed_failure(world, f"{CURL} db"))
     assert "has no port 8080" not in why(world)
+
+
+def test_neither_end_is_preferred_if_a_service_has_several_ports():
+    service, server = app(container("api", NGINX), name="api")
+    service["spec"]["ports"] = [{"name": f"port-{port}", "port": port, "targetPort": 80} for port in (80, 81)]
+    _, user = app(script("user", "while sleep 1; do wget -T 1 -qO- api:9000; done"), name="user")
+    text = why(started([service, server, user], 40))
+    assert "Change either the Service's port or the port that user calls." in text
