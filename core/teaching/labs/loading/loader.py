@@ -33,6 +33,7 @@ from core.teaching.labs.model.lab import Beginning, Lab, Misconception, find_ste
 from core.teaching.labs.model.requirements import read_requirements
 from core.teaching.labs.parsing.controls import CONTROLS, read_controls
 from core.teaching.labs.parsing.fields import Fields, read_fields, text_of
+from core.teaching.labs.parsing.outcomes import read_outcomes
 from core.teaching.labs.parsing.presentation import Presentation
 from core.teaching.labs.parsing.problems import BadLab, Problems
 from core.teaching.labs.parsing.sections import split_card
@@ -137,9 +138,11 @@ def _read_files(
         controls=read_controls(card, default=() if kind_of(steps) == kinds.LAB.name else CONTROLS),
         prepares=card.take("prepare", bool, False),
         requires=read_requirements(card),
+        outcomes=read_outcomes(card),
     )
-    if lab.prepares and lab.kind != kinds.LAB.name:
-        card.report(f"only a lab can have 'prepare'; remove it from this {lab.kind}", "prepare")
+    for name, value in {"prepare": lab.prepares, "outcomes": lab.outcomes}.items():
+        if value and lab.kind != kinds.LAB.name:
+            card.report(f"only a lab can have {name!r}; remove it from this {lab.kind}", name)
     problems += _unknown_parts(card, lab)
     card.end()
     if not problems:

@@ -20,7 +20,7 @@ from core.teaching.labs.steps.write import Write
 from core.teaching.labs.worlds.world import Want, World
 
 SAID: dict[type, tuple[str, ...]] = {
-    Lab: ("title", "about", "concepts", "misconceptions", "steps"),
+    Lab: ("title", "about", "concepts", "misconceptions", "steps", "outcomes"),
     Misconception: ("belief",),
     Step: ("title", "text", "hints", "result", "if_skipped"),
     **dict.fromkeys((Predict, Observe, Arrange), ("question",)),

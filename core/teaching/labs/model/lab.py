@@ -41,6 +41,7 @@ class Lab:
     release    the release that it was written for, if `lab.yaml` names one
     prepares   whether its steps can be prepared from `solution.txt`
     requires   the optional programs of the server that the student needs
+    outcomes   what the learner can do afterwards; each completes "You can now…"
     """
 
     name: str
@@ -63,6 +64,7 @@ class Lab:
     controls: tuple[str, ...] = CONTROLS
     requires: tuple[str, ...] = ()
     prepares: bool = False
+    outcomes: tuple[str, ...] = ()
 
     @property
     def has_legacy_lesson(self) -> bool:
