@@ -32,6 +32,7 @@ from core.teaching.labs.model import hidden_parts
 from core.teaching.labs.model.lab import Beginning, Lab, Misconception, find_step
 from core.teaching.labs.model.requirements import read_requirements
 from core.teaching.labs.parsing.controls import CONTROLS, read_controls
+from core.teaching.labs.parsing.expected_failures import FAILURES, read_expected
 from core.teaching.labs.parsing.fields import Fields, read_fields, text_of
 from core.teaching.labs.parsing.outcomes import read_outcomes
 from core.teaching.labs.parsing.presentation import Presentation
@@ -138,6 +139,7 @@ def _read_files(
         controls=read_controls(card, default=() if kind_of(steps) == kinds.LAB.name else CONTROLS),
         prepares=card.take("prepare", bool, False),
         requires=read_requirements(card),
+        expected_failures=read_expected(card, FAILURES),
         outcomes=read_outcomes(card),
     )
     for name, value in {"prepare": lab.prepares, "outcomes": lab.outcomes}.items():

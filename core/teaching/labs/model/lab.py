@@ -41,6 +41,7 @@ class Lab:
     release    the release that it was written for, if `lab.yaml` names one
     prepares   whether its steps can be prepared from `solution.txt`
     requires   the optional programs of the server that the student needs
+    expected_failures  the subjects that are no incident in any step
     outcomes   what the learner can do afterwards; each completes "You can now…"
     """
 
@@ -64,6 +65,7 @@ class Lab:
     controls: tuple[str, ...] = CONTROLS
     requires: tuple[str, ...] = ()
     prepares: bool = False
+    expected_failures: tuple[str, ...] = ()
     outcomes: tuple[str, ...] = ()
 
     @property

@@ -11,6 +11,7 @@ from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.model.setups import Setup, read_setup
 from core.teaching.labs.parsing.controls import read_controls
+from core.teaching.labs.parsing.expected_failures import FAILURES, INCIDENTS, read_expected
 from core.teaching.labs.parsing.fields import Fields
 from core.teaching.labs.parsing.presentation import Presentation
 from core.teaching.labs.question import Question
@@ -90,6 +91,8 @@ class Step(ABC):
     points  what a pass earns
     setup   changes the cluster before the step opens
     if_skipped  what stays missing if the student skips the step
+    expected_failures   the subjects that fail on purpose, and are no incident
+    expected_incidents  those that fail on purpose, and that the page reports during this step
     lines   the line of each field in `lesson.md`, for error messages
     """
 
@@ -108,6 +111,8 @@ class Step(ABC):
     presentation: Presentation = field(default_factory=Presentation)
     controls: tuple[str, ...] = ()
     hides_cause: bool = False
+    expected_failures: tuple[str, ...] = ()
+    expected_incidents: tuple[str, ...] = ()
     points: float = 0
     setup: Setup | None = None
     lines: Mapping[str, int] = field(default_factory=dict, compare=False)
@@ -130,6 +135,8 @@ class Step(ABC):
             presentation=Presentation.read(fields),
             controls=read_controls(fields),
             hides_cause=fields.take("hide_cause", bool, False),
+            expected_failures=read_expected(fields, FAILURES),
+            expected_incidents=read_expected(fields, INCIDENTS),
             points=cls._read_points(fields),
             setup=read_setup(fields),
             lines=fields.lines,
