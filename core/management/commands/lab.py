@@ -18,6 +18,7 @@ from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.teaching.labs.authoring.check import check_of
 from core.teaching.labs.authoring.checking import check_lab
 from core.teaching.labs.authoring.concepts import concept_problems
+from core.teaching.labs.authoring.predictions import prediction_warnings
 from core.teaching.labs.authoring.unread_files import unread_in_folder
 from core.teaching.labs.demos import script_registry
 from core.teaching.labs.demos.jobs import KIND, play_script
@@ -100,6 +101,8 @@ class Command(ClusterCommand):
             problems += concept_problems(lab) if lab and is_built_in else []
             for warning in unread_in_folder(folder):
                 self.stderr.write(warning, style_func=str)
+            for remark in prediction_warnings(lab) if lab and not problems else ():
+                self.stderr.write(f"{folder.name}/{remark}", style_func=str)
             found, size = (lab.translations, f"{len(lab.steps)} steps") if lab else (Translations(), "")
         for problem in problems:
             self.stdout.write(f"{folder.name}/{problem}")

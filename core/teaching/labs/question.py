@@ -1,6 +1,7 @@
 """The question of a step: its text, its answer type, and the expression that gives the correct answer."""
 
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -19,6 +20,14 @@ class Truth:
 
 
 @dataclass(frozen=True, slots=True)
+class Deviation:
+    """Something that a student can do instead of a question's experiment: a condition, and the text that reports it."""
+
+    that: Expression
+    say: str
+
+
+@dataclass(frozen=True, slots=True)
 class Question:
     """A question as `lesson.md` defines it.
 
@@ -28,6 +37,7 @@ class Question:
     shown   the cluster time at which the answer became visible, in seconds
     misled  wrong choice → the explanation that a student gets for it
     shuffle whether the choices are shuffled; None leaves it to the lab's release
+    instead what the student may have done while `when` is not true
     """
 
     name: str
@@ -38,6 +48,7 @@ class Question:
     shown: Expression | None = None
     misled: dict[str, str] | None = None
     shuffle: bool | None = None
+    instead: tuple[Deviation, ...] = ()
 
     def known(self, context: CelContext) -> Truth | None:
         """Return the correct answer, or None if the run has not shown it yet."""
@@ -49,6 +60,14 @@ class Question:
             return Truth(context.ask(self.truth), None if self.shown is None else float(context.ask(self.shown)))
         except NotYet:
             return None
+
+    def deviation(self, context: CelContext) -> str:
+        """Return the text of the first entry of `instead` that holds, or an empty string."""
+        for each in self.instead:
+            with suppress(NotYet):
+                if context.ask(each.that) is True:
+                    return each.say
+        return ""
 
 
 def read_question(fields: Fields) -> Question:
@@ -67,12 +86,23 @@ def read_question(fields: Fields) -> Question:
         fields.expression("shown") if fields.has("shown") else None,
         {key_of(key): str(value) for key, value in fields.take("misled", dict, {}).items()},
         fields.take("shuffle", bool) if fields.has("shuffle") else None,
+        tuple(map(_deviation, fields.inner("instead", []))),
     )
+    if question.instead and not (question.when and question.truth):
+        fields.report("'instead' needs 'truth', and the experiment in 'when'", "instead")
     if question.shuffle is not None and not isinstance(answer, Choice):
         fields.report("'shuffle' applies only to a question with 'choices'", "shuffle")
     if words and (unknown := [key for key in question.misled or () if key not in getattr(answer, "choices", ())]):
         fields.report(f"'misled' names {unknown[0]!r}, which is not one of the choices", "misled")
     return question
+
+
+def _deviation(fields: Fields) -> Deviation:
+    deviation = Deviation(fields.expression("that"), fields.take("say", str).strip())
+    if not deviation.say:
+        fields.report("'say' must report what the student has done", "say")
+    fields.end()
+    return deviation
 
 
 def _choice(fields: Fields) -> Choice:

@@ -10,7 +10,7 @@ from core.teaching.labs.loading.format import formats
 from core.teaching.labs.model.lab import Lab, Misconception
 from core.teaching.labs.model.step import Step
 from core.teaching.labs.parsing.translations import Text
-from core.teaching.labs.question import Question
+from core.teaching.labs.question import Deviation, Question
 from core.teaching.labs.steps.act import ActStep
 from core.teaching.labs.steps.build import Build, Table
 from core.teaching.labs.steps.observe import Observe
@@ -24,7 +24,7 @@ SAID: dict[type, tuple[str, ...]] = {
     Misconception: ("belief",),
     Step: ("title", "text", "hints", "result", "if_skipped"),
     **dict.fromkeys((Predict, Observe, Arrange), ("question",)),
-    Question: ("ask", "answer", "misled"),
+    Question: ("ask", "answer", "misled", "instead"),
     Choice: ("choices",),
     Number: ("unit", "one"),
     Order: ("steps",),
@@ -33,7 +33,7 @@ SAID: dict[type, tuple[str, ...]] = {
     Build: ("code", "table"),
     Table: ("worlds",),
     World: ("name", "wants"),
-    **dict.fromkeys((Must, Never, CheckedGoal, FileGoal, Want), ("say",)),
+    **dict.fromkeys((Must, Never, CheckedGoal, FileGoal, Want, Deviation), ("say",)),
 }
 """Class → its fields that are translatable texts, or contain some."""
 

@@ -23,6 +23,7 @@ from core.teaching.labs.runner import checks
 from core.teaching.labs.runs import goal_checks
 from core.teaching.labs.runs.lab_run import LabSession, is_revealed
 from core.teaching.labs.runs.result import lab_of
+from core.teaching.labs.runs.untested import UntestedPrediction, untested_predictions
 from core.teaching.labs.solutions import preparation
 from core.teaching.labs.steps import Predict
 
@@ -42,6 +43,7 @@ class StepState:
     teacher_faults: list[str]
     measurements: tuple[Measurement, ...] = ()
     check_position: int | None = None
+    untested: tuple[UntestedPrediction, ...] = ()
 
 
 def judge(session: LabSession) -> StepState:
@@ -55,7 +57,8 @@ def judge(session: LabSession) -> StepState:
         position, session.inputs.is_volatile = checks.position(session.run.pk) or 0, True
     verdict, locked, facts, faults = session.judge(), session.locked(), session.facts(), announced_faults(session)
     verdict = with_useful_reasons(session, verdict)
-    return StepState(panel, verdict, locked, facts, faults, measurements(session, verdict), position)
+    untested = tuple(untested_predictions(session))
+    return StepState(panel, verdict, locked, facts, faults, measurements(session, verdict), position, untested)
 
 
 def announced_faults(session: LabSession) -> list[str]:

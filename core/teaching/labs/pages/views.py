@@ -52,6 +52,7 @@ from core.teaching.labs.runs.points import awaits_grading, maximum_of, points_of
 from core.teaching.labs.runs.progress import progress_of
 from core.teaching.labs.runs.result import is_finished, lab_of
 from core.teaching.labs.runs.shuffling import shuffled
+from core.teaching.labs.runs.untested import UntestedPrediction
 from core.teaching.labs.solutions.preparation import cancel
 from core.teaching.labs.steps import ActStep, Diagnose
 from core.teaching.labs.steps.act import command_goals
@@ -66,6 +67,7 @@ from core.web.dashboard.feed.compact import COMPACT
 from core.web.dashboard.views.dashboard import context_of
 
 ANY_CHANGE = "*"
+PredictionRow = tuple[Fact | UntestedPrediction, str, str]  # with the given and the correct answer in words
 
 
 class StepMarker(NamedTuple):
@@ -305,18 +307,18 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "laid_out": question.answer.laid_out(record.given) if question and isinstance(question.answer, Order) else None,
         "written": record.given if record.draft is None else record.draft,
         "hints": [html(say(hint), pictures) for hint in session.step.hints[: record.hints]],
-        **_predictions(session, state.facts, record.began),
+        **_predictions(session, state, record.began),
         "marks": [mark_of(session, place, step) for place, step in enumerate(session.lab.steps)],
         "is_last": session.run.step + 1 == len(session.lab.steps),
         "started": session.run.cluster.started,
     }
 
 
-def _predictions(session: LabSession, facts: list[Fact], began: Mark) -> dict[str, list[tuple[Fact, str, str]]]:
+def _predictions(session: LabSession, state: StepState, began: Mark) -> dict[str, list[PredictionRow]]:
     """Sort the results by their place on the page. Below another question, a result would read as its answer."""
     question = getattr(session.step, "question", None)
-    places: dict[str, list[tuple[Fact, str, str]]] = {"facts": [], "new_facts": [], "facts_before_question": []}
-    for fact in facts:
+    places: dict[str, list[PredictionRow]] = {"facts": [], "new_facts": [], "facts_before_question": []}
+    for fact in state.facts:
         row = (fact, *_compared(fact, session.lab.translations.say))
         if fact.question is question or (question is None and (fact.seq, fact.time) > (began.seq, began.time)):
             places["new_facts"].insert(0, row)
@@ -324,6 +326,11 @@ def _predictions(session: LabSession, facts: list[Fact], began: Mark) -> dict[st
             places["facts_before_question"].insert(0, row)
         else:
             places["facts"].append(row)
+    for untested in state.untested:
+        is_below = question is None or untested.question is question
+        recent_place = "new_facts" if is_below else "facts_before_question"
+        said = untested.question.answer.tell(untested.given, session.lab.translations.say)
+        places[recent_place if untested.is_recent else "facts"].append((untested, said, ""))
     return places
 
 

@@ -35,7 +35,7 @@ class Observe(Step):
             return StepResult(StepStatus.OPEN)
         truth = self.question.known(context)
         if truth is None:
-            return StepResult.over((Finding(EARLY, StepStatus.OPEN),))
+            return StepResult.over((Finding(self.question.deviation(context) or EARLY, StepStatus.OPEN),))
         if self.question.answer.is_met(given, truth.value):
             return StepResult.over((Finding(SEEN, StepStatus.PASSED, truth.at),))
         why = (self.question.misled or {}).get(str(given), OTHERWISE)

@@ -1,0 +1,61 @@
+"""Predictions whose experiment has not taken place. They get no verdict, and the page says why.
+
+Nothing here is stored, so the verdict still comes if the student does the experiment later.
+"""
+
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from core.lib.language import phrase
+from core.simulator.jobs.protocol import JobFailed
+from core.teaching.labs.expressions import BadExpression
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.question import Question
+from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.labs.steps import ActStep, Predict
+
+NOT_TESTED = phrase("This experiment has not taken place in your cluster, so there is no result yet.")
+
+
+@dataclass(frozen=True, slots=True)
+class UntestedPrediction:
+    """An answered prediction without a verdict.
+
+    instead    what the student has done instead of the experiment, or `NOT_TESTED`
+    is_recent  whether the student is at most one step past the experiment
+    """
+
+    question: Question
+    given: Any
+    instead: str
+    is_recent: bool
+
+
+def experiment_of(lab: Lab, place: int) -> int:
+    """Return the index of the step that tests the prediction at `place`: the next task, or else the next step."""
+    later = range(place + 1, len(lab.steps))
+    return next((index for index in later if isinstance(lab.steps[index], ActStep)), place + 1)
+
+
+def untested_predictions(session: LabSession) -> list[UntestedPrediction]:
+    """Return the predictions whose experiment the student has changed or left. Call `session.facts()` first."""
+    found = []
+    for place, step in enumerate(session.lab.steps[: session.run.step + 1]):
+        stored = session.run.steps.get(step.id, {})
+        if not isinstance(step, Predict) or stored.get("given") is None or stored.get("truth"):
+            continue
+        steps_past = session.run.step - experiment_of(session.lab, place)
+        is_recent = steps_past <= 1
+        # Later steps change the cluster for other reasons.
+        instead = _deviation(session, place, step.question) if is_recent else ""
+        if instead or steps_past > 0:
+            found.append(UntestedPrediction(step.question, stored["given"], instead or NOT_TESTED, is_recent))
+    return found
+
+
+def _deviation(session: LabSession, place: int, question: Question) -> str:
+    if question.instead:
+        with suppress(BadExpression, JobFailed):
+            return question.deviation(session.cel_context(place, session.cluster_view))
+    return ""
