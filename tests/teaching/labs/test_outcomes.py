@@ -3,8 +3,8 @@
 from pathlib import Path
 
 import pytest
-from django.utils import translation
 
+from core.lib.language import speaking
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.parsing.fields import BadLab
 from tests.support.teaching.labs.minimal_lab import CARD, STEP
@@ -19,7 +19,7 @@ def lab_with(folder: Path, fields: str):
 def test_outcomes_are_translated(tmp_path: Path) -> None:
     (tmp_path / "de.po").write_text('msgid "Run a Pod"\nmsgstr "Einen Pod starten"\n')
     lab = lab_with(tmp_path, "outcomes: [Run a Pod, Read its logs]\n")
-    with translation.override("de"):
+    with speaking("de"):
         assert [lab.translations.say(each) for each in lab.outcomes] == ["Einen Pod starten", "Read its logs"]
 
 
