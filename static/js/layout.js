@@ -14,6 +14,8 @@ import { cardSizes, layoutComponents, layoutControlPlane } from './layout/contro
 import { FOLDED_STEP, layoutNodeCards } from './layout/node-cards.js';
 import { NODE_GAP } from './layout/node-grid.js';
 import { layoutNodes, leastHeight } from './layout/nodes.js';
+import { CONTROL_CARDS, omittedOf } from './layout/omitted.js';
+import { layoutReducedControlPlane } from './layout/reduced-control-plane.js';
 import { GAP, box, seenOf } from './layout/rhythm.js';
 import { layoutStrips, stripsOf } from './layout/strips.js';
 
@@ -32,10 +34,13 @@ export const WHOLE = { x: 0.5, y: 0.5, zoom: 1, layers: { objects: true, compone
 
 const NO_CONTROL = { control: box(0, 0, 0, 0), etcd: null, apiserver: null, scheduler: null, controllers: null };
 
-function layoutControl(state, level, open, { w, height, isRoomy }) {
+function layoutControl(state, { level, open, omitted }, { w, height, isRoomy }) {
   if (open.length) return layoutOpenParts(state.members, open, { x: GAP, w, height });
   if (level === 'internals') return NO_CONTROL;
-  return (level === 'components' ? layoutComponents : layoutControlPlane)(state.members, GAP, w, isRoomy, cardSizes(height, nodeNames(state).length));
+  if (level === 'overview') return layoutControlPlane(state.members, GAP, w, omitted);
+  const sizes = cardSizes(height, nodeNames(state).length);
+  const isReduced = ['etcd-members', ...CONTROL_CARDS].some((name) => omitted.has(name));
+  return isReduced ? layoutReducedControlPlane(state.members, { x: GAP, w }, sizes, omitted) : layoutComponents(state.members, GAP, w, isRoomy, sizes);
 }
 
 /** The level, its layers and the open parts. Overview has no parts, so an open one shows Components. */
@@ -55,14 +60,15 @@ export function layout(state, width, height, asked = WHOLE) {
   const view = { ...asked, ...contentsOf(asked), ...pinnedBy(asked), hasFocus: asked.hasFocus && height < LOW && !state.isDrill };
   const { level, layers, open, part } = view;
   const partSubjects = part ? subjectsOfPart(state, part) : new Set();
-  const { stops, ...plan } = choosePlan(state, width, height, { ...view, partSubjects });
+  const omitted = omittedOf(state, view);
+  const { stops, ...plan } = choosePlan(state, width, height, { ...view, partSubjects, omitted });
   const high = heightOf(plan.bottom, height);
   const parts = level === 'internals' ? [[plan.etcd], [plan.apiserver], [plan.scheduler, plan.controllers]] : [[plan.etcd]];
   const sizes = cardSizes(height, nodeNames(state).length);
   return {
     ...plan, sizes, rows: layoutRows(state, plan, sizes, view), level, open, layers, partSubjects, width, height: high, seen: seenOf(view, width, high),
     tour: [...parts, ...stops].map((rooms) => rooms.filter(Boolean)),
-    selected: view.selected, isPinned: view.isPinned, reconciliation: view.reconciliation,
+    omitted: plan.groups ? new Set() : omitted, selected: view.selected, isPinned: view.isPinned, reconciliation: view.reconciliation,
   };
 }
 
@@ -86,12 +92,12 @@ function choosePlan(state, width, height, view) {
 
 /** An open workload, node or Pod lies between the nodes and the Services. */
 function layoutCards(state, width, height, view) {
-  const { level, layers, open, part } = view;
+  const { layers, open, part, omitted } = view;
   const reserved = part ? Math.round(Math.max(PART.least, 0.52 * height)) : 0;
   const rest = height - reserved;
   const isRoomy = rest >= ROOMY + (open.length ? OPEN_HEIGHT : 0);
   const wide = width - 2 * GAP;
-  const control = view.reconciliation ? layoutReconciliation(GAP, wide, height) : layoutControl(state, level, open, { w: wide, height, isRoomy });
+  const control = view.reconciliation ? layoutReconciliation(GAP, wide, height) : layoutControl(state, view, { w: wide, height, isRoomy });
   const hasWaitingPods = control.scheduler && !open.includes('scheduler'); // they need no strip
   const contents = layers.objects ? stripsOf(state, view).filter(({ kind }) => kind !== 'Pod' || !hasWaitingPods) : [];
   const below = layoutStrips(contents, { x: GAP, y: 0, w: wide, isRoomy }, view);
@@ -100,7 +106,7 @@ function layoutCards(state, width, height, view) {
   const gap = isRoomy && view.traffic?.calls.length ? FLOWS : NODE_GAP;
   const free = box(GAP, top, wide, rest - top - gap - below.steadyHeight - BOTTOM);
   const shown = layers.objects ? state : { ...state, placed: new Map() };
-  const cards = layoutNodeCards(shown, free, { ...view, hasParts: layers.components });
+  const cards = layoutNodeCards(shown, free, { ...view, hasParts: layers.components && !omitted.has('node-components') });
   const area = { ...free, h: cards?.height ?? Math.max(free.h, leastHeight(shown, wide)) };
   const y = top + area.h + gap;
   const strips = layoutStrips(contents, { x: GAP, y: y + reserved, w: wide, isRoomy }, view);

@@ -106,10 +106,15 @@ export function drawProcesses(pen, state, plan, now) {
   const { control, title, client } = plan;
   pen.rect('room', control.x, control.y, control.w, control.h, CORNER.card, 'room control-plane');
   pen.text('title', title.x, title.y + title.h / 2 + 4.5, TITLE, 'strong mute');
-  pen.rect('client', client.x, client.y, client.w, client.h, client.h / 2, 'card');
-  pen.text('client-word', client.x + client.w / 2, client.y + 12.5, fit([`kubectl ${tr('and others')}`, 'kubectl'], client.w - 8, 'small'), 'small mute middle');
-  for (const process of PROCESSES.filter(({ place }) => !plan.open.includes(place))) drawProcess(pen, state, process, plan, now.time);
+  if (client) drawClients(pen, client);
+  const closed = PROCESSES.filter(({ place }) => !plan.open.includes(place) && !plan.omitted.has(place));
+  for (const process of closed) drawProcess(pen, state, process, plan, now.time);
   drawFoldedNodes(pen, state, plan);
+}
+
+function drawClients(pen, { x, y, w, h }) {
+  pen.rect('client', x, y, w, h, h / 2, 'card');
+  pen.text('client-word', x + w / 2, y + 12.5, fit([`kubectl ${tr('and others')}`, 'kubectl'], w - 8, 'small'), 'small mute middle');
 }
 
 /** What a process does, or what is wrong with it: {notes, tone}. */

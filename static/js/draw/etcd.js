@@ -43,6 +43,7 @@ export function drawEtcd(pen, state, plan, now = { time: state.now }) {
 
 /** The closed card: the quorum and the ring. */
 export function drawEtcdCard(pen, state, plan, now) {
+  if (plan.omitted.has('etcd-members')) return drawWithoutMembers(pen, plan.etcd);
   const { x, y, w, h } = plan.etcd;
   const gauge = quorum(state);
   const counts = gauge.fog ? [tr('hidden')] : [gauge.say.split(':')[0], `${gauge.together} / ${gauge.total}`];
@@ -58,6 +59,16 @@ export function drawEtcdCard(pen, state, plan, now) {
   const ring = { spots: plan.members, centre: { x: x + w / 2, y: y + h / 2 } };
   pen.group('links', {}, (inside) => drawWires(inside, state, ring.spots));
   for (const spot of ring.spots) drawMember(pen, state, spot, ring, waitedUntil(state, now.time));
+}
+
+function drawWithoutMembers(pen, { x, y, w, h }) {
+  const purpose = tr('stores every object');
+  pen.rect('room', x, y, w, h, CORNER.chip, 'room etcd-card');
+  pen.button('open', 'etcd/', purpose, 'head', (inside) => {
+    inside.rect('area', x + 2, y + 2, w - 4, h - 4, CORNER.chip, 'area');
+    drawIcon(inside, 'etcd', { x: x + 8, y: y + h / 2, size: 18 }, 'etcd');
+    drawCaption(inside, { x: x + 32, y: y + h / 2, room: w - 38 }, 'etcd', [purpose]);
+  });
 }
 
 /** A segment for each member that counts, and a bound at the majority. */

@@ -37,7 +37,7 @@ export function drawNodeCard(pen, state, plan, node, now) {
   const subject = `node/${name}`;
   drawNodeBox(pen, state, node, belief, (/** @type {Pen} */ inside) => drawHead(inside, node, belief, now));
   drawPowerButton(pen, state, state.components.get(subject), { x: x + w - 17, y: y + node.head.middle, r: 10 });
-  const gaps = gapsOnNode(state, name);
+  const gaps = plan.omitted.has('node-components') ? [] : gapsOnNode(state, name);
   const parts = belief.machine === 'absent' ? [] : drawnParts(state, node);
   const isInParts = parts.some((part) => part.gaps?.length);
   for (const part of parts) {
@@ -49,7 +49,7 @@ export function drawNodeCard(pen, state, plan, node, now) {
   if (gaps.length && !node.usage && !isInParts) drawGapText(pen, gaps, nodeGapLine(gaps), spareInHead(node));
   if (usage && belief.node)
     drawUsage(pen.inside('usage', { 'data-opens': subject }), state, name, usage, plan.level === 'internals');
-  else drawThinUsage(pen, state, name, node);
+  else if (!plan.omitted.has('node-usage')) drawThinUsage(pen, state, name, node);
   const inside = pen.inside('pods');
   for (const card of node.pods) drawPodCard(inside, subject, card, now);
   if (!node.pods.length && plan.layers.objects)

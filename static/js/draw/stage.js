@@ -62,7 +62,8 @@ export class Stage {
    * cluster's time, and the director's. `changes` is a set of what changed, or null for everything.
    */
   draw(state, size, now, changes = null, view = WHOLE) {
-    if (this.plan && changes && !PLACED_BY.some((name) => changes.has(name))) return this.paint(state, now, changes);
+    const movers = view.omit?.length ? [...PLACED_BY, ...CONTROL_PLANE] : PLACED_BY; // an omitted card appears when it fails
+    if (this.plan && changes && !movers.some((name) => changes.has(name))) return this.paint(state, now, changes);
     if (this.plan?.isFar && changes && performance.now() - this.laidOutAt < FAR_INTERVAL) return this.paint(state, now, new Set([...changes].filter((name) => name !== 'nodes')));
     const plan = layout(state, size[0], size[1], view);
     const isMoved = !this.plan || signature(plan) !== signature(this.plan);
@@ -104,7 +105,7 @@ export class Stage {
 }
 
 const signature = (plan) => JSON.stringify([
-  plan.level, plan.podStyle, plan.folding, plan.machines, plan.seen, plan.mode, plan.detail, plan.open, plan.etcd, plan.apiserver, plan.area, plan.partBox, plan.nodes.length, (plan.members ?? plan.ring?.spots)?.length,
+  plan.level, [...plan.omitted], plan.podStyle, plan.folding, plan.machines, plan.seen, plan.mode, plan.detail, plan.open, plan.etcd, plan.apiserver, plan.area, plan.partBox, plan.nodes.length, (plan.members ?? plan.ring?.spots)?.length,
 ]);
 
 function drawNodes(pen, state, plan, now) {

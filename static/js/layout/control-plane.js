@@ -10,18 +10,19 @@ const TITLE = { w: 208, h: 58 };
 export const ETCD_WIDTH = 312;
 
 /** Overview: {control, title, etcd, members, client, apiserver, fold}. `apiserver` is where the links to the nodes begin. */
-export function layoutControlPlane(members, x, w) {
+export function layoutControlPlane(members, x, w, omitted) {
   const left = w >= CLIENT.least ? CLIENT.w + CLIENT.link : 0;
   const [y, wide] = [6, w - left];
   const isBeside = TITLE.w + ETCD_WIDTH + INSET <= wide;
-  const high = membersHeight(members);
+  const hasMembers = !omitted.has('etcd-members');
+  const high = hasMembers ? membersHeight(members) : TITLE.h - 8;
   const etcd = isBeside ? box(x + w - 4 - ETCD_WIDTH, y + 4, ETCD_WIDTH, high) : box(x + left + 4, y + TITLE.h - 4, wide - 8, high);
-  const control = box(x + left, y, wide, etcd.y + etcd.h + 4 - y);
+  const control = box(x + left, y, wide, omitted.has('etcd') ? TITLE.h : etcd.y + etcd.h + 4 - y);
   return {
-    control, etcd, title: box(control.x, y, isBeside ? etcd.x - control.x : wide, TITLE.h), apiserver: box(x + w / 2, y, 0, control.h),
+    control, etcd: omitted.has('etcd') ? null : etcd, title: box(control.x, y, isBeside ? etcd.x - control.x : wide, TITLE.h), apiserver: box(x + w / 2, y, 0, control.h),
     fold: isBeside ? box(control.x + 44, y + 48, etcd.x - control.x - 48, 24) : box(control.x + 158, y + 9, wide - 166, 24),
     client: left ? box(x, y, CLIENT.w, TITLE.h) : null,
-    members: membersIn(members, etcd),
+    members: hasMembers ? membersIn(members, etcd) : [],
   };
 }
 
@@ -50,8 +51,8 @@ const SIZES = [
 ];
 const MANY_NODES = { count: 5, height: 80 }; // from this count, the nodes need this much more of the pane
 export const cardSizes = (height, nodes) => SIZES.find(({ from }) => height >= from + (nodes >= MANY_NODES.count ? MANY_NODES.height : 0));
-const schedulerHeight = ({ head, pitch }) => head + pitch;
-const controllersHeight = ({ head, pitch, lines }) => head + lines * pitch + 1;
+export const schedulerHeight = ({ head, pitch }) => head + pitch;
+export const controllersHeight = ({ head, pitch, lines }) => head + lines * pitch + 1;
 
 /** Components: {control, title, etcd, members, client, apiserver, scheduler, controllers, fold}. `fold` is for the folded nodes. */
 export function layoutComponents(members, x, w, isRoomy, sizes) {

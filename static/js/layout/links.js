@@ -27,7 +27,7 @@ export function linkTo(plan, place) {
   if (chip) return chipLink(plan, chip);
   if (place === 'nodes' || place.startsWith('node/')) return nodeLink(plan, place);
   if (place === 'client') return plan.client && clientLink(plan);
-  if (plan.level === 'overview') return null;
+  if (plan.level === 'overview' || plan.omitted?.has('apiserver') || plan.omitted?.has(place)) return null;
   if (place.startsWith('stage/')) return plan.stages ? toStage(plan.stages, place.slice('stage/'.length)) : refusal(plan.apiserver);
   if (plan.isStacked && ['scheduler', 'controllers'].includes(place)) return alongLane(plan, plan[place]);
   if (['etcd', 'scheduler', 'controllers'].includes(place)) return between(plan.apiserver, plan[place]);
@@ -92,8 +92,8 @@ function between(a, b) {
 
 function clientLink({ level, client, control, apiserver, etcd, controllers }) {
   if (level === 'overview') return sideways({ x: control.x, y: centreOf(client).y }, { x: client.x + client.w, y: centreOf(client).y });
-  if (apiserver.y < etcd.y + etcd.h) return between(apiserver, client);
-  const [x, y] = [control.x + control.w - 4, Math.min(apiserver.y, controllers.y) - 5]; // around etcd, inside the edge of the control plane
+  if (!etcd || apiserver.y < etcd.y + etcd.h) return between(apiserver, client);
+  const [x, y] = [control.x + control.w - 4, Math.min(apiserver.y, (controllers ?? apiserver).y) - 5]; // around etcd, inside the edge of the control plane
   const start = { x: centreOf(apiserver).x, y: apiserver.y };
   const end = { x: client.x + client.w, y: centreOf(client).y };
   return polyline([start.x, start.y], [start.x, y], [x, y], [x, end.y], [end.x, end.y]);

@@ -8,7 +8,7 @@ import { nodeTimer } from '../nodes/timers.js';
 import { worded } from '../words.js';
 import { NODE_GAP, STYLES, cardWidth, columnCounts, measureGrid, placeGrid, rowHeights } from './node-grid.js';
 import { LINE, PARTS } from './node-head.js';
-import { FOLD, foldPods, podCard, unfoldPods } from './pod-groups.js';
+import { FOLD, foldPods, forBeginners, podCard, unfoldPods } from './pod-groups.js';
 
 /** @typedef {ReturnType<typeof describeNode>} Node */
 /** @typedef {{ style: keyof typeof STYLES, fold: number, shortensNames?: boolean, pitch?: number }} Step */
@@ -73,11 +73,12 @@ export function stoppedComponent(state, name) {
  * @param {string} name
  * @param {View} view
  */
-function describeNode(state, name, { isPinned = () => false, level }) {
+function describeNode(state, name, { isPinned = () => false, level, omitted = new Set() }) {
   const belief = beliefOf(state, name);
   /** @type {string[]} */
   const keys = state.placed.get(name) ?? [];
-  const pods = keys.map((key) => podCard(state, key, belief, isPinned(`pod/${key}`)));
+  const cards = keys.map((key) => podCard(state, key, belief, isPinned(`pod/${key}`)));
+  const pods = omitted.size ? forBeginners(cards, omitted.has('system-pods')) : cards;
   const stopped = stoppedComponent(state, name);
   const subjects = [`node/${name}`, ...PARTS.map(([kind]) => `component/${kind}/${name}`)];
   const isControlPlane = [...state.components.values()].some(
@@ -86,7 +87,7 @@ function describeNode(state, name, { isPinned = () => false, level }) {
   const isQuiet =
     belief.tone === 'ok' && !stopped.length && pods.every((pod) => pod.isSystem && pod.isHealthy && !pod.isPinned);
   const timer = nodeTimer(state, name, belief);
-  const hasUsage = level === 'internals' || !state.isSecret;
+  const hasUsage = !omitted.has('node-usage') && (level === 'internals' || !state.isSecret);
   const canFold = isControlPlane && isQuiet && !subjects.some(isPinned);
   return { name, belief, stopped, timer, hasUsage, pods, canFold };
 }

@@ -117,6 +117,15 @@ export function podCard(state, key, belief, isPinned) {
 }
 
 /**
+ * Returns the cards for a lab that has `omit`. They also write out Running, as kubectl does.
+ * @type {(pods: PodCard[], omitsSystem: boolean) => PodCard[]}
+ */
+export function forBeginners(pods, omitsSystem) {
+  const isOmitted = (/** @type {PodCard} */ pod) => omitsSystem && pod.isSystem && pod.isHealthy && !pod.isPinned && !pod.failure;
+  return pods.filter((pod) => !isOmitted(pod)).map((pod) => (pod.isSystem ? pod : { ...pod, status: pod.status || pod.word }));
+}
+
+/**
  * Returns the kind of group that a Pod joins, or '' if it keeps its own card.
  *
  * @param {PodCard} pod

@@ -18,6 +18,9 @@
  * @property {Record<string, boolean>} [layers]
  * @property {boolean} [hasParts] Whether a node shows its components.
  * @property {(subject: string) => boolean} [isPinned] Whether a subject is selected, highlighted or found by a filter.
+ * @property {string[]} [highlights] The patterns of a step's subjects.
+ * @property {string[]} [omit] What a lab has not introduced.
+ * @property {Set<string>} [omitted] Those of them that are left out now (omitted.js).
  * @property {string} [selected]
  * @property {boolean} [hasFocus] Whether a step or scene sets `focus`.
  * @property {boolean} [hasSubjects] Whether a step names subjects, or a demo is running.

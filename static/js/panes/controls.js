@@ -1,5 +1,6 @@
 // @ts-check
-// Hides the controls that the lesson has not needed yet, unless you ask for all of them. activities.css has the groups.
+// Hides the controls that the lesson has not needed yet, and the parts of the diagram that it omits, unless you ask for
+// all of them. activities.css has the groups.
 import { keep, kept } from '../memory.js';
 
 const MEMORY = 'cluster-viz.all-controls';
@@ -7,9 +8,11 @@ const button = /** @type {HTMLElement} */ (document.getElementById('all-controls
 let showsAll = kept(MEMORY) === 'true';
 
 export function showControls() {
-  const { hiddenControls = '' } = /** @type {HTMLElement} */ (document.querySelector('#lab article')).dataset;
-  button.hidden = !hiddenControls;
+  const { hiddenControls = '', omit = '' } = /** @type {HTMLElement} */ (document.querySelector('#lab article')).dataset;
+  button.hidden = !hiddenControls && !omit;
   button.setAttribute('aria-pressed', String(showsAll));
+  const omitted = showsAll ? '' : omit;
+  if (omitted !== (document.body.dataset.omit ?? '')) document.body.dataset.omit = omitted;
   const hidden = showsAll ? '' : hiddenControls;
   if (hidden === document.body.dataset.hiddenControls) return;
   document.body.dataset.hiddenControls = hidden;

@@ -26,6 +26,8 @@ def test_a_step_names_its_layout_level_and_highlights() -> None:
         ("highlight: [deployment/default/web]", "unknown kind 'deployment'"),
         ("highlight: [fault/scheduler]", "unknown kind 'fault'"),
         ("focus: [deployment/web]", "'focus': .*unknown kind"),
+        ("omit: [raft]", "'omit' must be .* etcd-members, .* not 'raft'"),
+        ("omit: [none, etcd]", "'omit' must be .* not 'none'"),
         ("highlight: [scheduler]", "must have a slash"),
         ("highlight: [node/worker-1 node/worker-2]", "no spaces"),
         ("highlight: [object/deployments/default/web]", "does not draw the resource 'deployments'"),
@@ -52,6 +54,14 @@ def test_the_default_focus_is_the_highlights_and_the_changed_objects(text: str, 
         *(f"object/{each}" for each in changed),
     )
     assert read("highlight: [node/a]\nfocus: [node/b]").with_default_focus(text).focus == ("node/b",)
+
+
+def test_a_step_omits_what_the_lab_does_unless_it_has_its_own_list() -> None:
+    lab = read("omit: [etcd, node-usage]")
+    assert read("").with_defaults(lab).omitted == ("etcd", "node-usage")
+    assert read("omit: [scheduler]").with_defaults(lab).omitted == ("scheduler",)
+    assert read("omit: [none]").with_defaults(lab).omitted == ()
+    assert read("highlight: [node/*#cpu]").with_defaults(lab).omitted == ("etcd",)
 
 
 def test_every_kind_of_subject_has_a_panel() -> None:

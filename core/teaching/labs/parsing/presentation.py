@@ -12,6 +12,11 @@ from core.web.dashboard.parts.names import parts_problem
 LAYOUTS = ("diagram", "terminal", "editor", "ticket")
 EDITORS = ("nano",)
 LEVELS = ("overview", "components", "internals", "application", "objects", "traffic", "connections", "permissions")
+OMISSIONS = (
+    *("etcd-members", "etcd", "apiserver", "scheduler", "controllers"),
+    *("node-components", "node-usage", "system-pods"),
+)
+"""What the Cluster view can leave out. `static/js/layout/omitted.js` decides when it does."""
 SUBJECT_KINDS = (
     *("etcd", "member", "apiserver", "controllers", "controller", "scheduler", "node", "component"),
     *("pod", "container", "service", "claim", "volume", "object", "workloads", "services", "volumes"),
@@ -31,6 +36,7 @@ class Presentation:
     focus: tuple[str, ...] = ()
     editor: str = ""
     edit_at: str = ""
+    omit: tuple[str, ...] = ()
 
     @classmethod
     def read(cls, fields: Fields) -> Self:
@@ -43,6 +49,7 @@ class Presentation:
             _subjects(fields, "focus"),
             _choice(fields, "editor", EDITORS),
             fields.take("edit_at", str, "").strip(),
+            _omissions(fields),
         )
 
     def with_defaults(self, lab: Self) -> Self:
@@ -55,7 +62,15 @@ class Presentation:
             self.focus or lab.focus,
             self.editor or lab.editor,
             self.edit_at or lab.edit_at,
+            self.omit or lab.omit,
         )
+
+    @property
+    def omitted(self) -> tuple[str, ...]:
+        """Return the names in `omit`. The gauges stay if the step points at a field of a node, such as `#cpu`."""
+        needs_usage = any(each.startswith("node/") and each.partition("#")[2] for each in self.highlight + self.focus)
+        shown = {"none", "node-usage"} if needs_usage else {"none"}
+        return tuple(name for name in self.omit if name not in shown)
 
     def with_default_focus(self, text: str) -> Self:
         """Without a `focus`, use the highlights and the objects that the commands and manifests in `text` change."""
@@ -85,6 +100,14 @@ def _parts(fields: Fields) -> tuple[str, ...]:
     if problem := parts_problem(parts):
         fields.report(f"'parts': {problem}", "parts")
     return parts
+
+
+def _omissions(fields: Fields) -> tuple[str, ...]:
+    names = fields.texts("omit", [])
+    unknown = [name for name in names if name not in OMISSIONS]
+    if unknown and names != ("none",):
+        fields.report(f"'omit' must be [none] or a list of {', '.join(OMISSIONS)}, not {unknown[0]!r}", "omit")
+    return names
 
 
 def subject_problem(subject: str, *, is_focus: bool = False) -> str:

@@ -23,11 +23,13 @@ function subjectsIn(state, plan, regions = REGIONS) {
   return found;
 }
 
-function* pictureProblems(state, { height, level, parts, subjects, focus }) {
+function* pictureProblems(state, { height, level, parts, omit, subjects, focus }) {
   const pinned = [...subjects, ...focus];
   const plan = layout(state, WIDTH, height, {
     ...WHOLE,
     level,
+    omit,
+    highlights: pinned,
     open: CONTROL_PARTS.filter((name) => parts.includes(name)),
     part: parts.find(isDetail),
     hasFocus: pinned.length > 0,

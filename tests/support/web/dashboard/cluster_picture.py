@@ -27,6 +27,7 @@ def picture_of(world: World, step: Step) -> dict[str, Any]:
         "height": 480 if shown.layout == "diagram" else 270,
         "level": shown.level,
         "parts": shown.parts,
+        "omit": shown.omitted,
         "subjects": [subject.partition("#")[0] for subject in (*shown.highlight, *shown.focus)],
         "focus": step.focus,
         "snapshot": get(world, "snapshot.json").json(),
