@@ -5,12 +5,12 @@ import { tr } from './language.js';
 export const token = () => document.cookie.match(/(?:^|; )csrftoken=([^;]+)/)?.[1] ?? '';
 const WORDS = ['verb', 'target', 'peer', 'speed', 'plugin', 'on', 'to', 'at', 'question', 'answer', 'fix', 'subject']; // of a button's data: the words of its command
 
-/** With `isDrawn`, the diagram shows the same, so only a screen reader gets the message. */
+/** With `isDrawn`, or while a lab shows a pass, only a screen reader gets the message. */
 export function say(message, tone = 'ok', isDrawn = false) {
   const line = document.getElementById('said');
   line.textContent = message;
   line.dataset.tone = tone;
-  line.toggleAttribute('data-drawn', isDrawn);
+  line.toggleAttribute('data-drawn', isDrawn || (tone === 'ok' && 'sequence' in document.body.dataset));
   line.classList.remove('fresh');
   requestAnimationFrame(() => line.classList.add('fresh'));
 }

@@ -40,6 +40,8 @@ export class Director {
     this.isFlowing = false;
     this.line = []; // tellings, in order
     this.dots = [];
+    this.played = at; // the position up to which `take` has returned everything
+    this.batchEnds = []; // {moment, at} of each batch after that
     this.recent = []; // [when, dots, changed objects] of each batch in the last second
     this.setPace();
   }
@@ -53,6 +55,7 @@ export class Director {
     const { hops, tellings } = this.score.write({ ...batch, journal, status: batch.status && status }, this.at);
     const atOnce = { moment: this.at, wall: now, now: batch.now, status: clock && { clock }, status_at: batch.status_at };
     this.line = [...this.line, atOnce, ...tellings].sort((a, b) => a.moment - b.moment);
+    this.batchEnds.push({ moment: this.score.end, at: this.heard });
     this.clock = clock ?? this.clock;
     this.setPace();
     if (journal.some(({ k }) => k === FAULT)) this.hurry(tellings.findLast((telling) => telling.journal?.some(({ k }) => k === FAULT)).moment);
@@ -76,6 +79,7 @@ export class Director {
   /** What is due `now`, in order: parts of batches for the picture's state. */
   take(now) {
     this.advance(now);
+    while (this.batchEnds[0]?.moment <= this.at) this.played = this.batchEnds.shift().at;
     const next = this.line.findIndex((telling) => telling.moment > this.at);
     return this.line.splice(0, next < 0 ? this.line.length : next);
   }
@@ -121,6 +125,20 @@ export class Director {
     this.advance(now);
     this.at = Math.max(this.at, this.score.end);
     this.dots = [];
+  }
+
+  /** Play up to a position in the history within `ms`, even if the clock is paused. Returns the milliseconds that it will take. */
+  finish([revision, seq], ms, now) {
+    this.advance(now);
+    const until = this.batchEnds.find(({ at }) => at[0] >= revision && at[1] >= seq)?.moment ?? this.batchEnds.at(-1)?.moment ?? this.at;
+    const hops = until - this.at;
+    if (hops <= 0) return 0;
+    this.allowed = Math.max(this.allowed, until);
+    const isHasty = this.at < this.hasty.until;
+    const hop = Math.min(isHasty ? this.hasty.hop : this.hop, this.unseenHops() ? UNSEEN : Infinity);
+    if (!ms) this.at = until;
+    else if (hops * hop > ms) this.hasty = { until: Math.max(until, this.hasty.until), hop: ms / hops };
+    return Math.min(ms, hops * hop);
   }
 
   // -- its time -------------------------------------------------------------------------------------------------------------

@@ -3,6 +3,7 @@
 import { showProgram } from './lab-code.js';
 import { showNews } from './lab-scrolling.js';
 import './lab-presentation.js';
+import './lesson/sequence.js';
 import { affects, ANY_CHANGE, Asking } from './asking.js';
 import { usesNano } from './editor/step.js';
 import { hasNotices, needsPoll } from './notices/page.js';
@@ -35,6 +36,7 @@ setInterval(async () => {
 
 /** The server sends a notice when the step no longer has the digest of this response. */
 function reportStep(response) {
+  if (response?.status !== 200) return;
   const detail = `step ${triggers === ANY_CHANGE ? 'volatile' : 'tracked'} ${response.headers.get('Step-Digest') ?? ''}`;
   document.dispatchEvent(new CustomEvent('feed:send', { detail }));
 }
@@ -74,7 +76,7 @@ document.addEventListener('htmx:after:swap', ({ detail }) => {
   if (article().dataset.standing !== standing) document.dispatchEvent(new Event('step:standing'));
   ({ place, layout, standing, triggers = '' } = article().dataset);
   if (triggers !== before) asking.hear(); // a batch may have arrived before this response
-  if (detail?.ctx?.target === column && detail.ctx.response?.status === 200) reportStep(detail.ctx.response);
+  if (detail?.ctx?.target === column) reportStep(detail.ctx.response);
   if (isNew) document.dispatchEvent(new Event('step:changed'));
   showProgram(place);
   showNews(isNew);
@@ -96,6 +98,9 @@ column.addEventListener('submit', ({ target }) => {
   for (const form of [target, column.querySelector('form:has(.steps)')]) form?.removeAttribute('hx-morph-skip');
   target.querySelector(':popover-open')?.hidePopover();
 }, true);
+
+// A response that waits for the diagram (lesson/sequence.js) needs no notice either.
+document.addEventListener('htmx:before:swap', (event) => event.defaultPrevented && reportStep(event.detail.ctx.response));
 
 // Only the response to an action says why it was refused. That stays until the next action, other than a hint.
 document.addEventListener('htmx:before:swap', ({ detail: { ctx } }) => {

@@ -53,6 +53,7 @@ export class OutlookLine {
    * @param {number} now its cluster time
    */
   tick(state, now) {
+    if ('sequence' in document.body.dataset) return; // a lab shows a pass, and the line must keep its room
     const isSecret = hidesOutlook(state);
     this.outlook = (isSecret ? null : report()) ?? {};
     this.draw(now);

@@ -22,6 +22,7 @@ export class Play {
     this.traffic = new Traffic();
     this.still = matchMedia('(prefers-reduced-motion: reduce)');
     this.state = null;
+    this.drawn = [0, 0]; // the position in the history up to which the diagram is drawn
     this.guide = null; // who leads through what can be played
     this.player = null; // shows a reconciliation
     this.frame = null;
@@ -55,6 +56,12 @@ export class Play {
   catchUp() {
     this.director.catchUp(performance.now());
     this.go();
+  }
+
+  /** Draw the history up to `position` within `ms`. Returns the milliseconds that it will take. */
+  finish(position, ms) {
+    this.go();
+    return this.director.finish(position, ms, performance.now());
   }
 
   /** Draw these regions anew, or everything. */
@@ -107,6 +114,7 @@ export class Play {
     if (isDue && this.isFlood) this.picture.topbar.tick(this.state, this.now(wall));
     if (!isDue) this.picture.drawSurroundings();
     if (isDue && this.picture.draw(this.state, this.now(wall))) requestAnimationFrame(() => this.pace.took(wall, performance.now(), this.isFlood));
+    if (isDue) this.drawn = this.director.played;
     if (this.guide) this.guide.isPaused = this.state.paused;
     const [flying, led] = [this.director.flying(wall), this.guide?.frame(wall, (byHand) => this.director.paceOf(byHand))];
     if (isDue) this.flows = this.director.flows.shown(wall); // their numbers stand still as long as the picture

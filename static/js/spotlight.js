@@ -79,7 +79,7 @@ function rowsOf(outline, fields) {
 export const spotsOf = (patterns, layer) => spots(elementsFor(patterns).map(visibleBox), layer.getBoundingClientRect());
 
 /** The part of an element that is not scrolled out of view. */
-function visibleBox(element) {
+export function visibleBox(element) {
   const boxes = [element, element.closest('[data-scrolls]') ?? element].map((one) => one.getBoundingClientRect());
   const [left, top] = ['left', 'top'].map((side) => Math.max(...boxes.map((box) => box[side])));
   const [right, bottom] = ['right', 'bottom'].map((side) => Math.min(...boxes.map((box) => box[side])));

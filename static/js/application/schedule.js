@@ -42,6 +42,11 @@ export class Schedule {
     this.invalidate(this.repeats > PROMPT_REPEATS ? 'steady' : 'traffic');
   }
 
+  /** The next request has no longer a pause than one for another query. */
+  hurry() {
+    this.query = null;
+  }
+
   /** @param {keyof typeof PAUSE} reason */
   invalidate(reason) {
     this.pause = Math.min(this.pause, PAUSE[reason]);

@@ -13,6 +13,7 @@ import { tr } from '../language.js';
 import { typeFor } from '../layout/scale.js';
 import { CLUSTER_SUBJECT, level } from '../level.js';
 import { presented } from '../presentation.js';
+import { trackView } from '../requested-views.js';
 import { follow } from '../spotlight.js';
 import { isNearChosen } from '../top-bar/view-switch.js';
 import { Bar } from './bar.js';
@@ -36,6 +37,10 @@ export class ApplicationView {
   svg = /** @type {SVGElement} */ (this.root.querySelector('svg'));
   scroller = /** @type {HTMLElement} */ (this.svg.parentElement);
   schedule = new Schedule();
+  tracked = trackView(
+    () => this.isShown,
+    () => this.schedule.hurry(),
+  );
   bar = new Bar((scope) => {
     if ((this.detail || this.distance.overflow) && (scope?.focus || scope?.request)) return this.show(scope);
     this.distance.overflow = null;
@@ -168,7 +173,8 @@ export class ApplicationView {
     if (call !== this.call) this.show(call ? { focus: [call] } : null);
     this.call = call;
     const began = performance.now();
-    if (!this.isShown || !this.schedule.begin(String(this.query), began)) return;
+    const query = this.isShown && String(this.query);
+    if (query === false || !this.schedule.begin(query, began)) return;
     let failure;
     const content = await loadDocument(this.root.dataset.url ?? '', this.query).catch(
       (error) => void (failure = error),
@@ -184,6 +190,7 @@ export class ApplicationView {
       this.content = presented.hidesFields ? withoutFields(content) : content;
       this.fit();
     }
+    if (content && query === String(this.query)) this.tracked.requestedAt = began;
   }
 
   fit() {

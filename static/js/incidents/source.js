@@ -1,7 +1,9 @@
 // @ts-check
 // Chooses the report that the page shows. The feed delivers that of the present (core/web/dashboard/incident_feed).
-// The page requests one only for a time in the past, and once after a snapshot if the feed has not been quicker.
+// The page requests one only for a time in the past, and once after a snapshot or a lab's tick if the feed
+// has not been quicker.
 import { report, setReport } from './report.js';
+import { trackView } from '../requested-views.js';
 import { SERVER_ERROR } from '../server-error.js';
 
 const [PAUSE, RETRY, TIMEOUT] = [500, 3000, 20_000]; // milliseconds
@@ -9,12 +11,16 @@ const BACKOFF = 8; // a busy server gets a pause this many times as long as its 
 
 const unknown = (hasFailed = false) => ({ isUnknown: true, hasFailed, faults: report()?.faults }); // their buttons stay
 
+/** Only then can an old report contradict the objects that the diagram draws. */
+const marksProblems = () => Object.keys({ ...report()?.tones, ...report()?.marked, ...report()?.failures }).length > 0;
+
 export class ReportSource {
   /** @type {import('./report.js').Report | null} */
   present = null;
   /** @type {string | null} The time in the past whose report is shown. */
   shownAt = null;
   nextRequest = -Infinity;
+  tracked = trackView(marksProblems, () => this.hurry());
 
   /**
    * @param {HTMLElement} root has the URL, and the attribute `data-loading` during a request
@@ -31,6 +37,11 @@ export class ReportSource {
     this.present = next ?? unknown(true);
   }
 
+  hurry() {
+    this.present = null;
+    this.nextRequest = -Infinity;
+  }
+
   /** @param {string | null} at the past time that the page shows */
   tick(at) {
     const mayRequest = !this.root.hasAttribute('data-loading') && performance.now() >= this.nextRequest;
@@ -43,6 +54,7 @@ export class ReportSource {
     this.shownAt = at;
     if (next === report()) return;
     setReport(next);
+    this.tracked.requestedAt = performance.now();
     this.onReport();
   }
 

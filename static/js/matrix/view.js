@@ -3,6 +3,7 @@
 import { chooseLevel } from '../top-bar/view-switch.js';
 import { isMatrix, level } from '../level.js';
 import { pauseAfter } from '../parts/detail.js';
+import { trackView } from '../requested-views.js';
 import { updateHtml } from '../update-dom.js';
 import { clamp } from '../words.js';
 import { detailsOf, legendOf, tableOf, titleOf } from './table.js';
@@ -35,6 +36,7 @@ export class MatrixView {
   shown = '';
   timer = 0;
   requests = 0;
+  tracked = trackView(isMatrix, () => this.schedule(0));
   selected = { row: '', column: '' }; // by title, because rows come and go
 
   /** @param {() => string | null} time The time in the past that the page shows, or null. */
@@ -79,6 +81,7 @@ export class MatrixView {
     if (!text) byId('matrix-note').textContent = failureText(result);
     else if (text !== this.shown) this.draw(JSON.parse(text));
     this.shown = text;
+    if (text && isNeeded) this.tracked.requestedAt = began;
     this.schedule(pauseAfter(performance.now() - began));
   }
 

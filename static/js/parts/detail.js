@@ -4,6 +4,7 @@ import { on } from '../dom.js';
 import { FAULT, RUNTIME } from '../events.gen.js';
 import { drawFigures } from '../incidents/figures.js';
 import { report } from '../incidents/report.js';
+import { trackView } from '../requested-views.js';
 import { follow } from '../spotlight.js';
 import { showPart } from './marks.js';
 import { shownSubjects } from './selection.js';
@@ -29,6 +30,10 @@ export class Detail {
   requests = 0;
   isHurried = false;
   tones = '';
+  tracked = trackView(
+    () => Boolean(this.part) && this.content.checkVisibility(),
+    () => this.hurry(),
+  );
   content = /** @type {HTMLElement} */ (document.getElementById('part-content'));
 
   /** @param {() => string | null} time The time in the past that the page shows, or null. */
@@ -49,6 +54,10 @@ export class Detail {
   /** Moves the next request of an open node forward. Many calls in a row cause one request. */
   refreshNode() {
     if (!this.part.startsWith('node/') || !this.shown || this.isHurried) return;
+    this.hurry();
+  }
+
+  hurry() {
     this.isHurried = true;
     this.requests += 1;
     clearTimeout(this.timer);
@@ -91,6 +100,7 @@ export class Detail {
     this.isHurried = false;
     if (text) this.replace(text);
     else if (!this.shown) this.content.textContent = failureText(result);
+    if (text !== null) this.tracked.requestedAt = began;
     const hasNodeChanged = Boolean(text) && this.part.startsWith('node/');
     const pause = pauseAfter(performance.now() - began) * (hasNodeChanged ? AFTER_CHANGE : 1);
     this.timer = setTimeout(() => this.refresh(text === null ? shownAt : at), pause);

@@ -1,0 +1,100 @@
+// @ts-check
+// Finds a place in the diagram for the explanation of a step, and the line to its subject. Pure.
+
+/** @typedef {{x: number, y: number, width: number, height: number}} Box */
+/** @typedef {{width: number, height: number}} Size */
+
+const MARGIN = 8; // pixels to the edge of the pane
+const GAP = 18; // pixels to the subject, in which the line is visible
+const GRID = 12; // pixels between two candidates
+const CORNER = 14; // pixels at each end of an edge, where a line would meet a rounded corner
+const COVERED_MAX = 0.2; // of the explanation's area can lie on labels and shapes
+const COST = { covered: 0.25, crossed: 60, slanted: 80, offCenter: 0.05, height: 1.3 }; // in pixels of the line's length
+
+/** @type {(a: Box, b: Box) => number} */
+function overlap(a, b) {
+  const width = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
+  const height = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y);
+  return Math.max(0, width) * Math.max(0, height);
+}
+
+/** @type {(box: Box, by: number) => Box} */
+const grown = ({ x, y, width, height }, by) => ({ x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by });
+
+/** @type {(box: Box, pane: Size, subject: Box) => boolean} Whether the explanation can stay where it is. */
+export function fits(box, pane, subject) {
+  const isInside = box.x + box.width <= pane.width && box.y + box.height <= pane.height;
+  return isInside && !overlap(box, grown(subject, GAP / 2));
+}
+
+/**
+ * Where a line ends on two intervals: at the same point if they face each other, and else at their closest points.
+ * @type {(start: number, length: number, otherStart: number, otherLength: number) => [number, number]}
+ */
+function ends(start, length, otherStart, otherLength) {
+  if (start >= otherStart + otherLength) return [start, otherStart + otherLength];
+  if (otherStart >= start + length) return [start + length, otherStart];
+  const own = within(otherStart + otherLength / 2, start, length);
+  const other = within(own, otherStart, otherLength);
+  return [within(other, start, length), other];
+}
+
+/** @type {(value: number, start: number, length: number) => number} */
+function within(value, start, length) {
+  const inset = Math.min(CORNER, length / 2);
+  return Math.min(Math.max(value, start + inset), start + length - inset);
+}
+
+/** @param {Box} box @param {Box} subject */
+export function lineBetween(box, subject) {
+  const [x1, x2] = ends(box.x, box.width, subject.x, subject.width);
+  const [y1, y2] = ends(box.y, box.height, subject.y, subject.height);
+  return { x1, y1, x2, y2 };
+}
+
+/**
+ * @typedef {object} Scene
+ * @property {Size} pane
+ * @property {Box} subject
+ * @property {Box[]} content The labels and shapes, of which it covers as few as it can.
+ * @property {Box[]} reserved What it must not cover either, such as the place of the pointer.
+ */
+
+/** @type {(box: Box, scene: Scene) => number} Infinity for a place that is ruled out. */
+function costOf(box, { subject, content, reserved }) {
+  if ([grown(subject, GAP), ...reserved].some((each) => overlap(box, each))) return Infinity;
+  const covered = content.reduce((sum, each) => sum + overlap(box, each), 0);
+  if (covered > COVERED_MAX * box.width * box.height) return Infinity;
+  const { x1, y1, x2, y2 } = lineBetween(box, subject);
+  const [width, height] = [Math.abs(x2 - x1), Math.abs(y2 - y1)];
+  const path = { x: Math.min(x1, x2), y: Math.min(y1, y2), width: width || 1, height: height || 1 };
+  const crossed = content.filter((each) => overlap(path, each)).length;
+  const offCenter = Math.abs(box.x + box.width / 2 - subject.x - subject.width / 2);
+  const penalties = COST.crossed * crossed + (width && height ? COST.slanted : 0) + COST.offCenter * offCenter;
+  return Math.hypot(width, height) + COST.covered * covered + COST.height * box.height + penalties;
+}
+
+/** @type {(room: number) => number[]} The offsets at which a box that leaves so much room can start. */
+function offsets(room) {
+  const span = room - 2 * MARGIN;
+  const steps = Math.max(1, Math.ceil(span / GRID));
+  return span < 0 ? [] : Array.from({ length: steps + 1 }, (_, step) => MARGIN + Math.floor((span * step) / steps));
+}
+
+/**
+ * Returns the best box that has one of the sizes, or null if the pane has no room.
+ * @type {(sizes: Size[], scene: Scene) => Box | null}
+ */
+export function place(sizes, scene) {
+  let [best, lowest] = [/** @type {Box | null} */ (null), Infinity];
+  for (const size of sizes) {
+    for (const y of offsets(scene.pane.height - size.height)) {
+      for (const x of offsets(scene.pane.width - size.width)) {
+        const box = { x, y, ...size };
+        const cost = costOf(box, scene);
+        if (cost < lowest) [best, lowest] = [box, cost];
+      }
+    }
+  }
+  return best;
+}
