@@ -36,6 +36,7 @@ export const USAGE = 'usage';
 export const TRAFFIC_EXAMPLE = 'traffic.example';
 export const TRAFFIC_FAILURES = 'traffic.failures';
 export const TRAFFIC_TYPED = 'traffic.typed';
+export const PORTFORWARD = 'portforward';
 export const BOUND = 'bound';
 export const WRITE = 'write';
 export const EVENT = 'event';

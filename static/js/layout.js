@@ -53,11 +53,18 @@ function contentsOf({ level = 'internals', open = [], part, layers, reconciliati
   return { level: components ? 'components' : 'overview', layers: { objects: true, components }, open };
 }
 
+/** A tunnel needs its Pod's own card, and the API server. */
+function pinnedByTunnels({ isPinned }, tunnels) {
+  const subjects = tunnels.flatMap(({ pod }) => [`pod/${pod}`, 'apiserver/']);
+  return subjects.length ? { isPinned: (subject) => subjects.includes(subject) || Boolean(isPinned?.(subject)) } : {};
+}
+
 const heightOf = (bottom, pane) => Math.max(pane, Math.ceil(bottom + BOTTOM - 0.01));
 
 /** The plan for a pane of width × height. For `asked`, see View in layout/types.js. */
 export function layout(state, width, height, asked = WHOLE) {
-  const view = { ...asked, ...contentsOf(asked), ...pinnedBy(asked), hasFocus: asked.hasFocus && height < LOW && !state.isDrill };
+  const tunnels = asked.reconciliation ? [] : asked.tunnels ?? [];
+  const view = { ...asked, ...contentsOf(asked), ...pinnedByTunnels(asked, tunnels), ...pinnedBy(asked), hasFocus: asked.hasFocus && height < LOW && !state.isDrill };
   const { level, layers, open, part } = view;
   const partSubjects = part ? subjectsOfPart(state, part) : new Set();
   const omitted = omittedOf(state, view);
@@ -68,7 +75,7 @@ export function layout(state, width, height, asked = WHOLE) {
   return {
     ...plan, sizes, rows: layoutRows(state, plan, sizes, view), level, open, layers, partSubjects, width, height: high, seen: seenOf(view, width, high),
     tour: [...parts, ...stops].map((rooms) => rooms.filter(Boolean)),
-    omitted: plan.groups ? new Set() : omitted, selected: view.selected, isPinned: view.isPinned, reconciliation: view.reconciliation,
+    tunnels, omitted: plan.groups ? new Set() : omitted, selected: view.selected, isPinned: view.isPinned, reconciliation: view.reconciliation,
   };
 }
 

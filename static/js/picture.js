@@ -12,6 +12,7 @@ import { level } from './level.js';
 import { growth, scale, typeFor } from './layout/scale.js';
 import { WHOLE } from './layout.js';
 import { GAP_REGIONS, changed } from './model/regions.js';
+import { shownTunnels } from './model/tunnels.js';
 import { hidesOutlook } from './outlook.js';
 import { Overlay } from './overlay.js';
 import { openControlParts, openDetail } from './parts/open.js';
@@ -123,7 +124,7 @@ export class Picture {
       if (isChanged) for (const region of GAP_REGIONS) regions?.add(region);
       const keptGrid = this.isKept ? this.stage.plan?.grid : undefined;
       const shown = { ...(past ?? withTones(state)), isSecret, heldParts: heldPartsIn(this.stage.svg), gaps: { ...(past ?? state).gaps, open } };
-      const live = past ? {} : { heldRows: this.heldRows.view, traffic: this.traffic, problems: report()?.problems };
+      const live = past ? {} : { heldRows: this.heldRows.view, traffic: this.traffic, tunnels: this.tunnels(state, now.time), problems: report()?.problems };
       const view = { ...this.view, ...this.focus.view, ...live, level: level(), open: this.open, part: this.part, keptGrid, reconciliation };
       this.stage.draw(shown, this.size, past ? { ...now, time: past.now } : now, regions, view);
       this.focus.keepStep(this.stage.plan.bestStep);
@@ -135,6 +136,11 @@ export class Picture {
     offerFirstCommand(state);
     follow(state);
     return true;
+  }
+
+  /** The tunnels of `kubectl port-forward` that both views draw. */
+  tunnels(state, time) {
+    return shownTunnels(state, time, this.focus.view.isPinned);
   }
 
   /** Draw the top bar and the event log, if they wait for it. In a crowd they get a frame of their own, after the diagram's. */

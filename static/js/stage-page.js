@@ -140,6 +140,7 @@ setInterval(() => {
   if (!play.state || !isLive() || document.hidden) return;
   reports.tick(inspector.at);
   outlook?.tick(play.state, play.now(wall).time, inspector.at);
+  application?.setTunnels(picture.tunnels(play.state, play.now(wall).time));
   application?.tick();
   const isSecret = hidesOutlook(play.state);
   incidents.draw(isSecret);

@@ -30,6 +30,7 @@ CLOSED = noted("this could give the cause away, so it is unavailable until the d
 FROM_OUTSIDE = (
     *(events.Written, events.Bound, events.Reported, events.RequestsCounted, events.Dropped),
     *(events.Continued, events.ClockSet, events.Intervened, events.ComponentChanged, events.DrainChanged),
+    events.PortForwarded,
 )
 """The journal events that repeat what the API shows, or what a person did."""
 OF_ETCD = (

@@ -62,6 +62,7 @@ from core.journal.events.traffic import (
     RequestsCounted,
     Span,
 )
+from core.journal.events.tunnels import PortForwarded, Tunnel
 from core.journal.events.usage import NodeStarved, PodUsage, UsageSampled
 
 __all__ = [
@@ -106,6 +107,7 @@ __all__ = [
     "Outcome",
     "PathCount",
     "PodUsage",
+    "PortForwarded",
     "ProgrammeTurned",
     "QueuedKey",
     "QueuesChanged",
@@ -123,6 +125,7 @@ __all__ = [
     "RuntimeCalled",
     "ShellUsed",
     "Span",
+    "Tunnel",
     "UsageSampled",
     "VoteCast",
     "Waited",
@@ -136,6 +139,7 @@ JOURNALED: tuple[type[JournalEvent], ...] = (
     Reconciled, QueuesChanged, LoopChanged, LeaseLost, NodeStarved, Decided, BackedOff, RuntimeCalled,
     Intervened, ComponentChanged, ExperimentChanged, DrainChanged, EtcdChanged, AdmissionSwitched, ClockSet, Continued,
     ShellUsed, Before, Dropped, RequestsCounted, UsageSampled, RequestSampled, FailuresCounted, CallTyped,
+    PortForwarded,
 )  # fmt: skip
 """The events that the journal stores and numbers."""
 

@@ -57,6 +57,7 @@ class PortForward:
     node: str
     port: int | None = None
     request: str = ""  # the encoded `TypedRequest` of the connection's client, if it is known
+    ports: tuple[tuple[int, int], ...] = ()  # the local port and the Pod's port of each listener, if they are known
 
 
 @dataclass(frozen=True, slots=True)

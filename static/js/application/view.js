@@ -25,6 +25,7 @@ import { firstProblem, layOut } from './layout.js';
 import { PanZoom } from './pan-zoom.js';
 import { Schedule } from './schedule.js';
 import { loadDocument } from './source.js';
+import { withTunnels } from './tunnels.js';
 import { failureText } from '../server-error.js';
 
 const ALL_NAMESPACES = '*';
@@ -65,6 +66,8 @@ export class ApplicationView {
   cursor = null;
   /** The size of the pane and the user's choices. While they stay the same, the cards keep their places. */
   setting = '';
+  /** @type {import('../model/tunnels.js').Tunnel[]} */
+  tunnels = [];
   scale = 1;
   problem = '';
   reported = '';
@@ -193,6 +196,13 @@ export class ApplicationView {
     if (content && query === String(this.query)) this.tracked.requestedAt = began;
   }
 
+  /** @param {import('../model/tunnels.js').Tunnel[]} tunnels */
+  setTunnels(tunnels) {
+    if (JSON.stringify(tunnels) === JSON.stringify(this.tunnels)) return;
+    this.tunnels = tunnels;
+    this.fit();
+  }
+
   fit() {
     this.drawBar(); // first, because it can wrap
     this.isShown = this.scroller.offsetWidth > 0;
@@ -200,7 +210,7 @@ export class ApplicationView {
     if (!this.content || !this.isShown) return;
     const zoom = typeFor(document.body.offsetHeight, document.body.dataset.big === 'true') / SMALLEST;
     const [width, height] = [this.scroller.offsetWidth - 1, this.scroller.offsetHeight - 1];
-    const content = withFailures(this.content);
+    const content = withTunnels(withFailures(this.content), this.tunnels);
     const isPrediction = 'prediction' in document.body.dataset;
     const disclosed = isPrediction ? content.cards.map(withoutMarks) : content.cards;
     const cards = disclosed.map((card) => ({

@@ -17,6 +17,7 @@ import { drawEtcd, drawEtcdCard } from './etcd.js';
 import { drawNodeCard } from './node-cards.js';
 import { drawRequests } from './requests.js';
 import { drawStrips } from './strips.js';
+import { drawTunnels } from './tunnels.js';
 import { drawEndpointLinks, drawWires } from './wires.js';
 
 const CONTROL_PLANE = ['etcd', 'apiserver', 'controllers', 'scheduler'];
@@ -44,7 +45,7 @@ export const REGIONS = [
   ['control-plane', drawFrame, CONTROL_PLANE], ['wires', drawWires, ['nodes']], part('etcd', drawEtcd, drawEtcdCard),
   part('apiserver', drawApiserver), part('scheduler', drawScheduler), part('controllers', drawControllers), ['workloads', drawWorkloadRows, ['workloads', 'nodes']],
   ['nodes', drawNodes, ['nodes']], ['services', drawStrips, STRIPS], ['endpoints', drawEndpointLinks, STRIPS], ['requests', drawRequests, STRIPS],
-  ['folded', drawGroups, PLACED_BY], ['part', drawPartLinks, PLACED_BY], ['reconciliation', drawReconciliation, PLACED_BY],
+  ['tunnels', drawTunnels, STRIPS], ['folded', drawGroups, PLACED_BY], ['part', drawPartLinks, PLACED_BY], ['reconciliation', drawReconciliation, PLACED_BY],
 ];
 
 export class Stage {

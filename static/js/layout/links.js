@@ -112,6 +112,21 @@ function nodeLink({ apiserver, control, area, nodes, isWired, trunk: x = centreO
   return polyline(...trunk, [gap, bus], [gap, node.y + 14], [node.x, node.y + 14]);
 }
 
+/** From the API server, down the gap on a node's left, to the shape of the Pod `key`. Returns null if that has no card. */
+export function tunnelLink(plan, key) {
+  const hasPod = ({ keys }) => keys.includes(key);
+  const node = plan.mode === 'named' && !plan.groups && plan.nodes.find(({ pods }) => pods.some(hasPod));
+  if (!node) return null;
+  const pod = node.pods.find(hasPod);
+  const [x, y, , , , , , bus] = nodeLink(plan, 'nodes');
+  const [shape] = pod.shapes;
+  const [gap, lane] = [node.x - NODE_GAP / 2, pod.x - 3];
+  const isFirst = pod.x < node.x + 2 * node.side;
+  const end = [pod.x + shape.x - 0.87 * shape.r, pod.y + shape.y];
+  const inside = isFirst ? [[gap, end[1]]] : [[gap, pod.y - 1], [lane, pod.y - 1], [lane, end[1]]];
+  return polyline([x, y], [x, bus], [gap, bus], ...inside, end);
+}
+
 /** From a Service's card to the shape of the Pod `key`. Returns null if one of them is not drawn. */
 export function endpointLink(plan, service, key) {
   const { services, nodes, area, mode, partBox } = plan;

@@ -21,6 +21,7 @@
  * @property {string[]} [highlights] The patterns of a step's subjects.
  * @property {string[]} [omit] What a lab has not introduced.
  * @property {Set<string>} [omitted] Those of them that are left out now (omitted.js).
+ * @property {import('../model/tunnels.js').Tunnel[]} [tunnels]
  * @property {string} [selected]
  * @property {boolean} [hasFocus] Whether a step or scene sets `focus`.
  * @property {boolean} [hasSubjects] Whether a step names subjects, or a demo is running.

@@ -12,10 +12,11 @@ import * as objects from './objects.js';
 import * as programme from './programme.js';
 import * as requests from './requests.js';
 import * as story from './story.js';
+import * as tunnels from './tunnels.js';
 import * as untold from './untold.js';
 import * as work from './work.js';
 
-const SUBJECTS = [clock, components, election, etcd, gaps, objects, programme, requests, story, untold, work];
+const SUBJECTS = [clock, components, election, etcd, gaps, objects, programme, requests, story, tunnels, untold, work];
 const STATUS = Object.assign({}, ...SUBJECTS.map((subject) => subject.status));
 const SINCE_MAX = 200; // entries of a subject that are kept for a status that is told late
 const SUBJECT_BY_KIND = new Map(SUBJECTS.toReversed().flatMap((subject) => Object.keys(subject.told ?? {}).map((kind) => [kind, subject])));

@@ -31,6 +31,7 @@ const CONTAINERS = {
   controllers: (state, [name]) => (name ? ['controllers/'] : []),
   component: (state, [, node]) => (node ? [`node/${node}`] : []),
   container: (state, [namespace, pod]) => [`pod/${namespace}/${pod}`],
+  tunnel: (state, [namespace, pod]) => [`pod/${namespace}/${pod}`],
   pod({ tables }, [namespace, name]) {
     const pod = tables.pods?.get(`${namespace}/${name}`);
     return pod ? [pod.node ? `node/${pod.node}` : 'scheduler/'] : [];
@@ -79,6 +80,7 @@ function expand(state, pattern, drawn) {
   if (!pattern.includes('*')) return [pattern];
   const wanted = pattern.replace(/^container\/([^/]*(?:\/[^/]*)?).*/, 'pod/$1'); // the feed has no names of containers
   const found = [...drawn.keys(), ...everySubject(state)].filter((subject) => matches(wanted, subject));
+  if (!found.length && pattern.startsWith('tunnel/')) return expand(state, pattern.replace('tunnel', 'pod'), drawn);
   return found.length || !pattern.startsWith('controller/') ? found : ['controllers/'];
 }
 

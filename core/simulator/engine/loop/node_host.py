@@ -39,6 +39,7 @@ from core.simulator.engine.nodes.volume_contents import Contents
 from core.simulator.engine.nodes.webhook_client import WebhookClient
 from core.simulator.engine.streams.manager import Streams
 from core.simulator.engine.streams.opening import Opener
+from core.simulator.engine.streams.tunnels import Tunnels
 
 WEBHOOK_BUDGET = 0.1  # wall seconds that processes may run at once for calls of webhooks
 
@@ -61,7 +62,9 @@ class NodeHost(ApiHost):
         self.tasks = Tasks(self.volumes, self.network, lambda node, pod: self._wake_kubelet(node, Key(*pod.split("/"))))
         self.batches = ProcessBatches(cluster_id, self.tasks)
         self.usage = UsageSamples(self.tasks, self.network.objects, self._speed)
-        opener = Opener(self.tasks, self.server.cache, self._kubelets, self.network, self.now)
+        tunnels = Tunnels(self.notes.record, self.now)
+        tunnels.close_earlier(cluster_id)
+        opener = Opener(self.tasks, self.server.cache, self._kubelets, self.network, self.now, tunnels)
         self.streams = Streams(opener, lambda: self.transport.execute((), self.save), clock.wall)
         self.tasks.kernel.host = partial(serve, self)
 

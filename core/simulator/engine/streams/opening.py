@@ -50,6 +50,7 @@ from core.simulator.engine.streams.kinds import (
 )
 from core.simulator.engine.streams.logins import Logins
 from core.simulator.engine.streams.page_sessions import PageAttachStream, PageExecStream
+from core.simulator.engine.streams.tunnels import Tunnels
 
 LOCALHOST = "127.0.0.1"
 NOTHING_MAPPED = "the course kit maps this simulated host port to port {port} of the cluster, where nothing listens"
@@ -80,13 +81,20 @@ class Opener:
     """Opens streams on the nodes of `tasks`."""
 
     def __init__(
-        self, tasks: Tasks, cache: WatchCache, kubelets: Kubelets, network: ClusterNetwork, now: Callable[[], float]
+        self,
+        tasks: Tasks,
+        cache: WatchCache,
+        kubelets: Kubelets,
+        network: ClusterNetwork,
+        now: Callable[[], float],
+        tunnels: Tunnels,
     ) -> None:
         self.tasks = tasks
         self.cache = cache
         self.kubelets = kubelets
         self.network = network
         self.now = now
+        self.tunnels = tunnels
         self.logins = Logins(tasks, network)
 
     def open(self, target: Target) -> Stream:
@@ -159,16 +167,19 @@ class Opener:
             if sandbox is None:
                 why = NO_SANDBOX.format(name=target.pod, namespace=target.namespace)
                 raise ApiError(CANNOT_UPGRADE.format(why=why))
-            return Stream(target.node)
+            return self.tunnels.open(target)
         words = {"port": target.port, "uid": target.uid, "sandbox": target.uid if sandbox is None else sandbox.id}
         if sandbox is None:
             self._count_forward(target, Stop.FORWARDED_POD_GONE)
             raise ApiError(CANNOT_FORWARD.format(**words, why=SANDBOX_GONE.format(**words)))
         try:
             route = Route(None, sandbox.id, "", LOCALHOST, target.port, LOCALHOST, pod_name=sandbox.pod)
-            return SocketStream(target.node, self._connect(route, typed=_forwarded_request(target)))
+            socket = self._connect(route, typed=_forwarded_request(target))
         except SystemCallError:
+            self.tunnels.count_connection(target, is_refused=True)
             raise ApiError(CANNOT_FORWARD.format(**words, why=REFUSED.format(**words))) from None
+        self.tunnels.count_connection(target, is_refused=False)
+        return SocketStream(target.node, socket)
 
     def _count_forward(self, target: PortForward, stop: Stop, detail: str = "") -> None:
         """Report a forwarded connection that did not reach its Pod."""

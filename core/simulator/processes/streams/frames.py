@@ -75,6 +75,8 @@ def decode_target(payload: bytes) -> Target:
     kind, fields = orjson.loads(payload)
     if "command" in fields:
         fields["command"] = tuple(fields["command"])
+    if "ports" in fields:
+        fields["ports"] = tuple(map(tuple, fields["ports"]))
     target: Target = TARGETS[kind](**fields)
     return target
 

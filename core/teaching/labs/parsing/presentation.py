@@ -113,8 +113,9 @@ def _omissions(fields: Fields) -> tuple[str, ...]:
 def subject_problem(subject: str, *, is_focus: bool = False) -> str:
     """Return why the diagram cannot highlight `subject`, or an empty string. A focus can be a packet or the registry."""
     kind, slash, path = subject.partition("/")
-    if kind not in SUBJECT_KINDS and not (is_focus and (kind == "packet" or subject == "registry/")):
-        return f"{subject!r} has the unknown kind {kind!r}; use one of {', '.join(SUBJECT_KINDS)}"
+    kinds = (*SUBJECT_KINDS, "tunnel")  # a tunnel has no panel
+    if kind not in kinds and not (is_focus and (kind == "packet" or subject == "registry/")):
+        return f"{subject!r} has the unknown kind {kind!r}; use one of {', '.join(kinds)}"
     if not slash or subject.split() != [subject]:
         return f"{subject!r} must have a slash and no spaces, as in 'scheduler/' or 'node/worker-1'"
     resource = path.partition("/")[0]

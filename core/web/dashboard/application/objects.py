@@ -81,7 +81,7 @@ def path_patterns(subjects: Iterable[str]) -> Iterator[str]:
         word, _, rest = subject.partition("#")[0].partition("/")
         if subject in BOXES:
             yield from path_patterns(BOXES[subject])
-        elif word == "container":
+        elif word in ("container", "tunnel"):
             yield "/".join(["pods", *rest.split("/")[:2]])
         elif word == "object":
             yield rest

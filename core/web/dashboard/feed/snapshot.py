@@ -17,6 +17,7 @@ from core.journal.events import (
     Decided,
     Dropped,
     Elected,
+    PortForwarded,
     Reconciled,
     Reported,
     RequestAnswered,
@@ -148,12 +149,13 @@ def table(resource: str, found: list[Obj], known: Known) -> dict[str, list[Any]]
 
 
 def recent(cluster: Cluster) -> list[Entry[Any]]:
-    """The story so far, the last election and scheduling decision, requests and reconciles: each once, in order."""
+    """The story so far, the last election, scheduling decision and tunnels, requests and reconciles, in order."""
     last = cluster.journal_seq
     found: list[Entry[Any]] = [
         *newest(cluster.pk, SENTENCES, STORY, until=last),
         *newest(cluster.pk, [Elected], 1, until=last),
         *newest(cluster.pk, [Decided], 1, until=last),
+        *newest(cluster.pk, [PortForwarded], 1, until=last),
         *newest(cluster.pk, [RequestAnswered], REQUESTS, until=last),
         *newest(cluster.pk, [Reconciled], RECONCILES, until=last),
     ]

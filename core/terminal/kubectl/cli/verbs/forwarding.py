@@ -54,7 +54,7 @@ def port_forward(call: Invocation) -> Output:
         admit(call, "create", pod, "portforward", {})
     except ApiError as error:
         raise Failed(f"error: error upgrading connection: {error.message}") from None
-    tunnel = PortForward(*key_of(pod), pod["metadata"]["uid"], node_of(pod))
+    tunnel = PortForward(*key_of(pod), pod["metadata"]["uid"], node_of(pod), ports=tuple(ports))
     named = [(key_of(service).name, spec.rpartition(":")[2]) if service else ("", "") for spec in specs]
     yield partial(forward, tunnel, ports, address=address, service_ports=named)
 

@@ -11,6 +11,7 @@ from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.why.availability import panel_of
 from core.analysis.why.node import heartbeat
+from core.journal.events import PortForwarded, Tunnel
 from core.journal.terms import term
 from core.lib.kube.grouping import group_by
 from core.lib.kube.nodes import pressures
@@ -48,6 +49,7 @@ REQUESTS_SHOWN = 8
 PODS_SHOWN = 300
 DISKS_READ = 6  # for the last work of node components, each time the tables reload
 FIXES_OFFERED = 3  # for notices; each offer detects the problems again, and panels have the others
+CLOSED_TUNNEL_SECONDS = 30  # as in static/js/model/tunnels.js
 ON_NODES = ("kubelet", "runtime", "kube-proxy")
 SIMULATED = marked(
     "Container processes are simulated: no real program runs, and their output and resource usage are generated."
@@ -96,6 +98,7 @@ def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, A
         "noticed_objects": noticed_objects(view, is_shown),
         "simulated": tr(SIMULATED),
         "services": [one for one in services.every(view) if is_shown(f"service/{one.key}")],
+        "tunnels": [each for each in tunnels(view) if is_shown(f"pod/{each.pod}")],
         "counted": counted,
         "paths": paths,
         "connections": traffic.connections(view),
@@ -113,6 +116,16 @@ def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, A
         "workers": workers(view),
         "requests": [(one, subject(one), took(one, status["clock"])) for one in requests.newest(view, REQUESTS_SHOWN)],
     }
+
+
+def tunnels(view: ClusterView) -> list[Tunnel]:
+    """Return the open tunnels of `kubectl port-forward`, and one that has just closed."""
+    return [
+        each
+        for past in view.journal(PortForwarded, most=1)
+        for each in past.event.tunnels
+        if each.state == "open" or past.age < CLOSED_TUNNEL_SECONDS
+    ]
 
 
 def noticed_objects(
