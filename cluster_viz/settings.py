@@ -118,6 +118,7 @@ DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.comm
     "on_restore": "core.teaching.labs.runs.record_store.store_restore",
     "checkpoint_title": "core.teaching.labs.checkpoint_titles.with_titles_of",
     "demo_scripts": "core.teaching.labs.demos.script_registry.offered",
+    "expected_failures": "core.teaching.labs.pages.withheld_incidents.expected_failures",
     "graded_baseline": "core.teaching.labs.game_days.own_application.session.graded_baseline",
     "has_open_prediction": "core.teaching.labs.pages.withheld_incidents.has_open_prediction",
     "holds_download": "core.teaching.labs.runs.downloads.holds_download",

@@ -20,14 +20,15 @@ export class HealthMenu {
   draw(state) {
     const [faults, hidden] = [[...(report()?.faults ?? []), ...state.failures.map(failedThing)], isHidden(state)];
     if (!report() && !faults.length && !hidden) return false;
-    const { incidents = 0, problems = [], progressing = [], notices = [], isUnknown } = report() ?? {};
+    const { incidents = 0, problems = [], expected = [], progressing = [], notices = [], isUnknown } = report() ?? {};
     const unlisted = problems.filter(({ target }) => !faults.some((fault) => fault.target === target));
     const warnings = [...new Map(unlisted.map((problem) => [problem.subject, problem])).values()];
-    const { text, tone } = healthLabel(faults.length, incidents, hidden || isUnknown, progressing.length);
+    const { text, tone } = healthLabel(faults.length, incidents, hidden || isUnknown, progressing.length, expected.length);
     const objects = warnings.length ? warnings : progressing;
     const notes = [
       objects.length > LISTED && tr('and {count} more', { count: objects.length - LISTED }),
       objects === progressing && objects.length && tr('These objects are still starting. If they take too long, they become incidents.'),
+      expected.length && tr('A failure that is part of the lab is not an incident.'),
       state.isDrill && tr('During a drill, this list does not name failing objects. Use kubectl to find them.'),
       hidden && !state.isDrill && tr('An exercise hides the state of some components. This list shows only what you are allowed to see.'),
       tone === 'ok' && (this.canWork ? tr('No active faults. To inject one, click an etcd member, a node or a component.') : tr('No active faults.')),
@@ -58,10 +59,11 @@ export class HealthMenu {
 }
 
 /** The text and tone of the menu's button. It claims health only when nothing is broken, failing, hidden or starting. Pure. */
-export function healthLabel(faultCount, incidentCount, hidden, progressingCount) {
+export function healthLabel(faultCount, incidentCount, hidden, progressingCount, expectedCount = 0) {
   if (incidentCount) return { text: tr('Incidents · {count}', { count: incidentCount }), tone: 'bad' };
   if (faultCount) return { text: tr('Faults · {count}', { count: faultCount }), tone: 'bad' }; // a drill has no incidents
   if (hidden) return { text: tr('Health unknown'), tone: 'wait' };
+  if (expectedCount) return { text: tr('Expected failure'), tone: 'wait' };
   return progressingCount ? { text: trc('health', 'Progressing'), tone: 'make' } : { text: tr('Healthy'), tone: 'ok' };
 }
 

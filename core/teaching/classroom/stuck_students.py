@@ -80,6 +80,7 @@ def _cache_entry(*key: object) -> _Result:
 
 def _examine_oldest(seats: list[Seat], lab: Lab, now: float) -> None:
     from core.analysis.incidents.detection import failing  # with the explanations, it would delay the start
+    from core.web.dashboard.expected_problems import split_expected
 
     outdated = [seat for seat in seats if seat.asleep is None and now - _result_of(seat).examined > MAX_AGE]
     for seat in sorted(outdated, key=lambda seat: _result_of(seat).examined)[:EXAMINED_MAX]:
@@ -88,7 +89,9 @@ def _examine_oldest(seats: list[Seat], lab: Lab, now: float) -> None:
         try:
             run = LabRun.objects.select_related("cluster").get(cluster=seat.cluster)
             result.goal = _unmet_goal(LabSession(run, lab, is_read_only=True))
-            result.incident = next((problem.text for problem in failing(ClusterView.of(run.cluster))), "")
+            view = ClusterView.of(run.cluster)
+            unexpected, _ = split_expected(view, failing(view))
+            result.incident = next((problem.text for problem in unexpected), "")
         except (LabRun.DoesNotExist, Cluster.DoesNotExist):  # it has just been deleted
             continue
 

@@ -71,6 +71,11 @@ def withheld_incidents(cluster: Cluster, found: Sequence[object]) -> Sequence[ob
     return tuple(_hook("withheld_incidents", lambda run, found: ())(cluster.run, found))
 
 
+def expected_failures(cluster: Cluster) -> Any:
+    """Return the `ExpectedFailures` of the cluster's lab, or None if it has no lab."""
+    return _hook("expected_failures", lambda run: None)(cluster.run) if hasattr(cluster, "run") else None
+
+
 def has_open_prediction(cluster: Cluster) -> bool:
     """Return whether the current step of the cluster's lab is a prediction without an answer."""
     return hasattr(cluster, "run") and bool(_hook("has_open_prediction", lambda run: False)(cluster.run))

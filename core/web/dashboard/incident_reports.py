@@ -44,6 +44,7 @@ from core.lib.language.durations import span
 from core.models import Cluster
 from core.simulator.faults import NothingToDo
 from core.web.common import hooks
+from core.web.dashboard.expected_problems import without_expected
 from core.web.dashboard.history.diffs import FIELDS_MAX, HIDDEN, VALUE_MAX, diff_of, diffs_of
 from core.web.dashboard.inspect.explaining import linked
 from core.web.dashboard.inspect.panel import Reason
@@ -83,8 +84,10 @@ NO_REPAIR = {
 
 
 @isolating
-def health_fields(view: ClusterView, problems: list[Problem], found: list[Incident]) -> dict[str, Any]:
-    """Return what the top bar and the diagram show. Empty for a healthy cluster."""
+def health_fields(
+    view: ClusterView, problems: list[Problem], found: list[Incident], expected: Sequence[Incident] = ()
+) -> dict[str, Any]:
+    """Return what the top bar and the diagram show. Empty for a healthy cluster. A lab has declared the `expected`."""
     listed = problems[:PROBLEMS_MAX]
     fields = {
         "incidents": len(found),
@@ -98,7 +101,8 @@ def health_fields(view: ClusterView, problems: list[Problem], found: list[Incide
         "evictions": dict(_evictions(view)) if failing else {},
         "starved": {} if view.hidden else {name: past.event.resource for name, past in view.starved.items()},
         "pulls": _pulls(view) if problems and not view.hidden else {},
-        "failures": _failures(view, found),
+        "failures": _failures(view, [*found, *expected]),
+        "expected": [problem.subject for each in expected for problem in each.problems][:PROBLEMS_MAX],
         "faults": [each._asdict() for each in active_faults(view)],
     }
     return (fields if problems else {}) | {name: value for name, value in optional.items() if value}
@@ -170,7 +174,8 @@ def pane_context(
     found = [] if view.hidden else found
     explained = explained_incidents(view, found)
     shown = [_for_pane(view, incident, may_work) for incident in explained[:INCIDENTS_SHOWN]]
-    ended = [_impact(view, each, may_work) for each in ended_incidents(view, seen, found)]
+    unexpected = without_expected(view, ended_incidents(view, seen, found))
+    ended = [_impact(view, each, may_work) for each in unexpected]
     return {"incidents": shown, "more_incidents": len(explained) - len(shown), "ended_incidents": ended}
 
 

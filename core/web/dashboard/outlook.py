@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from core.analysis.incidents.detection import detect, with_cached_reads
+from core.analysis.incidents.detection import detect, failing, with_cached_reads
 from core.analysis.incidents.disabled_loops import remedy
 from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.incidents.held_gaps import subjects_of
@@ -25,6 +25,7 @@ from core.lib.language import tr
 from core.linux.network.objects import POLICIES
 from core.simulator.engine.history.skips import active_skip
 from core.simulator.engine.loop.clock_changes import SKIP_SECONDS_MAX
+from core.web.dashboard.expected_problems import split_expected
 from core.web.dashboard.incident_reports import (
     diagram_fields,
     explained_incidents,
@@ -46,7 +47,10 @@ Tracker = Callable[[ClusterView, list[Incident]], Sequence[float]]
 @isolating
 def outlook_of(view: ClusterView, found: Sequence[Incident] | None = None) -> Outlook | None:
     """Describe the first incident. None if there is none, or if an exercise hides a part of the cluster."""
-    found = explained_incidents(view, incidents(view) if found is None else found)
+    if found is None:
+        unexpected, _ = split_expected(view, failing(view))
+        found = incidents(view, unexpected)
+    found = explained_incidents(view, found)
     if not found:
         return None
     problems = sorted(found[0].problems, key=lambda each: min(each.source, Source.OBJECT))  # their timers matter most
@@ -132,8 +136,8 @@ def _report(view: ClusterView, *, may_work: bool, seen: Sequence[float], track: 
     view = with_cached_reads(replace(view, is_shared=not may_work))
     problems = detect(view)
     overdue = [problem for problem in problems if problem.warn_at <= view.now]
-    found = incidents(view, overdue)
-    fields = outlook_fields(view, found) | health_fields(view, problems, found)
+    found, expected = (incidents(view, each) for each in split_expected(view, overdue))
+    fields = outlook_fields(view, found) | health_fields(view, problems, found, expected)
     if failure := last_failure(view):
         fields["typed_call"] = {"id": failure.seq, "title": failure.title}
     if notices := reported_notices(view, {problem.subject for problem in overdue}):
@@ -142,7 +146,8 @@ def _report(view: ClusterView, *, may_work: bool, seen: Sequence[float], track: 
     if pane := pane_html(view.cluster, context):
         fields |= diagram_fields(context) | {"pane": pane, "at": seconds_on_clock(view.now, view.cluster.started)}
         fields["explained"] = len(context["incidents"]) + context["more_incidents"]
-        explained = [problem for each in explained_incidents(view, found) for problem in each.problems]
+    if pane or (expected and not view.hidden):
+        explained = [problem for each in explained_incidents(view, found + expected) for problem in each.problems]
         fields["marked"] = tones_of(view, explained)
     return fields
 

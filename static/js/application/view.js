@@ -139,8 +139,9 @@ export class ApplicationView {
 
   /** Nodes and the control plane have no cards, so the bar names the first with an incident. */
   drawClusterIncident() {
-    const { problems = [], marked } = (!presented.hidesFields && report()) || {};
-    const [first, ...rest] = problems.filter(({ subject }) => marked?.[subject] && CLUSTER_SUBJECT.test(subject));
+    const { problems = [], expected = [], marked } = (!presented.hidesFields && report()) || {};
+    const incidents = problems.filter(({ subject }) => marked?.[subject] && !expected.includes(subject));
+    const [first, ...rest] = incidents.filter(({ subject }) => CLUSTER_SUBJECT.test(subject));
     const text = first ? `✕ ${first.name}: ${first.symptom}` : '';
     setText(document.getElementById('application-incident'), rest.length ? `${text} (+${rest.length})` : text);
   }

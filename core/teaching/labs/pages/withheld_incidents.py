@@ -1,4 +1,7 @@
-"""Finds the incidents that would give away a later step or a prediction. The dashboard calls this through hooks."""
+"""Finds the incidents that a lab expects, or that would give away a later step or a prediction.
+
+The dashboard calls this through hooks.
+"""
 
 from fnmatch import fnmatchcase
 
@@ -7,6 +10,7 @@ from core.analysis.incidents.problem import Source
 from core.models import LabRun
 from core.teaching.labs.loading.registry import UnknownLab
 from core.teaching.labs.model.step import Step
+from core.teaching.labs.runs.expected_failures import ExpectedFailures, matches
 from core.teaching.labs.runs.result import lab_of
 from core.teaching.labs.steps.predict import Predict
 from core.web.dashboard.application.objects import path_patterns
@@ -25,6 +29,14 @@ def withheld_incidents(run: LabRun, found: list[Incident]) -> list[Incident]:
     others = [each for each in found if _is_from_lab(each, first_revision) and not _is_about(step, each)]
     # A step without subjects can be about anything that no later step names.
     return [each for each in others if step.focus or any(_is_about(one, each) for one in later)]
+
+
+def expected_failures(run: LabRun) -> ExpectedFailures | None:
+    """Return what the run's lab has declared so far, or None if the lab no longer exists."""
+    try:
+        return ExpectedFailures(lab_of(run), run)
+    except UnknownLab:
+        return None
 
 
 def has_open_prediction(run: LabRun) -> bool:
@@ -47,6 +59,8 @@ def _is_from_lab(incident: Incident, first_revision: int) -> bool:
 
 
 def _is_about(step: Step, incident: Incident) -> bool:
+    if any(matches(step.expected_incidents, problem) for problem in incident.problems):
+        return True
     paths = list(path_patterns(each for problem in incident.problems for each in (problem.subject, *problem.affected)))
     patterns = path_patterns((*step.focus, *step.presentation.highlight))
     if any(fnmatchcase(path, pattern) for pattern in patterns for path in paths):

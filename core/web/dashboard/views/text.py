@@ -80,6 +80,7 @@ def _context(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[
     from core.analysis.incidents.detection import failing
     from core.analysis.incidents.ended import likely_times
     from core.analysis.incidents.grouping import incidents
+    from core.web.dashboard.expected_problems import split_expected
     from core.web.dashboard.incident_reports import pane_context
     from core.web.dashboard.inspect.text_view.tables import (
         tables,  # it imports most panels, which would delay the start
@@ -95,7 +96,8 @@ def _context(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[
     found = tables(view, only) | ({} if Permission.WORK in visitor.rights(cluster.name) else {"workers": None})
     more = {"age": age, "was": view.is_past, "log": log.lines(view, age), "may": visitor.offered(cluster.name)}
     problems = failing(view)
-    current, seen = incidents(view, problems), likely_times(view, view.now - ENDED_SECONDS)
+    unexpected, _ = split_expected(view, problems)
+    current, seen = incidents(view, unexpected), likely_times(view, view.now - ENDED_SECONDS)
     found |= pane_context(view, current, may_work=Permission.WORK in visitor.rights(cluster.name), seen=seen)
     found["marks"] = mark_rows(view, problems, only)
     found["cluster"] = view.cluster

@@ -1,0 +1,100 @@
+"""Decides which problems of a run's cluster are failures that its lab has declared.
+
+A declaration covers its step. After that step, it covers only a failure that has lasted since then. Nothing is stored
+for this: the run has the start of each step, and the cluster's history has the start of each failure.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from fnmatch import fnmatchcase
+from typing import NamedTuple
+
+from core.analysis.incidents.causes import CauseFinder
+from core.analysis.incidents.changes import SLACK, Change
+from core.analysis.incidents.problem import Problem, Source
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.models import LabRun
+from core.teaching.labs.cel_context import Mark
+from core.teaching.labs.model.lab import Lab
+from core.web.dashboard.application.objects import path_patterns
+
+TIMESTAMP_SECONDS = 1.0  # the resolution of an object's timestamps
+
+
+class Declaration(NamedTuple):
+    """The subjects that a step declares, and its period. It has no `end` while it is the current or the newest step."""
+
+    patterns: tuple[str, ...]
+    start: float
+    end: Mark | None
+
+
+class ExpectedFailures:
+    """The declarations of the steps that a student has opened."""
+
+    def __init__(self, lab: Lab, run: LabRun) -> None:
+        self._reported = lab.steps[run.step].expected_incidents if run.step < len(lab.steps) else ()
+        self._declarations = [each for each in _declarations(lab, run) if each.patterns]
+
+    def among(self, view: ClusterView, problems: Iterable[Problem]) -> list[Problem]:
+        """Return the problems that are expected at the time of `view`."""
+        finder = CauseFinder(view)
+        return [
+            problem
+            for problem in problems
+            if any(end is None or _has_lasted(finder, problem, end) for end in self._ends(problem, view.now))
+        ]
+
+    def included(self, problem: Problem, start: float, end: float) -> bool:
+        """Return whether a problem that lasted from `start` to `end` was expected."""
+        return any(step_end is None or start <= step_end.time for step_end in self._ends(problem, end))
+
+    def _ends(self, problem: Problem, now: float) -> list[Mark | None]:
+        """Return the end of each step that declares the problem and has started by `now`, newest first."""
+        if matches(self._reported, problem):
+            return []
+        started = (each for each in reversed(self._declarations) if each.start <= now + SLACK)
+        return [each.end for each in started if matches(each.patterns, problem)]
+
+
+def matches(patterns: Sequence[str], problem: Problem) -> bool:
+    """Return whether the patterns name a problem's subject, or every failing Pod of a workload."""
+    if any(_names(pattern, problem.subject) for pattern in patterns):
+        return True
+    pods = problem.affected if problem.source == Source.OBJECT else ()
+    return bool(pods) and all(any(_names(pattern, pod) for pattern in patterns) for pod in pods)
+
+
+def _names(pattern: str, subject: str) -> bool:
+    """An object can have several subjects, such as `service/default/web`, `object/services/default/web` and `services/`."""
+    paths = path_patterns([subject])
+    is_same_object = any(fnmatchcase(path, each) for path in paths for each in path_patterns([pattern]))
+    return is_same_object or fnmatchcase(subject, pattern)
+
+
+def _declarations(lab: Lab, run: LabRun) -> Iterator[Declaration]:
+    yield Declaration(lab.expected_failures, 0.0, None)
+    opened = [(place, step) for place, step in enumerate(lab.steps) if step.id in run.steps]
+    starts = [Mark(**run.steps[step.id]["began"]) for _, step in opened]
+    for (place, step), start, end in zip(opened, starts, [*starts[1:], None], strict=False):
+        patterns = (*step.expected_failures, *step.expected_incidents)
+        yield Declaration(patterns, start.time, None if place == run.step else end)
+
+
+def _has_lasted(finder: CauseFinder, problem: Problem, step_end: Mark) -> bool:
+    """Return whether a problem began before a step ended, or is a late effect of what had happened by then."""
+    finding = finder.find(problem)
+    onset = finder.view.now if finding.since is None else finding.since
+    if onset <= step_end.time - TIMESTAMP_SECONDS:
+        return True
+    if finding.cause and _is_after(finding.cause, step_end):
+        return False
+    if finding.cause and not finding.cause.resource:  # a fault or a node's file, which can take minutes to do harm
+        return True
+    return not any(step_end.time + SLACK < time <= onset + TIMESTAMP_SECONDS for time in finder.log.times)
+
+
+def _is_after(change: Change, mark: Mark) -> bool:
+    """While the clock is paused, only the numbers give the order."""
+    if change.resource:
+        return change.number > mark.revision
+    return change.number > mark.seq if change.event else change.time > mark.time

@@ -1,0 +1,27 @@
+"""Separates the failures that a lab expects from the incidents. The diagram draws both."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from core.analysis.incidents.ended import Ended
+from core.analysis.incidents.problem import Problem
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.web.common import hooks
+
+
+def split_expected(view: ClusterView, problems: Sequence[Problem]) -> tuple[list[Problem], list[Problem]]:
+    """Return the problems that are incidents, and those that the cluster's lab expects."""
+    failures = hooks.expected_failures(view.cluster) if problems else None
+    expected = failures.among(view, problems) if failures else []
+    return [problem for problem in problems if problem not in expected], expected
+
+
+def without_expected(view: ClusterView, ended: Sequence[Ended]) -> Iterator[Ended]:
+    """Yield the incidents that have ended, without the problems that the cluster's lab expected."""
+    failures = hooks.expected_failures(view.cluster) if ended else None
+    for each in ended:
+        problems = each.incident.problems
+        if failures:
+            problems = tuple(problem for problem in problems if not failures.included(problem, each.start, each.end))
+        if problems:
+            yield each._replace(incident=replace(each.incident, problems=problems))
