@@ -68,12 +68,14 @@ class Driven:
 class Driver:
     """The event loop of one cluster: runs the ready reconciliations, due timers and containers of a `Host`.
 
-    `timer` is the clock, in seconds, against which a time budget is measured.
+    `timer` is the clock, in seconds, against which a time budget is measured. `before_jump` is called when a manual
+    clock is about to advance, with the virtual time up to which no control loop has work.
     """
 
     def __init__(self, host: Host, timer: Callable[[], float] = monotonic) -> None:
         self.host = host
         self._timer = timer
+        self.before_jump: Callable[[float], None] | None = None
         self.reconciles = Reconciles(host.units, host.failures, host.notes)
         self.node_links = NodeLinks(host, self.reconciles)
         self._is_inline = isinstance(host.clock, ManualClock)
@@ -247,6 +249,8 @@ class Driver:
         The processes of containers run on the way, without a transaction.
         """
         host, kernel = self.host, self.host.tasks.kernel
+        if self.before_jump:
+            self.before_jump(min(host.agenda.next_due() or inf, until))
         while True:
             timer, process = host.agenda.next_due() or inf, kernel.next_due() or inf
             if min(timer, process) > until:

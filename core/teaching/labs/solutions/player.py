@@ -101,6 +101,11 @@ class Player(ActionContext):
         self._session.refresh()
         return self._session
 
+    @property
+    def run(self) -> LabRun:
+        """The run's record. Unlike `session`, you can read it while the cluster is running."""
+        return self._session.run
+
     def workstation(self) -> VirtualShell:
         """Return the student's workstation, which is not that of the set-ups."""
         return self._shell

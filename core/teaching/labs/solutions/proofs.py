@@ -16,6 +16,7 @@ from core.teaching.labs.records import has_passed
 from core.teaching.labs.runner.jobs import Note
 from core.teaching.labs.runner.script import Script, read_script, written_for
 from core.teaching.labs.runner.virtual_cluster import ScriptFailed, expect
+from core.teaching.labs.solutions.incident_log import IncidentLog
 from core.teaching.labs.solutions.player import WORDS, Player, create_cluster
 from core.teaching.labs.solutions.reasons import reasons
 from core.teaching.labs.steps import ActStep, Observe, Predict
@@ -112,11 +113,12 @@ def _answer_of(player: Player, line: int) -> Any:
 
 def _play(lab: Lab, script: Script) -> Iterator[Note]:
     with create_cluster(lab) as cluster, closing(Player(lab, cluster)) as player:
-        shown = None
+        shown, incidents = None, IncidentLog(player)
         for exchange in script.commands:
             if (place := player.session.run.step) != shown:
                 shown = place
                 yield Note(f"playing step {place + 1} of {len(lab.steps)}: {lab.steps[place].title}", False)
+            incidents.sample()
             result = player.execute(exchange)
             try:
                 expect(SOLUTION, exchange, result, player.known, WORDS)
@@ -128,6 +130,7 @@ def _play(lab: Lab, script: Script) -> Iterator[Note]:
                 yield Note("\n    ".join([str(error), *(reasons(player.session, place) if is_judged else ())]))
                 return
         yield from _omissions(player, script.commands[-1].line if script.commands else 1)
+        yield from (Note(warning, False) for warning in incidents.warnings())
 
 
 def _omissions(player: Player, last_line: int) -> Iterator[Note]:
