@@ -6,6 +6,11 @@ namespace: shop
 about: Find Pods in other namespaces, recover the log of a crash, and repair a Pod that cannot start.
 minutes: 20
 concepts: [namespace, label, Event]
+outcomes:
+  - Find objects in any namespace, and select them by label
+  - Read and save the log of a container that crashed
+  - Print any field of an object
+  - Find out why a Pod does not start, and correct its image
 misconceptions:
   - belief: The API server rejects an image that does not exist.
     step: predict-image
