@@ -44,7 +44,7 @@ SHOWN = {
     ("apps-init-containers", "helper", "end"): r"NotReady \(unready\)",
     ("apps-jobs", "fail", "end"): r"<ticks 3 of 3 failures",
     ("apps-jobs", "manual", "end"): r"<timer next run",
-    ("basics-deployments", "scale", "end"): r"<slots 4 ready, 0 not ready, 4 desired",
+    ("basics-deployments", "predict-update", "begin"): r"<slots 4 ready, 0 not ready, 4 desired",
     ("basics-probes", "readiness", "begin"): r"(?m)^Pod of Deployment web.*\nPod of Deployment web",
     ("basics-probes", "unready", "end"): r"<ticks fails: not ready",
     ("basics-services", "expose", "end"): r"2 Pods .*podIP: (\S+) .*podIP: (?!\1 )",
