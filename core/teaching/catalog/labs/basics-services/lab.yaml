@@ -5,6 +5,10 @@ editor: nano
 about: Give Pods a stable name and address, repair a Service, and reach your application from outside the cluster.
 minutes: 25
 concepts: [Service, ClusterIP, DNS, selector, EndpointSlice, NodePort, Ingress]
+outcomes:
+  - Give Pods one stable name and address with a Service
+  - Repair a Service that has no endpoints
+  - Publish an application through a node port or an Ingress
 misconceptions:
   - belief: The DNS name of a Service resolves to the addresses of its Pods.
     step: dns
@@ -16,6 +20,7 @@ members: 3
 workers: 2
 layout: terminal
 level: application
+omit: [etcd, controllers, node-components, node-usage, system-pods]
 ---
 apiVersion: apps/v1
 kind: Deployment
