@@ -5,6 +5,10 @@ minutes: 25
 prepare: true
 editor: nano
 concepts: [ConfigMap, environment variable, volume, subPath, Secret, base64]
+outcomes:
+  - Pass settings to a container as variables or as files
+  - Make a container pick up a changed setting
+  - Keep a password in a Secret, and decode one
 misconceptions:
   - belief: Changing a ConfigMap updates the environment variables of running containers.
     step: predict-variable
@@ -16,6 +20,7 @@ members: 3
 workers: 2
 layout: terminal
 level: application
+omit: [etcd, node-components, node-usage, system-pods]
 ---
 apiVersion: apps/v1
 kind: Deployment
