@@ -5,6 +5,10 @@ minutes: 25
 prepare: true
 editor: nano
 concepts: [readiness probe, liveness probe, startup probe, resource limit, OOMKilled, resource request]
+outcomes:
+  - Keep requests away from a broken Pod with a readiness probe
+  - Restart a broken container with a liveness probe, and protect a slow start
+  - Reserve and limit the CPU and memory of a container
 misconceptions:
   - belief: Kubernetes notices by itself when an application returns errors.
     step: predict-broken
@@ -18,6 +22,7 @@ layout: terminal
 level: application
 focus: [pod/default/client#, service/default/web#, pod/default/web-*#readinessProbe]
 highlight: [pod/default/web-*]
+omit: [etcd, node-components, system-pods]
 ---
 apiVersion: apps/v1
 kind: Deployment
