@@ -5,6 +5,10 @@ minutes: 23
 prepare: true
 editor: nano
 concepts: [volume, emptyDir, PersistentVolumeClaim, PersistentVolume, StorageClass, reclaim policy]
+outcomes:
+  - Tell which files survive a restart, and which survive a new Pod
+  - Claim persistent storage, and mount it in a Pod
+  - Delete storage that you no longer need
 misconceptions:
   - belief: As with docker restart, a restarted container keeps its files.
     step: predict-restart
@@ -17,6 +21,7 @@ workers: 2
 layout: terminal
 level: application
 highlight: [pod/default/notes-*]
+omit: [etcd, node-components, node-usage, system-pods]
 ---
 apiVersion: apps/v1
 kind: Deployment
