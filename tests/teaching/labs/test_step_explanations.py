@@ -1,0 +1,78 @@
+"""A lab keeps its drawing, and each task ends with a short explanation that points at something in it."""
+
+from itertools import pairwise
+
+import pytest
+
+from core.lib.language import speaking
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.model.step import Step
+from core.teaching.labs.parsing.text import displayed_text
+from core.teaching.labs.steps import ActStep
+
+NEW_SUBJECTS: dict[str, dict[str, str]] = {
+    "basics-configuration": {},
+    "basics-deployments": {"predict-update": "the ReplicaSets"},
+    "basics-namespaces": {},
+    "basics-pods": {"manifest": "the fields of a Pod"},
+    "basics-probes": {"requests": "the scheduler's decision", "challenge": "the fields of a Pod"},
+    "basics-services": {},
+    "basics-volumes": {"predict-move": "the nodes", "policy": "the volume"},
+}
+"""The labs that these tests cover. Each lists the steps that change the drawing, by id, with their new subject."""
+
+EXPLANATION_MAX = {"en": 160, "de": 200}  # characters
+
+each_lab = pytest.mark.parametrize("name", NEW_SUBJECTS)
+
+
+def tasks_of(lab: Lab) -> list[Step]:
+    return [step for step in lab.steps if isinstance(step, ActStep)]
+
+
+def drawing_of(step: Step) -> tuple[str, tuple[str, ...]]:
+    return step.presentation.level, step.presentation.omit
+
+
+def explanation_of(lab: Lab, step: Step) -> str:
+    """Return the first paragraph of a step's result, in the active language."""
+    return lab.translations.say(step.result).strip().partition("\n\n")[0]
+
+
+@each_lab
+def test_the_drawing_changes_only_with_the_subject(name):
+    steps = pairwise(lab_named(name).steps)
+    changes = [step.id for previous, step in steps if drawing_of(step) != drawing_of(previous)]
+    assert changes == list(NEW_SUBJECTS[name])
+
+
+@each_lab
+def test_each_task_has_a_result_and_a_subject_to_point_at(name):
+    tasks = tasks_of(lab_named(name))
+    assert [step.id for step in tasks if not (step.result and step.presentation.highlight)] == []
+
+
+@each_lab
+@pytest.mark.parametrize("language", EXPLANATION_MAX)
+def test_each_explanation_is_short_and_stands_alone(name, language):
+    lab = lab_named(name)
+    with speaking(language):
+        explanations = [explanation_of(lab, step) for step in lab.steps if step.result]
+    texts = [" ".join(displayed_text(each).split()) for each in explanations]
+    assert [text for text in texts if len(text) > EXPLANATION_MAX[language]] == []
+    assert [text for text in texts if not text.endswith(".")] == [], "what follows a colon stays in the lesson pane"
+
+
+@each_lab
+def test_a_lab_lists_its_outcomes(name):
+    assert 2 <= len(lab_named(name).outcomes) <= 4
+
+
+@pytest.mark.parametrize("name", [name for name in NEW_SUBJECTS if name.startswith("basics-")])
+def test_a_basic_lab_leaves_out_etcd(name):
+    assert [step.id for step in lab_named(name).steps if not omits_etcd(step)] == []
+
+
+def omits_etcd(step: Step) -> bool:
+    return step.presentation.level == "application" or "etcd" in step.presentation.omit
