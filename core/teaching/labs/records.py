@@ -35,7 +35,7 @@ class Record:
              of a lab's step: the key of each command goal → whether the last check found it met, and a sentence
     notes    of a drill's repair: the harmless leftovers that the last check has found
     baseline of a drill's repair: the settings of the cluster when it opened; empty in runs of earlier releases
-    comparison  of an outage's debrief: the progress or the result of the untouched run
+    comparison  of an outage's debrief: the progress or the result of the untouched run, with its diagrams
     earned   of a task's goals: the points of the best check, of `maximum`
     files    of a ticket: what the set-up puts into the home directory `home`; of a repair: that directory after an exam,
              or for a queued check

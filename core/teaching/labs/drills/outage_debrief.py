@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from time import process_time
-from typing import Any
+from typing import Any, NamedTuple
 
 from core.journal.traffic import counted_between, edges_in
 from core.lib.language import tr
@@ -14,11 +14,19 @@ from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.session import DrillSession, lab_of
 from core.teaching.labs.drills.steps import Debrief, Ticket
 from core.teaching.labs.drills.timeline import Entry
-from core.teaching.labs.drills.untouched_run import CHAIN_SECONDS, open_outage
+from core.teaching.labs.drills.untouched_run import CHAIN_SECONDS, UntouchedRun, open_outage
 from core.teaching.labs.runs.class_images import with_class_images
 
 STEP, PERIOD_MAX = 10, 1800  # virtual seconds
 CPU_MAX = 20  # seconds, after which the compared period ends early
+
+
+class ShownLink(NamedTuple):
+    """A link of the chain. `diagram` is empty until the untouched run has reached the link."""
+
+    time: str
+    text: str
+    diagram: str
 
 
 def failed_requests(cluster_id: int, opened: float, seconds: float) -> list[int]:
@@ -37,11 +45,17 @@ def do_nothing(drill: DrillLab, start: float, seconds: float) -> Iterator[dict[s
     cluster, _ = open_outage(drill, start)
     opened, elapsed = cluster.now(), 0
     while elapsed <= (end := max(seconds, CHAIN_SECONDS if cluster.pending else 0)) and process_time() < deadline:
-        yield {"percent": int(100 * elapsed / max(end, 1))}
+        yield {"percent": int(100 * elapsed / max(end, 1)), "links": _links(cluster, opened)}
         cluster.run(STEP)
         elapsed += STEP
     times = {link.say: time - opened for link, time in cluster.times.items()}
-    yield {"times": times, "untouched": failed_requests(cluster.cluster.pk, opened, min(seconds, elapsed))}
+    untouched = failed_requests(cluster.cluster.pk, opened, min(seconds, elapsed))
+    yield {"times": times, "links": _links(cluster, opened), "untouched": untouched}
+
+
+def _links(cluster: UntouchedRun, opened: float) -> dict[str, tuple[float, str]]:
+    """Return the time and the packed diagram of each link that has happened, by its text."""
+    return {link.say: (time - opened, cluster.diagrams[link].packed) for link, time in cluster.times.items()}
 
 
 def compare(run_id: int) -> None:
@@ -65,15 +79,20 @@ def outage_context(session: DrillSession, render: Callable[[str], str]) -> dict[
     if not ((debrief := session.drill.debrief).source and session.result.has_debrief):
         return {}
     stored = session.record(Debrief.kind).comparison
-    times = {say: Entry("", seconds).time for say, seconds in stored.get("times", {}).items()}
     pairs = list(zip(stored.get("own", ()), stored.get("untouched", ()), strict=False))
     return {
-        "chain": [(times.get(link.say, "…"), render(link.say)) for link in debrief.chain],
+        "chain": [_shown_link(stored, link.say, render) for link in debrief.chain],
         "source": debrief.source,
         "simplified": render(debrief.source.simplified),
         "percent": stored.get("percent", 0) if session.is_comparing else None,
         "chart": _chart(pairs) if len(pairs) > 1 else None,
     }
+
+
+def _shown_link(stored: dict[str, Any], say: str, render: Callable[[str], str]) -> ShownLink:
+    """A comparison from an earlier release has only `times`."""
+    seconds, diagram = stored.get("links", {}).get(say, (stored.get("times", {}).get(say), ""))
+    return ShownLink("…" if seconds is None else Entry("", seconds).time, render(say), diagram)
 
 
 def _chart(pairs: list[tuple[int, int]]) -> dict[str, Any]:

@@ -42,7 +42,7 @@ def _incident(session: DrillSession, say: Callable[[str], str]) -> Iterator[str]
         yield from (fenced(choice), say(cause))
     if outage := outage_context(session, say):
         yield "## " + tr("How the outage spreads if you do nothing (the ticket opens at 0:00)")
-        yield from (f"1. **{time}** {text}" for time, text in outage["chain"])
+        yield from (f"1. **{link.time}** {link.text}" for link in outage["chain"])
         yield "{title}. {readings}.".format_map(outage["chart"]["plots"][0]) if outage["chart"] else ""
         yield "## " + tr("The source, and what we simplified")
         yield from (f"{outage['source'].title}: <{outage['source'].url}>", outage["simplified"])

@@ -85,7 +85,10 @@ def prove_chain(drill: DrillLab) -> Iterator[Note]:
     opened, previous = cluster.now(), START
     while cluster.pending and cluster.now() < opened + CHAIN_SECONDS:
         cluster.run(POLL)
-    lines = [f"# {time - opened:+.0f} s: {link.say}" for link, time in cluster.times.items()]
+    lines = [
+        f"# {time - opened:+.0f} s: {link.say} ({' '.join(cluster.diagrams[link].highlight)})"
+        for link, time in cluster.times.items()
+    ]
     yield Note("\n".join(["== chain", *lines]), False)
     for link in drill.debrief.chain:
         if link in premature:
@@ -94,6 +97,8 @@ def prove_chain(drill: DrillLab) -> Iterator[Note]:
             yield Note(f"{link.that.place}: this link is not true within {CHAIN_SECONDS} s after the drill opens")
         elif cluster.times[link] < previous:
             yield Note(f"{link.that.place}: this link becomes true before the previous one")
+        for subject in cluster.diagrams[link].missing if link in cluster.diagrams else ():
+            yield Note(f"{link.that.place}: the diagram cannot highlight {subject!r} at the time of this link")
         previous = cluster.times.get(link, previous)
     if cluster.now() == opened:
         yield Note(f"{LESSON}: at least one link of 'chain' must become true after the drill opens")

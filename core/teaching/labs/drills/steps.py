@@ -12,9 +12,11 @@ from core.teaching.labs.drills.goals import Criteria, read_criteria
 from core.teaching.labs.expressions import Expression
 from core.teaching.labs.model.step import Step, StepResult, StepStatus
 from core.teaching.labs.parsing.fields import Fields
+from core.teaching.labs.parsing.presentation import subject_problem
 
 OTHERS_MIN = 3
 LINKS_MIN, LINKS_MAX = 2, 8
+LINK_LEVELS = ("overview", "components", "application")
 INCOMPLETE = phrase("Select an object and a cause.")
 
 
@@ -146,10 +148,15 @@ class Source:
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """One event between the trigger and the users. It has happened when `that` is first true."""
+    """One event between the trigger and the users. It has happened when `that` is first true.
+
+    The diagram of that time highlights the subjects in `highlight` at `level`. `link_diagram.py` has their defaults.
+    """
 
     say: str
     that: Expression
+    highlight: tuple[str, ...] = ()
+    level: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -195,7 +202,13 @@ def _source(fields: Fields) -> Source:
 
 
 def _link(fields: Fields) -> Link:
-    link = Link(fields.take("say", str), fields.expression("that"))
+    link = Link(
+        fields.take("say", str), fields.expression("that"), fields.texts("highlight", []), fields.take("level", str, "")
+    )
+    for problem in filter(None, map(subject_problem, link.highlight)):
+        fields.report(f"'highlight': {problem}", "highlight")
+    if link.level and link.level not in LINK_LEVELS:
+        fields.report(f"'level' must be one of {', '.join(LINK_LEVELS)}, not {link.level!r}", "level")
     fields.end()
     return link
 

@@ -1,11 +1,11 @@
 """Runs an outage without a learner, and records when each link of its chain happens. Use it in a job."""
 
-from contextlib import suppress
 from math import ceil
 
 from core.simulator.engine.lifecycle import checkpoint
 from core.teaching.labs.cel_context import CelContext, Mark, mark
 from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.link_diagram import LinkDiagram, record_diagram
 from core.teaching.labs.drills.setup import AFTER, NODES_READY, create_objects
 from core.teaching.labs.drills.steps import Link
 from core.teaching.labs.expressions import NotYet
@@ -15,10 +15,14 @@ CHAIN_SECONDS = 600  # after the drill opens, by which every link must have happ
 
 
 class UntouchedRun(VirtualCluster):
-    """`times` has the virtual time at which each link was first true. `since` is the start of the set-up script."""
+    """`times` has the virtual time at which each link was first true, and `diagrams` the diagram of that time.
+
+    `since` is the start of the set-up script.
+    """
 
     pending: tuple[Link, ...] = ()
     times: dict[Link, float]
+    diagrams: dict[Link, LinkDiagram]
     since: Mark
 
     def run(self, seconds: float) -> None:
@@ -27,10 +31,18 @@ class UntouchedRun(VirtualCluster):
         for _ in range(max(1, ceil(seconds / POLL))):
             self.run_until(min(end, self.now() + POLL))
             for link in self.pending:
-                with suppress(NotYet):
-                    if CelContext(self.look(), self.since).ask(link.that) is True:
-                        self.times[link] = self.now()
+                context = CelContext(self.look(), self.since)
+                if _has_happened(link, context):
+                    self.times[link] = self.now()
+                    self.diagrams[link] = record_diagram(link, context)
             self.pending = tuple(link for link in self.pending if link not in self.times)
+
+
+def _has_happened(link: Link, context: CelContext) -> bool:
+    try:
+        return context.ask(link.that) is True
+    except NotYet:
+        return False
 
 
 def open_outage(drill: DrillLab, start: float) -> tuple[UntouchedRun, list[Link]]:
@@ -39,6 +51,7 @@ def open_outage(drill: DrillLab, start: float) -> tuple[UntouchedRun, list[Link]
         cluster.run(NODES_READY)
         create_objects(cluster, drill.lab.beginning)
         cluster.pending, cluster.times, cluster.since = drill.debrief.chain, {}, mark(cluster.look())
+        cluster.diagrams = {}
         cluster.run(0)
         premature = list(cluster.times)
         cluster.play(drill.scripts.setup)
@@ -47,4 +60,5 @@ def open_outage(drill: DrillLab, start: float) -> tuple[UntouchedRun, list[Link]
     # A learner's cluster is also a copy, whose components have started again.
     copy = UntouchedRun.restore(checkpoint.take(cluster.cluster, now=cluster.now()))
     copy.pending, copy.times, copy.since = cluster.pending, cluster.times, cluster.since
+    copy.diagrams = cluster.diagrams
     return copy, premature
