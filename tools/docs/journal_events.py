@@ -6,7 +6,7 @@ from core.journal import describing
 from core.journal.events import DERIVED, JOURNALED
 from core.journal.fault_verbs import FAULT_VERBS, UNDO
 from core.journal.terms import TERMS
-from core.journal.traffic import RECOVERED, REFUSAL_MILLIS, REFUSALS
+from core.journal.traffic import RECOVERED, REFUSAL_MILLIS, REFUSALS, SLOW_MILLIS
 from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
 from core.kubernetes.etcd.raft import Role, Type
@@ -28,7 +28,7 @@ WORDS: dict[str, Iterable[str]] = {
     "IMPAIRED": describing.Translated({kind: each.state for kind, each in IMPAIRMENTS.items()}),
     "UNDO_VERBS": {kind: verb.undo for kind, verb in UNDO.items()},
     "REFUSALS": REFUSALS,
-    "COUNTING": {"refusalMillis": REFUSAL_MILLIS, "recoveredSeconds": RECOVERED},
+    "COUNTING": {"refusalMillis": REFUSAL_MILLIS, "recoveredSeconds": RECOVERED, "slowMillis": SLOW_MILLIS},
     "NODE_MONITOR": {"graceSeconds": GRACE},
     "BY_REVISION": [event.kind for event in DERIVED],
 }

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from core.lib.kube.users import USERS
 from core.lib.language import phrase
 from core.teaching.labs.drills.script import DrillScripts
 from core.teaching.labs.model.requirements import installation_advice
@@ -46,6 +47,13 @@ class Drill:
     def is_task(self) -> bool:
         """Whether it has a specification in place of a fault."""
         return self.kind == TASK
+
+    @property
+    def sets_up_users(self) -> bool:
+        """Whether the set-up adds simulated users. With several causes, that could tell them apart, so it is false."""
+        setup = self.scripts.setup.commands
+        has_users = any(each.command.startswith("load ") or USERS in f"{each.command}{each.given}" for each in setup)
+        return has_users and not self.scripts.causes
 
     @property
     def installation_advice(self) -> str:

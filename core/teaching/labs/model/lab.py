@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any
 from unicodedata import normalize
 
+from core.lib.kube.users import users_of
 from core.lib.releases import is_at_least
 from core.simulator.engine.creation.beginning import Beginning
 from core.teaching.labs.model.requirements import installation_advice
@@ -87,6 +88,13 @@ class Lab:
     def experiment(self) -> Any:
         """The step that makes this lab a game day, if it has one."""
         return next((step for step in self.steps if step.kind in ("experiment", "resilience")), None)
+
+    @property
+    def has_users(self) -> bool:
+        """Whether it is a drill or a game day whose cluster starts with simulated users."""
+        is_exercise = bool(self.drill or self.experiment)
+        has_load = bool(self.drill and self.drill.sets_up_users)
+        return has_load or (is_exercise and any(map(users_of, self.beginning.objects)))
 
     def title_of(self, step_id: str) -> str:
         """Return the current title of a step, or `step_id` itself if the lab no longer has that step."""

@@ -37,6 +37,7 @@ from core.web.dashboard.inspect.request.words import subject, took
 from core.web.dashboard.inspect.service import facts as services
 from core.web.dashboard.inspect.silence import APISERVER, stale, unreachable_nodes
 from core.web.dashboard.inspect.text_view.desired_state import undone_work
+from core.web.dashboard.inspect.text_view.users import user_statuses
 from core.web.dashboard.inspect.volume import facts as volumes
 from core.web.dashboard.inspect.volume import words as volume_words
 from core.web.dashboard.inspect.workers.facts import drivers
@@ -99,6 +100,7 @@ def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, A
         "simulated": tr(SIMULATED),
         "services": [one for one in services.every(view) if is_shown(f"service/{one.key}")],
         "tunnels": [each for each in tunnels(view) if is_shown(f"pod/{each.pod}")],
+        "users": user_statuses(view),
         "counted": counted,
         "paths": paths,
         "connections": traffic.connections(view),
