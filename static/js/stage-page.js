@@ -20,6 +20,7 @@ import { Past } from './past.js';
 import { Picture } from './picture.js';
 import { Play } from './play.js';
 import { Player } from './reconciliations/player.js';
+import { recordedState } from './recorded-state.js';
 import { Relations } from './relations.js';
 import { Feed } from './socket.js';
 import { TimeRoom } from './timeroom.js';
@@ -48,6 +49,7 @@ document.addEventListener('scene:held', ({ detail: isHeld }) => {
 });
 document.addEventListener('scene:late', () => play.catchUp()); // the caption waits no longer
 
+const showsPresent = () => !past.isOn && !recordedState();
 let missed = null; // what is told while the picture of the present is on its way
 
 export const past = new Past({ snapshot, replay }, {
@@ -62,7 +64,7 @@ export const past = new Past({ snapshot, replay }, {
   async live() {
     missed = [];
     const json = await feed.ask();
-    if (past.isOn) return;
+    if (!showsPresent()) return;
     if (json?.objects) play.begin(json);
     else feed.restart();
     for (const batch of missed) play.hear(batch);
@@ -83,7 +85,7 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     page.dataset.drawn = 'true';
     past.started = json.started;
     document.dispatchEvent(new Event('feed:snapshot'));
-    if (!past.isOn) play.begin(json);
+    if (showsPresent()) play.begin(json);
     room.start(json);
   },
   batch(batch) {
@@ -91,8 +93,8 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     document.dispatchEvent(new CustomEvent('feed:batch', { detail: batch }));
     if (batch.journal?.some(isDeed)) document.dispatchEvent(new Event('deed'));
     if (missed) missed.push(batch);
-    else if (!past.isOn) play.hear(batch);
-    if (outlook?.endsSkip(batch) && !past.isOn) play.catchUp();
+    else if (showsPresent()) play.hear(batch);
+    if (outlook?.endsSkip(batch) && showsPresent()) play.catchUp();
   },
   report: (json) => reports.receive(json),
   notice: document.querySelector('[data-notice="step"], #caption') && onNotice,
@@ -103,6 +105,10 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     room.draw();
     play.redraw('nodes', 'apiserver', 'controllers', 'top');
   },
+});
+document.addEventListener('time:recorded', () => {
+  if (recordedState()) play.begin(still(recordedState().snapshot));
+  else if (!past.isOn) past.on.live();
 });
 document.addEventListener('feed:send', ({ detail }) => feed.send(detail));
 
@@ -138,7 +144,8 @@ setInterval(() => {
   play.tick();
   room.tick();
   if (!play.state || !isLive() || document.hidden) return;
-  reports.tick(inspector.at);
+  if (recordedState()) reports.show(recordedState().report, null);
+  else reports.tick(inspector.at);
   outlook?.tick(play.state, play.now(wall).time, inspector.at);
   application?.setTunnels(picture.tunnels(play.state, play.now(wall).time));
   application?.tick();

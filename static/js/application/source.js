@@ -1,5 +1,6 @@
 // @ts-check
 // Loads the document of the Application view from the server. A recording replaces this module.
+import { recordedState } from '../recorded-state.js';
 import { statusError } from '../server-error.js';
 
 const TIMEOUT = 20_000; // milliseconds
@@ -11,6 +12,8 @@ let last = { url: '', etag: '', content: null };
  * @type {(address: string, query: URLSearchParams) => Promise<import('./types.js').Document>}
  */
 export async function loadDocument(address, query) {
+  const recorded = recordedState()?.application;
+  if (recorded) return recorded;
   const url = `${address}?${query}`;
   const headers = new Headers(url === last.url && last.etag ? { 'If-None-Match': last.etag } : {});
   const response = await fetch(url, { headers, redirect: 'error', signal: AbortSignal.timeout(TIMEOUT) });

@@ -87,6 +87,7 @@ export class ApplicationView {
     on('feed:batch', (batch) => inspector.at === null && this.schedule.onBatch(batch));
     for (const type of ['feed:snapshot', 'step:changed', 'step:standing'])
       on(type, () => this.schedule.invalidate('change'));
+    on('time:recorded', () => this.schedule.invalidate('query'));
     on('diagram:select', () => this.draw());
     for (const type of ['incidents', 'diagram:highlight']) on(type, () => this.onReport());
     on('editor:cursor', (cursor) => this.setCursor(cursor));

@@ -18,6 +18,7 @@ const DIAGRAM_IN_LAB = 336; // a picture of 250 pixels, with its bar and the lin
 const EDITOR_NARROW = 465; // 49 columns, which leaves a small laptop room for two cards side by side
 const EDITOR_USABLE = 550;
 const EDITOR_FULL = 680; // 80 columns
+const [LESSON_WIDE, DIAGRAM_IN_DEBRIEF] = [760, 760]; // in a debrief, the widest lesson and the narrowest diagram
 const LOW = 720; // the height below which a lesson and the inspector cannot both be read in one column
 const TALL = 900; // the height at which no panes take turns
 const TABLET = { width: 640, height: 780 }; // from this size, a narrow window stacks panes
@@ -78,7 +79,7 @@ function rowsOf(open, { width, height }) {
   return ['lesson', middle, 'terminal'].filter((name) => open.includes(name));
 }
 
-function defaultSizes(columns, { width, height, isTabs, favorsTerminal, keepsDiagram }) {
+function defaultSizes(columns, { width, height, isTabs, favorsTerminal, favorsLesson, keepsDiagram }) {
   if (isTabs) {
     const [rows] = columns;
     const terminal = rows.length > 2 || rows[0] !== 'lesson' ? 0.24 : 0.6;
@@ -87,11 +88,12 @@ function defaultSizes(columns, { width, height, isTabs, favorsTerminal, keepsDia
   }
   const isTight = columns.length > 2 && width - lessonWidth(width) - inspectorWidth(width) < DIAGRAM_USABLE;
   const rest = width - (columns[0][0] === 'lesson' ? lessonWidth(width) : 0);
+  const usualLessonWidth = favorsLesson && columns.length === 2 ? clamp(width - DIAGRAM_IN_DEBRIEF, lessonWidth(width), LESSON_WIDE) : lessonWidth(width);
   const isBelowEditor = columns.some((column) => column.includes('editor') && column.includes('terminal'));
   const wanted = Math.max(columns[0][0] === 'lesson' ? TERMINAL_USABLE : 0, favorsTerminal ? 0.48 * height : 0);
   const usual = Math.max(0.3 * height, Math.min(wanted, height - DIAGRAM_IN_LAB));
   return {
-    'lesson.width': isTight ? inspectorWidth(width) : lessonWidth(width),
+    'lesson.width': isTight ? inspectorWidth(width) : usualLessonWidth,
     'inspector.width': inspectorWidth(width),
     'editor.width': clamp(rest - DIAGRAM_FULL, isTight ? EDITOR_NARROW : EDITOR_USABLE, EDITOR_FULL),
     'inspector.height': height * (columns[0].includes('inspector') ? 0.42 : 0.52),
@@ -126,8 +128,9 @@ function divide(names, flexible, dimension, total, sizes) {
  * Returns {boxes, separators, hidesTimeline, hidesPlots}. `boxes` maps each visible pane to {left, top, right, bottom}. A separator is {pane, key,
  * edge, size, min, max, box}: it lies on that edge of `box` and changes `sizes[key]`.
  *
- * `space` is {width, height, isTabs, favorsTerminal, favorsEditor, keepsDiagram, sparesDiagram, inspectorSide}. With `isTabs`, there is only
- * one column. With `favorsTerminal`, the terminal gets up to half of the height by default.
+ * `space` is {width, height, isTabs, favorsTerminal, favorsLesson, favorsEditor, keepsDiagram, sparesDiagram, inspectorSide}. With `isTabs`, there is only
+ * one column. With `favorsTerminal`, the terminal gets up to half of the height by default. With `favorsLesson`, the lesson gets
+ * the width that the diagram can spare.
  */
 export function arrange({ open, sizes }, space) {
   const { width, height, isTabs } = space;

@@ -75,7 +75,7 @@ function render() {
   if (!width || !height) return;
   const favorsTerminal = step.layout === 'ticket' || (step.layout === 'terminal' && !step.needsHeight);
   const keepsDiagram = available.includes('lesson') || page.dataset.level === 'application';
-  const layout = arrangeSteadily({ width, height, isTabs: narrow.matches, favorsTerminal, favorsEditor: step.favorsEditor, keepsDiagram });
+  const layout = arrangeSteadily({ width, height, isTabs: narrow.matches, favorsTerminal, favorsLesson: step.layout === 'debrief', favorsEditor: step.favorsEditor, keepsDiagram });
   const { template, areaOf } = gridOf(Object.values(layout.boxes));
   visible = layout.boxes;
   grid.style.gridTemplate = template;

@@ -37,10 +37,11 @@ export function resized(state, key, size) {
 
 /**
  * The panes that a step opens and closes. A step that names no layout gets one from its content, and does not close the terminal,
- * whose output the step may ask about. The page itself chooses `chart` for a game day's run.
+ * whose output the step may ask about. The page itself chooses `chart` for a game day's run, and `debrief` for a drill's.
  */
 export function panesOfStep({ layout, hasProgram = false, hasManifest = false, hasCommand = false }) {
   if (layout === 'ticket') return { open: ['terminal'], close: ['editor', 'inspector', 'diagram'] };
+  if (layout === 'debrief') return { open: ['diagram'], close: ['editor', 'inspector', 'terminal'] };
   if (layout === 'chart') return { open: ['diagram', 'chart'], close: ['editor', 'inspector', 'terminal'] };
   if (layout === 'editor' || (!layout && (hasProgram || hasManifest))) {
     const beside = { diagram: !hasProgram, terminal: hasCommand || hasManifest, inspector: false }; // a program does not run in the cluster

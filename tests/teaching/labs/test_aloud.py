@@ -25,7 +25,8 @@ def test_axe_finds_nothing_in_a_drill(empty_machine: Machine, browser: Browser) 
     assert not Axe().run(page, "#lab").response["violations"]
     page.get_by_text("Give up").click()
     page.get_by_role("button", name="Open the debrief").click()
-    expect(page.get_by_text("How to prevent it")).to_be_visible()
+    for part in ("The shortest way to the cause", "How to prevent it", "History"):
+        page.locator(".debrief-parts").get_by_text(part, exact=True).click()
     assert not Axe().run(page, "#lab").response["violations"]
     page.close()
 

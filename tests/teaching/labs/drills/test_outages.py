@@ -186,7 +186,7 @@ def test_check_runs_during_the_comparison(client, monkeypatch):
 def test_comparison_ends_at_its_cpu_limit(monkeypatch):
     monkeypatch.setattr(outage_debrief, "process_time", iter([0, 1, 2, 21]).__next__)
     *progress, result = outage_debrief.do_nothing(DrillLab(lab_named(NAME)), START, 1000)
-    assert progress == [{"percent": 0}, {"percent": 1}]
+    assert [each["percent"] for each in progress] == [0, 1]
     assert len(result["untouched"]) == 3
 
 

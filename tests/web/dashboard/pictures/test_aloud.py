@@ -568,7 +568,7 @@ def test_an_exam_a_debrief_and_a_game_day(visit: Visit) -> None:
     one.judge("the results of an exam")
 
     phone.page.goto(task)
-    phone.see("#debrief .drill-timeline")
+    phone.press("#debrief-history > summary", "#debrief .drill-timeline")
     phone.see("#debrief cluster-history .marker")
     phone.judge("a debrief")
     phone.judge("the column of a debrief", "#lab")
