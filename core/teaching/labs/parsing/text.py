@@ -12,6 +12,7 @@ from django.urls import reverse
 from django.utils.html import escape
 from django.utils.safestring import SafeString
 from markdown_it import MarkdownIt
+from markdown_it.common.utils import escapeHtml
 from markdown_it.renderer import RendererHTML
 from markdown_it.rules_inline import StateInline
 from markdown_it.token import Token
@@ -25,6 +26,10 @@ TERM = re.compile(r"\[\[term:([^\[\]|]*)(?:\|([^\[\]]*))?\]\]")
 
 OPTION = re.compile(r"(?<= )--?\w[\w-]*")
 """Of a command. Browsers end lines at hyphens, and half an option is none."""
+
+SHORT_CODE_MAX = 26  # characters, which fit on one line of the narrowest lesson pane
+UNBROKEN = re.compile(r"(?<!\S)(?:-- \w{0,20}|--?\w[\w-]{0,23})")
+"""An option, or `--` with the word after it. At the end of a line, `--` reads as the start of an option."""
 
 
 def _thing(state: StateInline, silent: bool) -> bool:
@@ -73,12 +78,22 @@ def _fence(renderer: RendererHTML, tokens: list, place: int, options: object, en
     text = escape(tokens[place].content.rstrip("\n"))
     buttons = f'<button class="button small" type="button" data-copy="{text}">{tr("Copy")}</button>'
     shown: str = text
-    if text.startswith("kubectl ") or tokens[place].info.strip() == "sh":
+    if is_command_block(tokens[place]):
         buttons = (
             f'<button class="button small" type="button" data-type="{text}">{tr("Run in terminal")}</button>{buttons}'
         )
-        shown = "".join(_command_lines(tokens[place].content.rstrip("\n")))
+        shown = command_html(tokens[place].content.rstrip("\n"))
     return f'<div class="typed"><pre tabindex="0"><code>{shown}</code></pre><p>{buttons}</p></div>'
+
+
+def is_command_block(fence: Token) -> bool:
+    """Return whether the terminal can run a code block."""
+    return fence.content.startswith("kubectl ") or fence.info.strip() == "sh"
+
+
+def command_html(script: str) -> SafeString:
+    """Render commands for the inside of a `code` element."""
+    return SafeString("".join(_command_lines(script)))  # each line is escaped
 
 
 def _command_lines(script: str) -> Iterator[str]:
@@ -90,8 +105,20 @@ def _command_lines(script: str) -> Iterator[str]:
             yield escape(line)
         else:
             delimiter = found[1] if (found := HERE_DOCUMENT.search(line)) else ""
-            words = OPTION.sub(r"<span>\g<0></span>", escape(line))
-            yield f'<span class="command-line">{words}</span>'
+            yield f'<span class="command-line">{_with_unbroken_options(escape(line))}</span>'
+
+
+def _with_unbroken_options(escaped: str) -> str:
+    return UNBROKEN.sub(r"<span>\g<0></span>", escaped)
+
+
+def _code_span(renderer: RendererHTML, tokens: Sequence[Token], place: int, options: object, env: object) -> str:
+    """Render code in a sentence. Short code stays on one line, and long code wraps outside its options."""
+    code = tokens[place].content
+    if len(code) > SHORT_CODE_MAX:
+        return f'<code class="wraps">{_with_unbroken_options(escapeHtml(code))}</code>'
+    can_wrap = " " in code or "-" in code
+    return f'<code class="one-line">{escapeHtml(code)}</code>' if can_wrap else f"<code>{escapeHtml(code)}</code>"
 
 
 def _render_picture(
@@ -115,6 +142,7 @@ _markdown.inline.ruler.before("link", "thing", _thing)
 _markdown.inline.ruler.before("thing", "term", _term)
 _markdown.add_render_rule("term", _render_term)
 _markdown.add_render_rule("fence", _fence)
+_markdown.add_render_rule("code_inline", _code_span)
 _markdown.add_render_rule("image", _render_picture)
 
 
@@ -165,6 +193,11 @@ def _unknown_term(name: str) -> str:
     similar = ", ".join(map(repr, similar_names(name)))
     advice = f"did you mean {similar}?" if similar else "see /glossary/ for the terms that exist"
     return f"the glossary has no term {name!r}; {advice}"
+
+
+def blocks_of(text: str) -> list[Token]:
+    """Return the tokens of the text's blocks. Those of a paragraph's content have `children`."""
+    return _markdown.parse(text)
 
 
 def displayed_text(text: str) -> str:
