@@ -21,7 +21,10 @@ def item_in(kind, file_name):
 def test_the_runs_of_each_release_count():
     lab = item_in("lab", "6d0b96d3-why-three-run.cvz")
     assert lab.is_passed
-    assert (lab.first_try.total - lab.first_try.correct, lab.first_try.hints) == (1, 1)  # one wrong prediction
+    assert (lab.first_try.total - lab.first_try.correct, lab.first_try.hints) == (
+        0,
+        1,
+    )  # a prediction does not count
     assert item_in("drill", "aea12f78-service-unreachable-run.cvz").is_passed
     assert item_in("task", "a43662dc-publish-a-web-server-run.cvz").status == "failed"
     assert item_in("task", "2f1a4656-restrict-incoming-traffic-run.cvz").status == "failed"

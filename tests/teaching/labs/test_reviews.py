@@ -57,7 +57,8 @@ def test_a_wrong_prediction_comes_back_after_a_later_topic(client, settings, has
     assert offer_of(client) is None
     finish("deployments", owner=owner)
     page = client.post(CONTINUE, {"after": "basics-services"}, follow=True)
-    assert "you gave a wrong answer" in page.text
+    assert "had a surprising result" in page.text
+    assert "wrong answer" not in page.text
     assert "delete the Pod web" in page.text
     form = {"review": page.context["offer"].key, **page.context["position"]}
     assert client.post(CONTINUE, form | {"check": "", "answer": "?"}).context["fact"] is None

@@ -18,9 +18,10 @@ class FirstTry(NamedTuple):
 
 
 def first_try_of(run: LabRun, lab: Lab) -> FirstTry:
-    """Count the questions that the learner has reached. A skipped one is not correct."""
+    """Count the questions that the learner has reached. A skipped one is not correct, and a prediction is no test."""
     reached = [(step, run.steps[step.id]) for step in lab.steps if step.id in run.steps]
-    results = [_was_correct(step, record) for step, record in reached if _has_known_answer(step, record)]
+    tests = [(step, record) for step, record in reached if not isinstance(step, Predict)]
+    results = [_was_correct(step, record) for step, record in tests if _has_known_answer(step, record)]
     return FirstTry(sum(results), len(results), sum(record.get("hints", 0) for _, record in reached))
 
 
