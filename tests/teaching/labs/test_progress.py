@@ -13,6 +13,7 @@ from core.teaching.labs.loading.registry import lab_catalog
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.pages.lab_list import lab_list
 from core.teaching.labs.runs.attempts import Attempt
+from core.teaching.labs.runs.first_try import first_try_of
 from core.teaching.labs.runs.progress import Progress
 from tests.support.markup import compact
 
@@ -87,3 +88,25 @@ def test_home_page_skips_an_invalid_built_in_lab(client, monkeypatch):
     read, first = registry._read, registry.builtin_folders()[0]
     monkeypatch.setattr(registry, "_read", lambda folder, *more: "invalid" if folder == first else read(folder, *more))
     assert "<h3>Finding and inspecting objects</h3>" in client.get("/").text
+
+
+@pytest.mark.django_db(transaction=True)
+def test_each_finished_lab_shows_and_counts_also_outside_a_core(client):
+    total = len(registry.lab_names())
+    for count, name in enumerate(("basics-pods", "elections-and-terms"), 1):
+        lab = registry.lab_named(name)
+        client.post(f"/labs/{name}/")
+        LabRun.objects.filter(lab=name).update(steps=run_of(lab, is_finished=True, moved=0).steps)
+        for page in (client.get(path).text for path in ("/", "/learn/")):
+            assert f"{count} of {total} labs finished" in page
+            finished = page.partition('id="finished-labs"')[2].partition("</section>")[0]
+            assert (finished.count("<li>"), lab.title in finished) == (count, True)
+
+
+def test_a_wrong_prediction_is_no_missed_first_try():
+    lab = registry.lab_named("basics-pods")
+    predictions = {step.id: {"given": "a", "truth": {"value": "b"}} for step in lab.steps if step.kind == "predict"}
+    observation = next(step for step in lab.steps if step.kind == "observe")
+    run = LabRun(steps=predictions | {observation.id: {"passed": 1.0, "tries": 1}})
+    assert predictions
+    assert first_try_of(run, lab) == (1, 1, 0)

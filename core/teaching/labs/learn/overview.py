@@ -17,6 +17,7 @@ from core.teaching.labs.loading.curriculum import ORDER
 from core.teaching.labs.loading.private_uploads import visible
 from core.teaching.labs.loading.registry import added_labs
 from core.teaching.labs.loading.summary import builtin_summaries
+from core.teaching.labs.pages.lab_list import visible_labs
 from core.teaching.labs.runs.progress import Item, Tally, progress_of
 
 
@@ -96,6 +97,16 @@ class Overview:
     def completed(self) -> int:
         """The number of topics whose core is complete."""
         return sum(each.core.is_complete for each in self.topics)
+
+    @cached_property
+    def labs(self) -> Tally:
+        """Every lab, including those outside a topic's core and those that teachers have added."""
+        return visible_labs(self.request, self.progress)
+
+    @cached_property
+    def finished_labs(self) -> list[Item]:
+        """The labs that the visitor has finished."""
+        return [item for item in self.labs.items if item.is_passed]
 
     @cached_property
     def next_item(self) -> Item | None:

@@ -3,8 +3,12 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from django.http import HttpRequest
+
 from core.teaching.labs.course.topics import LAB
 from core.teaching.labs.loading.curriculum import Part, lab_parts
+from core.teaching.labs.loading.private_uploads import visible
+from core.teaching.labs.loading.registry import lab_names
 from core.teaching.labs.runs.progress import Item, Progress, Tally
 
 
@@ -35,3 +39,8 @@ def lab_list(names: Iterable[str], progress: Progress) -> LabList:
     tally = Tally(list(by_item))
     following = tally.next_item()
     return LabList(parts, tally, by_item[following] if following else None)
+
+
+def visible_labs(request: HttpRequest, progress: Progress) -> Tally:
+    """Return every lab that the visitor may see, in the order of the catalog, without reading the built-in ones."""
+    return progress.tally((LAB, name) for name in visible(request, dict.fromkeys(lab_names())))
