@@ -18,7 +18,7 @@ const DIAGRAM_IN_LAB = 336; // a picture of 250 pixels, with its bar and the lin
 const EDITOR_NARROW = 465; // 49 columns, which leaves a small laptop room for two cards side by side
 const EDITOR_USABLE = 550;
 const EDITOR_FULL = 680; // 80 columns
-const [LESSON_WIDE, DIAGRAM_IN_DEBRIEF] = [760, 760]; // in a debrief, the widest lesson and the narrowest diagram
+const [LESSON_WIDE, DIAGRAM_IN_DEBRIEF] = [760, 760]; // the widest lesson, and the narrowest diagram in a debrief
 const LOW = 720; // the height below which a lesson and the inspector cannot both be read in one column
 const TALL = 900; // the height at which no panes take turns
 const TABLET = { width: 640, height: 780 }; // from this size, a narrow window stacks panes
@@ -32,6 +32,12 @@ const clamp = (value, least, most) => Math.max(least, Math.min(value, most));
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 const lessonWidth = (width) => clamp(width * 0.32, 320, 500);
 const inspectorWidth = (width) => clamp(width * 0.26, 300, 420);
+
+/** The widths that a lesson can take for a question, from the default to the most that leaves a usable diagram. */
+export function lessonWidths(width) {
+  const wider = [DIAGRAM_FULL, (DIAGRAM_FULL + DIAGRAM_USABLE) / 2, DIAGRAM_USABLE].map((diagram) => Math.min(width - diagram, LESSON_WIDE));
+  return [...new Set([lessonWidth(width), ...wider.filter((each) => each > lessonWidth(width))])];
+}
 
 /** The visible panes as columns, each from top to bottom. User sizes play no part, so that dragging never rearranges the panes. */
 export function columnsOf(open, width, height = Infinity, keepsDiagram = false, favorsEditor = false, sparesDiagram = false) {
@@ -79,7 +85,7 @@ function rowsOf(open, { width, height }) {
   return ['lesson', middle, 'terminal'].filter((name) => open.includes(name));
 }
 
-function defaultSizes(columns, { width, height, isTabs, favorsTerminal, favorsLesson, keepsDiagram }) {
+function defaultSizes(columns, { width, height, isTabs, favorsTerminal, favorsLesson, keepsDiagram, questionWidth = 0 }) {
   if (isTabs) {
     const [rows] = columns;
     const terminal = rows.length > 2 || rows[0] !== 'lesson' ? 0.24 : 0.6;
@@ -93,7 +99,7 @@ function defaultSizes(columns, { width, height, isTabs, favorsTerminal, favorsLe
   const wanted = Math.max(columns[0][0] === 'lesson' ? TERMINAL_USABLE : 0, favorsTerminal ? 0.48 * height : 0);
   const usual = Math.max(0.3 * height, Math.min(wanted, height - DIAGRAM_IN_LAB));
   return {
-    'lesson.width': isTight ? inspectorWidth(width) : usualLessonWidth,
+    'lesson.width': isTight ? inspectorWidth(width) : Math.max(usualLessonWidth, columns.length === 2 ? questionWidth : 0),
     'inspector.width': inspectorWidth(width),
     'editor.width': clamp(rest - DIAGRAM_FULL, isTight ? EDITOR_NARROW : EDITOR_USABLE, EDITOR_FULL),
     'inspector.height': height * (columns[0].includes('inspector') ? 0.42 : 0.52),
@@ -130,7 +136,7 @@ function divide(names, flexible, dimension, total, sizes) {
  *
  * `space` is {width, height, isTabs, favorsTerminal, favorsLesson, favorsEditor, keepsDiagram, sparesDiagram, inspectorSide}. With `isTabs`, there is only
  * one column. With `favorsTerminal`, the terminal gets up to half of the height by default. With `favorsLesson`, the lesson gets
- * the width that the diagram can spare.
+ * the width that the diagram can spare. `questionWidth`, one of `lessonWidths`, is its least default width beside one other column.
  */
 export function arrange({ open, sizes }, space) {
   const { width, height, isTabs } = space;

@@ -6,7 +6,8 @@
 import { keep, kept } from '../memory.js';
 import { aimsAtDiagram, isPointerOnDiagram } from '../pointer.js';
 import { DrawingHold } from './hold.js';
-import { arrange, gridOf } from './layout.js';
+import { arrange, gridOf, lessonWidths } from './layout.js';
+import { showsWholeQuestion } from './question.js';
 import { Separator, STEP } from './separator.js';
 import { closed, opened, openedBehind, PANES, panesOfStep, parseOpen, parseSizes, released, resized } from './state.js';
 
@@ -38,6 +39,7 @@ let step = { id: stored.step }; // the lab step whose layout was applied last
 let visible = {};
 let isMaximized = false; // the terminal fills the window, except for the task and the file that it edits
 let inspectorPlace = {}; // {sparesDiagram, inspectorSide}: chosen when the inspector appears, and kept until it goes
+let questionWidth = 0; // chosen when a step opens, and kept until the window changes
 let wasTabs = narrow.matches;
 const separators = new Map(); // by key
 const hold = new DrawingHold(element('diagram'));
@@ -75,7 +77,7 @@ function render() {
   if (!width || !height) return;
   const favorsTerminal = step.layout === 'ticket' || (step.layout === 'terminal' && !step.needsHeight);
   const keepsDiagram = available.includes('lesson') || page.dataset.level === 'application';
-  const layout = arrangeSteadily({ width, height, isTabs: narrow.matches, favorsTerminal, favorsLesson: step.layout === 'debrief', favorsEditor: step.favorsEditor, keepsDiagram });
+  const layout = arrangeSteadily({ width, height, isTabs: narrow.matches, favorsTerminal, favorsLesson: step.layout === 'debrief', favorsEditor: step.favorsEditor, keepsDiagram, questionWidth });
   const { template, areaOf } = gridOf(Object.values(layout.boxes));
   visible = layout.boxes;
   grid.style.gridTemplate = template;
@@ -100,6 +102,14 @@ function render() {
   // The bar would disappear with its last button, and widen the diagram.
   document.querySelector('#pane-bar [data-pane-open="inspector"]')?.toggleAttribute('data-stays', Boolean(inspectorPlace.sparesDiagram && element('inspector').dataset.open));
   hold.apply();
+}
+
+/** Widen the lesson just enough for its question. A width that the user has dragged still comes first. */
+function fitQuestion() {
+  for (questionWidth of lessonWidths(grid.clientWidth / scale())) {
+    render();
+    if (!visible.lesson || showsWholeQuestion(element('lesson'))) return;
+  }
 }
 
 function separatorFor(key, pane) {
@@ -164,7 +174,7 @@ export function showStep(next) {
   step = next;
   page.dataset.layout = step.layout;
   if (isNew) applyLayout(step);
-  else render();
+  fitQuestion();
 }
 
 function reset() {
@@ -201,6 +211,10 @@ for (const button of document.querySelectorAll('#pane-bar [data-pane-open], #men
   if (!available.includes(button.dataset.paneOpen ?? button.dataset.paneToggle)) button.remove();
 }
 new ResizeObserver(render).observe(grid);
+if (element('lesson')) {
+  new ResizeObserver(fitQuestion).observe(page);
+  document.fonts.ready.then(fitQuestion);
+}
 new MutationObserver(() => {
   if (['gone', 'shut'].includes(page.dataset.link)) open({ name: 'diagram', passive: true }); // it says what happened
   render();
