@@ -52,6 +52,8 @@ function listen() {
     if (node && /^[a-z0-9][a-z0-9.-]*$/.test(node)) withTabs((tabs) => tabs.logIn(node));
     const command = target.closest('[data-type]')?.dataset.type;
     if (command) withTabs((tabs) => tabs.run(command));
+    const inserted = target.closest('[data-insert]')?.dataset.insert;
+    if (inserted) withTabs((tabs) => tabs.insert(inserted));
   });
   followAddress();
 }

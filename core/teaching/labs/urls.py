@@ -10,7 +10,7 @@ from core.teaching.labs.demo_saving import views as demo_saving
 from core.teaching.labs.kinds import paths_of
 from core.teaching.labs.learn import continue_views
 from core.teaching.labs.learn import views as learn
-from core.teaching.labs.pages import picture_views, study_views, views
+from core.teaching.labs.pages import learned_commands, picture_views, study_views, views
 from core.web.common.body_limits import FORM_OVERHEAD, ZIP_TOO_LARGE, BodyLimit
 from core.web.common.policies import (
     ASSISTANTS_READ,
@@ -53,6 +53,7 @@ urlpatterns = [
     route(f"{CLUSTER}/save-as-demo/", demo_saving.save, "save-demo", KEEP_UNLESS_DRILL, "first-demo/"),
     route(f"{CLUSTER}/lab/", views.lab_page, "lab", WORK, "dashboard/"),
     route(f"{CLUSTER}/lab/step", views.step, "lab-step", replace(WORK, is_polled=True)),
+    route(f"{CLUSTER}/lab/commands", learned_commands.commands_page, "lab-commands", WORK),
     route(f"{CLUSTER}/lab/pictures/<slug:key>", picture_views.picture, "lab-picture", WORK),
     route(f"{CLUSTER}/lab/draft", views.draft, "lab-draft", ANSWER),
     route(f"{CLUSTER}/lab/hand-in", views.hand_in, "hand-in", EXPORT),

@@ -206,6 +206,10 @@ export class Shell {
   enter() {
     const { text } = this.line;
     if (this.hasHistory) this.past = remembered(this.past, text.replace(/\n$/, ''), this.mode === 'continuation');
+    if (this.mode !== 'input') {
+      const detail = { text: text.replace(/\n$/, ''), isContinuation: this.mode === 'continuation' };
+      document.dispatchEvent(new CustomEvent('terminal:entered', { detail }));
+    }
     if (text.trim()) document.dispatchEvent(new CustomEvent('terminal:line'));
     this.submit({ t: 'line', text }, '\n');
   }

@@ -22,6 +22,15 @@ export class Tabs {
     this.runIn(this.current?.session?.startsWith('kubectl') ? this.idleTab() : this.ensure(), command);
   }
 
+  /** Paste a command at a prompt, without running it. */
+  insert(command) {
+    const isAtPrompt = this.current?.shell.mode === 'command' && !this.current.session?.startsWith('kubectl');
+    const tab = isAtPrompt ? this.current : this.idleTab();
+    this.select(tab);
+    tab.shell.terminal.focus();
+    tab.shell.press(command);
+  }
+
   runOnWorkstation(command) {
     const tab = this.idleTab();
     tab.shell.note(tr('This command runs on the workstation. Your shell in the container or on the node stays open in its tab.'));

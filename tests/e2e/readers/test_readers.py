@@ -17,7 +17,7 @@ pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
 SAMPLE = ("new-shop-kubeadm", "drill-service-unreachable", "file-6d0b96d3-why-three-run", "sparse-6", "history-0")
 QUICK = "file-6d0b96d3-why-three-run"  # for `make test`
-NEED_OTHER_EXERCISES = {"lab-picture", "showing", "game-day-runs", "game-day-report"}
+NEED_OTHER_EXERCISES = {"lab-commands", "lab-picture", "showing", "game-day-runs", "game-day-report"}
 READ_A_STORED_RUN = {"report-file", "report-replay"}  # and nothing of the cluster
 
 

@@ -133,13 +133,17 @@ class Item:
         """The wall-clock time of the last work on it outside exams, or 0."""
         return max((attempt.worked for attempt in self.attempts), default=0)
 
+    @property
+    def passed_attempts(self) -> list[Attempt]:
+        """The attempts that have passed, oldest first."""
+        return [each for each, status in zip(self.attempts, self._statuses, strict=True) if status == Status.PASSED]
+
     @cached_property
     def first_try(self) -> FirstTry | None:
         """The answers in a lab's earliest finished run. In later runs, the learner knows them."""
-        passed = [each for each, status in zip(self.attempts, self._statuses, strict=True) if status == Status.PASSED]
-        if self.kind != LAB or not passed:
+        if self.kind != LAB or not self.passed_attempts:
             return None
-        earliest = min(passed, key=lambda attempt: attempt.worked)
+        earliest = min(self.passed_attempts, key=lambda attempt: attempt.worked)
         return first_try_of(earliest.run, lab) if (lab := earliest.lab) else None
 
     @property

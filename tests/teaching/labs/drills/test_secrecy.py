@@ -66,6 +66,7 @@ WITHOUT_CLUSTER_STATE = {
     *("oidc-login", "oidc-callback", "lti-login", "lti-launch", "lti-keys", "campus-enter"),
     *("check", "kinds", "schema", "nowhere", "nothing-here", "api-docs", "api-openapi"),
     *("open-file", "begin-lab", "begin-script", "export-demo", "showing", "do-showing", "lab-picture"),
+    "lab-commands",
     *("learn", "learn-topic", "learn-continue", "learn-step", "next-assignment"),
     *("open-assignment", "wait-for-cluster", "hand-in-assignment", "game-day-runs", "game-day-report", "ballot"),
 }
