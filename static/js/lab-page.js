@@ -86,7 +86,6 @@ document.addEventListener('htmx:after:swap', ({ detail }) => {
   if (isNew || hasNewLayout) arrangePanes();
   if (hasNewLayout) document.getElementById('experiment')?.scrollIntoView();
   if (!isNew) return;
-  column.querySelector('header details')?.removeAttribute('open');
   column.scrollTop = 0;
   heading().focus();
 });
@@ -95,7 +94,7 @@ document.addEventListener('htmx:after:swap', ({ detail }) => {
 column.addEventListener('input', (event) => event.target.form.setAttribute('hx-morph-skip', ''));
 column.addEventListener('toggle', ({ target }) => target.closest('form')?.toggleAttribute('hx-morph-skip', Boolean(target.open)), true);
 column.addEventListener('submit', ({ target }) => {
-  for (const form of [target, column.querySelector('form:has(.steps)')]) form?.removeAttribute('hx-morph-skip');
+  target.removeAttribute('hx-morph-skip');
   target.querySelector(':popover-open')?.hidePopover();
 }, true);
 

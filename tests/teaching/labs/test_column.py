@@ -1,6 +1,5 @@
 """The lesson shows the controls and the feedback that a step needs, and nothing else."""
 
-import re
 from contextlib import closing
 
 import pytest
@@ -83,9 +82,9 @@ def test_explanation_follows_the_wrong_prediction_and_no_other_question(is_late)
         assert (
             page.index("stays stopped</span>") < page.index("That is Docker") < page.index("starts again in the same")
         )
-        article, _, rest = column(player, "open predict-delete").partition("</article>")
-        assert "That is Docker" not in article.partition('id="asked"')[2]
-        assert is_late or re.search(r'"facts-of"\s+hidden', rest)
+        before, _, after = column(player, "open predict-delete").partition('id="asked"')
+        assert "That is Docker" not in after
+        assert ("That is Docker" in before) == is_late
 
 
 def test_result_leaves_the_footer_with_its_step_also_in_an_idle_cluster():
@@ -95,9 +94,8 @@ def test_result_leaves_the_footer_with_its_step_also_in_an_idle_cluster():
         assert "That is Docker" in page.partition("</article>")[0]
         steps = player.session.lab.steps[player.session.run.step + 1 :]
         later = next(step for step in steps if not hasattr(step, "question"))
-        article, _, rest = column(player, f"open {later.id}").partition("</article>")
-        assert "That is Docker" not in article
-        assert "That is Docker" in rest
+        assert "That is Docker" not in column(player, f"open {later.id}")
+        assert "That is Docker" in column(player, "open predict-exit")
 
 
 def test_timeout_that_is_too_short_is_measured_named_and_reset():

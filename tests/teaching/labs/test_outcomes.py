@@ -7,7 +7,10 @@ import pytest
 from core.lib.language import speaking
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.parsing.fields import BadLab
+from tests.support.teaching.labs.custom_lab import Learner, home, write_lab
 from tests.support.teaching.labs.minimal_lab import CARD, STEP
+
+__all__ = ["home"]
 
 
 def lab_with(folder: Path, fields: str):
@@ -35,3 +38,25 @@ def test_outcomes_are_translated(tmp_path: Path) -> None:
 def test_invalid_outcomes_are_reported_with_their_line(tmp_path: Path, value: str, error: str) -> None:
     with pytest.raises(BadLab, match=f"lab.yaml:7: .*{error}"):
         lab_with(tmp_path, f"outcomes: {value}\n")
+
+
+QUESTION = "---\nkind: write\ntitle: Ask\nask: Which?\naccept: [word]\n---\n---\nkind: explain\ntitle: End\n---\n"
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_finished_lab_ends_with_its_outcomes(client, home):
+    write_lab(home, QUESTION, CARD + "outcomes: [Use `nano`]\n")
+    student = Learner(client)
+    assert "nano</code>" not in student.column()
+    assert "You can now" not in student.do("on")
+    student.do("to", "0")
+    student.do("answer", "word")
+    assert "Use <code>nano</code>" in student.do("on").partition("You can now:")[2]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_lab_without_outcomes_ends_with_its_concepts(client, home):
+    write_lab(home, QUESTION, CARD.replace("concepts: []", "concepts: [quorum, term]"))
+    student = Learner(client)
+    student.do("answer", "word")
+    assert "quorum, term" in student.do("on").partition("You can now work with:")[2]

@@ -28,9 +28,7 @@ def rows(player, *commands):
     shown(player, *commands)
     context = column_context(player.session)
     return {
-        place: text_of(player.lab, *row)
-        for place in ("new_facts", "facts_before_question", "facts")
-        for row in context[place]
+        place: text_of(player.lab, *row) for place in ("new_facts", "facts_before_question") for row in context[place]
     }
 
 
@@ -53,8 +51,7 @@ def test_a_skipped_experiment_has_no_verdict_until_it_is_done(tmp_path):
     with played(write_steps(tmp_path, PREDICTION, EXPLAIN, task(CREATED), EXPLAIN, EXPLAIN)) as player:
         assert rows(player, "answer lost", "open Step 3") == {}
         assert rows(player, "open Step 4") == {"new_facts": f"{UNTESTED} {NOT_TESTED}"}
-        later = rows(player, "open Step 5", "kubectl create secret generic test")
-        assert later == {"facts": f"{UNTESTED} {NOT_TESTED}"}
+        assert rows(player, "open Step 5", "kubectl create secret generic test") == {}
         assert "It is stored" in rows(player, "kubectl create configmap test")["new_facts"]
 
 

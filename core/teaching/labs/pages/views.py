@@ -43,7 +43,7 @@ from core.teaching.labs.pages.step_state import StepState
 from core.teaching.labs.pages.study import study_links
 from core.teaching.labs.parsing.controls import CONTROLS, mentioned_controls
 from core.teaching.labs.parsing.pictures import picture_urls
-from core.teaching.labs.parsing.text import html
+from core.teaching.labs.parsing.text import html, inline_html
 from core.teaching.labs.records import Fact, Record, counts_as_supplied, has_passed
 from core.teaching.labs.runner import jobs
 from core.teaching.labs.runs import goal_checks, submissions
@@ -274,6 +274,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
     say, pictures = partial(lesson_text, session.lab), picture_urls(session.lab.pictures, session.run.cluster.name)
     is_shown = record.is_supplied and isinstance(session.step, ActStep)  # a question's result can give its answer away
     is_done = record.passed is not None or record.revealed is not None or is_shown
+    is_last = session.run.step + 1 == len(session.lab.steps)
     hides_answers = session.policy.is_graded or _is_assigned_upload(session.run)
     if any(step.setup or command_goals(step) for step in session.lab.steps):
         jobs.prepare()
@@ -311,29 +312,39 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "hints": [html(say(hint), pictures) for hint in session.step.hints[: record.hints]],
         **_predictions(session, state, record.began),
         "marks": [mark_of(session, place, step) for place, step in enumerate(session.lab.steps)],
-        "is_last": session.run.step + 1 == len(session.lab.steps),
+        "previous_place": _previous_place(session),
+        "is_last": is_last,
+        "outcomes": [inline_html(say(each)) for each in session.lab.outcomes] if is_last else [],
         "started": session.run.cluster.started,
     }
 
 
 def _predictions(session: LabSession, state: StepState, began: Mark) -> dict[str, list[PredictionRow]]:
-    """Sort the results by their place on the page. Below another question, a result would read as its answer."""
+    """Sort the results by their place on the page. Below another question, a result would read as its answer.
+
+    A result from before the step is left out. The prediction's own step still shows it.
+    """
     question = getattr(session.step, "question", None)
-    places: dict[str, list[PredictionRow]] = {"facts": [], "new_facts": [], "facts_before_question": []}
+    places: dict[str, list[PredictionRow]] = {"new_facts": [], "facts_before_question": []}
     for fact in state.facts:
         row = (fact, *_compared(fact, session.lab.translations.say))
         if fact.question is question or (question is None and (fact.seq, fact.time) > (began.seq, began.time)):
             places["new_facts"].insert(0, row)
         elif fact.seq > began.seq:
             places["facts_before_question"].insert(0, row)
-        else:
-            places["facts"].append(row)
     for untested in state.untested:
+        if not untested.is_recent and untested.question is not question:
+            continue
         is_below = question is None or untested.question is question
-        recent_place = "new_facts" if is_below else "facts_before_question"
         said = untested.question.answer.tell(untested.given, session.lab.translations.say)
-        places[recent_place if untested.is_recent else "facts"].append((untested, said, ""))
+        places["new_facts" if is_below else "facts_before_question"].append((untested, said, ""))
     return places
+
+
+def _previous_place(session: LabSession) -> int | None:
+    """Return the place of the nearest earlier step that the student has visited."""
+    earlier = enumerate(session.lab.steps[: session.run.step])
+    return max((place for place, step in earlier if step.id in session.run.steps), default=None)
 
 
 def _has_missed_objective(session: LabSession, state: StepState) -> bool:

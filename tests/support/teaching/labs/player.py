@@ -229,12 +229,18 @@ class Player:
         requests.post(where, json={"speed": speed}, timeout=30).raise_for_status()
 
     def compare(self, words: list[str], given: list[str], expected: list[str]) -> None:
-        """What was guessed, beside what was."""
-        expect(self.column.locator(".predictions > div")).to_have_count(len(expected))
-        earlier = self.column.locator(".facts-of dl > div").all()
-        new = self.column.locator("article .predictions > div").all()
-        for row, line in zip(earlier + new[::-1], expected, strict=True):
-            expect(row).to_have_class("passed" if line.split(": ")[1] == "right" else "wrong")
+        """Return to the step of each prediction, which has its verdict."""
+        current = self.article.get_attribute("data-place")
+        places = {step.question.name: place for place, step in enumerate(self.lab.steps) if step.kind == "predict"}
+        for name, verdict, *_ in (line.split(": ") for line in expected):
+            self.return_to(places[name])
+            row = self.column.locator("#step-results .predictions > div")
+            expect(row).to_have_class("passed" if verdict == "right" else "wrong")
+        self.return_to(current)
+
+    def return_to(self, place: object) -> None:
+        self.page.locator(f'.steps > [value="{place}"]').press("Enter")
+        expect(self.article).to_have_attribute("data-place", str(place))
 
 
 def of(peer: list[str]) -> str:

@@ -8,6 +8,7 @@ PANES = {"lesson": "#lab", "diagram": "#diagram", "inspector": "#side", "termina
 CONTROLS = "a[href], button, summary, input, select, textarea, [role=button], [role=tab], [role=slider]"
 _VISIBLE = """(all, outside) => all
   .filter((each) => each.checkVisibility({ visibilityProperty: true }) && !each.closest(outside))
+  .filter((each) => !each.matches("[role=toolbar] > :not([aria-current])"))
   .filter((each) => each.getBoundingClientRect().top < innerHeight)
   .map((each) => (each.ariaLabel ?? each.textContent).trim())"""
 
@@ -21,6 +22,9 @@ def expect_panes(page: Page, *names: str) -> None:
 
 
 def visible_controls(page: Page, outside: str = "#stage") -> list[str]:
-    """Return the names of the controls in the window, including disabled ones and links in text."""
+    """Return the names of the controls in the window, including disabled ones and links in text.
+
+    The bar of a lab's steps counts once, like a slider: it sets one value, and has one tab stop.
+    """
     names: list[str] = page.locator(CONTROLS).evaluate_all(_VISIBLE, outside)
     return names

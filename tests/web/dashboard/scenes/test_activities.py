@@ -79,15 +79,13 @@ def test_first_lab_has_at_most_12_controls_and_all_are_reachable(browser: Browse
             for selector in ("#pace", "#faults", "#find-button", "#levels", "[data-new-tab]", "#lab .collapse"):
                 expect(page.locator(selector)).to_be_visible(visible=is_shown)
 
-        page.locator("#lab header summary").click()
         for place in range(1, 5):
             go_on(page)
             expect(page.locator("#lab article")).to_have_attribute("data-place", str(place))
-            assert f"Step {place + 1} of" in page.locator("#lab header summary").inner_text()
+            expect(page.locator("#step-number")).to_contain_text(f"{place + 1} of")
             expect_controls(page, 12)
-        page.locator("#lab header summary").click()
         page.locator(".steps button").first.click()
-        expect(page.locator("#lab header summary")).to_contain_text("Step 1 of")
+        expect(page.locator("#step-number")).to_contain_text("1 of")
         page.locator('#picture [data-inspect="node/worker-2"]').first.press("x")
         expect(page.locator("#outlook")).to_be_visible()
         expect_controls(page, 12)
