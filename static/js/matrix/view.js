@@ -6,6 +6,7 @@ import { pauseAfter } from '../parts/detail.js';
 import { trackView } from '../requested-views.js';
 import { updateHtml } from '../update-dom.js';
 import { clamp } from '../words.js';
+import { fitMatrix } from './fit.js';
 import { detailsOf, legendOf, tableOf, titleOf } from './table.js';
 import { failureText, statusError } from '../server-error.js';
 
@@ -48,6 +49,7 @@ export class MatrixView {
     this.table.addEventListener('focusin', (event) => this.select(/** @type {Element} */ (event.target).closest('td')));
     this.table.addEventListener('keydown', (event) => this.press(event));
     document.addEventListener('levelchange', () => this.open());
+    new ResizeObserver(() => requestAnimationFrame(() => fitMatrix(this.root, this.table))).observe(this.root);
     this.open();
   }
 
@@ -103,6 +105,7 @@ export class MatrixView {
     this.table.replaceChildren(...(matrix.rows.length ? [tableOf(matrix, level())] : []));
     this.details.hidden = !matrix.rows.length;
     const tabStop = this.showSelection();
+    fitMatrix(this.root, this.table);
     if (hadFocus) tabStop?.focus({ preventScroll: true });
   }
 

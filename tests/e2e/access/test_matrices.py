@@ -124,3 +124,24 @@ def test_the_keyboard_leads_to_a_policy_and_the_focus_survives_an_update():
         expect(selected).to_be_focused()
         choose_level(page, "internals")
         expect(revealed(page.locator("#layers"))).to_be_visible()
+
+
+@pytest.mark.system
+@pytest.mark.slow
+def test_all_columns_fit_a_pane_beside_the_editor():
+    world = blocked_database()
+    for name in ("debug", "metrics", "monitor"):
+        kubectl(world, f"run {name} --image=nginx:1.27")
+    ports = [{"protocol": protocol, "port": 53} for protocol in ("TCP", "UDP")]
+    spec = {"podSelector": {"matchLabels": {"app": "web"}}, "policyTypes": ["Egress"], "egress": [{"ports": ports}]}
+    world.create(POLICY.split("/")[1], {"metadata": {"name": "web-to-dns", "namespace": "default"}, "spec": spec})
+    world.run(5)
+    with recorded_site(responses_of(world, "", "matrix.json")) as origin, chromium() as browser:
+        page = browser.new_page(viewport={"width": 1366, "height": 650})
+        Feed(page)
+        page.goto(f"{origin}/clusters/demo/?level=connections")
+        expect(page.get_by_role("columnheader", name="metrics")).to_be_visible()
+        page.locator("#matrix").evaluate("(matrix) => { matrix.style.width = '544px'; }")
+        for heading in page.get_by_role("columnheader").all():
+            expect(heading).to_be_in_viewport(ratio=0.95)
+        assert violations(page, "#matrix") == []
