@@ -23,11 +23,14 @@ CHAINS = frozenset({Kind.BACKEND, Kind.SELECTOR, Kind.VOLUME, Kind.STORAGE_CLASS
 def focused(graph: Graph, subjects: Sequence[str], visible: Collection[str]) -> Document:
     """Return all subjects, and neighbors among `visible`. The other end of a subject's first unmet link always stays.
 
-    A focus that names the fields of all its subjects gets no other objects.
+    A focus that names the fields of all its subjects gets no other objects, except what their Pods call.
     """
     named, visible = graph.source.named_fields, set(visible) - {API_SERVICE}
     if named and all(each in named or graph.cards[each].is_missing for each in subjects):
-        visible = set(visible) - graph.source.addresses.keys()
+        called = _called_by(graph, subjects) & visible
+        visible = (visible - graph.source.addresses.keys()) | called
+        named.update({each: [""] for each in called})  # as for `#`: no fields
+        graph = replace(graph, cards=graph.cards | {each: replace(graph.cards[each], rows=[]) for each in called})
     candidates = list(islice(_neighbors(graph.links, subjects, visible), CANDIDATES_MAX))
     near = {*subjects, *(card for card, _ in candidates)}
     graph = replace(graph, links=[link for link in graph.links if near.issuperset(link.ends)])
@@ -46,6 +49,13 @@ def focused(graph: Graph, subjects: Sequence[str], visible: Collection[str]) -> 
         if fits or (is_needed and not named):
             shown.append(card)
     return graph.draw(shown, subjects)
+
+
+def _called_by(graph: Graph, subjects: Collection[str]) -> set[str]:
+    """Return the other Services to which the Pods among `subjects` are sending requests."""
+    calls = (link.edge for link in graph.links if link.kind == Kind.CALL and link.edge.rate is not None)
+    targets = {edge.target for edge in calls if edge.source in subjects and graph.cards[edge.source].pods}
+    return {each for each in targets if each.startswith("service/") and each not in subjects}
 
 
 def _neighbors(links: Sequence[Link], subjects: Sequence[str], visible: Collection[str]) -> Iterator[tuple[str, Link]]:

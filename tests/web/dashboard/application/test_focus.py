@@ -6,7 +6,7 @@ from core.analysis.incidents.grouping import incidents
 from core.analysis.incidents.story import story_of
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.focus import size_of
-from tests.support.traffic.clusters import kubectl, view_of
+from tests.support.traffic.clusters import blocked_database, kubectl, view_of
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -35,3 +35,12 @@ def test_the_estimated_height_includes_the_marks():
     _, height = size_of(document)
     document.cards[0].marks = []
     assert height - size_of(document)[1] == 30  # slots and their gap, as in static/js/application/measure.js
+
+
+def test_a_focus_that_names_fields_keeps_the_requests_of_its_pods():
+    view = view_of(blocked_database())
+    document = document_of(view, Query(["pod/default/api#labels"]))
+    (call,) = (edge for edge in document.edges if edge.target == "service/default/db")
+    assert (call.source, call.state) == ("pod/default/api", "broken")
+    assert [card.rows for card in document.cards if card.id == call.target] == [[]]
+    assert len(document_of(view, Query(["pod/default/db#labels"])).cards) == 1
