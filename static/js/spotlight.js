@@ -59,20 +59,20 @@ export function elementsFor(patterns) {
     const { inspect, contains = '' } = hit.dataset; // a group lists the subjects that it does not draw one by one
     for (const subject of [inspect, ...contains.split(' ')].filter(Boolean)) drawn.set(subject, [...(drawn.get(subject) ?? []), outlineOf(hit)]);
   }
-  const outlinesOf = (pattern) => drawnSubjects(shown, [pattern], drawn).flatMap((subject) => drawn.get(subject));
+  const outlinesOf = (pattern, fields) => drawnSubjects(shown, [pattern], drawn).flatMap((subject) => rowsOf(drawn.get(subject), fields));
   const found = patterns.map((pattern) => pattern.split('#')).flatMap(([pattern, fields]) => {
     const own = /^(object|workloads)\//.test(pattern) ? drawnSubjects(shown, [pattern], rows).map((subject) => rows.get(subject)) : [];
-    return fields === 'replicas' && own.length ? own : [...outlinesOf(pattern).flatMap((outline) => rowsOf(outline, fields)), ...own];
+    return fields === 'replicas' && own.length ? own : [...outlinesOf(pattern, fields), ...own];
   });
   return [...new Set(found)];
 }
 
-/** The rows of a card for fields such as `image+env`. If it shows none of them, the card stands for them. */
-function rowsOf(outline, fields) {
-  if (!fields) return [outline];
-  const rows = [...(outline.closest('[data-has-rows]')?.querySelectorAll('[data-row]') ?? outline.parentNode.querySelectorAll(':scope > [data-row]'))];
+/** The rows for fields such as `image+env` in the cards of one subject. If none has such a row, the cards stand for them. */
+function rowsOf(outlines, fields) {
+  if (!fields) return outlines;
+  const rows = outlines.flatMap((outline) => [...(outline.closest('[data-has-rows]')?.querySelectorAll('[data-row]') ?? outline.parentNode.querySelectorAll(':scope > [data-row]'))]);
   const named = rows.filter((row) => fields.split('+').some((name) => `.${row.dataset.row}.`.includes(`.${name}.`)));
-  return named.length ? named : [outline];
+  return named.length ? named : outlines;
 }
 
 /** Where these subjects or patterns are, in the coordinates of `layer`. */

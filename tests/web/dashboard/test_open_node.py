@@ -338,3 +338,15 @@ def test_time_alone_ends_a_pull() -> None:
     text = page(after(world, 2), f"part?name={PART}&version={version}")
     assert "httpd:2.4" in text
     assert "pulling" not in text
+
+
+def test_a_container_that_crictl_stops_gets_a_new_id_in_the_same_sandbox() -> None:
+    world = web()
+    before = row(world, "web").on_node.sandbox
+    (container,) = before.containers
+    run(world, "worker-1", f"crictl stop {container.id}")
+    sandbox = row(after(world, 15), "web").on_node.sandbox
+    assert sandbox.id == before.id
+    assert sandbox.id in run(world, "worker-1", "crictl pods").split()
+    assert sandbox.containers[0].id != container.id
+    assert sandbox.containers[0].id in page(world, f"part?name={PART}")

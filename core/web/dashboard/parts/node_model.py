@@ -84,6 +84,7 @@ class Container(NamedTuple):
     layers: Sequence[LayerGroup] = ()
     limits: Sequence[Limit] = ()
     volumes: Sequence[Volume] = ()
+    id: str = ""  # as short as in crictl
 
 
 class Sandbox(NamedTuple):
@@ -94,6 +95,7 @@ class Sandbox(NamedTuple):
     address: str = ""
     containers: Sequence[Container] = ()
     tone: str = ""
+    id: str = ""  # as short as in crictl
 
 
 class PodOnNode(NamedTuple):

@@ -16,6 +16,7 @@ from core.lib.kube.pods import container_statuses, is_finished, is_sidecar, runt
 from core.lib.kube.quantities import write_size
 from core.lib.language import tr, trn
 from core.linux.kernel.inodes import DIRECTORY
+from core.linux.programs.node.crictl_output import SHORT_ID
 from core.web.dashboard.marks.pods import is_off
 from core.web.dashboard.parts.node.images import NodeImages, short_name
 from core.web.dashboard.parts.node_model import Container, Limit, Sandbox, Volume
@@ -57,7 +58,8 @@ class NodeRuntime:
             self._container(created[spec["name"]], role) if spec["name"] in created else self._due(key, spec, role)
             for role, spec in _specs(pod)
         ]
-        return self._sandbox(record, containers, is_on_host=bool(pod["spec"].get("hostNetwork")))
+        sandbox = self._sandbox(record, containers, is_on_host=bool(pod["spec"].get("hostNetwork")))
+        return sandbox._replace(id=record.id[:SHORT_ID])
 
     def sandbox_without_pod(self, record: records.Sandbox) -> Sandbox:
         """Return a sandbox whose Pod is not in the API."""
@@ -102,6 +104,7 @@ class NodeRuntime:
             return found
         stored, runs = self.images.find(record.image_id, record.image), state is State.RUNNING
         return found._replace(
+            id=record.id[:SHORT_ID],
             image=short_name(record.image),
             process=_process(record) if runs and self.view.shows_commands else "",
             writable_layer=_writable_layer(record),
