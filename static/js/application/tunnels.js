@@ -6,6 +6,7 @@ import { tr } from '../language.js';
 import { connectionsText, stateText } from '../model/tunnels.js';
 
 const API_SERVER = 'tunnel/apiserver';
+const USERS = 'users';
 
 /** @type {(fields: Pick<Card, 'id' | 'kind' | 'name'> & Partial<Card>) => Card} */
 const cardOf = (fields) => ({
@@ -36,9 +37,11 @@ export function withTunnels(content, tunnels) {
   const cards = [];
   /** @type {Edge[]} */
   const edges = [];
+  const used = new Set();
   for (const [index, tunnel] of tunnels.entries()) {
     const pod = content.cards.find(({ subjects, badges }) => !badges && subjects.includes(`pod/${tunnel.pod}`));
     if (!pod) continue;
+    if (tunnel.connections) used.add(pod.id);
     const id = `tunnel/${index}`;
     const tone = { open: '', closed: 'gone', refused: 'bad' }[tunnel.state];
     const [kind, name, status] = [tr('Your terminal'), tunnel.address, stateText(tunnel)];
@@ -48,5 +51,8 @@ export function withTunnels(content, tunnels) {
   }
   if (!cards.length) return content;
   const server = cardOf({ id: API_SERVER, kind: tr('Control plane'), name: tr('API server'), icon: 'apiserver' });
-  return { ...content, cards: [...content.cards, ...cards, server], edges: [...content.edges, ...edges] };
+  // The server counts a tunnel's requests as those of users from outside, so they would appear twice.
+  const others = content.edges.filter(({ source, target }) => source !== USERS || !used.has(target));
+  const kept = content.cards.filter(({ id }) => id !== USERS || others.some(({ source }) => source === USERS));
+  return { ...content, cards: [...kept, ...cards, server], edges: [...others, ...edges] };
 }

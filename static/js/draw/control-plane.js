@@ -61,7 +61,10 @@ export function drawControlPlane(pen, state, plan) {
   }, { 'data-contains': 'scheduler/ controllers/' });
   drawFoldedNodes(pen, state, plan);
   drawOverviewGaps(pen, state, plan);
-  if (!client) return;
+  if (client) drawClientCard(pen, client);
+}
+
+function drawClientCard(pen, client) {
   pen.group('client', {}, (inside) => {
     inside.rect('room', client.x, client.y, client.w, client.h, CORNER.card, 'room');
     drawIcon(inside, 'client', { x: client.x + 12, y: client.y + client.h / 2, size: 20 }, 'plain');
@@ -106,13 +109,13 @@ export function drawProcesses(pen, state, plan, now) {
   const { control, title, client } = plan;
   pen.rect('room', control.x, control.y, control.w, control.h, CORNER.card, 'room control-plane');
   pen.text('title', title.x, title.y + title.h / 2 + 4.5, TITLE, 'strong mute');
-  if (client) drawClients(pen, client);
+  if (client) (client.x < control.x ? drawClientCard : drawClientLabel)(pen, client);
   const closed = PROCESSES.filter(({ place }) => !plan.open.includes(place) && !plan.omitted.has(place));
   for (const process of closed) drawProcess(pen, state, process, plan, now.time);
   drawFoldedNodes(pen, state, plan);
 }
 
-function drawClients(pen, { x, y, w, h }) {
+function drawClientLabel(pen, { x, y, w, h }) {
   pen.rect('client', x, y, w, h, h / 2, 'card');
   pen.text('client-word', x + w / 2, y + 12.5, fit([`kubectl ${tr('and others')}`, 'kubectl'], w - 8, 'small'), 'small mute middle');
 }

@@ -2,7 +2,7 @@
 // The tunnels of `kubectl port-forward` in the Cluster view: from your terminal through the API server to a Pod's port.
 /** @import {Box, Pen, Plan, State} from '../layout/types.js' */
 /** @import {Tunnel} from '../model/tunnels.js' */
-import { drawCaption, drawIcon } from '../cards/card.js';
+import { drawIcon } from '../cards/card.js';
 import { tr } from '../language.js';
 import { tunnelLink } from '../layout/links.js';
 import { CORNER } from '../layout/rhythm.js';
@@ -36,7 +36,7 @@ export function drawTunnels(pen, state, plan) {
     'data-state': tunnels[0].state,
     'data-contains': tunnels.map(({ subject }) => subject).join(' '),
   });
-  if (plan.level === 'overview') drawCard(terminal, tunnels[0], plan.client);
+  if (plan.client.x < plan.control.x) drawCard(terminal, tunnels[0], plan.client);
   else drawLabel(terminal, tunnels, plan);
 }
 
@@ -54,14 +54,20 @@ function drawLine(pen, tunnel, plan, node) {
     pen.rect('port', endX - wide + 8, endY - 8, wide, 16, CORNER.mark, 'tunnel-box');
     pen.text('number', endX - wide / 2 + 8, endY + 4.5, String(tunnel.port), 'small strong middle');
   }
-  if (tunnel.isInUse) pen.path(`request ${tunnel.connections}`, pathData(toPod), 'tunnel-request', { pathLength: 100 });
+  const whole = path.replace(/(?!^)M/, 'L'); // one stroke, through the API server
+  if (tunnel.isInUse) pen.path(`request ${tunnel.connections}`, whole, 'tunnel-request', { pathLength: 100 });
 }
 
-/** @type {(pen: Pen, tunnel: Tunnel, box: Box) => void} At Overview, it covers the card of the clients. */
+/** @type {(pen: Pen, tunnel: Tunnel, box: Box) => void} It covers the card of the clients. */
 function drawCard(pen, tunnel, { x, y, w, h }) {
   pen.rect('box', x, y, w, h, CORNER.card, 'tunnel-box');
   drawIcon(pen, 'client', { x: x + 8, y: y + h / 2, size: 18 }, 'plain');
-  drawCaption(pen, { x: x + 31, y: y + h / 2, room: w - 33 }, TERMINAL, [stateText(tunnel) || tunnel.address]);
+  const [count, status] = [connectionsText(tunnel), stateText(tunnel)];
+  const note = fit([joined([count, status]), status || count], w - 33, 'small');
+  const top = y + h / 2 - (note ? 10 : 3);
+  pen.text('name', x + 31, top, fit(TERMINAL, w - 33, 'strong'), 'strong');
+  pen.text('address', x + 31, top + 15, fit(tunnel.address, w - 33, 'small'), 'small');
+  pen.text('note', x + 31, top + 29, note, 'small mute');
 }
 
 /** @type {(pen: Pen, tunnels: Tunnel[], plan: Plan) => void} It covers the label of the clients, and grows into the free room. */

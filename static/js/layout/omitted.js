@@ -52,7 +52,8 @@ const IS_NEEDED = {
     needsProcess(state, 'controllers', isPinned) || highlights.some((subject) => /^controllers?\//.test(subject)),
   'node-components': needsNodeComponents,
   'node-usage': (state) =>
-    hasStuckPods(state) || nodeNames(state).some((/** @type {string} */ node) => beliefOf(state, node).node?.pressed.length),
+    hasStuckPods(state) ||
+    nodeNames(state).some((/** @type {string} */ node) => beliefOf(state, node).node?.pressed.length),
   'system-pods': () => false,
 };
 

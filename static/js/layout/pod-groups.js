@@ -121,8 +121,11 @@ export function podCard(state, key, belief, isPinned) {
  * @type {(pods: PodCard[], omitsSystem: boolean) => PodCard[]}
  */
 export function forBeginners(pods, omitsSystem) {
-  const isOmitted = (/** @type {PodCard} */ pod) => omitsSystem && pod.isSystem && pod.isHealthy && !pod.isPinned && !pod.failure;
-  return pods.filter((pod) => !isOmitted(pod)).map((pod) => (pod.isSystem ? pod : { ...pod, status: pod.status || pod.word }));
+  const isOmitted = (/** @type {PodCard} */ pod) =>
+    omitsSystem && pod.isSystem && pod.isHealthy && !pod.isPinned && !pod.failure;
+  return pods
+    .filter((pod) => !isOmitted(pod))
+    .map((pod) => (pod.isSystem ? pod : { ...pod, status: pod.status || pod.word }));
 }
 
 /**

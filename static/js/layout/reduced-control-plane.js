@@ -1,7 +1,14 @@
 // @ts-check
 // The control plane at Components, without the cards that a lab omits. Pure.
 /** @import {Box} from './types.js' */
-import { ETCD_WIDTH, controllersHeight, frameAround, membersHeight, membersIn, schedulerHeight } from './control-plane.js';
+import {
+  ETCD_WIDTH,
+  controllersHeight,
+  frameAround,
+  membersHeight,
+  membersIn,
+  schedulerHeight,
+} from './control-plane.js';
 import { CONTROL_CARDS } from './omitted.js';
 import { box } from './rhythm.js';
 
@@ -15,6 +22,7 @@ const BETWEEN = 4; // two cards above one another
 const LANE = 14; // beside stacked cards, for their links
 const TITLE = 110; // the clients are above the API server, and must clear the title
 const CARD = 42;
+const CLIENT = { w: 176, h: 52, link: 44, from: 720 }; // in a diagram this wide, the clients can stand beside the control plane
 
 /** @type {(values: number[]) => number} */
 const sum = (values) => values.reduce((total, value) => total + value, 0);
@@ -32,9 +40,8 @@ function columnsOf(cards) {
   return [left, [cards[middle]], right.toReversed()].filter((column) => column.length);
 }
 
-/** @type {(columns: Card[][], area: Box) => Record<string, Box> | null} Returns null if the columns do not fit. */
-function inColumns(columns, { x, y, w }) {
-  const indent = columns[0]?.[0].place === 'apiserver' ? TITLE : 0;
+/** @type {(columns: Card[][], area: Box, indent: number) => Record<string, Box> | null} Returns null if they do not fit. */
+function inColumns(columns, { x, y, w }, indent) {
   const spare = w - indent - sum(columns.map((column) => widthOf(column) + LINK)) + LINK;
   if (spare < 0) return null;
   const last = columns.at(-1);
@@ -77,7 +84,7 @@ function inStack(cards, { x, y, w }) {
  * @param {{head: number, pitch: number, lines: number}} sizes
  * @param {Set<string>} omitted
  */
-export function layoutReducedControlPlane(members, { x, w }, sizes, omitted) {
+export function layoutReducedControlPlane(members, area, sizes, omitted) {
   const hasMembers = !omitted.has('etcd-members');
   /** @type {Record<string, {w: number, h: number}>} */
   const least = {
@@ -87,12 +94,17 @@ export function layoutReducedControlPlane(members, { x, w }, sizes, omitted) {
     controllers: { w: 256, h: controllersHeight(sizes) },
   };
   const cards = CONTROL_CARDS.filter((place) => !omitted.has(place)).map((place) => ({ place, ...least[place] }));
+  const columns = columnsOf(cards);
+  const isServerFirst = columns[0]?.[0].place === 'apiserver';
+  const left = isServerFirst && area.w >= CLIENT.from ? CLIENT.w + CLIENT.link : 0;
+  const [x, w] = [area.x + left, area.w - left];
   const inner = box(x + INSET, TOP + HEAD, w - 2 * INSET, 0);
-  const row = inColumns(columnsOf(cards), inner);
+  const row = inColumns(columns, inner, isServerFirst && !left ? TITLE : 0);
   const boxes = row ?? inStack(cards, inner);
   const bottom = Math.max(inner.y, ...Object.values(boxes).map(({ y, h }) => y + h + 6));
-  const frame = frameAround(box(x, TOP, w, bottom - TOP), HEAD, row?.apiserver);
+  const frame = frameAround(box(x, TOP, w, bottom - TOP), HEAD, left ? null : row?.apiserver);
   const { etcd = null, scheduler = null, controllers = null, apiserver } = boxes;
+  const beside = left && box(area.x, apiserver.y + (CARD - CLIENT.h) / 2, CLIENT.w, CLIENT.h);
   return {
     ...frame,
     ...(!row && apiserver && { isStacked: true, trunk: inner.x + LANE / 2 - 1 }),
@@ -100,7 +112,7 @@ export function layoutReducedControlPlane(members, { x, w }, sizes, omitted) {
     scheduler,
     controllers,
     apiserver: apiserver ?? box(x + w / 2, TOP, 0, bottom - TOP),
-    client: apiserver ? frame.client : null,
+    client: apiserver ? beside || frame.client : null,
     members: etcd && hasMembers ? membersIn(members, etcd) : [],
   };
 }

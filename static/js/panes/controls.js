@@ -8,7 +8,8 @@ const button = /** @type {HTMLElement} */ (document.getElementById('all-controls
 let showsAll = kept(MEMORY) === 'true';
 
 export function showControls() {
-  const { hiddenControls = '', omit = '' } = /** @type {HTMLElement} */ (document.querySelector('#lab article')).dataset;
+  const { hiddenControls = '', omit = '' } = /** @type {HTMLElement} */ (document.querySelector('#lab article'))
+    .dataset;
   button.hidden = !hiddenControls && !omit;
   button.setAttribute('aria-pressed', String(showsAll));
   const omitted = showsAll ? '' : omit;

@@ -36,7 +36,12 @@ test('a Pod has its name, its status and its restarts in a low pane', () => {
 });
 
 test('what fails is not omitted', () => {
-  const failures = { apiserver: /API server/, scheduler: /Scheduler/, 'controller-manager': /Controller/, 'kubelet/worker-1': /containerd/ };
+  const failures = {
+    apiserver: /API server/,
+    scheduler: /Scheduler/,
+    'controller-manager': /Controller/,
+    'kubelet/worker-1': /containerd/,
+  };
   for (const [name, word] of Object.entries(failures)) {
     assert.match(picture(cluster({ broken: { [name]: 'stopped' } }), { omit: ALL }).text, word);
   }
@@ -65,7 +70,12 @@ test('every combination is readable in every width, and has only the links of it
   const state = cluster();
   for (let bits = 1; bits < 2 ** CONTROL.length; bits += 1) {
     const omit = CONTROL.filter((_, index) => bits & (2 ** index));
-    for (const [width, level] of [[340, 'components'], [600, 'components'], [930, 'components'], [340, 'overview']]) {
+    for (const [width, level] of [
+      [340, 'components'],
+      [600, 'components'],
+      [930, 'components'],
+      [340, 'overview'],
+    ]) {
       const { plan, found } = picture(state, { omit, level }, width);
       assert.deepEqual(collisions(found), [], `${omit} in ${width}`);
       for (const place of level === 'overview' ? [] : ['etcd', 'scheduler', 'controllers']) {

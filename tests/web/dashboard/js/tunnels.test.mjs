@@ -25,7 +25,7 @@ function picture(state, view, size = [930, 300]) {
 
 test('the Cluster view leads from your terminal through the API server to the Pod', () => {
   const { plan, text } = picture(cluster(), { omit: ['etcd', 'apiserver', 'controllers'] });
-  assert.match(text, /API server.*Your terminal, localhost:8080 → web:80 · 1 connection/);
+  assert.match(text, /API server.*\|80\|Your terminal\|localhost:8080\|1 connection/);
   const [link, card] = [tunnelLink(plan, 'default/web'), plan.nodes[1].pods[1]];
   assert.equal(link[1], plan.apiserver.y + plan.apiserver.h);
   assert.ok(card.x <= link.at(-2) && link.at(-2) < card.x + card.w && link.at(-1) > card.y);
@@ -42,7 +42,10 @@ test('a closed tunnel stays for a while, or for as long as a step points at it',
   const counts = (state, isPinned) => [1020, 1100].map((now) => shownTunnels(cluster(state), now, isPinned).length);
   assert.deepEqual(counts('open'), [1, 1]);
   assert.deepEqual(counts('closed'), [1, 0]);
-  assert.deepEqual(counts('closed', (subject) => subject === 'tunnel/default/web'), [1, 1]);
+  assert.deepEqual(
+    counts('closed', (subject) => subject === 'tunnel/default/web'),
+    [1, 1],
+  );
 });
 
 test('the Pod stands for a tunnel that is not drawn', () => {
@@ -52,7 +55,13 @@ test('the Pod stands for a tunnel that is not drawn', () => {
 });
 
 test('the Application view joins your terminal to the Pod, and shows a request for a moment', () => {
-  const content = { cards: [{ id: 'web', name: 'web', subjects: ['pod/default/web'] }], edges: [] };
+  const content = {
+    cards: [
+      { id: 'web', name: 'web', subjects: ['pod/default/web'] },
+      { id: 'users', name: 'Users', subjects: [] },
+    ],
+    edges: [{ source: 'users', target: 'web' }],
+  };
   const lines = (now) => {
     const { cards, edges } = withTunnels(content, shownTunnels(cluster(), now));
     const nameOf = (id) => cards.find((card) => card.id === id).name;
