@@ -17,7 +17,7 @@ let isRevealed = true;
 let lastNamed = '';
 
 /** What the current step asks for. The Application view fills its pane with the subjects in `focus`. */
-export const presented = { level: '', focus: [], hidesFields: false };
+export const presented = { level: '', focus: [], highlight: [], hidesFields: false };
 
 /** Whether showing `level` would undo a user's own switch to the Application view, or away from it. */
 const undoesChoice = (level) => Boolean(presented.level) && [level, presented.level].every((name) => isApplication(name) !== isApplication());
@@ -32,7 +32,9 @@ export function present({ level: named = '', highlight = [], parts = null, focus
   const level = named || canonicalLevel(needed) !== presented.level ? needed : '';
   presented.hidesFields = lastNamed === 'objects' && isPrediction && isDefaultFocus;
   document.body.toggleAttribute('data-has-focus', !isDefaultFocus);
+  document.body.toggleAttribute('data-shows-ids', highlight.some((subject) => subject.endsWith('#sandbox')));
   patterns = highlight;
+  presented.highlight = highlight;
   isRevealed = !highlight.length;
   document.dispatchEvent(new CustomEvent('diagram:highlight', { detail: [...highlight, ...focus].map((subject) => subject.split('#')[0]) }));
   if (!undoesChoice(level)) {

@@ -22,6 +22,7 @@ import {
   hasToggle,
   inlineCaption,
   marksHeight,
+  marksTop,
   nameOffset,
   nameParts,
   rowHeight,
@@ -31,6 +32,7 @@ import {
   textHeight,
   valueOffset,
 } from './measure.js';
+import { NAMED_POD, namesGrid } from './pod-names.js';
 import { drawWorkload } from './workload-card.js';
 
 const [RADIUS, ARROW, DOT] = [10, 9, 3.2];
@@ -120,7 +122,7 @@ function drawCard(layer, box, isSelected) {
   drawTitle(pen, box, head);
   const { marks = [] } = card;
   for (const [index, mark] of marks.entries())
-    drawMark(pen, mark, TITLE + 2 + marksHeight(marks.slice(0, index)), width);
+    drawMark(pen, mark, marksTop(card) + 2 + marksHeight(marks.slice(0, index)), width);
   if (hasToggle(card)) drawToggle(pen, box);
   for (const row of card.rows) drawRow(pen, box, row, isSelected(card, row));
 }
@@ -139,11 +141,25 @@ function drawTitle(parent, { card, width }, head) {
   name.append(pen.el('bold', 'tspan', { class: 'strong' }, bold), pen.el('suffix', 'tspan', { class: 'mute' }, suffix));
   if (!pods.length) drawIcon(pen, card.icon || kind, ICON, colorClass(card.workload));
   const step = shapeWidth(card);
-  for (const [index, pod] of pods.entries()) {
+  if (card.podNames) drawNamedPods(parent, card);
+  for (const [index, pod] of card.podNames ? [] : pods.entries()) {
     const id = idOf('pod', pod.subject ?? '');
     const own = pods.length > 1 ? button(parent, id, 'app-pod', [pod.title], { 'data-opens': pod.subject }) : pen;
     const circle = { x: ICON.x - 1 + (index + 0.5) * step, y: ICON.y, r: (step - 1) / 2 };
     drawPod(own.inside(index, { 'aria-hidden': true }), 'pod', pod, circle);
+  }
+}
+
+/** @type {(parent: Pen, card: Card) => void} */
+function drawNamedPods(parent, card) {
+  const { columns, step } = namesGrid(card);
+  for (const [index, pod] of (card.pods ?? []).entries()) {
+    const name = card.podNames?.[index];
+    const x = PADDING - 1 + (index % columns) * step;
+    const y = TITLE - 2 + (Math.floor(index / columns) + 0.5) * NAMED_POD.height;
+    const pen = button(parent, idOf('pod', pod.subject ?? ''), 'app-pod', [pod.title], { 'data-opens': pod.subject });
+    drawPod(pen.inside('shape', { 'aria-hidden': true }), 'pod', pod, { x: x + 10, y, r: 10 });
+    pen.text('name', x + NAMED_POD.shape + 1, y + 4.5, name, 'mono small');
   }
 }
 

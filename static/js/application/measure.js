@@ -5,6 +5,7 @@
 import { SIGNS, withSign } from '../cards/status.js';
 import { fit, width } from '../draw/letters.js';
 import { blockSize } from '../marks/block.js';
+import { namesGrid } from './pod-names.js';
 
 export const [TITLE, ROW, FOOT, PADDING, LINE, TOGGLE, MARK_GAP] = [46, 25, 5, 11, 15, 24, 6];
 export const [PAIR_GAP, BELOW] = [12, '\n']; // BELOW starts the row ids of a pair's lower card (pairs.js)
@@ -44,10 +45,10 @@ export function valueOffset(card, row) {
 }
 
 /** @type {(card: Card) => number} The width of the icon, or of each Pod's shape. */
-export const shapeWidth = ({ pods = [] }) => (pods.length > 6 ? 15 : 21);
+export const shapeWidth = ({ pods = [], podNames }) => (pods.length > 6 && !podNames ? 15 : 21);
 
 /** @type {(card: Card) => number} */
-export const nameOffset = (card) => (card.pods?.length || 1) * shapeWidth(card) + 3;
+export const nameOffset = (card) => (card.podNames ? 0 : (card.pods?.length || 1) * shapeWidth(card) + 3);
 
 /** @type {(card: Card) => [string, string]} The bold part of the name, and the rest. */
 export const nameParts = ({ name, workload, suffix }) =>
@@ -66,9 +67,12 @@ export const textHeight = (row) => (row.mark && (inlineCaption(row) || !(row.key
 /** @type {(row: Row) => number} */
 export const rowHeight = (row) => textHeight(row) + marksHeight([row.mark]);
 
+/** @type {(card: Card) => number} */
+export const marksTop = (card) => TITLE + namesGrid(card).height;
+
 /** @type {(card: Card, index: number) => number} */
-export const rowTop = ({ marks, rows }, index) =>
-  rows.slice(0, index).reduce((sum, row) => sum + rowHeight(row), TITLE + marksHeight(marks));
+export const rowTop = (card, index) =>
+  card.rows.slice(0, index).reduce((sum, row) => sum + rowHeight(row), marksTop(card) + marksHeight(card.marks));
 
 /** @type {(card: Card) => Size} */
 export function cardSize({ below, ...card }) {
@@ -84,13 +88,14 @@ export function cardSize({ below, ...card }) {
   const marks = [...(card.marks ?? []), ...card.rows.flatMap((row) => row.mark ?? [])];
   const widest = Math.max(
     width(card.kind, 'small') + noteWidth(card.status, card.tone),
+    namesGrid(card).width,
     ...marks.map((mark) => blockSize(mark).width),
     nameOffset(card) + width(nameParts(card).join(''), 'strong') + (hasToggle(card) ? TOGGLE : 0),
     ...card.rows.map((row) => textWidth(row) + noteWidth(row.note || inlineCaption(row), signedTone(row))),
   );
   return {
     width: Math.max(card.widthMin ?? WIDTH_MIN, Math.ceil((widest + 2 * PADDING) / WIDTH_STEP) * WIDTH_STEP),
-    height: rowTop(card, card.rows.length) + (card.rows.length || marks.length ? FOOT : 0),
+    height: rowTop(card, card.rows.length) + (card.rows.length || marks.length || card.podNames ? FOOT : 0),
   };
 }
 

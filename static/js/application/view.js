@@ -23,6 +23,7 @@ import { rowsAt } from './fields.js';
 import { withoutFields, withoutMarks } from './fold.js';
 import { firstProblem, layOut } from './layout.js';
 import { PanZoom } from './pan-zoom.js';
+import { withPodNames } from './pod-names.js';
 import { Schedule } from './schedule.js';
 import { loadDocument } from './source.js';
 import { withTunnels } from './tunnels.js';
@@ -132,7 +133,10 @@ export class ApplicationView {
 
   onReport() {
     const percents = String(Object.entries(report()?.failures ?? {}).map(([key, { percent }]) => [key, percent]));
-    const reported = percents + JSON.stringify([report()?.marked, report()?.notices, document.body.dataset.prediction]);
+    const reported =
+      percents +
+      presented.highlight +
+      JSON.stringify([report()?.marked, report()?.notices, document.body.dataset.prediction]);
     if (reported !== this.reported) this.fit();
     this.reported = reported;
     this.drawClusterIncident();
@@ -212,7 +216,8 @@ export class ApplicationView {
     if (!this.content || !this.isShown) return;
     const zoom = typeFor(document.body.offsetHeight, document.body.dataset.big === 'true') / SMALLEST;
     const [width, height] = [this.scroller.offsetWidth - 1, this.scroller.offsetHeight - 1];
-    const content = withTunnels(withFailures(this.content), this.tunnels);
+    const named = withPodNames(withFailures(this.content), presented.highlight);
+    const content = withTunnels(named, this.tunnels);
     const isPrediction = 'prediction' in document.body.dataset;
     const disclosed = isPrediction ? content.cards.map(withoutMarks) : content.cards;
     const cards = disclosed.map((card) => ({

@@ -30,6 +30,7 @@ const LIMITS = [
   { nodes: 24, pods: 140 },
   { nodes: 9, pods: 1000 },
 ];
+const NAMED_MAX = 12; // a step's Pods that keep their names, even if the pane must scroll
 const SCROLLED = { nodes: 9, cards: 60 }; // up to these, the pane scrolls if no step fits
 
 /** @type {Step[]} */
@@ -205,7 +206,10 @@ export function layoutNodeCards(state, area, view) {
   const nodes = names.map((name) => describeNode(state, name, view));
   /** @type {Map<Step, ReturnType<typeof arrange>>} */
   const tried = new Map();
+  const pinned = nodes.flatMap((node) => node.pods).filter(({ isPinned }) => isPinned).length;
+  const keepsPinned = Boolean(view.highlights?.length) && pinned > 0 && pinned <= NAMED_MAX;
   const fits = (/** @type {Step} */ step) => {
+    if (keepsPinned && step.fold === FOLD.pinned) return false;
     tried.set(step, arrange(nodes, step, area, { level: view.level, hasParts: view.hasParts, mustFit: true }));
     return tried.get(step)?.fits;
   };

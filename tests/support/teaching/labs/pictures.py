@@ -24,7 +24,9 @@ LAYOUT = Path(__file__).parents[4] / "static/js/application/layout.js"
 MEASURE = f"""
 import {{ readFileSync }} from 'node:fs';
 import {{ layOut }} from '{LAYOUT.as_uri()}';
-const layouts = JSON.parse(readFileSync(0, 'utf8')).map(([graph, pane]) => layOut(graph, pane));
+import {{ withPodNames }} from '{LAYOUT.with_name("pod-names.js").as_uri()}';
+const cases = JSON.parse(readFileSync(0, 'utf8'));
+const layouts = cases.map(([graph, pane, highlight]) => layOut(withPodNames(graph, highlight), pane));
 console.log(JSON.stringify(layouts.map(({{ fits, folding }}) => [fits, folding])));
 """
 WIDE, NARROW = {"width": 930, "height": 270}, {"width": 544, "height": 525}
@@ -135,7 +137,8 @@ class Pictures:
             return
         cases = [(key, WIDE) for key in self.documents]
         cases += [(key, NARROW) for key in self.documents if key[0] in BESIDE_EDITOR.get(self.lab, ())]
-        documents = json.dumps([(asdict(self.documents[key]), pane) for key, pane in cases])
+        highlights = {step.id: step.presentation.highlight for step in self.steps.values()}
+        documents = json.dumps([(asdict(self.documents[key]), pane, highlights.get(key[0], ())) for key, pane in cases])
         output = subprocess.check_output(["node", "--input-type=module", "-e", MEASURE], input=documents, text=True)
         for ((step, moment), pane), (fits, folding) in zip(cases, json.loads(output), strict=True):
             # A traffic map only moves its figures into the cards.
