@@ -45,7 +45,7 @@ async function select(index) {
   past.live();
   showRecordedState(diagram);
   setLevel(diagram.level);
-  present({ level: diagram.level, highlight: diagram.highlight, parts: /** @type {any} */ ([]) });
+  present(/** @type {any} */ ({ level: diagram.level, highlight: diagram.highlight, parts: [] }));
 }
 
 /** @param {string} [chosenLevel] Without it, the debrief's own level returns. */
@@ -100,7 +100,10 @@ element('link-present').addEventListener('click', () => {
 
 // Whatever needs the learner's own cluster returns to it.
 on('time:moved', (at) => at !== null && showPresent(level()));
-on('pane:opened', ({ name, passive }) => !passive && ['terminal', 'editor', 'inspector'].includes(name) && showPresent());
+on(
+  'pane:opened',
+  ({ name, passive }) => !passive && ['terminal', 'editor', 'inspector'].includes(name) && showPresent(),
+);
 on('diagram:select', () => location.hash && showPresent(level()));
 on('levelchange', () => {
   const state = recordedState();

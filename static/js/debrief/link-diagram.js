@@ -10,8 +10,9 @@ const REPORTED = ['tones', 'marked', 'failing_pods', 'evictions', 'pulls', 'star
 export async function unpackDiagram(packed, language) {
   const bytes = Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0));
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'));
-  const { level, highlight, snapshot, report, documents } = await new Response(stream).json();
+  const { level, highlight, snapshot, report, texts } = await new Response(stream).json();
   const drawn = Object.entries(report).filter(([name]) => REPORTED.includes(name));
-  const application = documents[language] ?? documents.en;
-  return { level, highlight, snapshot, application, report: /** @type {any} */ (Object.fromEntries(drawn)) };
+  const { status, application } = texts[language] ?? texts.en;
+  const drawnReport = /** @type {any} */ (Object.fromEntries(drawn));
+  return { level, highlight, snapshot: { ...snapshot, status }, application, report: drawnReport };
 }

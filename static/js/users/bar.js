@@ -7,6 +7,7 @@ import { room } from '../stage-page.js';
 import { BAR_SECONDS, BARS, userStatuses } from './status.js';
 
 const INTERVAL = 1000; // milliseconds
+const FIRST_COUNT_MAX = 10; // virtual seconds by which the users' first counts can follow those of other clients
 const SIGNS = { bad: '✕', wait: '▲', ok: '✓' };
 const [HEIGHT, FAILED_MIN] = [30, 3]; // of a bar, and of its failed part
 
@@ -38,11 +39,11 @@ function drawStatus({ name, figure, tone, bars }) {
 }
 
 function draw() {
-  const { play, timeline } = room;
+  const { play, timeline } = /** @type {any} */ (room);
   if (document.hidden || !root.offsetHeight || !play.state || !timeline) return;
   const { time } = play.now(performance.now());
   const statuses = userStatuses(timeline.traffic, play.traffic.entries, time);
-  const hasStopped = !statuses.length && play.traffic.entries.length > 0;
+  const hasStopped = time - (play.traffic.entries[0]?.start ?? time) > FIRST_COUNT_MAX;
   setText(note, hasStopped ? tr('No requests from users arrive.') : tr('Waiting for the first requests…'));
   note.hidden = statuses.length > 0;
   if (JSON.stringify(statuses) === drawn) return;

@@ -13,6 +13,7 @@ from typing import Any
 import orjson
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.node_pools import NODE_POOLS
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language.speech import LANGUAGES, speaking
 from core.simulator.engine.lifecycle.servers import server_of
@@ -25,7 +26,7 @@ from core.web.dashboard.feed.reading import lineage_of, status_of
 from core.web.dashboard.feed.snapshot import picture
 from core.web.dashboard.outlook import report_of
 
-IN_CLUSTER_VIEW = frozenset({"nodes", "pods", "services", "persistentvolumeclaims", *WORKLOADS})
+IN_CLUSTER_VIEW = frozenset({"nodes", "pods", "services", "persistentvolumeclaims", NODE_POOLS, *WORKLOADS})
 REPORTED = ("tones", "marked", "failing_pods", "evictions", "pulls", "starved", "failures")
 """The fields of the incident report that the diagram draws and that have no text."""
 SUBJECTS_MAX = 40
@@ -44,15 +45,15 @@ class LinkDiagram:
 
 def record_diagram(link: Link, context: CelContext) -> LinkDiagram:
     """Return the diagram of the cluster as it is now, with the link's subjects."""
-    view = context.view
+    view = ClusterView.bare(context.view.cluster, context.view.now)  # so that it reads the request counts of that time
     candidates = [link.highlight, matching_subjects(link.that, context), resource_subjects(link.that), [ALL_NODES]]
     for subjects in candidates:
         level = link.level or _level_for(view, subjects)
         if drawn := [each for each in subjects[:SUBJECTS_MAX] if _is_drawn(view, each, level)]:
             break
     missing = tuple(each for each in link.highlight if each not in drawn)
-    content = {"level": level, "highlight": drawn, "snapshot": _snapshot(view), "report": _report(view)}
-    content["documents"] = _documents(view, drawn if level == "application" else ())
+    texts = {code: _translated_parts(view, code, drawn if level == "application" else ()) for code in LANGUAGES}
+    content = {"level": level, "highlight": drawn, "snapshot": _snapshot(view), "report": _report(view), "texts": texts}
     packed = b64encode(zlib.compress(orjson.dumps(content, option=orjson.OPT_NON_STR_KEYS))).decode()
     return LinkDiagram(level, tuple(drawn), missing, packed)
 
@@ -88,10 +89,8 @@ def _report(view: ClusterView) -> dict[str, Any]:
     return {name: report[name] for name in REPORTED if name in report}
 
 
-def _documents(view: ClusterView, focus: Sequence[str]) -> dict[str, Any]:
-    """Return the Application view's document in each language, or none if that view is not shown."""
-    documents = {}
-    for code in LANGUAGES if focus else ():
-        with speaking(code):
-            documents[code] = document_of(view, Query(focus))
-    return documents
+def _translated_parts(view: ClusterView, code: str, focus: Sequence[str]) -> dict[str, Any]:
+    """Return the snapshot's status in a language, and the Application view's document if it has a focus."""
+    with speaking(code):
+        application = document_of(view, Query(focus)) if focus else None
+        return {"status": _snapshot(view)["status"], "application": application}
