@@ -317,12 +317,17 @@ class ClusterView:
 
     @cached_property
     def recent_traffic(self) -> RecentTraffic:
-        """The requests of the last seconds. In the past, an entry that ends later would add future failures."""
+        """The requests of the last seconds."""
+        return recent_in(self.recent_entries)
+
+    @cached_property
+    def recent_entries(self) -> Sequence[RequestsCounted]:
+        """The counts of the last seconds. In the past, an entry that ends later would add future failures."""
         for since in (self.now - WINDOW - 2, self.now - LATE_MAX):  # the counts usually lag by less than two seconds
             entries = [entry for entry in self.traffic(since) if not self.is_past or entry.end <= self.now]
             if entries and entries[-1].end - WINDOW >= since:
                 break
-        return recent_in(entries)
+        return entries
 
     @cached_property
     def controlled(self) -> Mapping[str, list[Obj]]:
