@@ -204,4 +204,4 @@ const goneAt = (dot) => dot.at + 1 + FADE;
 export const isNumberedByRevision = ({ k, of }) => BY_REVISION.includes(k === DROPPED ? of : k);
 
 /** What a person does, also while the clock stands. */
-export const isDeed = ({ k, stepped }) => k === WRITE || k === FAULT || (k === CLOCK && stepped);
+export const isDeed = ({ k, stepped = false }) => k === WRITE || k === FAULT || (k === CLOCK && stepped);

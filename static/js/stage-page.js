@@ -39,7 +39,7 @@ const told = () => {
   if (!past.isOn) inspector.refresh();
   document.dispatchEvent(new CustomEvent('told', { detail: play.seen }));
 };
-const play = new Play(picture, { isLive, known }, told);
+export const play = new Play(picture, { isLive, known }, told);
 play.guide = new Guide(document, () => play.go());
 play.player = new Player(play, () => inspector.at);
 document.addEventListener('scene:held', ({ detail: isHeld }) => {

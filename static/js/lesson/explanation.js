@@ -2,14 +2,18 @@
 // Shows the explanation of a passed step in the diagram, with a line to its subject. While it is open, the body has
 // `data-sequence="reading"`, and the lesson pane hides its own copy of the sentence (step-result.css).
 import { on } from '../dom.js';
-import { elementsFor, spots, visibleBox } from '../spotlight.js';
+import { spots, visibleBox } from '../spotlight.js';
 import { fits, lineBetween, place } from './placement.js';
 import { isReplaying } from './replay.js';
+import { chooseTarget, elementsOf } from './target.js';
 
 /** @import {Box} from './placement.js' */
+/** @import {Target} from './target.js' */
 
-const WIDTHS = [780, 600, 460, 360, 280]; // pixels
-const CONTENT = 'text, use, polygon, circle, button, th, td, #part :is(p, li, h3, h4), #matrix-details *';
+const WIDTHS = [780, 600, 460, 340, 260, 200]; // pixels
+const NARROW = 400; // pixels, below which the buttons get a row of their own
+const CONTENT = 'text, use, .app-card, button, th, td, #part-content :is(p, :not(:has(*))), #matrix-details *';
+const SHAPE_MAX = 80; // pixels; a larger path is a line or a frame
 const CONTENT_MAX = 500; // elements; a fuller diagram has no room
 const POINTER_SIZE = 24; // pixels
 
@@ -20,11 +24,9 @@ export class Explanation {
   stage = byId('stage');
   root = byId('explanation');
   box = /** @type {HTMLElement} */ (this.root.querySelector('aside'));
-  /** @type {string[]} The step's highlights. */
-  patterns = [];
-  /** @type {string[]} What has changed in the step, by preference. */
-  changed = [];
-  /** @type {Box | null} */
+  /** @type {Target | undefined} It is chosen once, so that the line never jumps to another Pod. */
+  target;
+  /** @type {(Box & {widthMax: number}) | null} */
   placed = null;
   /** The pane's size and the subject's box when the place was chosen. */
   placedFor = '';
@@ -53,7 +55,7 @@ export class Explanation {
    * @type {(sentence: Element, patterns: string[], changed: string[]) => void}
    */
   open(sentence, patterns, changed) {
-    Object.assign(this, { patterns, changed, placed: null, placedFor: '' });
+    Object.assign(this, { target: chooseTarget(patterns, changed), placed: null, placedFor: '' });
     byId('explanation-text').replaceChildren(...sentence.cloneNode(true).childNodes);
     this.root.hidden = false;
     this.follow();
@@ -72,35 +74,11 @@ export class Explanation {
   follow() {
     if (!this.isOpen) return;
     const pane = this.stage.getBoundingClientRect();
-    const subject = this.findSubject(pane);
+    const subject = this.target && spots(elementsOf(this.target).map(visibleBox), pane)[0];
     if (!subject && !(isReplaying() && pane.width)) return this.close();
     if (subject) this.move(pane, subject);
     if (!this.placed) return this.close();
     this.drawPointer(this.placed, subject);
-  }
-
-  /** @type {(pane: DOMRect) => Box | undefined} The first drawn highlight. Of several matches, the one that has changed. */
-  findSubject(pane) {
-    /** @param {Element} element */
-    const spotOf = (element) => spots([visibleBox(element)], pane)[0];
-    for (const pattern of this.patterns) {
-      const matches = elementsFor([pattern]).filter(spotOf);
-      if (matches.length) return spotOf(matches.length > 1 ? this.changedAmong(matches) : matches[0]);
-    }
-    return undefined;
-  }
-
-  /** @type {(matches: Element[]) => Element} */
-  changedAmong(matches) {
-    for (const subject of this.changed) {
-      const own = elementsFor([subject]);
-      if (own.length === 1 && matches.includes(own[0])) {
-        this.changed = [subject]; // so that the line stays with it
-        return own[0];
-      }
-    }
-    this.changed = isReplaying() ? this.changed : [];
-    return matches[0];
   }
 
   /** @type {(pane: DOMRect, subject: Box) => void} */
@@ -109,23 +87,36 @@ export class Explanation {
     const isInUse = this.box.matches(':hover') || isReplaying();
     const canStay = this.placed && fits(this.placed, pane, subject);
     if (situation === this.placedFor || (canStay && isInUse)) return;
-    const elements = [...this.stage.querySelectorAll(CONTENT)].filter((each) => !this.root.contains(each));
-    const content = spots(elements.map(visibleBox), pane);
+    const shapes = this.spotsOf('path', pane).filter(({ width, height }) => Math.max(width, height) < SHAPE_MAX);
+    const content = [...this.spotsOf(CONTENT, pane), ...shapes];
     const scene = { pane, subject, content, reserved: this.placed ? [] : this.pointer };
     const sizes = WIDTHS.map((width) => this.measure(width));
     const best = content.length > CONTENT_MAX ? null : place(sizes, scene);
     this.placed = best ?? (isReplaying() ? this.placed : null);
     this.placedFor = situation;
     if (!this.placed) return;
-    const { x, y, width } = this.placed;
-    Object.assign(this.box.style, { translate: `${x}px ${y}px`, maxWidth: `${width}px` });
+    const { x, y, widthMax } = this.placed;
+    this.limitWidth(widthMax);
+    this.box.style.translate = `${x}px ${y}px`;
+  }
+
+  /** @type {(selector: string, pane: DOMRect) => Box[]} */
+  spotsOf(selector, pane) {
+    const elements = [...this.stage.querySelectorAll(selector)].filter((each) => !this.root.contains(each));
+    return spots(elements.map(visibleBox), pane);
   }
 
   /** @param {number} widthMax Before the page's zoom for large windows. */
-  measure(widthMax) {
+  limitWidth(widthMax) {
     this.box.style.maxWidth = `calc(${widthMax}px * var(--grow))`;
+    this.box.classList.toggle('narrow', widthMax < NARROW);
+  }
+
+  /** @param {number} widthMax */
+  measure(widthMax) {
+    this.limitWidth(widthMax);
     const { width, height } = this.box.getBoundingClientRect();
-    return { width: Math.ceil(width), height: Math.ceil(height) };
+    return { width: Math.ceil(width), height: Math.ceil(height), widthMax };
   }
 
   /** @type {(box: Box, subject: Box | undefined) => void} A replay can start before the subject exists. */

@@ -62,7 +62,8 @@ export class HeldResponses {
     const [replaced] = equal < 0 ? [] : this.queue.splice(equal);
     const progress = { ...next, judged: (replaced?.progress ?? next).judged };
     const pause = isAction ? 0 : (replaced?.pause ?? PAUSE_AFTER_CHANGE);
-    this.queue.push({ since: now, drawnAt: Infinity, ...replaced, response, progress, pause });
+    const { since, drawnAt } = replaced ?? { since: now, drawnAt: Infinity };
+    this.queue.push({ response, progress, since, pause, drawnAt });
     return true;
   }
 

@@ -9,6 +9,7 @@ const GAP = 18; // pixels to the subject, in which the line is visible
 const GRID = 12; // pixels between two candidates
 const CORNER = 14; // pixels at each end of an edge, where a line would meet a rounded corner
 const COVERED_MAX = 0.2; // of the explanation's area can lie on labels and shapes
+const CROSSED_MAX = 1; // of them can lie under the line, such as the card whose row is the subject
 const COST = { covered: 0.25, crossed: 60, slanted: 80, offCenter: 0.05, height: 1.3 }; // in pixels of the line's length
 
 /** @type {(a: Box, b: Box) => number} */
@@ -18,8 +19,17 @@ function overlap(a, b) {
   return Math.max(0, width) * Math.max(0, height);
 }
 
+/** @type {(a: Box, b: Box) => number} Between their centers, along both axes. */
+const distance = (a, b) =>
+  Math.abs(a.x + a.width / 2 - b.x - b.width / 2) + Math.abs(a.y + a.height / 2 - b.y - b.height / 2);
+
 /** @type {(box: Box, by: number) => Box} */
-const grown = ({ x, y, width, height }, by) => ({ x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by });
+const grown = ({ x, y, width, height }, by) => ({
+  x: x - by,
+  y: y - by,
+  width: width + 2 * by,
+  height: height + 2 * by,
+});
 
 /** @type {(box: Box, pane: Size, subject: Box) => boolean} Whether the explanation can stay where it is. */
 export function fits(box, pane, subject) {
@@ -69,7 +79,8 @@ function costOf(box, { subject, content, reserved }) {
   const [width, height] = [Math.abs(x2 - x1), Math.abs(y2 - y1)];
   const path = { x: Math.min(x1, x2), y: Math.min(y1, y2), width: width || 1, height: height || 1 };
   const crossed = content.filter((each) => overlap(path, each)).length;
-  const offCenter = Math.abs(box.x + box.width / 2 - subject.x - subject.width / 2);
+  if (crossed > CROSSED_MAX) return Infinity;
+  const offCenter = distance(box, subject);
   const penalties = COST.crossed * crossed + (width && height ? COST.slanted : 0) + COST.offCenter * offCenter;
   return Math.hypot(width, height) + COST.covered * covered + COST.height * box.height + penalties;
 }
@@ -83,10 +94,13 @@ function offsets(room) {
 
 /**
  * Returns the best box that has one of the sizes, or null if the pane has no room.
- * @type {(sizes: Size[], scene: Scene) => Box | null}
+ *
+ * @template {Size} Variant
+ * @param {Variant[]} sizes
+ * @param {Scene} scene
  */
 export function place(sizes, scene) {
-  let [best, lowest] = [/** @type {Box | null} */ (null), Infinity];
+  let [best, lowest] = [/** @type {(Box & Variant) | null} */ (null), Infinity];
   for (const size of sizes) {
     for (const y of offsets(scene.pane.height - size.height)) {
       for (const x of offsets(scene.pane.width - size.width)) {

@@ -4,7 +4,7 @@
 import { on } from '../dom.js';
 import { presented } from '../presentation.js';
 import { hurryViews, oldestRequest } from '../requested-views.js';
-import { past, room } from '../stage-page.js';
+import { past, play, room } from '../stage-page.js';
 import { Explanation } from './explanation.js';
 import { HeldResponses, newsOf } from './held-responses.js';
 import { replay } from './replay.js';
@@ -19,7 +19,6 @@ const VERDICT = 'verdict';
 
 const page = document.body;
 const column = /** @type {HTMLElement} */ (document.getElementById('lab'));
-const { play } = room;
 
 /** @type {HeldResponses<any>} The request contexts of htmx. */
 const held = new HeldResponses();
@@ -30,6 +29,8 @@ let shown = progressIn(column);
 /** @type {import('./replay.js').Period | null} */
 let period = null;
 let passedAt = -Infinity;
+/** @type {number | null} The cluster time at which the server reported the pass. */
+let passTime = null;
 let timer = 0;
 
 /** @type {(root: ParentNode) => Progress} A drill has no such footer, and so reveals nothing. */
@@ -45,6 +46,8 @@ function progressIn(root) {
   const reveals = [...ticks, ...verdicts, ...(isPassed ? [PASS] : [])];
   return { place, reveals, judged: /** @type {Position} */ (judged.split('.').map(Number)) };
 }
+
+const clusterTime = () => (room.timeline ? room.now() : 0);
 
 function isWatched() {
   const isInSight = !document.hidden && explanation.stage.offsetWidth > 0 && !play.picture.past;
@@ -83,11 +86,18 @@ function releaseIfDue() {
 /** @param {Event} event */
 function holdResponse(event) {
   const { ctx, tasks } = /** @type {CustomEvent} */ (event).detail;
-  if (ctx.target !== column || released.has(ctx)) return;
-  const next = progressIn(tasks[0]?.fragment ?? column);
+  const rendersStep = ctx.target === column && ctx.swap !== 'none' && tasks.length > 0;
+  if (!rendersStep || released.has(ctx)) return;
+  const next = progressIn(tasks[0].fragment);
+  passTime = next.reveals.includes(PASS) ? (passTime ?? clusterTime()) : null;
   const hasVerdict = newsOf(next, shown).some((key) => key.startsWith(VERDICT));
   const onlyGradesAnswer = ctx.sourceElement.matches('.question') && !hasVerdict; // the diagram has nothing to show
-  const situation = { next, shown, isWatched: isWatched() && !onlyGradesAnswer, isAction: ctx.request.method === 'POST' };
+  const situation = {
+    next,
+    shown,
+    isWatched: isWatched() && !onlyGradesAnswer,
+    isAction: ctx.request.method === 'POST',
+  };
   const now = performance.now();
   if (!held.hold(ctx, situation, now)) return;
   event.preventDefault();
@@ -99,7 +109,7 @@ function holdResponse(event) {
 
 function explain() {
   passedAt = performance.now();
-  period = changes.replayUntil(room.now());
+  period = changes.replayUntil(passTime ?? clusterTime());
   page.toggleAttribute('data-can-replay', Boolean(period));
   const sentence = document.getElementById('step-explanation');
   const highlights = column.querySelector('article')?.dataset.highlight?.split(' ') ?? [];
@@ -141,6 +151,7 @@ on('htmx:config:request', ({ ctx }) => ctx.target === column && ctx.request.meth
 for (const type of ['step:changed', 'step:restarted']) {
   on(type, () => {
     changes = new StepChanges();
+    passTime = null;
     endSequence();
   });
 }

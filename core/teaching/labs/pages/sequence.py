@@ -12,7 +12,7 @@ from core.teaching.labs.runs.lab_run import LabSession
 
 EXPLANATION_MAX = 260  # characters
 FIRST_PARAGRAPH = re.compile(r"<p>(.*?)</p>", re.DOTALL)
-TAG_OR_SENTENCE_END = re.compile(r"<(?P<closes>/)?(?P<tag>\w+)[^>]*>|(?<![\s.]\w)[.!?][”“)]?(?=\s+[^\sa-z0-9])")
+TAG_OR_SENTENCE_END = re.compile(r"<(?P<closes>/)?(?P<tag>\w+)[^>]*>|(?<![\s.][^\W\d])[.!?][”“)]?(?=\s+[^\sa-z0-9])")
 """A period after a single letter, or before a lowercase word or a number, belongs to an abbreviation."""
 
 
