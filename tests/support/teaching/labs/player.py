@@ -21,6 +21,7 @@ from core.teaching.labs.runner.scenario import Exchange
 from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.scenarios import transcript
 from tests.support.teaching.labs.hands import IS_PROMPT, Mouse
+from tests.support.teaching.labs.ticks import TickObserver
 from tests.support.web.dashboard.menus import choose_level, revealed
 
 FAST, PATIENCE = 60, 5.0
@@ -47,15 +48,20 @@ class Player:
         self.own = own
         self.column = self.page.locator("#lab")
         self.article = self.column.locator("article")
+        self.ticks = TickObserver(self.page)
 
     def play(self) -> None:
-        """From the home page to the last step."""
+        """From the home page to the last step. No goal may be ticked before the diagram has drawn it."""
         for exchange in self.script:
-            if exchange.command:
-                words = named(exchange.command.split(), self.look)
-                if words[0] != "begin":
-                    self.hand.show("lesson")
-                DEEDS[words[0]](self, words[1:], exchange.given, exchange.expected)
+            self.execute(exchange)
+        assert self.ticks.early() == []
+
+    def execute(self, exchange: Exchange) -> None:
+        if exchange.command:
+            words = named(exchange.command.split(), self.look)
+            if words[0] != "begin":
+                self.hand.show("lesson")
+            DEEDS[words[0]](self, words[1:], exchange.given, exchange.expected)
 
     @property
     def cluster(self) -> ClusterClient:
