@@ -8,6 +8,7 @@ import { past } from '../stage-page.js';
 import { unpackDiagram } from './link-diagram.js';
 
 const CLUSTER_LEVELS = ['overview', 'components', 'internals'];
+const LIVE_PANES = ['terminal', 'editor', 'inspector'];
 /** @type {Record<string, number>} */
 const ARROWS = { ArrowUp: -1, ArrowDown: 1 };
 
@@ -100,10 +101,8 @@ element('link-present').addEventListener('click', () => {
 
 // Whatever needs the learner's own cluster returns to it.
 on('time:moved', (at) => at !== null && showPresent(level()));
-on(
-  'pane:opened',
-  ({ name, passive }) => !passive && ['terminal', 'editor', 'inspector'].includes(name) && showPresent(),
-);
+on('pane:opened', ({ name }) => LIVE_PANES.includes(name) && showPresent());
+on('step:restarted', () => showPresent());
 on('diagram:select', () => location.hash && showPresent(level()));
 on('levelchange', () => {
   const state = recordedState();

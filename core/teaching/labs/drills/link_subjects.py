@@ -10,7 +10,9 @@ from core.lib.apimachinery.cel import CostLimitExceeded
 from core.lib.apimachinery.cel.standard import DuplicateKeyError, PartEvaluator
 from core.lib.apimachinery.cel.tree import Kind, Node
 from core.lib.apimachinery.steps import StepCounter, StepLimitExceeded, counting
+from core.lib.kube.events import about
 from core.lib.kube.objects import Key, key_of, labels_of
+from core.lib.kube.wellknown import SERVICE_NAME
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.expression_mismatch import Scope
 from core.teaching.labs.expressions import STEPS_MAX, Expression, stored_name
@@ -18,7 +20,6 @@ from core.teaching.labs.variables import VARIABLES
 
 SELECTING_MACROS = ("exists", "exists_one", "filter")
 MEASURED_SERVICE = re.compile(r"""\btraffic\[\??['"]([^'"]+)['"]\]""")
-SERVICE_LABEL = "kubernetes.io/service-name"
 
 
 def matching_subjects(expression: Expression, context: CelContext) -> list[str]:
@@ -56,8 +57,8 @@ def _subject(item: Any, resources: dict[str, str]) -> str:
     if "metadata" not in item:
         return f"node/{item['node']}" if item.get("node") else ""
     kind, key = item.get("kind"), key_of(item)
-    if involved := item.get("involvedObject"):
+    if involved := about(item):
         kind, key = involved.get("kind"), Key(involved.get("namespace", ""), involved.get("name", ""))
     elif kind == "EndpointSlice":
-        kind, key = "Service", Key(key.namespace, labels_of(item).get(SERVICE_LABEL, ""))
+        kind, key = "Service", Key(key.namespace, labels_of(item).get(SERVICE_NAME, ""))
     return address_of(resources[kind], key) if kind in resources else ""
