@@ -85,6 +85,13 @@ class CelContext:
         cluster = self.view.cluster
         return expression.of(values, self._connect, run=(cluster.pk, cluster.created_at, self.since))
 
+    def holds(self, condition: Expression) -> bool:
+        """Return whether a condition is true. One that reads a missing value is not. Raises BadExpression."""
+        try:
+            return self.ask(condition) is True
+        except NotYet:
+            return False
+
     def explain(self, expression: Expression) -> Explanation | None:
         """Return why an expression that was just asked is not true, if it reads only what a learner can look up."""
         if not expression.names <= EXPLAINED or "secrets" in expression.resources:

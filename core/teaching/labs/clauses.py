@@ -31,17 +31,10 @@ class Must:
     def check(self, context: CelContext) -> Finding:
         """Open until it is so; wrong once it is unreachable."""
         context = replace(context, namespace=self.namespace)
-        if _holds(context, self.that):
+        if context.holds(self.that):
             return Finding(self.say, StepStatus.PASSED)
-        is_lost = self.unreachable is not None and _holds(context, self.unreachable)
+        is_lost = self.unreachable is not None and context.holds(self.unreachable)
         return Finding(self.say, StepStatus.WRONG if is_lost else StepStatus.OPEN)
-
-
-def _holds(context: CelContext, expression: Expression) -> bool:
-    try:
-        return context.ask(expression) is True
-    except NotYet:
-        return False
 
 
 @dataclass(frozen=True, slots=True)

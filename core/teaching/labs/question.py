@@ -1,7 +1,6 @@
 """The question of a step: its text, its answer type, and the expression that gives the correct answer."""
 
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -62,12 +61,9 @@ class Question:
             return None
 
     def deviation(self, context: CelContext) -> str:
-        """Return the text of the first entry of `instead` that holds, or an empty string."""
-        for each in self.instead:
-            with suppress(NotYet):
-                if context.ask(each.that) is True:
-                    return each.say
-        return ""
+        """Return the text of the first entry of `instead` that holds, or "" if none does or `when` is true."""
+        text = next((each.say for each in self.instead if context.holds(each.that)), "")
+        return "" if text and self.when and context.holds(self.when) else text
 
 
 def read_question(fields: Fields) -> Question:

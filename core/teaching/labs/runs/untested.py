@@ -12,6 +12,7 @@ from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.expressions import BadExpression
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.question import Question
+from core.teaching.labs.records import counts_as_supplied, has_passed
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.steps import ActStep, Predict
 
@@ -45,13 +46,23 @@ def untested_predictions(session: LabSession) -> list[UntestedPrediction]:
         stored = session.run.steps.get(step.id, {})
         if not isinstance(step, Predict) or stored.get("given") is None or stored.get("truth"):
             continue
-        steps_past = session.run.step - experiment_of(session.lab, place)
+        steps_past = session.run.step - _end_of_experiment(session, place)
         is_recent = steps_past <= 1
         # Later steps change the cluster for other reasons.
         instead = _deviation(session, place, step.question) if is_recent else ""
         if instead or steps_past > 0:
             found.append(UntestedPrediction(step.question, stored["given"], instead or NOT_TESTED, is_recent))
     return found
+
+
+def _end_of_experiment(session: LabSession, place: int) -> int:
+    """A task that is done may only have prepared the experiment, which the task after it then completes."""
+    index = experiment_of(session.lab, place)
+    steps = session.lab.steps[index : index + 2]
+    if len(steps) < 2 or not isinstance(steps[1], ActStep):
+        return index
+    stored = session.run.steps.get(steps[0].id, {})
+    return index + 1 if has_passed(stored) or counts_as_supplied(stored) else index
 
 
 def _deviation(session: LabSession, place: int, question: Question) -> str:
