@@ -76,6 +76,7 @@ def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> N
     if path.stem == "solution":
         assert outputs[-1] == ["the end"], "a solution goes the whole way"
         assert notices == INTENDED_NOTICES.get(path.parent.name, set())
+        assert onlooker.problems() == []
         assert_graded_alike(desk)
         assert [*pictures.problems(), *problems_of(cluster_pictures)] == []
     elif path.stem.startswith("recover-"):

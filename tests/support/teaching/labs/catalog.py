@@ -16,4 +16,7 @@ SERVER_SCRIPTS = [
 ]
 """These run a real program, so `tests/e2e/system/test_labs.py` plays them."""
 
+TESTED_BY_THE_LAB = {("one-packet", "Who answers?")}
+"""The predictions whose `when` does the experiment itself, with `connect`."""
+
 REFERENCE = re.compile(r"\blabs? (\d+(?:(?:,| and| or| to) \d+)*)", re.IGNORECASE)

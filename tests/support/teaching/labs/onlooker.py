@@ -7,16 +7,22 @@ from typing import Any
 import pytest
 
 from core.simulator.engine.loop.drive import Driver
+from core.teaching.labs.runs.untested import experiment_of
 from core.teaching.labs.steps import Predict
 from tests.support.teaching.labs import words
+from tests.support.teaching.labs.catalog import TESTED_BY_THE_LAB
 
 
 class Onlooker:
-    """`truths`: name of a question → all that was said to it during the step in which it came to light."""
+    """`truths`: name of a question → all that was said to it during the step in which it came to light.
+
+    `reports`: the entries of `instead` that have held while a prediction had no verdict.
+    """
 
     def __init__(self, desk: words.Desk, monkeypatch: pytest.MonkeyPatch) -> None:
         self.desk = desk
         self.truths: dict[str, set[str]] = defaultdict(set)
+        self.reports: set[str] = set()
         self._steps: dict[str, int] = {}
         execute = Driver._execute
 
@@ -42,3 +48,15 @@ class Onlooker:
             if is_open and (truth := step.question.known(sitting.cel_context(place, sitting.cluster_view))):
                 self._steps[step.question.name] = here
                 self.truths[step.question.name].add(step.question.answer.tell(truth.value))
+            elif is_open and step.question.name not in self._steps:
+                self.reports.add(step.question.deviation(sitting.cel_context(place, sitting.cluster_view)))
+
+    def problems(self) -> list[str]:
+        """Return what must not happen in a solution: a report of another action, or a verdict outside its experiment."""
+        lab = self.desk.lab
+        found = sorted(self.reports - {""})
+        for place, step in enumerate(lab.steps):
+            if isinstance(step, Predict) and (lab.name, step.id) not in TESTED_BY_THE_LAB:
+                steps_past = self._steps.get(step.question.name, -1) - experiment_of(lab, place)
+                found += [] if steps_past in (0, 1) else [f"“{step.title}” gets no verdict from its experiment"]
+        return found
