@@ -156,7 +156,7 @@ function drawNamedPods(parent, card) {
   for (const [index, pod] of (card.pods ?? []).entries()) {
     const name = card.podNames?.[index];
     const x = PADDING - 1 + (index % columns) * step;
-    const y = TITLE - 2 + (Math.floor(index / columns) + 0.5) * NAMED_POD.height;
+    const y = TITLE - NAMED_POD.rise + (Math.floor(index / columns) + 0.5) * NAMED_POD.height;
     const pen = button(parent, idOf('pod', pod.subject ?? ''), 'app-pod', [pod.title], { 'data-opens': pod.subject });
     drawPod(pen.inside('shape', { 'aria-hidden': true }), 'pod', pod, { x: x + 10, y, r: 10 });
     pen.text('name', x + NAMED_POD.shape + 1, y + 4.5, name, 'mono small');

@@ -4,7 +4,7 @@
 import { fit, width } from '../draw/letters.js';
 import { matches } from '../model/subjects.js';
 
-export const NAMED_POD = { shape: 21, gap: 10, height: 22 };
+export const NAMED_POD = { shape: 21, gap: 10, height: 22, rise: 3 }; // the names rise into the title's margin
 const GENERATED_LENGTH = 5; // of the suffix that the API server adds to a name
 const NAME_MAX = 120;
 const COLUMNS = { few: 3, many: 4 };
@@ -43,6 +43,6 @@ export function namesGrid({ podNames = [] }) {
   const columns = Math.min(count, count === 4 || count > 6 ? COLUMNS.many : COLUMNS.few);
   const widths = podNames.map((name) => width(name, 'mono small'));
   const step = NAMED_POD.shape + Math.max(0, ...widths) + NAMED_POD.gap;
-  const height = count && Math.ceil(count / columns) * NAMED_POD.height;
+  const height = count && Math.ceil(count / columns) * NAMED_POD.height - NAMED_POD.rise;
   return { columns, step, width: columns * step - NAMED_POD.gap, height };
 }

@@ -29,7 +29,7 @@ test('the names get their room, and stay in a pane that is too low', () => {
   const plain = stack(REPLICAS, { is_subject: true });
   const [{ card, height }] = layOut(withPodNames(plain, []), { width: 900, height: 50 }).cards;
   assert.equal(card.podNames.length, 3);
-  assert.ok(height >= cardSize(plain.cards[0]).height + 22);
+  assert.ok(height >= cardSize(plain.cards[0]).height + 20);
 });
 
 test('a low Cluster view scrolls before it folds highlighted Pods into a count', () => {
