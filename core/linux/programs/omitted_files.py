@@ -23,6 +23,10 @@ OMITTED = "only some files of the image {image} are simulated, so the real image
 NOT_CREATED = "a stand-in runs in place of the image {image}, whose real program may create {path}"
 NO_REAL_WORK = "a stand-in runs in place of the image {image}, so this command may succeed with the real program"
 NO_PROGRAM = "cluster-viz: no simulated program named {command} is on the PATH; enter help for an overview"
+IN_CONTAINER = (
+    "cluster-viz: this shell runs in a container, which has no {command}; enter exit to return to the workstation"
+)
+CLUSTER_CLIENTS = ("kubectl", "k", "helm", "docker")
 STAND_INS = frozenset({OWN_BINARY, STAND_IN, STAND_IN_ENTRYPOINT, *INTERPRETERS})
 ABSOLUTE_PATH = re.compile(r"(?<![^\s'\"<])/[\w./-]{1,200}")
 ALWAYS_FAILS = re.compile(r"(?:\S*sh -c )?(?:\S*false|exit \d+)")
@@ -142,7 +146,8 @@ def _table() -> dict[str, Any]:
 
 
 def explain_missing_program(system: System, command: str) -> None:
-    """Say that the simulator lacks a command, but only on a terminal, because scripts and goals compare output."""
-    if system.spec.explains_missing_programs and command and "/" not in command and system.isatty(2):
+    """Say why a command is missing, but only on a terminal, because scripts and goals compare output."""
+    is_in_pod = command in CLUSTER_CLIENTS and bool(system.task.pod.name)
+    if (is_in_pod or system.spec.explains_missing_programs) and command and "/" not in command and system.isatty(2):
         with suppress(SystemCallError):
-            system.print(NO_PROGRAM.format(command=command), 2)
+            system.print((IN_CONTAINER if is_in_pod else NO_PROGRAM).format(command=command), 2)

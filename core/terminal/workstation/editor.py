@@ -1,6 +1,7 @@
 """vi, vim and nano: open a file in the page's editor, and wait until it is closed."""
 
 import errno
+import os
 import posixpath
 import re
 import shlex
@@ -25,6 +26,7 @@ NO_EDITOR = "error: a script cannot use an editor; use sed -i"
 USAGE = marked("usage: {name} [+LINE] [FILE]. This opens one file in the page's editor.")
 NOT_A_FILE = marked("not a regular file")
 NOT_TEXT = marked("the editor opens only UTF-8 text of up to {size} KiB")
+NO_DIRECTORY = marked("the directory {path} does not exist; create it with mkdir -p {path}")
 EDITING = marked("Editing {path}. Close the editor to continue.")
 
 
@@ -71,6 +73,10 @@ async def _edit(process: TerminalProcess, program: str, arguments: Sequence[str]
     keys = "nano" if program == "nano" else "vim"
     names = [each for each in arguments if not each.startswith("+") and each not in DEFAULT_FLAGS[keys]]
     name = "".join(names)
+    if not names[1:] and (directory := await _missing_directory(process, name)):
+        advice = tr(NO_DIRECTORY, path=shlex.quote(printable(directory)))
+        await process.write_error(f"{program}: {name}: {os.strerror(errno.ENOENT)}\ncluster-viz: {advice}\n".encode())
+        return 1
     if names[1:] or name.startswith("-"):
         usage = f"{tr(USAGE, name=program)}\n".encode()
         await (process.write if name == "--help" else process.write_error)(usage)
@@ -84,6 +90,17 @@ async def _edit(process: TerminalProcess, program: str, arguments: Sequence[str]
         await process.write_error(f"{program}: {name}: {error.strerror}\n".encode())
         return 1
     return status
+
+
+async def _missing_directory(process: TerminalProcess, name: str) -> str:
+    """Return the directory of a file if it does not exist, or else ""."""
+    if not (directory := posixpath.dirname(name)) or name.startswith("-"):
+        return ""
+    try:
+        _, kind = await process.perform("locate", from_text(directory))
+    except OSError as error:
+        return directory if error.errno == errno.ENOENT else ""
+    return "" if kind else directory
 
 
 async def _show(process: TerminalProcess, name: str, keys: str, commands: list[str]) -> int:

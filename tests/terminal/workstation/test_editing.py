@@ -156,3 +156,17 @@ def test_a_new_shell_repeats_only_the_editor(shell):
         shell.run(line)
         assert shell.editing.reopen == repeated
         shell.quit()
+
+
+def test_editor_names_a_missing_directory(shell):
+    result = shell.run("nano site/prod/kustomization.yaml")
+    assert result.status == 1
+    assert "the directory site/prod does not exist" in result.out
+    shell.run("mkdir -p site/prod; nano site/prod/kustomization.yaml")
+    assert shell.editing.keys == "nano"
+
+
+def test_shell_in_a_container_says_why_it_has_no_kubectl(shell):
+    assert "cluster-viz" not in shell.run("kubectl exec box -- sh -c 'kubectl get pods'").out
+    shell.run("kubectl exec -it box -- sh")
+    assert "this shell runs in a container" in shell.run("kubectl get pods").out

@@ -14,7 +14,7 @@ from core.terminal.kubectl.cli.files import Files
 from core.terminal.kubectl.cli.grammar import parse_command
 from core.terminal.kubectl.cli.inputs import resolve_inputs, with_manifests
 from core.terminal.kubectl.cli.invocation import Failed
-from core.terminal.kubectl.cli.kustomize import building, loading, real
+from core.terminal.kubectl.cli.kustomize import building, hints, loading, real
 from core.terminal.kubectl.cli.running import COMPLETION, SECONDS, WAITING_SECONDS, report_failure, within
 from core.terminal.kubectl.cli.verbs.config import configure
 from core.terminal.kubectl.cli.verbs.table import uses_streams, verbs
@@ -111,6 +111,9 @@ async def resolve_files(files: Files, command: Command, *, is_built_in: bool = T
 async def kustomize(files: Files, directory: str, *, is_built_in: bool) -> str:
     """Return the manifests of a kustomization."""
     kustomization = await loading.load(files, directory)
+    if hints.has_target(kustomization):
+        for hint in await compute(partial(hints.unmatched_patches, kustomization)):
+            await files.process.write_error(f"cluster-viz: {hint}\n".encode(errors="replace"))
     build = partial(building.build, kustomization)
     if is_built_in:
         return await compute(build)

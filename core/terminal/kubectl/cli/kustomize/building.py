@@ -1,7 +1,7 @@
 """The built-in Kustomize: applies the fields of a kustomization in the order in which Kustomize does."""
 
 import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import TypeVar
 
 import orjson
@@ -74,9 +74,10 @@ def build_objects(kustomization: Kustomization) -> list[Obj]:
 
 
 class Builder:
-    """One build, with its limits on time and size."""
+    """One build, with its limits on time and size. `unmatched` gets each target of a patch that selects no object."""
 
-    def __init__(self) -> None:
+    def __init__(self, unmatched: Callable[[Obj, list[Item]], None] = lambda target, items: None) -> None:
+        self.unmatched = unmatched
         self.deadline = time.thread_time() + SECONDS_MAX
 
     def each(self, values: Iterable[T]) -> Iterator[T]:
@@ -157,7 +158,9 @@ class Builder:
         for entry in self.each(entries):
             path, documents = patches.patch_documents(entry)
             for patch in self.each(documents):
-                for item in patches.targets(items, entry, path, patch):
+                if not (targets := patches.targets(items, entry, path, patch)):
+                    self.unmatched(entry["target"], items)
+                for item in targets:
                     patches.apply_patch(items, item, entry, path, patch)
                     self.check(items)
 
