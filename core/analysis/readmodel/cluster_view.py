@@ -236,10 +236,10 @@ class ClusterView:
         return cls._now(cluster, {}, now=now)
 
     @classmethod
-    def for_judging(cls, cluster: Cluster) -> "ClusterView":
+    def for_judging(cls, cluster: Cluster, now: float | None = None) -> "ClusterView":
         """Return the same view as `bare`, but read its status on first use. Most lab steps never use it."""
         cluster.reread()
-        return cls._now(cluster, {}, cast("Status", _LazyStatus(cluster)))
+        return cls._now(cluster, {}, cast("Status", _LazyStatus(cluster)), now)
 
     @classmethod
     def _now(
