@@ -142,6 +142,12 @@ class LabPage:
                 poll.period = ceil(age / poll.period) * poll.period if age else inf
         self.polls += polls
 
+    def see_prompt(self) -> None:
+        """Request the step after a command, if the step reads the terminal."""
+        if self._triggers & {"*", "terminal"}:
+            self.step.has_news = True
+            self._wake.set()
+
     def _report_step(self) -> None:
         if self._feed:
             kind = "volatile" if "*" in self._triggers else "tracked"

@@ -106,6 +106,7 @@ class Student:
     def _type(self, terminal: Terminal, kind: str, line: str, expected: str) -> None:
         with self._timed(kind):
             output = terminal.run(line)
+        self.page.see_prompt()
         if expected not in output:
             self.page.errors.append(ValueError(f"{line} printed {output!r}"))
 

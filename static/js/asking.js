@@ -16,6 +16,11 @@ export function affects(batch, triggers) {
   return Boolean(batch.objects?.some(([resource]) => names.has(resource)) || batch.journal?.some(({ k }) => names.has(k)));
 }
 
+/** Whether a command or a saved file can affect the step. The feed reports neither. */
+export function readsTerminal(triggers) {
+  return triggers === ANY_CHANGE || triggers.split(' ').includes('terminal');
+}
+
 export class Asking {
   constructor(now) {
     this.hasNews = false;

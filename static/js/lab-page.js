@@ -4,7 +4,7 @@ import { showProgram } from './lab-code.js';
 import { showNews } from './lab-scrolling.js';
 import './lab-presentation.js';
 import './lesson/sequence.js';
-import { affects, ANY_CHANGE, Asking } from './asking.js';
+import { affects, readsTerminal, ANY_CHANGE, Asking } from './asking.js';
 import { usesNano } from './editor/step.js';
 import { hasNotices, needsPoll } from './notices/page.js';
 import { showControls } from './panes/controls.js';
@@ -24,7 +24,7 @@ document.addEventListener('feed:notice', ({ detail }) => detail.includes('step')
 document.addEventListener('feed:batch', ({ detail }) => affects(detail, triggers) && asking.hear());
 document.addEventListener('feed:snapshot', () => asking.hear());
 document.addEventListener('deed', () => asking.hurry(performance.now()));
-document.addEventListener('terminal:stored', () => triggers === ANY_CHANGE && asking.hurry(performance.now())); // the feed omits files
+document.addEventListener('terminal:stored', () => readsTerminal(triggers) && asking.hurry(performance.now()));
 setInterval(async () => {
   if (document.hidden || !asking.begin(performance.now(), document.body.dataset.link === 'live' && needsPoll('step'))) return;
   try {

@@ -339,3 +339,8 @@
 - "{name} has a failure that no known weakness explains."
 - "No patch: see the fault's incident."
 - "the new Pod cannot start if it is scheduled to another node."
+- You last set “{verbatim}” in the {kind} {name}. This goal is still open.
+- You created or changed the {kind} {name}. This goal is still open.
+- You deleted the {kind} {name}. This goal is still open.
+- This goal is still open. It depends on {target} in the {kind} {name}.
+- The {kind} {name} has {target} set to “{found}”, and this goal is still open.

@@ -1,18 +1,35 @@
 """What the result of a step depends on besides its lab run, so that the step is judged again only after that has changed."""
 
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from core.models import Cluster
 from core.models.homes import homes_with_id
 from core.models.prepared import prepared_cursor
 from core.teaching.labs import attribution
 from core.teaching.labs.expressions import Expression, stored_name
+from core.teaching.labs.last_command import TypedCommand, last_command
 from core.teaching.labs.query_filters import only
+from core.terminal.workstation.home import history_of
 
 LATER_WRITE = "SELECT MIN(revision) FROM core_revision WHERE cluster_id = %s AND revision > %s AND resource = %s"
 LATER_ENTRY = "SELECT MIN(seq) FROM core_journalentry WHERE cluster_id = %s AND seq > %s AND kind = %s"
+TERMINAL = "terminal"
+"""Tells the page to request the step after each command (static/js/asking.js)."""
 TRACKED = frozenset({"objects", "history", "journal", "began", "answers"})
 """The variables that change only with a write, a journal entry, a reset or the lab run."""
+
+
+class CommandInput(NamedTuple):
+    """The last command in the history of a home directory, from the wall time `since`."""
+
+    home_id: int
+    since: float
+    command: TypedCommand | None
+
+    def has_changed(self) -> bool:
+        """Read the history again. A command that only looks at the cluster does not count."""
+        return last_command(history_of(self.home_id), self.since) != self.command
 
 
 @dataclass(slots=True)
@@ -25,6 +42,7 @@ class Inputs:
     has_instructor  whether an instructor has acted in the cluster, so that any write by a person matters
     is_volatile  whether something else was read, such as the time, the status or the network
     home         the id and the revision of the home directory, if it was read
+    command      the student's last command, if the shell history was read
     """
 
     resources: set[str] = field(default_factory=set)
@@ -33,6 +51,7 @@ class Inputs:
     has_instructor: bool = False
     is_volatile: bool = False
     home: tuple[int, int] | None = None
+    command: CommandInput | None = None
 
     def add(self, expression: Expression) -> None:
         """Record the variables of an expression that is evaluated."""
@@ -47,6 +66,8 @@ class Inputs:
     def have_changed(self, cluster: Cluster, revision: int, seq: int) -> bool:
         """Whether an input that is not volatile may have changed between this position and that of the row `cluster`."""
         if self.home and self.home not in [(each.pk, each.revision) for each in homes_with_id(self.home[0])]:
+            return True
+        if self.command and self.command.has_changed():
             return True
         has_writes, has_entries = cluster.revision != revision, cluster.journal_seq != seq
         writes = [(LATER_WRITE, revision, resource) for resource in self.resources if has_writes]

@@ -22,6 +22,12 @@ def commands_in(content: str) -> list[str]:
     return [entry.partition("\n")[2].removesuffix("\n") for entry in _entries(content)]
 
 
+def timed_commands(content: str) -> list[tuple[int, str]]:
+    """Return the commands in the file's content with their times, oldest first."""
+    entries = (entry.partition("\n") for entry in _entries(content))
+    return [(int(stamp[1:20]), to_text(text.removesuffix("\n"))) for stamp, _, text in entries]
+
+
 def read(files: FileSystem) -> list[str]:
     """Return the commands, oldest first."""
     return commands_in(printable(to_text(_content(files))))

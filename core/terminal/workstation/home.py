@@ -110,6 +110,12 @@ def store_history(lines: list[Line]) -> None:
     HomeFile.objects.bulk_create(filter(None, rows), update_conflicts=True, unique_fields=["pk"], update_fields=fields)
 
 
+def history_of(home_id: int) -> str:
+    """Return the content of a home directory's history, including the lines that wait for their batch."""
+    row = _current_history(home_id)
+    return from_bytes(bytes(row.content)) if row else ""
+
+
 def _current_history(home_id: int) -> HomeFile | None:
     rows, lines = read_with(HOME_KEY.format(home_id), lambda: _stored_history(home_id))
     return _extend_history(rows[0] if rows else None, lines)

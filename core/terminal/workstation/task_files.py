@@ -47,6 +47,11 @@ def home_revision(run: LabRun) -> tuple[int, int] | None:
     return Home.objects.filter(pk=_home_of(run) or 0).values_list("pk", "revision").first()
 
 
+def learner_home_id(run: LabRun) -> int | None:
+    """Return the id of the learner's home directory, if it exists."""
+    return _home_of(run)
+
+
 def learner_home(run: LabRun, *, creates: bool) -> HomeDirectory | None:
     """Return the learner's home directory. A student who has opened no terminal has none, unless this `creates` it."""
     home_id = _home_of(run)

@@ -35,7 +35,7 @@ ENV = "x.spec.containers[0].envFrom.size() > 0 || x.spec.containers[0].env.exist
 FIRST = "objects.pods.filter(p, p.metadata.name == 'web')[0]"
 CASES = {
     "immutable": (named("pods", IMAGE), [POD], "create it again. Delete it with: kubectl delete pod web"),
-    "computed": (named("deployments", "[x.spec.replicas * 300].all(n, n < 9)"), [DEPLOY], "It depends on replicas"),
+    "computed": (named("deployments", "[x.spec.replicas * 300].all(n, n < 9)"), [DEPLOY], "depends on replicas"),
     "last change": (
         named("services", "x.status.loadBalancer.ingress.size() > 0"),
         [
@@ -44,7 +44,7 @@ CASES = {
         ],
         "You last set “externalName: b” in the Service web",
     ),
-    "last namespace": (CONNECT, [f"{MAP}a=1 -n kube-system"], "that change in the namespace kube-system"),
+    "last namespace": (CONNECT, [f"{MAP}a=1 -n kube-system"], "the ConfigMap web in the namespace kube-system"),
     "old Job": (
         "objects.jobs.exists(j, j.metadata.name.startsWith('web-') && j.spec.backoffLimit == 1)",
         [
@@ -68,8 +68,8 @@ CASES = {
         ["kubectl cordon worker-1", DEPLOY],
         "status Pending",
     ),
-    "pattern": (named("configmaps", "x.data.a.matches('^b')"), [f"{MAP}a=c"], "“c”, and this goal is still open"),
-    "secret pattern": (named("secrets", "x.data.a.matches('^b')"), [f"{SECRET}a=c"], "It depends on data.a"),
+    "pattern": (named("configmaps", "x.data.a.matches('^b')"), [f"{MAP}a=c"], "“c”, which does not meet this goal"),
+    "secret pattern": (named("secrets", "x.data.a.matches('^b')"), [f"{SECRET}a=c"], "depends on data.a"),
     "unscheduled": (named("pods", "has(x.spec.nodeName)"), ["kubectl cordon worker-1", POD], "status Pending"),
     "name": (OWNED, [DEPLOY.replace("web", "wbe")], "The Deployment web does not exist, but wbe does"),
     "other name": (named("pods", name="store"), [POD], "The Pod store does not exist, but web does"),
@@ -78,7 +78,7 @@ CASES = {
     "image": (OWNED, [DEPLOY], "Deployment web has image set to “nginx:1.27”, but this goal needs “nginx:1.28”"),
     "key": (named("configmaps", "has(x.data.GREETING)"), [f"{MAP}GRETING=a"], "“GREETING” in data. It has “GRETING”"),
     "secret key": (named("secrets", "'PIN' in x.data"), [f"{SECRET}pin=a"], "It has “pin”"),
-    "secret value": (named("secrets", "x.data.a == 'Yg=='"), [f"{SECRET}a=a"], "It depends on data.a"),
+    "secret value": (named("secrets", "x.data.a == 'Yg=='"), [f"{SECRET}a=a"], "depends on data.a"),
     "secret copy": (named("secrets", "x.metadata == {}"), [f"{SECRET}a=a --save-config"], "annotations=…"),
     "label": (ENDPOINT, [SERVICE, f"{POD} -l app=wb"], "“app=web”, but the Pod web has the labels “app=wb”"),
     "entry": (named("pods", f"({ENV})"), [f"{POD} --env=MOD=a"], "env.name set to “MODE”. It has “MOD”"),
@@ -133,14 +133,11 @@ def test_goal_that_is_not_begun_and_a_requested_fault_get_no_reason(tmp_path):
 def test_puzzle_reports_only_what_the_student_did(tmp_path):
     step = task(named("services", "x.spec.selector.app == 'webs'"), hide_cause=True)
     with played(write_steps(tmp_path, step)) as player:
-        assert (
-            shown(player, SERVICE)
-            == "open | You last set “selector.app: web” in the Service web. This goal is still open."
-        )
+        assert shown(player, SERVICE) == "open | The Service web selects no Pod."
         patch = """kubectl patch service web --type=merge -p '{"spec":{"ports":[{"port":90}]}}'"""
         reason = shown(player, patch)
         assert "null" not in reason
-        assert reason.count("ports.") == 2
+        assert "“ports.port: 90”" in reason  # its targetPort is a default
         assert "was deleted" in shown(player, DELETE)
 
 
@@ -295,7 +292,7 @@ LESSON_MISTAKES = {
     ],
     "apps-network-policies": [
         ("deny", apply_policy("deny-ingress", "none", 1) + " -n ops", "ops, but this goal needs it in default"),
-        ("allow", apply_policy("api-from-web", "web", 80), "ports.port: 80”"),
+        ("allow", apply_policy("api-from-web", "web", 80), "The open ports are: 80/TCP"),
         ("namespaces", apply_policy("api-from-monitor", "moniter", 5678), "“moniter”, but this goal needs “monitor”"),
     ],
 }

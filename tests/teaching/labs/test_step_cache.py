@@ -23,7 +23,8 @@ from core.teaching.labs.loading import registry
 from core.teaching.labs.pages import step_state
 from core.teaching.labs.runs.grading import grade
 from core.teaching.labs.runs.submissions import create_submission
-from core.terminal.workstation.home import HomeDirectory, home_of_user
+from core.terminal.workstation.home import HomeDirectory, home_of_user, store_history
+from core.terminal.workstation.pending_lines import Line
 from tests.support.teaching.classroom.people import student_in
 from tests.support.teaching.labs.custom_lab import write_lab
 from tests.support.world import World
@@ -90,7 +91,7 @@ def open_page(tmp_path, settings, monkeypatch):
 )
 def test_only_a_write_of_its_resource_has_a_step_judged(open_page, that):
     page = open_page(ACT.format(that=that))
-    assert re.search('data-triggers="component configmaps( secrets)?"', page.text)
+    assert re.search('data-triggers="component configmaps( secrets)? terminal"', page.text)
     page.create("serviceaccounts")
     Revision.objects.filter(resource="serviceaccounts").update(actor="system:controller", cause=0)
     with CaptureQueriesContext(connection) as queries:
@@ -100,6 +101,21 @@ def test_only_a_write_of_its_resource_has_a_step_judged(open_page, that):
     page.create("configmaps")
     assert page.poll()
     assert 'data-standing="passed"' in page.text
+
+
+def test_only_a_command_that_could_change_something_has_a_step_judged(open_page):
+    page, home = open_page(ACT.format(that="objects.pods.size() > 0")), home_of_user(None)
+
+    def enter(text):
+        store_history([Line(home, page.world.cluster.pk, False, WallClock().wall(), history_text=text)])
+        return page.poll()
+
+    assert not enter("kubectl get pods")
+    assert enter("docker run -d nginx")
+    assert "You ran docker on the workstation" in page.text
+    assert not enter("docker ps")
+    assert enter("mkdir web")
+    assert "You ran docker" not in page.text
 
 
 def test_a_saved_file_has_a_step_judged_and_its_pass_is_graded_from_the_record(open_page):

@@ -1,4 +1,5 @@
 """What an open goal of a lab has found. Nothing here decides whether a step passes.
 
-Start with: `advisor.py`, which chooses among the results of the other modules.
+Start with: `advisor.py`, which chooses among the results of the other modules. `behavior.py` adds what the cluster did with
+the student's changes, and `commands.py` why the last command has changed nothing.
 """

@@ -5,36 +5,39 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
 
-from core.analysis.references.model import Address
+from core.analysis.references.model import Address, Kind
+from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of, labels_of
 from core.lib.kube.pods import is_ready
 from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import noted, phrase
-from core.linux.kernel.encoding import from_text, to_text
-from core.linux.kernel.inodes import FILE
 from core.models import LabRun
 from core.teaching.labs.advice import differences
-from core.teaching.labs.advice.changes import last_change, outdated, with_remedy
-from core.teaching.labs.advice.components import stopped_component
+from core.teaching.labs.advice.behavior import Behavior
+from core.teaching.labs.advice.changes import outdated, with_remedy
+from core.teaching.labs.advice.commands import Commands
+from core.teaching.labs.advice.components import is_about_waiting, stopped_component, unaffected_component
+from core.teaching.labs.advice.files import file_advice
 from core.teaching.labs.advice.near_misses import (
-    OTHER_NAME,
+    OTHER_OBJECT,
     Advice,
+    created_instead,
     deletion,
     find,
-    is_stated,
+    joined,
     mistaken_object,
-    similar_file,
+    other_object,
 )
-from core.teaching.labs.advice.spelling import similar_line
-from core.teaching.labs.advice.targets import Target, depends_on, subject_targets, targets_of
+from core.teaching.labs.advice.obstacles import has_new_container
+from core.teaching.labs.advice.targets import Target, subject_targets, targets_of
 from core.teaching.labs.attribution import changed_by_student, has_acted
 from core.teaching.labs.cel_context import CelContext
-from core.teaching.labs.clauses import OLD_FILE, CheckedGoal, FileGoal, Must
+from core.teaching.labs.clauses import OLD_FILE, CheckedGoal, FileGoal, Must, Never
 from core.teaching.labs.expressions import Expression, stored_name
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Finding, StepStatus
-from core.teaching.labs.observations import is_about_status, observation, pending_deletion, quote, status_of
+from core.teaching.labs.observations import is_about_status, observation, pending_deletion, status_of
 from core.teaching.labs.steps import ActStep, Step
 from core.teaching.labs.steps.observe import Observe
 from core.teaching.labs.variables import VARIABLES
@@ -43,14 +46,6 @@ from core.web.dashboard.application.objects import path_of
 DELETED = noted("The {kind} {name} was deleted. Create it again, or select Start over.")
 FROM_EARLIER = noted("The {kind} {name} from an earlier step is missing. Create it, or use Start over to get it back.")
 NOT_SELECTED = noted("The Service {target} selects “{verbatim}”, but the Pod {name} has the labels “{found}”.")
-NO_FILE = noted("The file {verbatim} does not exist.")
-OTHER_FILE = noted("The file {name} does not exist, but {verbatim} does. Check the name and the directory.")
-NO_TEXT = noted("The file {name} does not contain “{verbatim}”.")
-OTHER_TEXT = noted("The file {name} exists, but lacks the text that this goal needs.")
-EMPTY_FILE = noted("The file {name} is empty. Check what your command prints without the redirection.")
-FILE_START = noted("{reason} The file begins with: {verbatim}")
-SIMILAR_LINE = noted("{reason} The most similar line is: {verbatim}")
-OTHER_OBJECT = noted("You changed the {kind} {found}, but this goal is about {name}.")
 NO_RESTART = noted("The Pod {name} is ready, and none of its containers has restarted yet.")
 UNOBSERVABLE = phrase("This question is about an object that is not in your cluster.")
 GENERATED = ("EndpointSlice", "Endpoints", "Event")
@@ -58,15 +53,17 @@ FREE_TEXT = {"data", "binaryData", "env", "value", "args", "command", "annotatio
 
 
 class Advisor:
-    """Advises on the step with the index `place`."""
+    """Advises on the step with the index `place`. Set `commands` to include the student's terminal."""
 
     def __init__(self, lab: Lab, run: LabRun, place: int, context: CelContext, *, is_visitor: bool) -> None:
         self.steps, self.step = lab.steps[: place + 1], lab.steps[place]
         self.opened, self.is_visitor = run.moved or 0, is_visitor
         self.context = replace(context, namespace=getattr(self.step, "namespace", ""))
-        self.is_puzzle = bool(run.fog) or self.step.is_puzzle
+        self.is_fogged, self.is_puzzle = bool(run.fog), bool(run.fog) or self.step.is_puzzle
         self.hides_goals = self.is_puzzle or lab.has_legacy_lesson
         self.targets, self.has_mistake = _targets(self.step), False
+        self.said: set[str] = set()
+        self.commands: Commands | None = None
         hints = self.step.hints[: run.steps.get(self.step.id, {}).get("hints", 0)]
         self.lesson = "\n".join((self.step.text, *hints, *(goal.say for goal in getattr(self.step, "wants", ()))))
 
@@ -75,6 +72,11 @@ class Advisor:
         """The objects that the student has written in this step."""
         self.context.inputs.has_actions = True
         return changed_by_student(self.context.view.cluster, self.context.since.revision)
+
+    @cached_property
+    def behavior(self) -> Behavior:
+        """What the cluster did with them."""
+        return Behavior(self.context, self.changed, self.hides_goals, self.is_visitor)
 
     @cached_property
     def strays(self) -> list[Address]:
@@ -100,19 +102,45 @@ class Advisor:
         met = [each.standing == StepStatus.PASSED for goal, each in goals if isinstance(goal, Must)]
         broken: list[Finding] = []
         for index, (goal, finding) in enumerate(goals):
-            if finding.standing == StepStatus.PASSED or finding.reason == OLD_FILE or finding.output:
+            if finding.standing == StepStatus.PASSED or finding.reason == OLD_FILE:
                 continue
-            advice = self._cause(goal, all(met)) if isinstance(goal, Must | FileGoal) else None
-            if not advice and finding.standing == StepStatus.OPEN and isinstance(goal, Must | CheckedGoal):
-                own = self._own_references(goal) if isinstance(goal, Must) else []
-                advice, broken = None if own else self._last_change(goal), broken or own
-            if advice and all(advice.text != each.reason for each in result):
+            cause = self._cause(goal, all(met)) if isinstance(goal, Must | FileGoal) else None
+            parts = [cause] if cause and not (finding.standing == StepStatus.WRONG and is_about_waiting(cause)) else []
+            if finding.standing == StepStatus.OPEN and not isinstance(goal, Never):
+                own = self._own_references(goal.that) if isinstance(goal, Must) and not cause else []
+                broken = broken or own
+                parts = self._with_behavior(goal, finding, cause, has_reference=bool(own))
+            if advice := self._unsaid(parts):
                 result[index] = replace(finding, reason=advice.text, is_public=advice.is_stated_in(goal.say))
                 self.has_mistake |= advice.is_mistake
         return result if all(met) else result + (broken or self._references())
 
+    def _with_behavior(
+        self, goal: Must | CheckedGoal | FileGoal, finding: Finding, cause: Advice | None, *, has_reference: bool
+    ) -> list[Advice]:
+        """Add what the cluster and the last command did. An unreadable object must not break the lesson."""
+        parts = [cause] if cause else []
+        try:
+            if cause and isinstance(goal, Must):
+                parts = self.behavior.around(goal.that, cause)
+            elif isinstance(goal, Must | CheckedGoal) and not has_reference:
+                parts = self._outcome(goal, finding)
+            return (self.commands.reasons(goal, self.changed) if self.commands else []) + parts
+        except Exception as error:
+            unreadable.report(error, f"the feedback for the step {self.step.id}")
+            return parts
+
+    def _unsaid(self, parts: Sequence[Advice]) -> Advice | None:
+        new = list({each.text: each for each in parts if each.text not in self.said}.values())
+        self.said.update(each.text for each in new)
+        return joined(new)
+
     def _cause(self, goal: Must | FileGoal, is_last: bool) -> Advice | None:
-        advice = self._condition(goal.that) if isinstance(goal, Must) else self._file(goal, is_last)
+        if isinstance(goal, Must):
+            advice = self._condition(goal.that)
+        else:
+            since = None if is_last and self.changed else self.opened
+            advice = file_advice(goal, self.context.home_files(), self.lesson, since=since, is_visitor=self.is_visitor)
         if advice and self.hides_goals and not advice.is_stated_in(goal.say):
             if self.is_puzzle:
                 return None
@@ -121,19 +149,27 @@ class Advisor:
             advice = self._observation(goal.that)
         return advice and advice.limited_to(self.lesson)
 
-    def _last_changed(self, goal: Must | CheckedGoal) -> Address | None:
-        for address in (each for each in self.changed if each[0] in self.context.view.registry.by_name):
-            if isinstance(goal, CheckedGoal) or depends_on(goal.that, self.context.namespace, address):
-                return address
-        return None
+    def _own_references(self, goal: Expression) -> list[Finding]:
+        related = self.behavior.related(goal)
+        return self._references(f"object/{path_of(related[0])}") if related else []
 
-    def _own_references(self, goal: Must) -> list[Finding]:
-        address = self._last_changed(goal)
-        return self._references(f"object/{path_of(address)}") if address else []
+    def _outcome(self, goal: Must | CheckedGoal, finding: Finding) -> list[Advice]:
+        """Say what the cluster did, or else what the student did."""
+        expression = goal.that if isinstance(goal, Must) else None
+        found = self.behavior.of_changes(expression) if self.changed or self.commands else []
+        if found or finding.output:
+            return found
+        advice = self.behavior.last_change(expression, self.lesson) or (expression and self._other_subject(expression))
+        return [advice] if advice else []
 
-    def _last_change(self, goal: Must | CheckedGoal) -> Advice | None:
-        address, text = self._last_changed(goal), goal.that.text if isinstance(goal, Must) else ""
-        return last_change(self.context, address, text, is_visitor=self.is_visitor) if address else None
+    def _other_subject(self, goal: Expression) -> Advice | None:
+        """The student has acted, but on nothing that the goal depends on."""
+        goals = _expressions(self.step)
+        is_astray = not any(map(self.behavior.related, goals))
+        advice = None if self.is_fogged else unaffected_component(self.context, goal, goals, self.changed)
+        targets = targets_of(goal, self.context.namespace)
+        advice = advice or other_object(self.context, targets, self.strays, of_any_kind=is_astray)
+        return advice and (None if self.is_puzzle and advice.expected else advice.limited_to(self.lesson))
 
     def _observation(self, goal: Expression) -> Advice | None:
         """Describe the object without the value that the goal expects."""
@@ -147,6 +183,8 @@ class Advisor:
         if self.is_puzzle or self.has_mistake or not self.changed or not isinstance(self.step, ActStep):
             return []
         if (reference := self.step.broken_reference(self.context, subject)) is None:
+            return []
+        if reference.kind in (Kind.TARGET_PORT, Kind.PROBE) and has_new_container(self.context):
             return []
         fields = filter(None, (reference.source, reference.missing, *reference.found))
         self.context.inputs.resources.update({"pods", *(each.resource for each in fields)})
@@ -169,7 +207,9 @@ class Advisor:
     def _terminating(self, targets: Sequence[Target]) -> Advice | None:
         for target in (each for each in targets if each.resource in self.context.view.registry.by_name):
             if not target.is_owner and (obj := find(self.context, target)) and is_deleting(obj):
-                return Advice(pending_deletion(obj, self.context.list_objects), (target.name,), False)
+                text = pending_deletion(obj, self.context.list_objects)
+                subject = None if obj["kind"] == "PersistentVolumeClaim" else self._address_of(obj)  # it has its reason
+                return Advice(text, (target.name,), False, subject=subject, is_status=True)
         return None
 
     def _misplaced(self, goal: Expression, named: Sequence[Target]) -> list[Target]:
@@ -202,12 +242,7 @@ class Advisor:
         earlier = [each for each in earlier if each.names((resource, target.namespace, target.name))]
         if (not earlier[-1].is_to_delete) if earlier else revision:
             return Advice(FROM_EARLIER.format(**words), (target.name,))
-        other = next((each[2] for each in strays if each[0] == resource and self.context.view.objects.get(*each)), "")
-        return (
-            Advice(OTHER_NAME.format(found=other, **words), tuple(words.values()), False, target.name)
-            if other
-            else None
-        )
+        return created_instead(self.context, target._replace(resource=resource), strays)
 
     def _is_changed(self, obj: Obj) -> bool:
         """Whether the student has written the object, or the workload that it is named after."""
@@ -254,13 +289,15 @@ class Advisor:
                 return advice
         awaits_restart = obj["kind"] == "Pod" and not {"restartCount", "lastState"}.isdisjoint(found.path)
         if awaits_restart and is_ready(obj) and not summary(obj).restarts:
-            return Advice(NO_RESTART.format(name=key_of(obj).name), (), False)
+            return Advice(
+                NO_RESTART.format(name=key_of(obj).name), (), False, subject=self._address_of(obj), is_status=True
+            )
         if found.is_status:
             counts_pods = obj["apiVersion"] == "apps/v1" and found.path[-1] == "readyReplicas"
             replicas = obj["spec"].get("replicas") if counts_pods else None
             if replicas is None or not found.expected.isdecimal() or found.expected == str(replicas):
                 text = status_of(obj, self.context.list_objects)
-                return Advice(text, (), False) if text else None
+                return Advice(text, (), False, subject=self._address_of(obj), is_status=True) if text else None
             found = found._replace(sentence=differences.VALUE, path=("replicas",), found=str(replicas))
         rows = self.context.view.registry.by_name
         others = [name for resource, _, name in self.strays if resource in rows and rows[resource].kind == obj["kind"]]
@@ -273,6 +310,10 @@ class Advisor:
             name = key_of(obj).name
             return Advice(OTHER_OBJECT.format(kind=obj["kind"], found=others[0], name=name), (name,), False, name)
         return self._describe(found, obj) if is_useful else None
+
+    def _address_of(self, obj: Obj) -> Address | None:
+        row = self.context.view.registry.find_by_kind(obj.get("apiVersion", ""), obj.get("kind", ""))
+        return (row.name, *key_of(obj)) if row else None
 
     def _deployment_of(self, obj: Obj) -> Obj | None:
         owner = controller_of(obj)
@@ -295,25 +336,9 @@ class Advisor:
             text, fallback = (with_remedy(each, obj, found.path) for each in (text, fallback))
         key = "" if sentence in (differences.NO_KEY, differences.SUBJECT) else "".join(found.path[-1:]) or name
         reveals = tuple(filter(None, (key, found.expected.strip("…"))))
-        return Advice(text, reveals, bool(obj) and not controller_of(obj), found.expected, fallback)
-
-    def _file(self, goal: FileGoal, is_last: bool) -> Advice | None:
-        """The home directory also has the files of other labs, so an old file counts only once the rest is done."""
-        files, name, is_due = self.context.home_files(), f"~{goal.path}", is_last and bool(self.changed)
-        recent = {path: each for path, each in files.items() if is_due or each.mtime >= self.opened}
-        if from_text(goal.path) in files and goal.contains:
-            sentence = NO_TEXT if is_stated(goal.contains, self.lesson) else OTHER_TEXT
-            text = sentence.format(name=name, verbatim=goal.contains)
-            if not self.is_visitor and (file := files[from_text(goal.path)]).kind == FILE:
-                start = differences.as_text(to_text(file.data.strip()[:80]))
-                if line := similar_line(to_text(file.data), goal.contains):
-                    text = SIMILAR_LINE.format(reason=text, verbatim=differences.as_text(line))
-                else:
-                    text = FILE_START.format(reason=text, verbatim=start) if start else EMPTY_FILE.format(name=name)
-            return Advice(text, (goal.path[1:],)) if from_text(goal.path) in recent else None
-        if other := similar_file(recent, goal.path):
-            return Advice(OTHER_FILE.format(name=name, verbatim=quote(f"~{other}")), (goal.path[1:],))
-        return Advice(NO_FILE.format(verbatim=name), (goal.path[1:],)) if is_due else None
+        return Advice(
+            text, reveals, bool(obj) and not controller_of(obj), found.expected, fallback, self._address_of(obj)
+        )
 
 
 def _expressions(step: Step) -> list[Expression]:

@@ -5,10 +5,12 @@ from collections.abc import Sequence
 
 from django.db.models import QuerySet
 
+from core.analysis.references.model import Address
 from core.journal.events import ComponentChanged
 from core.lib.kube.objects import is_deleting
 from core.lib.kube.pods import node_of
 from core.lib.language import noted
+from core.lib.language.notes import Mould
 from core.models import Component
 from core.models.prepared import prepared
 from core.teaching.labs.advice.near_misses import Advice
@@ -21,6 +23,14 @@ OTHER_COMPONENT = noted("You stopped {name}, but this goal is about another comp
 ONLY_PAUSED = noted("You paused {name}, but this goal needs you to kill it.")
 NOT_RUNNING = noted("The component {name} is not running, which can keep this goal open. Start it again.")
 FOLLOWER = noted("You stopped the follower {name}, so {target} is still the leader. Start the follower again.")
+STILL_RUNNING = noted("The component {name} is still running. Your changes to objects have not stopped it.")
+ETCD = noted("The state of etcd is: {reason}.")
+FSYNC = noted("The time for an fsync is: {verbatim}.")
+PARTITIONED = noted("The only partitioned links are: {verbatim}.")
+LEADER = noted("{reason} The current leader is {name}.")
+HAS_FAULT = Expression("journal.exists(e, e.kind == 'fault')")
+ON_FAULTS = re.compile(r"\bparts\b|== .(fault|component)\b")
+ON_ETCD = r"etcd|members|roles|raft|fsync|quorum"
 STOPPED = Expression("journal.filter(e, e.kind == 'fault' && e.verb in ['kill', 'stop', 'pause']).map(e, e.target)")
 ELECTED = Expression("journal.exists(e, e.kind == 'raft.role' && e.role == 'leader')")
 NEEDS_ELECTION = re.compile(r"(?<!!)journal\.exists\([^()]*\.role == .leader")
@@ -57,6 +67,42 @@ def stopped_component(context: CelContext, goal: Expression, steps: Sequence[str
             text = WRONG_COMPONENT.format(name=stopped[-1], target=name)
             return Advice(text, (name,), expected=name, fallback=OTHER_COMPONENT.format(name=stopped[-1]))
     return next((Advice(NOT_RUNNING.format(name=name), (name,)) for name in down if _blocks(context, name, goal)), None)
+
+
+def unaffected_component(
+    context: CelContext, goal: Expression, goals: Sequence[Expression], changed: Sequence[Address]
+) -> Advice | None:
+    """Report a fault on a component that none of the step's `goals` is about, or else the state of those that one is."""
+    source = " ".join(each.text for each in goals)
+    for name in reversed(context.ask(STOPPED) if ON_FAULTS.search(goal.text) else []):
+        kind = name.partition("/")[0]
+        if not re.search(ON_ETCD if kind.startswith("etcd-") else re.escape(kind), source):
+            return Advice(OTHER_COMPONENT.format(name=name), (), False)
+    is_on_etcd = goal.names & {"cuts", "fsync", "roles"} or "quorum" in goal.text
+    if is_on_etcd and context.ask(HAS_FAULT) and (text := _etcd_state(context, goal)):
+        context.inputs.is_volatile = True
+        return Advice(text, (text,), False)
+    if changed and "parts" in goal.names:
+        for name, state in context.read_parts().items():
+            if state == "running" and re.search(rf"{re.escape(name)}\W* (== .stopped|!= .running)", goal.text):
+                return Advice(STILL_RUNNING.format(name=name), (name,), False, name)
+    return None
+
+
+def _etcd_state(context: CelContext, goal: Expression) -> str:
+    leaders = ", ".join(name for name, role in context.read_roles().items() if role == "leader")
+    if "fsync" in goal.names:
+        state = FSYNC.format(verbatim=", ".join(f"{name} {time:g} s" for name, time in context.read_fsync().items()))
+    elif cuts := context.read_cuts():
+        state = PARTITIONED.format(verbatim=", ".join(cut.replace(" ", " ↔ ") for cut in cuts))
+    else:
+        return "" if "cuts" in goal.names else ETCD.format(reason=context.view.status["etcd"]["say"])
+    return LEADER.format(reason=state, name=leaders) if leaders else state
+
+
+def is_about_waiting(advice: Advice) -> bool:
+    """Return whether advice asks the student to start a component, which does not help with a goal that is lost."""
+    return Mould.of(NOT_RUNNING, NOT_RUNNING, "").values(advice.text) is not None
 
 
 def _names(source: str, name: str) -> bool:

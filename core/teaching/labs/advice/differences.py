@@ -21,8 +21,8 @@ from core.teaching.labs.mismatch import excerpt
 Path = tuple[str, ...]
 
 VALUE = noted("The {kind} {name} has {target} set to “{found}”, but this goal needs “{verbatim}”.")
-OTHER_VALUE = noted("This goal is still open. It depends on {target} in the {kind} {name}.")
-UNMET = noted("The {kind} {name} has {target} set to “{found}”, and this goal is still open.")
+OTHER_VALUE = noted("This goal depends on {target} in the {kind} {name}.")
+UNMET = noted("The {kind} {name} has {target} set to “{found}”, which does not meet this goal.")
 NO_FIELD = noted("The {kind} {name} does not set {target}.")
 NO_KEY = noted("The {kind} {name} has no key “{verbatim}” in {target}. It has “{found}”.")
 NO_ENTRY = noted("The {kind} {name} has no entry with {target} set to “{verbatim}”. It has “{found}”.")

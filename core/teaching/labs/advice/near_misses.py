@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from core.analysis.references.model import Address
-from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of
 from core.lib.kube.resources import WORKLOADS
-from core.lib.language import noted
+from core.lib.language import noted, retold
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.inodes import FILE, Tree
 from core.teaching.labs.advice.spelling import is_misspelling
@@ -20,6 +20,12 @@ OTHER_NAME = noted("The {kind} {name} does not exist, but {found} does. Check th
 OTHER_KIND = noted("The object {name} is a {found}, but this goal needs a {kind}.")
 WRONG_NAMESPACE = noted("The {kind} {name} is in the namespace {found}, which does not meet this goal.")
 WRONG_KIND = noted("The object {name} is a {found}, which does not meet this goal.")
+OTHER_OBJECT = noted("You changed the {kind} {found}, but this goal is about {name}.")
+OTHER_CHANGED = noted("You changed the {kind} {found}, but this goal is about the {target} {name}.")
+NOT_STATIC = noted(
+    "You created the Pod {found} through the API server, so it is an ordinary Pod, and not a static one."
+)
+OTHER_DELETED = noted("You deleted the {kind} {found}, but this goal is about the {target} {name}.")
 RBAC = ".rbac.authorization.k8s.io"
 SIMILAR_KINDS = (
     ("pods", *WORKLOADS),
@@ -33,7 +39,8 @@ SIMILAR_KINDS = (
 class Advice(NamedTuple):
     """A `noted` sentence, and the words of the goal that it reveals. `is_mistake` means that waiting does not help.
 
-    Until the lesson states the value `expected`, the student gets the sentence `fallback`, or nothing.
+    Until the lesson states the value `expected`, the student gets the sentence `fallback`, or nothing. `subject` is the
+    object that the sentence describes, and `is_status` means that it reports only that object's status.
     """
 
     text: str
@@ -41,6 +48,8 @@ class Advice(NamedTuple):
     is_mistake: bool = True
     expected: str = ""
     fallback: str = ""
+    subject: Address | None = None
+    is_status: bool = False
 
     def limited_to(self, lesson: str) -> "Advice | None":
         """Return the advice for a student who has read `lesson`."""
@@ -52,6 +61,14 @@ class Advice(NamedTuple):
     def is_stated_in(self, text: str) -> bool:
         """Return whether a text has all the words that this advice reveals."""
         return all(is_stated(word, text) for word in self.reveals)
+
+
+def joined(parts: Sequence[Advice]) -> Advice | None:
+    """Combine sentences. No message matches several of them, so they are translated now."""
+    if len(parts) < 2:
+        return next(iter(parts), None)
+    reveals = tuple(word for each in parts for word in each.reveals)
+    return Advice(" ".join(retold(each.text) for each in parts), reveals, any(each.is_mistake for each in parts))
 
 
 def is_stated(value: str, text: str) -> bool:
@@ -88,6 +105,36 @@ def mistaken_object(context: CelContext, target: Target, strays: Sequence[Addres
             expected = context.view.registry.by_name[target.resource].kind
             text = OTHER_KIND.format(kind=expected, name=name, found=kind)
             return Advice(text, (name, expected), expected=expected, fallback=WRONG_KIND.format(name=name, found=kind))
+    return None
+
+
+def created_instead(context: CelContext, target: Target, strays: Sequence[Address]) -> Advice | None:
+    """Report an object of the target's kind that the student has created in this step, whatever its name."""
+    for address in (each for each in strays if each[0] == target.resource):
+        obj, versions = context.view.objects.get(*address), context.view.versions(*address)
+        if obj and versions and versions[0].created > context.since.revision and not controller_of(obj):
+            words = {"kind": obj["kind"], "name": target.name, "found": address[2]}
+            node = context.view.objects.get("nodes", "", target.name.removeprefix(f"{address[2]}-"))
+            sentence = NOT_STATIC if node and obj["kind"] == "Pod" else OTHER_NAME
+            return Advice(sentence.format(**words), (obj["kind"], target.name), False, target.name)
+    return None
+
+
+def other_object(
+    context: CelContext, targets: Sequence[Target], strays: Sequence[Address], *, of_any_kind: bool
+) -> Advice | None:
+    """Report that the student has written another object than a target. Unless `of_any_kind`, its kind must be similar."""
+    rows = context.view.registry.by_name
+    for target in (each for each in targets if each.resource in rows and not each.is_owner and find(context, each)):
+        similar = next((each for each in SIMILAR_KINDS if target.resource in each), (target.resource,))
+        for resource, namespace, name in (each for each in strays if each[0] in (rows if of_any_kind else similar)):
+            obj = context.view.objects.get(resource, namespace, name)
+            is_deleted = obj is None or is_deleting(obj)
+            is_other = (resource, name) != (target.resource, target.name)
+            if is_other and (of_any_kind or is_deleted == target.is_to_delete):
+                words = {"kind": rows[resource].kind, "found": name, "target": rows[target.resource].kind}
+                text = (OTHER_DELETED if is_deleted else OTHER_CHANGED).format(name=target.name, **words)
+                return Advice(text, (target.name,), False, target.name)
     return None
 
 

@@ -7,7 +7,9 @@ from typing import NamedTuple
 
 from core.lib.language import phrase
 from core.teaching.labs.advice.advisor import Advisor
+from core.teaching.labs.advice.commands import Commands
 from core.teaching.labs.clauses import Must
+from core.teaching.labs.last_command import last_command
 from core.teaching.labs.model.step import Finding, StepResult, StepStatus
 from core.teaching.labs.recent_traffic import WINDOW, recent_traffic
 from core.teaching.labs.runs.lab_run import LabSession
@@ -55,10 +57,19 @@ def with_useful_reasons(session: LabSession, verdict: StepResult) -> StepResult:
     goals = [goal.say for goal in step.wants] if isinstance(step, ActStep) else [EARLY]
     if session.run.steps[step.id]["passed"] is not None or texts[: len(goals)] != goals:
         return verdict
-    return replace(verdict, findings=tuple(with_reasons(session, session.run.step, verdict.findings)))
+    advisor = _advisor(session, session.run.step)
+    if isinstance(step, ActStep) and not session.is_read_only:
+        history = session.shell_history()
+        if command := last_command(history, advisor.opened):
+            advisor.commands = Commands(advisor.context, command, history, "\n".join((step.text, *step.hints)))
+    return replace(verdict, findings=tuple(advisor.with_reasons(verdict.findings)))
 
 
 def with_reasons(session: LabSession, place: int, findings: Sequence[Finding]) -> list[Finding]:
     """Add reasons to the findings of the step with the index `place`."""
+    return _advisor(session, place).with_reasons(findings)
+
+
+def _advisor(session: LabSession, place: int) -> Advisor:
     context = session.cel_context(place, session.cluster_view)
-    return Advisor(session.lab, session.run, place, context, is_visitor=session.is_read_only).with_reasons(findings)
+    return Advisor(session.lab, session.run, place, context, is_visitor=session.is_read_only)

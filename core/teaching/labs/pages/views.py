@@ -26,6 +26,7 @@ from core.simulator.engine.lifecycle import suspension
 from core.teaching.labs.answer_types import BadAnswer, Number, Order, Say
 from core.teaching.labs.cel_context import Mark
 from core.teaching.labs.course.topics import topic_of
+from core.teaching.labs.inputs import TERMINAL
 from core.teaching.labs.loading.private_uploads import check_visible, visible
 from core.teaching.labs.loading.registry import UnknownLab, lab_catalog, lab_named, practice_edition
 from core.teaching.labs.model.lab import Lab
@@ -386,7 +387,7 @@ def _triggers(session: LabSession) -> str:
     is_in_feed = inputs.resources <= COMPACT.keys() and not any(KINDS[k].fine for k in inputs.kinds if k in KINDS)
     if inputs.is_volatile or inputs.home or session.run.fog or not is_in_feed:
         return ANY_CHANGE
-    return " ".join(sorted(inputs.resources | inputs.kinds))
+    return " ".join(sorted(inputs.resources | inputs.kinds) + [TERMINAL] * bool(inputs.command))
 
 
 def _points(session: LabSession) -> dict[str, Any]:

@@ -30,7 +30,8 @@ from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.cel_context import CelContext, Mark, mark
 from core.teaching.labs.clauses import FileGoal
 from core.teaching.labs.expressions import BadExpression
-from core.teaching.labs.inputs import Inputs
+from core.teaching.labs.inputs import CommandInput, Inputs
+from core.teaching.labs.last_command import last_command
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Finding, StepResult, StepStatus
 from core.teaching.labs.records import Fact, Record, has_passed, record_of
@@ -43,7 +44,8 @@ from core.teaching.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Observ
 from core.teaching.labs.steps.act import command_goals
 from core.teaching.labs.steps.broken import broken_result
 from core.teaching.labs.steps.order import Arrange
-from core.terminal.workstation.task_files import home_revision, learner_files
+from core.terminal.workstation.home import history_of
+from core.terminal.workstation.task_files import home_revision, learner_files, learner_home_id
 
 __all__ = ["CheckpointGone", "Fact", "LabSession", "Record", "is_revealed", "record_of"]
 
@@ -121,6 +123,13 @@ class LabSession:
     def home_files(self) -> Callable[[], Tree]:
         """Reads the student's home directory. A session that has its own files replaces it."""
         return self._read_home
+
+    def shell_history(self) -> str:
+        """Return the content of the student's `~/.bash_history`, whose last command becomes an input of the step."""
+        home_id, since = learner_home_id(self.run), self.run.moved or 0
+        content = history_of(home_id) if home_id else ""
+        self.inputs.command = CommandInput(home_id or 0, since, last_command(content, since))
+        return content
 
     def _read_home(self) -> Tree:
         self.inputs.home = self.inputs.home or home_revision(self.run)

@@ -24,6 +24,7 @@ from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.setup_runner import SETTLE
 from core.teaching.labs.solutions.editor import Editor
 from core.terminal.kubectl.manifest.resources import requests_for
+from core.terminal.workstation.history import HISTORY
 from core.terminal.workstation.shell_result import ShellResult
 from core.terminal.workstation.virtual_shell import VirtualShell
 
@@ -46,8 +47,12 @@ class VirtualSession(LabSession):
             check_now(self, self._cluster.state(), self.home_files())
         return super().judge()
 
+    def shell_history(self) -> str:
+        """Return the history in the home directory that is in memory."""
+        return "".join(inode.data for path, inode in self.home_files().items() if path == HISTORY)
+
     def _view(self, cluster: Cluster) -> ClusterView:
-        return replace(ClusterView.for_judging(cluster), now=self._cluster.now())
+        return ClusterView.for_judging(cluster, self._cluster.now())
 
     def _begin(self) -> None:
         if self.step.setup is None:

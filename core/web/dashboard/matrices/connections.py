@@ -69,7 +69,7 @@ def connection_matrix(view: ClusterView, filters: Filters) -> Matrix:
 def _workloads(view: ClusterView, reachability: Reachability) -> Iterator[tuple[Heading, _Group]]:
     """If the policies treat the Pods of a workload differently, each Pod gets a heading."""
     workloads: dict[Heading, dict[str, Profile]] = defaultdict(dict)
-    for peer in _peers(view):
+    for peer in pod_peers(view):
         if peer.pod is not None:
             kind, namespace, name = workload_of(peer.pod).split("/", 2)
             heading = Heading(name, namespace, kind, name_of(peer.pod)[0])
@@ -83,7 +83,8 @@ def _workloads(view: ClusterView, reachability: Reachability) -> Iterator[tuple[
                 yield Heading(name, heading.detail, "Pod", heading.workload), _Group(profile, is_one_pod=True)
 
 
-def _peers(view: ClusterView) -> list[Peer]:
+def pod_peers(view: ClusterView) -> list[Peer]:
+    """Return the running Pods and the built-in servers."""
     has_ingress = addons.INGRESS not in view.cluster.missing_addons and bool(view.objects.all(INGRESSES))
     servers = builtin_servers(has_dns=not view.cluster.is_kubeadm, has_ingress=has_ingress)
     pods = map(peer_of, filter(is_active, view.objects.all("pods")))

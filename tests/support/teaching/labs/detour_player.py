@@ -2,8 +2,9 @@
 
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
+from dataclasses import replace
 from pathlib import Path
-
+from unittest.mock import patch
 
 from core.lib.language import retold
 from core.linux.kernel.encoding import from_text
@@ -17,8 +18,10 @@ from core.teaching.labs.solutions.player import Player, create_cluster
 from core.teaching.labs.solutions.proofs import read_solution
 from core.terminal.workstation import history
 from core.terminal.workstation.image import UID
+from core.terminal.workstation.shell_result import ShellResult
 from tests.support.teaching.labs.catalog import CATALOGUE
 
+NO_TERMINAL = "Unable to use a TTY - input is not a terminal or the right kind of file\n"
 MARKS = {"passed": "[x]", "open": "[ ]", "wrong": "[!]"}
 
 
@@ -44,7 +47,13 @@ class DetourPlayer(Player):
             before = home.files().get(history.HISTORY, Inode(FILE)).data
             after = history.extended(before, from_text(line), now, is_continuation=False)
             home.add({history.HISTORY: Inode(FILE, after, history.MODE, UID, UID, now)})
-        return super().run_line(line, stdin)
+        shell, is_interactive = self.workstation(), self._is_typing and " -it " in line and bool(stdin)
+        if not is_interactive:
+            return super().run_line(line, stdin)
+        open_stream = shell.open_stream
+        with patch.object(shell, "open_stream", lambda target: open_stream(replace(target, tty=True))):
+            output, status = super().run_line(line, f"{stdin.rstrip()}\nexit\n")
+        return ShellResult(output.removeprefix(NO_TERMINAL), status)
 
     def footer(self) -> str:
         """Return the step's status, and its goals with all that the page adds. A step with command goals is checked."""
@@ -52,8 +61,7 @@ class DetourPlayer(Player):
         lines = [state.verdict.standing]
         for finding in state.verdict.findings:
             lines.append(f"  {MARKS[finding.standing]} {finding.say}")
-            if text := finding.reason or finding.output:
-                lines.append(f"        -> {retold(text)}")
+            lines += [f"        -> {retold(text)}" for text in (finding.output, finding.reason) if text]
         lines += [f"  {each.service}: {each.percent}% of {each.rate} requests/s succeed" for each in state.measurements]
         return "\n".join(lines)
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { affects, Asking } from '../../../../static/js/asking.js';
+import { affects, Asking, readsTerminal } from '../../../../static/js/asking.js';
 
 /** One that asked at 1000, was answered after `took`, and has heard news since. */
 function answered(took) {
@@ -35,4 +35,8 @@ test('what its student did is judged at once, however busy the server is', () =>
   assert.ok(!asking.begin(3000));
   asking.hurry(3000);
   assert.ok(asking.begin(3000));
+});
+
+test('a command affects a step that reads the terminal or anything', () => {
+  assert.deepEqual(['*', 'pods terminal', 'pods', ''].map(readsTerminal), [true, true, false, false]);
 });

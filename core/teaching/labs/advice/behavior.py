@@ -1,0 +1,148 @@
+"""Adds to the reason for an open goal what the cluster did with the student's changes.
+
+A step that hides its cause gets only the direct effects of the student's own writes, and no explanation of a failure.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+
+from core.analysis.references.model import Address
+from core.lib.kube.objects import controller_of, key_of
+from core.lib.kube.resources import WORKLOADS
+from core.lib.language import noted
+from core.teaching.labs.advice.changes import Write, last_change, last_write
+from core.teaching.labs.advice.effects import effect_of
+from core.teaching.labs.advice.near_misses import Advice, find
+from core.teaching.labs.advice.obstacles import is_stuck, obstacle, without_effect
+from core.teaching.labs.advice.reactions import reaction
+from core.teaching.labs.advice.targets import Target, depends_on, targets_of
+from core.teaching.labs.cel_context import CelContext
+from core.teaching.labs.expressions import Expression
+from core.teaching.labs.observations import status_of
+
+OBJECTS_MAX = 3  # that are examined for one goal
+ACCEPTED = noted("The API server accepted your write to the {kind} {name}, which you sent as the user {target}.")
+ON_REJECTION = re.compile(r"(?s)(?<!!)journal\.exists\(.*== .request.*\.(code (==|>=|in) \[?4|(user|by|actor) ==)")
+ON_OUTCOME = re.compile(r"\bstatus\b|\bpods\b|connect\(|traffic|endpoints")
+
+
+@dataclass
+class Behavior:
+    """`changed` has the objects that the student has written in this step, newest first."""
+
+    context: CelContext
+    changed: Sequence[Address]
+    hides_cause: bool
+    is_visitor: bool
+    _writes: dict[Address, Write | None] = field(default_factory=dict)
+
+    def last_write(self, address: Address) -> Write | None:
+        """Return the student's last write to an object in this step."""
+        if address not in self._writes:
+            self._writes[address] = last_write(self.context, address) if address in self.changed else None
+        return self._writes[address]
+
+    def related(self, goal: Expression | None) -> list[Address]:
+        """Return the newest changed objects that can affect a goal. Any can affect one that has no expression."""
+        known = (each for each in self.changed if each[0] in self.context.view.registry.by_name)
+        return [each for each in known if not goal or depends_on(goal, self.context.namespace, each)][:OBJECTS_MAX]
+
+    def around(self, goal: Expression, advice: Advice) -> list[Advice]:
+        """Return the advice together with what its subject does."""
+        if (subject := advice.subject) is None:
+            return [advice, *([] if advice.is_mistake else self._outcome(goal, []))]
+        if advice.is_status:
+            return [*self._reaction(self.changed[:1], is_related=False), advice, *self._obstacle([subject])]
+        is_other_field = subject[0] == "services" and "selector" not in advice.text
+        if found := self._reaction([subject]) or self._effect([] if is_other_field else [subject], goal):
+            return [*found, advice] if subject[0] == "pods" else [advice, *found]  # its advice can end with a command
+        has_pods = subject[0] in ("pods", *WORKLOADS) and "status" in goal.text
+        return [*self._obstacle([subject] if has_pods else []), advice]
+
+    def of_changes(self, goal: Expression | None) -> list[Advice]:
+        """Return what has come of the student's changes, for a goal that has no other reason."""
+        related, newest = self.related(goal), self.changed[:1]
+        if found := self._reaction(related[:1]) or self._reaction(newest, is_related=False):
+            return found + self._outcome(goal, [])
+        found = self._effect([*related, *newest], goal) + self._outcome(goal, related)
+        return found or self._notice(related) or self._acceptance(goal, newest)
+
+    def _outcome(self, goal: Expression | None, related: Sequence[Address]) -> list[Advice]:
+        """Explain a failure only to a goal that needs something to work."""
+        targets = targets_of(goal, self.context.namespace) if goal else ()
+        if (goal and not ON_OUTCOME.search(goal.text)) or any(each.is_to_delete for each in targets):
+            return []
+        return self._obstacle([*related, *self._addresses(targets)][:OBJECTS_MAX])
+
+    def _acceptance(self, goal: Expression | None, newest: Sequence[Address]) -> list[Advice]:
+        """Tell a goal that needs a rejected request that the student's request has succeeded."""
+        write = next(map(self.last_write, newest), None) if goal and ON_REJECTION.search(goal.text) else None
+        if (
+            write is None
+            or write.new is None
+            or not (goal and re.search(rf"resource == .{write.address[0]}", goal.text))
+        ):
+            return []
+        text = ACCEPTED.format(kind=write.new["kind"], name=write.address[2], target=write.actor)
+        return [Advice(text, (text,), False)]
+
+    def last_change(self, goal: Expression | None, lesson: str) -> Advice | None:
+        """Repeat what the student has last set in an object that can affect a goal."""
+        write = next(map(self.last_write, self.related(goal)), None)
+        return write and last_change(self.context, write, goal.text if goal else "", lesson, is_visitor=self.is_visitor)
+
+    def _reaction(self, addresses: Sequence[Address], *, is_related: bool = True) -> list[Advice]:
+        """Unless the goal depends on the object, only a change that a controller has overruled is of interest."""
+        for write in filter(None, map(self.last_write, addresses)):
+            is_of_interest = is_related or controller_of(write.old or {"metadata": {}})
+            if is_of_interest and (text := reaction(self.context, write, is_visitor=self.is_visitor)):
+                return [Advice(text, (write.address[2],), False)]
+        return []
+
+    def _effect(self, addresses: Iterable[Address], goal: Expression | None) -> list[Advice]:
+        for address in filter(self._may_describe, addresses):
+            obj = self.context.view.objects.get(*address)
+            texts = effect_of(self.context, address[0], obj, goal.text if goal else "") if obj else []
+            if any(texts):
+                return [Advice(text, (text,), False) for text in texts if text]
+        return []
+
+    def _may_describe(self, address: Address) -> bool:
+        """What a Service selects can be the hidden cause, unless the student has chosen the selector."""
+        if address not in self.changed or address[0] not in self.context.view.registry.by_name:
+            return False
+        write = self.last_write(address) if self.hides_cause and address[0] == "services" else None
+        return write is None or any(".selector" in path for path in write.fields(is_visitor=False))
+
+    @property
+    def _may_explain(self) -> bool:
+        """An explanation can quote a log, and can name a fault that an instructor has hidden."""
+        return not (self.hides_cause or self.is_visitor or self.context.teacher.view is not None)
+
+    def _obstacle(self, addresses: Iterable[Address]) -> list[Advice]:
+        """Return the status of the first object that is stuck, and the reason."""
+        for address in dict.fromkeys(addresses):
+            obj = self.context.view.objects.get(*address)
+            status = (
+                status_of(obj, self.context.list_objects) if obj and is_stuck(self.context, address[0], obj) else ""
+            )
+            reasons = obstacle(self.context, address) if self._may_explain else []
+            if status or reasons:
+                return [
+                    Advice(text, () if text == status else (text,), text != status)
+                    for text in (status, *reasons)
+                    if text
+                ]
+        return []
+
+    def _notice(self, addresses: Sequence[Address]) -> list[Advice]:
+        found = (without_effect(self.context, each) for each in addresses if self._may_explain)
+        return [Advice(text, (text,), False) for text in next(filter(None, found), [])]
+
+    def _addresses(self, targets: Iterable[Target]) -> Iterator[Address]:
+        """Yield the targets that exist. The Pods of a workload are represented by the workload."""
+        for target in (each for each in targets if each.resource in self.context.view.registry.by_name):
+            for resource in WORKLOADS if target.is_owner else (target.resource,):
+                if obj := find(self.context, Target(resource, target.namespace, target.name)):
+                    yield resource, *key_of(obj)

@@ -1,0 +1,114 @@
+"""Says why the student's last command has changed nothing: it ran in the wrong place, or it only changed a file.
+
+The history has no exit status and no output, so each sentence states only what the command line and the cluster prove.
+"""
+
+import posixpath
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from core.analysis.references.model import Address
+from core.lib.kube.objects import key_of
+from core.lib.kube.pods import containers_of
+from core.lib.kube.resources import WORKLOADS
+from core.lib.language import noted
+from core.teaching.labs.advice.kubectl import kubectl_reason
+from core.teaching.labs.advice.manifests import unapplied_file
+from core.teaching.labs.advice.near_misses import Advice
+from core.teaching.labs.cel_context import CelContext
+from core.teaching.labs.clauses import Clause, FileGoal, Must
+from core.teaching.labs.expressions import stored_name
+from core.teaching.labs.last_command import TypedCommand
+from core.teaching.labs.mismatch import excerpt
+
+DOCKER = noted("You ran docker on the workstation. Its containers are not part of the cluster, so no Pod has changed.")
+NOT_IN_CONTAINER = noted("You ran “{verbatim}” on the workstation, not in a container of the cluster.")
+NOT_ON_NODE = noted("You ran “{verbatim}” on the workstation, not on a node.")
+ONLY_IN_CONTAINER = noted("Your command ran in a container. That changes no object in the API server.")
+OUTSIDE = noted(
+    "The workstation is outside the cluster, so it cannot use the name or the cluster IP of the Service {name}."
+)
+
+MANAGES_CONTAINERS = re.compile(r"(docker|podman) (container )?(run|create|start|restart|stop|kill|rm|exec)\b")
+WRITES_IN_CONTAINER = re.compile(r" exec .* -- .*(>|\b(sed -i|rm|mv|cp|touch|tee|export)\b)")
+KILLS = re.compile(r"kill (-\w+ )?1$|pkill|killall")
+NODE_PATH = re.compile(r"/(etc/(kubernetes|kubelet|containerd|systemd)|var/lib/(kubelet|etcd)|etc/cni)\b")
+NODE_PROGRAMS = ("systemctl", "crictl", "kubeadm", "etcdctl", "etcdutl", "apt", "apt-get", "apt-mark")
+CLIENTS = ("curl", "wget", "nc", "ping", "nslookup")
+ON_OTHER_MACHINES = ("ssh", "scp", "helm", "docker", "podman", "git")
+
+
+@dataclass
+class Commands:
+    """`lesson` has the step's text and all its hints. The reason goes to the first goal that it can explain."""
+
+    context: CelContext
+    command: TypedCommand
+    history: str
+    lesson: str
+    is_reported: bool = False
+
+    def reasons(self, goal: Clause, changed: Sequence[Address]) -> list[Advice]:
+        """`changed` has the objects that the student has written in this step."""
+        text = "" if self.is_reported else self._reason(goal, changed)
+        self.is_reported |= bool(text)
+        return [Advice(text, (text,), False)] if text else []
+
+    def _reason(self, goal: Clause, changed: Sequence[Address]) -> str:
+        program, is_on_cluster = self.command.words[0], not isinstance(goal, FileGoal)
+        if program in ("kubectl", "k"):
+            text = kubectl_reason(self.context, self.command, self.history, changed)
+            if not text and WRITES_IN_CONTAINER.search(self.command.text) and _is_about_other_objects(goal):
+                text = ONLY_IN_CONTAINER
+        elif MANAGES_CONTAINERS.match(self.command.text):
+            text = DOCKER if _is_about_pods(goal) else ""
+        else:
+            text = self._wrong_place() if is_on_cluster and program not in ON_OTHER_MACHINES else ""
+        return text or (unapplied_file(self.context, self.command) if is_on_cluster else "")
+
+    def _wrong_place(self) -> str:
+        command = self.command
+        paths = [word for word in (*command.words[1:], command.output) if word.startswith("/")]
+        if command.words[0] in CLIENTS:
+            return self._unreachable_service()
+        if command.words[0] in NODE_PROGRAMS or any(map(NODE_PATH.match, paths)):
+            sentence = NOT_ON_NODE
+        elif KILLS.match(command.text) or self._is_in_lesson() or self._is_for_container(paths):
+            sentence = NOT_IN_CONTAINER
+        else:
+            return ""
+        return sentence.format(verbatim=excerpt(f"{command.text} > {command.output}".removesuffix(" > ")))
+
+    def _is_in_lesson(self) -> bool:
+        """Whether the step runs the same command in a container."""
+        return bool(re.search(rf"\bexec\b.* -- (sh -c .)?{re.escape(self.command.text)}(?![\w/.-])", self.lesson))
+
+    def _is_for_container(self, paths: Sequence[str]) -> bool:
+        """Whether the program is named after the image of a Pod, or a path is in a volume of one."""
+        pods = [pod for pod in self.context.view.objects.all("pods") if key_of(pod).namespace != "kube-system"]
+        containers = [container for pod in pods for container in containers_of(pod["spec"])]
+        images = {posixpath.basename(each.get("image", "")).partition(":")[0] for each in containers}
+        mounts = {mount["mountPath"].rstrip("/") for each in containers for mount in each.get("volumeMounts", ())}
+        own = tuple(f"{mount}/" for mount in mounts if not mount.startswith(("/tmp", "/home")) and mount)
+        return self.command.words[0] in images or any(f"{path}/".startswith(own) for path in paths)
+
+    def _unreachable_service(self) -> str:
+        hosts = {re.split("[:/]", word.rpartition("://")[2])[0] for word in self.command.words[1:]}
+        for service in self.context.view.objects.all("services"):
+            namespace, name = key_of(service)
+            names = name, f"{name}.{namespace}", f"{name}.{namespace}.svc", f"{name}.{namespace}.svc.cluster.local"
+            if not hosts.isdisjoint((*names, service["spec"].get("clusterIP"))):
+                return OUTSIDE.format(name=name)
+        return ""
+
+
+def _is_about_other_objects(goal: Clause) -> bool:
+    return isinstance(goal, Must) and goal.that.names == {"objects"} and not re.search(r"pods|status", goal.that.text)
+
+
+def _is_about_pods(goal: Clause) -> bool:
+    if not isinstance(goal, Must):
+        return False
+    resources = {*map(stored_name, goal.that.resources), *re.findall(r"resource == .([\w.]+)", goal.that.text)}
+    return not resources.isdisjoint(("pods", *WORKLOADS))
