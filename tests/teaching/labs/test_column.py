@@ -95,7 +95,8 @@ def test_result_leaves_the_footer_with_its_step_also_in_an_idle_cluster():
         steps = player.session.lab.steps[player.session.run.step + 1 :]
         later = next(step for step in steps if not hasattr(step, "question"))
         assert "That is Docker" not in column(player, f"open {later.id}")
-        assert "That is Docker" in column(player, "open predict-exit")
+        player.session.go_to([step.id for step in player.session.lab.steps].index("predict-exit"))
+        assert "That is Docker" in column(player)
 
 
 def test_timeout_that_is_too_short_is_measured_named_and_reset():

@@ -20,7 +20,7 @@ SECRET = {"that": "objects.secrets.exists(s, s.metadata.name == 'test')", "say":
 QUESTION = {"ask": "What happens?", "choices": {"stored": "It is stored", "lost": "It is lost"}, "truth": "'stored'"}
 PREDICTION = {"kind": "predict", **QUESTION, "when": CREATED, "instead": [SECRET]}
 EXPLAIN = {"kind": "explain"}
-UNTESTED = "What happens? Your prediction: It is lost"
+UNTESTED = "What happens? You predicted: It is lost"
 
 
 def rows(player, *commands):
