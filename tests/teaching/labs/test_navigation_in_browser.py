@@ -104,6 +104,10 @@ def test_title_steps_and_back_stay_in_sight(browser: Browser, empty_machine: Mac
             for selector in NAVIGATION:
                 expect(page.locator(selector)).to_be_in_viewport(ratio=1)
             assert cut_off_labels(page, ".top") == []
+        page.locator("#all-controls").dispatch_event("click")
+        expect(page.locator(".top > #view")).to_be_visible()
+        page.set_viewport_size({"width": 1200, "height": 650})
+        expect(page.locator("#menu > summary")).to_be_in_viewport(ratio=1)
         page.locator("#lab-back").click()
         expect(page.locator("#step-number")).to_have_text({"en": "2 of 10", "de": "2 von 10"}[language])
         expect(page.locator("#lab h3")).to_be_focused()
