@@ -65,6 +65,7 @@ def change_work(student):
     student.reload()
     press(student, "Debrief")
     values = re.search(TICKET, student.locator("#ticket").inner_text()).groupdict()
+    student.locator(".top > [data-pane-toggle=terminal]").click()  # a debrief opens without it
     commands = "kubectl delete deployment {app} -n {namespace}", "echo afterthought > ~/publish/address.txt"
     type_commands(student, commands, values)
     expect(student.locator("#shell .screen:visible")).to_contain_text("deleted")

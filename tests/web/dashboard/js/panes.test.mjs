@@ -119,6 +119,7 @@ test('a size can be reset', () => {
 });
 
 const STEPS = [
+  [{ layout: 'debrief' }, 'diagram', 'editor inspector terminal'],
   [{ layout: 'ticket' }, 'terminal', 'editor inspector diagram'],
   [{ hasProgram: true }, 'editor', 'diagram terminal inspector'],
   [{ hasCommand: true }, 'terminal diagram', 'editor'],
