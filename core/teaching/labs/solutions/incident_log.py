@@ -1,7 +1,6 @@
 """Compares what fails while a solution plays with what its lab declares."""
 
 from collections.abc import Iterator
-from math import inf
 
 from core.analysis.incidents.detection import detect, with_cached_reads
 from core.analysis.incidents.problem import Problem
@@ -68,9 +67,8 @@ class IncidentLog:
                         yield f"{LESSON}:{step.line_of(name)}: {name!r} lists {pattern}, which does not fail in the solution"
 
     def _before_jump(self, until: float) -> None:
-        if self._due <= until < inf:
+        if until >= self._due:
             self.sample()
-            self._due = max(self._due, until)
 
     def _has_matched(self, pattern: str, first_step: int) -> bool:
         """A subject that is only progressing counts, because it fails for a student who is slower than the solution."""
