@@ -3,9 +3,11 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from core.analysis.incidents.deadlines import NOW
 from core.analysis.incidents.disabled_loops import disabled_loop_problems
 from core.analysis.incidents.held_gaps import with_held_gaps
 from core.analysis.incidents.problem import Problem, Source
+from core.analysis.incidents.starting_components import component_deadline
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why import floods, leases
 from core.analysis.why.availability import APISERVER, active_instance, panel_of, unreachable_nodes
@@ -79,7 +81,8 @@ def _processes(view: ClusterView, unheard: frozenset[str]) -> Iterator[Problem]:
     for part in sorted(stopped, key=lambda each: each.kind):
         is_essential = part.kind in CONTROL_PLANE and not active_instance(view, part).runs
         source = Source.CONTROL_PLANE if is_essential else Source.COMPONENT
-        yield Problem(panel_of(part.target), part.target, term(part.state), source=source, target=part.target)
+        warn_at = component_deadline(view, part) if part.state == State.STOPPED else NOW
+        yield Problem(panel_of(part.target), part.target, term(part.state), warn_at, source, target=part.target)
     for kind in leases.NAMES:
         if without_lease(view, kind):
             yield Problem(panel_of(kind), kind, tr("lost its Lease"), source=Source.CONTROL_PLANE, target=kind)

@@ -7,6 +7,7 @@ from core.analysis.gaps.availability import has_impaired_loops
 from core.analysis.incidents import deadlines
 from core.analysis.incidents.deadlines import NEVER, NOW, SETTLE_SECONDS, START_SECONDS, created
 from core.analysis.incidents.problem import Problem
+from core.analysis.incidents.starting_components import kubelet_deadline
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.readmodel.pod_states import queue_of
 from core.analysis.references.inputs import started_at
@@ -55,7 +56,7 @@ def object_problems(view: ClusterView) -> list[Problem]:
     workloads = list(_workloads(view))
     starting = [obj for obj, problem in workloads if problem.warn_at > now and not obj["spec"].get("paused")]
     others = [*(problem for _, problem in workloads), *_services(objects, starting), *_routes(view, INGRESSES)]
-    return [*_nodes(objects), *sorted(others, key=lambda problem: problem.name)]
+    return [*_nodes(view), *sorted(others, key=lambda problem: problem.name)]
 
 
 def workload_of(
@@ -96,9 +97,11 @@ def _problem(resource: str, obj: Obj, symptom: str, warn_at: float) -> Problem:
     return Problem(address_of(resource, key_of(obj)), f"{kind} {key_of(obj)}", symptom, warn_at)
 
 
-def _nodes(objects: Objects) -> Iterator[Problem]:
-    for node in objects.all("nodes"):
+def _nodes(view: ClusterView) -> Iterator[Problem]:
+    for node in view.objects.all("nodes"):
         if (warn_at := deadlines.node_deadline(node)) is not None:
+            if readiness(node) == "False":
+                warn_at = max(warn_at, kubelet_deadline(view, key_of(node).name))
             symptom = ", ".join(pressures(node)) if readiness(node) == "True" else word_of(node)
             yield _problem("nodes", node, symptom, warn_at)
 

@@ -26,6 +26,7 @@ from core.lib.language import tr
 SERVICE = "Service/"
 BRIEF_SECONDS = 3  # of failures in a row, from which they are more than a rollout drops
 ROLLOUT_SHARE = 0.25  # of the recent requests, likewise
+RULES_SECONDS = 2  # for every kube-proxy to write the rules of a new Service
 IDLE_MAX = 40  # Services without requests whose ports are examined; each can need a node's disk
 
 
@@ -46,7 +47,8 @@ def request_problems(view: ClusterView) -> Iterator[Problem]:
         paths = (path for path in view.recent_traffic.paths if path.service == key and path.outcome != Outcome.SUCCESS)
         pods = tuple(sorted({f"pod/{path.pod}" for path in paths if path.pod}))
         symptom = _symptom(incoming(view, key), view.recent_traffic.failed_percent(key))
-        warn_at = NEVER if _is_rollout_loss(view, key) or _is_starting(view, key) else NOW
+        is_passing = _is_rollout_loss(view, key) or _is_starting(view, key) or _has_awaited_rules(view, key)
+        warn_at = NEVER if is_passing else NOW
         yield Problem(f"service/{key}", f"Service {key}", symptom, warn_at, Source.REQUESTS, pods)
 
 
@@ -79,6 +81,16 @@ def _is_starting(view: ClusterView, key: str) -> bool:
         for pod in pods
     )
     return bool(pods and failed) and are_new and all(path.outcome == Outcome.REFUSED for path in failed)
+
+
+def _has_awaited_rules(view: ClusterView, key: str) -> bool:
+    """Return whether the only failures of a new Service were calls that came before the nodes had its rules."""
+    service = view.objects.get("services", *Key.parse(key))
+    if service is None or view.now - created(service) > START_SECONDS or view.status["faults"]:
+        return False
+    counts = (count for entry in view.traffic(created(service)) for count in entry.counts)
+    seconds = [count.second for count in counts if count.service == key and count.outcome != Outcome.SUCCESS]
+    return bool(seconds) and max(seconds) <= created(service) + RULES_SECONDS
 
 
 def _is_rollout_loss(view: ClusterView, service: str) -> bool:

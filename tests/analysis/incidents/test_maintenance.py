@@ -1,0 +1,86 @@
+"""Routine work on a cluster raises no false alarm, and its advice agrees with the diagram."""
+
+import pytest
+
+from core.analysis.incidents.detection import detect, failing
+from core.simulator.faults import act
+from core.web.dashboard.outlook import outlook_of
+from tests.support.linux.programs.control_plane.static_pods import MANIFESTS, NODE, renew, run
+from tests.support.linux.programs.node.shell import on_node
+from tests.support.traffic.clusters import view_of
+from tests.support.world import World
+
+pytestmark = pytest.mark.django_db
+
+PROXY = "component/kube-proxy/worker-1"
+
+
+def kubeadm_world():
+    world = World(profile="classroom", layout="kubeadm", members=1, workers=1)
+    world.run(70)
+    return world
+
+
+def watch(world, seconds):
+    """Return the subjects that have been progressing or failing, and those that have been failing."""
+    seen, failed = set(), set()
+    for _ in range(seconds * 5):
+        view = view_of(world)
+        seen |= {problem.subject for problem in detect(view)}
+        failed |= {problem.subject for problem in failing(view)}
+        world.run(0.2)
+    return seen, failed
+
+
+def test_a_rollout_of_kube_proxy_is_only_progressing():
+    world = kubeadm_world()
+    run(world, "kubectl -n kube-system set image daemonset/kube-proxy kube-proxy=registry.k8s.io/kube-proxy:v1.38.0")
+    seen, failed = watch(world, 10)
+    assert (PROXY in seen, failed) == (True, set())
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "set image daemonset/kube-proxy kube-proxy=registry.k8s.io/kube-prox:v1.38.0",
+        """patch daemonset kube-proxy -p '{"spec": {"template": {"spec": {"nodeSelector": {"a": "b"}}}}}'""",
+        "delete daemonset kube-proxy",
+    ],
+    ids=["bad image", "no node", "deleted"],
+)
+def test_a_kube_proxy_that_does_not_come_back_is_an_incident(command):
+    world = kubeadm_world()
+    run(world, f"kubectl -n kube-system {command}")
+    _, failed = watch(world, 6)
+    assert any(subject.startswith("component/kube-proxy/") for subject in failed)
+
+
+def test_restarting_a_kubelet_is_only_progressing():
+    world = kubeadm_world()
+    act(world.cluster, "kill", "kubelet/worker-1", now=world.clock.now)
+    world.run(1)
+    act(world.cluster, "restart", "kubelet/worker-1", now=world.clock.now)
+    world.run(0)
+    assert watch(world, 4) == ({"node/worker-1"}, set())
+
+
+def test_a_changed_static_pod_needs_no_investigation_while_it_starts():
+    world = kubeadm_world()
+    on_node(world, NODE, f"sed -i 's/kube-scheduler:v.*/kube-scheduler:v1.38.0/' {MANIFESTS}/kube-scheduler.yaml")
+    advice = set()
+    for _ in range(50):
+        if outlook := outlook_of(view_of(world)):
+            advice.add(outlook.next.text)
+        world.run(0.2)
+    assert advice == {f"the kubelet on {NODE} is starting its static Pod"}
+
+
+def test_an_expired_certificate_is_named_while_the_api_server_runs():
+    world = kubeadm_world()
+    renew(world, "apiserver", for_a_minute=True)
+    world.run(70)
+    view = view_of(world)
+    outlook = outlook_of(view)
+    assert view.parts["apiserver"].runs
+    assert "is running, but its certificate has expired" in outlook.detail
+    assert outlook.next.text.endswith("kubeadm certs check-expiration")
