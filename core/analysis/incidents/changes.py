@@ -193,6 +193,12 @@ class ChangeLog:
         faults = (self.view.now - past.age for past in self.view.journal(Intervened, most=FAULTS_MAX))
         return sorted({*writes, *faults})
 
+    def times_after(self, revision: int, seq: int) -> list[float]:
+        """Return those of `times` that follow a revision and a journal event. A paused clock gives many the same time."""
+        writes = (row[-1] for rows in self._index.values() for row in rows if row[1] > revision)
+        faults = (self.view.now - past.age for past in self.view.journal(Intervened, most=FAULTS_MAX) if past.seq > seq)
+        return sorted({round(time, 3) for time in (*writes, *faults)})
+
     def namespaces(self, resource: str) -> list[str]:
         """Return the namespaces with writes to a resource."""
         return [namespace for each, namespace in self._index if each == resource]

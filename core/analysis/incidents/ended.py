@@ -11,7 +11,7 @@ from math import ceil, inf
 from typing import NamedTuple
 
 from core.analysis.incidents.changes import ChangeLog
-from core.analysis.incidents.detection import failing, with_cached_reads
+from core.analysis.incidents.detection import detect, failing, with_cached_reads
 from core.analysis.incidents.failures import Failures, failures_of
 from core.analysis.incidents.grouping import Incident, incidents, is_noticed_first
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -103,6 +103,20 @@ def ended_incidents(view: ClusterView, times: Iterable[float], current: Sequence
     current_ids = {incident.id for incident in current}
     ended = [period for period in reversed(ended) if period.incident.id not in current_ids]
     return list(filter(None, (_measure(_history_of(view.cluster), period) for period in ended[:REPORTS_MAX])))
+
+
+def had_problem_before(cluster: Cluster, subject: str, times: Iterable[float]) -> bool:
+    """Return whether a subject was failing or progressing just before each of these times."""
+    history = _history_of(cluster)
+    return all(subject in _subjects_at(history, time - JUST_BEFORE) for time in times)
+
+
+@lru_cache(CACHED)
+def _subjects_at(history: _History, time: float) -> frozenset[str]:
+    try:
+        return frozenset(each.subject for each in detect(with_cached_reads(ClusterView.at(history.cluster, time))))
+    except Forgotten:
+        return frozenset()
 
 
 def _subjects(incident: Incident) -> set[str]:

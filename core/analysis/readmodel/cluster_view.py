@@ -226,9 +226,9 @@ class ClusterView:
         )
 
     @classmethod
-    def of(cls, cluster: Cluster) -> "ClusterView":
+    def of(cls, cluster: Cluster, now: float | None = None) -> "ClusterView":
         """Return the current view, with hidden components shown as running."""
-        return cls._now(cluster, hidden_in(cluster.pk))
+        return cls._now(cluster, hidden_in(cluster.pk), now=now)
 
     @classmethod
     def bare(cls, cluster: Cluster, now: float | None = None) -> "ClusterView":

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from core.analysis.incidents.changes import ChangeLog
 from core.analysis.incidents.ended import Ended
 from core.analysis.incidents.problem import Problem
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -19,9 +20,10 @@ def split_expected(view: ClusterView, problems: Sequence[Problem]) -> tuple[list
 def without_expected(view: ClusterView, ended: Sequence[Ended]) -> Iterator[Ended]:
     """Yield the incidents that have ended, without the problems that the cluster's lab expected."""
     failures = hooks.expected_failures(view.cluster) if ended else None
+    log = ChangeLog(view)
     for each in ended:
         problems = each.incident.problems
         if failures:
-            problems = tuple(problem for problem in problems if not failures.included(problem, each.start, each.end))
+            problems = tuple(one for one in problems if not failures.included(log, one, each.start, each.end))
         if problems:
             yield each._replace(incident=replace(each.incident, problems=problems))

@@ -13,7 +13,7 @@ from core.teaching.labs.recent_traffic import recent_traffic
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.solutions.player import Player, create_cluster
 from core.web.dashboard.inspect.waterfall import example_links
-from core.web.dashboard.outlook import outlook_of
+from core.web.dashboard.outlook import report_of
 from tests.support.analysis.why.asked import asked
 from tests.support.teaching.labs.solved_lab import write_lab
 from tests.support.teaching.labs.words import PlayedWorld
@@ -119,9 +119,9 @@ def test_puzzle_hides_its_cause_until_the_student_moves_on():
     with playing("operations-resources") as player:
         column(player, "open autoscale", "kubectl autoscale deployment catalog --cpu-percent=50 --max=4")
         column(player, "open challenge", "run 60s")
-        assert outlook_of(view_of(player)) is None
+        assert {"headline", "pane", "marked"}.isdisjoint(report_of(view_of(player), may_work=True))
         column(player, "open summary")
-        assert outlook_of(view_of(player)) is not None
+        assert report_of(view_of(player), may_work=True)["marked"]["service/default/catalog"] == "bad"
 
 
 def test_the_status_line_does_not_answer_the_question_about_the_probe():

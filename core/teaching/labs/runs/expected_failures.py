@@ -9,7 +9,8 @@ from fnmatch import fnmatchcase
 from typing import NamedTuple
 
 from core.analysis.incidents.causes import CauseFinder
-from core.analysis.incidents.changes import SLACK, Change
+from core.analysis.incidents.changes import SLACK, Change, ChangeLog
+from core.analysis.incidents.ended import had_problem_before
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.models import LabRun
@@ -18,6 +19,7 @@ from core.teaching.labs.model.lab import Lab
 from core.web.dashboard.application.objects import path_patterns
 
 TIMESTAMP_SECONDS = 1.0  # the resolution of an object's timestamps
+LOOKBACKS_MAX = 40  # changes before which the cluster is read again; each read is cached
 
 
 class Declaration(NamedTuple):
@@ -44,9 +46,12 @@ class ExpectedFailures:
             if any(end is None or _has_lasted(finder, problem, end) for end in self._ends(problem, view.now))
         ]
 
-    def included(self, problem: Problem, start: float, end: float) -> bool:
+    def included(self, log: ChangeLog, problem: Problem, start: float, end: float) -> bool:
         """Return whether a problem that lasted from `start` to `end` was expected."""
-        return any(step_end is None or start <= step_end.time for step_end in self._ends(problem, end))
+        return any(
+            step_end is None or all(time > start + SLACK for time in log.times_after(step_end.revision, step_end.seq))
+            for step_end in self._ends(problem, end)
+        )
 
     def _ends(self, problem: Problem, now: float) -> list[Mark | None]:
         """Return the end of each step that declares the problem and has started by `now`, newest first."""
@@ -82,15 +87,19 @@ def _declarations(lab: Lab, run: LabRun) -> Iterator[Declaration]:
 
 def _has_lasted(finder: CauseFinder, problem: Problem, step_end: Mark) -> bool:
     """Return whether a problem began before a step ended, or is a late effect of what had happened by then."""
+    view, changes = finder.view, finder.log.times_after(step_end.revision, step_end.seq)
+    can_look_back = 0 < len(changes) <= LOOKBACKS_MAX and not problem.target  # no change records an edit on a node
+    if can_look_back and had_problem_before(view.cluster, problem.subject, changes):
+        return True
     finding = finder.find(problem)
-    onset = finder.view.now if finding.since is None else finding.since
+    onset = view.now if finding.since is None else finding.since
     if onset <= step_end.time - TIMESTAMP_SECONDS:
         return True
     if finding.cause and _is_after(finding.cause, step_end):
         return False
     if finding.cause and not finding.cause.resource:  # a fault or a node's file, which can take minutes to do harm
         return True
-    return not any(step_end.time + SLACK < time <= onset + TIMESTAMP_SECONDS for time in finder.log.times)
+    return all(time > onset + TIMESTAMP_SECONDS for time in changes)
 
 
 def _is_after(change: Change, mark: Mark) -> bool:

@@ -39,7 +39,7 @@ class IncidentLog:
         self._sampled = state
         elapsed = now - run.steps[step.id]["began"]["time"]
         self._due = now + max(INTERVAL, elapsed / DENSE_SAMPLES)
-        view = with_cached_reads(ClusterView.bare(cluster, now))
+        view = with_cached_reads(ClusterView.of(cluster, now))
         problems = detect(view)
         self._seen.setdefault(run.step, {}).update({(each.subject, each.affected): each for each in problems})
         overdue = [each for each in problems if each.warn_at <= now]

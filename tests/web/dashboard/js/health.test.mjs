@@ -21,6 +21,11 @@ test('the label names incidents, then faults, then hidden state, then progress',
   assert.deepEqual(labels, ['Incidents · 2', 'Faults · 1', 'Health unknown', 'Progressing', 'Healthy']);
 });
 
+test('a failure that the lab expects is neither an incident nor health', () => {
+  assert.deepEqual(healthLabel(0, 0, false, 1, 2), { text: 'Expected failure', tone: 'wait' });
+  assert.equal(healthLabel(0, 1, false, 0, 2).text, 'Incidents · 1');
+});
+
 test('the menu follows a status that brings fog', () => {
   const label = { textContent: '' };
   const faults = { firstElementChild: label, dataset: {} };
