@@ -16,6 +16,8 @@ from core.journal.traffic import counted_between
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.loading.registry import builtin_folders
 from core.teaching.labs.runs.grading import grade
+from core.teaching.labs.solutions.incident_log import IncidentLog
+from core.web.dashboard.application.objects import BOXES
 from tests.support.scenarios import transcript
 from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import ALL_SCRIPTS, SERVER_SCRIPTS
@@ -50,6 +52,7 @@ def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> N
     pictures = Pictures(path.parent.name)
     cluster_pictures = []
     notices: set[tuple[str, str]] = set()
+    incident_logs: list[IncidentLog] = []
 
     def add_picture(moment: str) -> None:
         view = view_of(desk)
@@ -63,6 +66,10 @@ def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> N
             assert_subjects_have_existed(desk)
             add_picture("end")
         output = onlooker.execute(command, given)
+        if path.stem == "solution" and command[0] == "begin":
+            incident_logs.append(IncidentLog(desk.player))
+        for log in incident_logs:
+            log.sample()
         if path.stem == "solution" and command[0] in ("begin", "next") and output != "the end":
             assert_nothing_is_ticked(desk)
             add_picture("begin")
@@ -77,6 +84,7 @@ def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> N
         assert outputs[-1] == ["the end"], "a solution goes the whole way"
         assert notices == INTENDED_NOTICES.get(path.parent.name, set())
         assert onlooker.problems() == []
+        assert [warning for log in incident_logs for warning in log.warnings()] == []
         assert_graded_alike(desk)
         assert [*pictures.problems(), *problems_of(cluster_pictures)] == []
     elif path.stem.startswith("recover-"):
@@ -104,6 +112,14 @@ def view_of(desk: words.Desk) -> ClusterView:
 @pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
 def test_no_step_uses_the_earlier_name_of_the_application_view(folder: Path) -> None:
     assert "objects" not in {step.presentation.level for step in read_lab(folder).steps}
+
+
+@pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
+def test_no_lab_expects_everything_of_a_kind_to_fail(folder: Path) -> None:
+    """Only the members of etcd need a wildcard, because any of them can be the leader."""
+    lab = read_lab(folder)
+    declared = [*lab.expected_failures, *(each for step in lab.steps for each in step.expected_failures)]
+    assert {each for each in declared if each.endswith("/*") or each in BOXES} <= {"member/*"}
 
 
 def assert_nothing_is_ticked(desk: words.Desk) -> None:
