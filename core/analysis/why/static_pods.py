@@ -141,7 +141,8 @@ def _is_starting(view: View, target: str) -> bool:
     sandboxes = disk.sandboxes.of_pod(f"kube-system/{pod}")
     is_new = any(each.stopped_at is None and view.now - each.created_at < STARTING_SECONDS for each in sandboxes)
     can_start = all(view.parts[f"{kind}/{node}"].runs for kind in ("kubelet", "runtime"))
-    return is_new and can_start and _newest(disk, pod) is None
+    has_exited = any(each.state(view.now) is State.EXITED for each in disk.containers.of_pod(f"kube-system/{pod}"))
+    return is_new and can_start and not has_exited
 
 
 def _container(view: View, target: str, pod: str) -> Iterator[Clause]:
