@@ -208,3 +208,17 @@ def test_editor_diagram_and_dialog_fit_a_small_laptop_in_german(browser: Browser
         page.keyboard.press("Escape")
         expect(page.locator("#lab-ask-supply")).to_be_focused()
     empty_machine.delete_clusters()
+
+
+def test_another_level_or_all_controls_bring_back_what_a_lab_omits(page: Page, empty_machine: Machine) -> None:
+    page.goto(start(empty_machine, LABS["basics-pods"], skipped=0))
+    member = page.locator('#picture [data-inspect="member/etcd-0"]').first
+    expect(page.locator('#picture [data-inspect="node/worker-1"]')).to_be_visible()
+    expect(member).to_have_count(0)
+    for count in (1, 0):
+        page.locator("#all-controls").dispatch_event("click")
+        expect(member).to_have_count(count)
+    page.goto(f"{page.url.partition('?')[0]}?level=overview")
+    expect(member).to_have_count(1)
+    page.goto("about:blank")
+    empty_machine.delete_clusters()
