@@ -10,7 +10,7 @@ import { chooseTarget, elementsOf } from './target.js';
 /** @import {Box} from './placement.js' */
 /** @import {Target} from './target.js' */
 
-const WIDTHS = [780, 600, 460, 340, 260, 200]; // pixels
+const WIDTHS = [780, 640, 540, 440, 340, 260, 200, 170]; // pixels
 const NARROW = 400; // pixels, below which the buttons get a row of their own
 const CONTENT = 'text, use, .app-card, button, th, td, #part-content :is(p, :not(:has(*))), #matrix-details *';
 const SHAPE_MAX = 80; // pixels; a larger path is a line or a frame

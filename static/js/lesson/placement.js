@@ -5,7 +5,7 @@
 /** @typedef {{width: number, height: number}} Size */
 
 const MARGIN = 8; // pixels to the edge of the pane
-const GAP = 18; // pixels to the subject, in which the line is visible
+const GAP = 14; // pixels to the subject, in which the line is visible
 const GRID = 12; // pixels between two candidates
 const CORNER = 14; // pixels at each end of an edge, where a line would meet a rounded corner
 const COVERED_MAX = 0.2; // of the explanation's area can lie on labels and shapes
