@@ -131,6 +131,8 @@ class Player:
         if self.page.locator("#side[data-open]").is_visible():
             self.hand.close_panel()
         self.hand.show("diagram")
+        if (close := self.page.locator("#explanation-close")).is_visible():  # it can cover the subject
+            self.hand.press(close)
         if (
             self.page.locator("body").get_attribute("data-level") != "internals"
             or self.page.locator("#part").is_visible()
