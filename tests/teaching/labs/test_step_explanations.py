@@ -23,8 +23,10 @@ NEW_SUBJECTS: dict[str, dict[str, str]] = {
 """The labs that these tests cover. Each lists the steps that change the drawing, by id, with their new subject."""
 
 EXPLANATION_MAX = {"en": 160, "de": 200}  # characters
+HEADLINE_MAX = 70  # characters of the first sentence, which the page prints in bold
 
 each_lab = pytest.mark.parametrize("name", NEW_SUBJECTS)
+each_basic_lab = pytest.mark.parametrize("name", [name for name in NEW_SUBJECTS if name.startswith("basics-")])
 
 
 def tasks_of(lab: Lab) -> list[Step]:
@@ -64,12 +66,19 @@ def test_each_explanation_is_short_and_stands_alone(name, language):
     assert [text for text in texts if not text.endswith(".")] == [], "what follows a colon stays in the lesson pane"
 
 
+@each_basic_lab
+def test_each_explanation_starts_with_a_short_sentence(name):
+    lab = lab_named(name)
+    texts = [" ".join(displayed_text(explanation_of(lab, step)).split()) for step in lab.steps]
+    assert [text for text in texts if len(text.partition(". ")[0]) > HEADLINE_MAX] == []
+
+
 @each_lab
 def test_a_lab_lists_its_outcomes(name):
     assert 2 <= len(lab_named(name).outcomes) <= 4
 
 
-@pytest.mark.parametrize("name", [name for name in NEW_SUBJECTS if name.startswith("basics-")])
+@each_basic_lab
 def test_a_basic_lab_leaves_out_etcd(name):
     assert [step.id for step in lab_named(name).steps if not omits_etcd(step)] == []
 
