@@ -13,6 +13,7 @@ from core.lib.kube.pods import container_statuses, containers_of, workload_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import tr, trn
+from core.web.dashboard.application.containers import stack_heading
 from core.web.dashboard.application.fields import shortened, values_at
 from core.web.dashboard.application.model import Card, Row
 from core.web.dashboard.application.objects import matching, path_of, path_patterns, release_status, subject_of
@@ -104,9 +105,7 @@ class Cards:
         """Return a row that is true of the whole stack, or one for each of a few Pods if the focus names the field."""
         pods = [self.objects[pod] for pod in self._stacks[card_id]]
         if row.is_heading:
-            name = row.id.removeprefix("heading.")
-            restarts = {container_statuses(pod).get(name, {}).get("restartCount") for pod in pods}
-            return [replace(row, note="") if len(restarts) > 1 else row]
+            return [stack_heading(row, pods)]
         values = [next((value for _, value in values_at(pod, row.path)), "–") for pod in pods]
         if all(each == values[0] for each in values):
             return [row]

@@ -1,6 +1,7 @@
 """The rows of a Pod: its containers in the order of their start, with their variables, mounts and probes."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from core.analysis.readmodel.pod_states import tone_of
 from core.analysis.references.model import Path
@@ -11,6 +12,7 @@ from core.lib.language import marked, tr, trn
 from core.web.dashboard.application.fields import field_row, shortened, text_of, values_at
 from core.web.dashboard.application.model import Row
 from core.web.dashboard.application.status import TONES
+from core.web.dashboard.marks.pods import name_of
 
 HEADINGS = {
     "initContainers": marked("Init container {name}"),
@@ -48,6 +50,18 @@ def with_headings(pod: Obj, rows: list[Row]) -> list[Row]:
             own.sort(key=lambda row: ORDER.index(row.path[3:4]) if row.path[3:4] in ORDER else len(ORDER))
             result += [_heading(pod, path, container, statuses.get(container["name"], {})), *own]
     return result
+
+
+def stack_heading(heading: Row, pods: Sequence[Obj]) -> Row:
+    """Return a container's heading for several Pods. If their restarts differ, it names the Pod that has the most."""
+    name = heading.id.removeprefix("heading.")
+    restarts = [container_statuses(pod).get(name, {}).get("restartCount", 0) for pod in pods]
+    most = max(restarts)
+    if most == min(restarts):
+        return heading
+    workload, suffix = name_of(pods[restarts.index(most)])
+    count = trn("{count} restart", "{count} restarts", most)
+    return replace(heading, note=f"{shortened(suffix or workload)}: {count}")
 
 
 def named_row(path: Path, name: str, value: str) -> Row:

@@ -48,6 +48,7 @@ SHOWN = {
     ("apps-jobs", "manual", "end"): r"<timer next run",
     ("basics-deployments", "predict-update", "begin"): r"<slots 4 ready, 0 not ready, 4 desired",
     ("basics-probes", "readiness", "begin"): r"(?m)^Pod of Deployment web.*\nPod of Deployment web",
+    ("basics-probes", "liveness", "end"): r"2 Pods .*Container nginx +\w{5}: 1 restart",
     ("basics-probes", "unready", "end"): r"<ticks fails: not ready",
     ("basics-services", "expose", "end"): r"2 Pods .*podIP: (\S+) .*podIP: (?!\1 )",
     ("operations-resources", "overload", "end"): r"Queue .*<gauge[\s\S]*<gauge CPU.* limit 200m>",
