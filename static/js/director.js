@@ -40,7 +40,8 @@ export class Director {
     this.isFlowing = false;
     this.line = []; // tellings, in order
     this.dots = [];
-    this.played = at; // the position up to which `take` has returned everything
+    /** @type {[revision: number, seq: number]} The position up to which `take` has returned everything. */
+    this.played = at;
     this.batchEnds = []; // {moment, at} of each batch after that
     this.recent = []; // [when, dots, changed objects] of each batch in the last second
     this.setPace();

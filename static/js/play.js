@@ -22,7 +22,8 @@ export class Play {
     this.traffic = new Traffic();
     this.still = matchMedia('(prefers-reduced-motion: reduce)');
     this.state = null;
-    this.drawn = [0, 0]; // the position in the history up to which the diagram is drawn
+    /** @type {[revision: number, seq: number]} The position in the history up to which the diagram is drawn. */
+    this.drawn = [0, 0];
     this.guide = null; // who leads through what can be played
     this.player = null; // shows a reconciliation
     this.frame = null;
