@@ -33,7 +33,8 @@ def kubelet_deadline(view: ClusterView, node: str) -> float:
 
 
 def _is_of(daemonset: Obj, pod: Obj) -> bool:
-    return (controller_of(pod) or {}).get("uid") == daemonset["metadata"]["uid"]
+    owner = controller_of(pod)
+    return bool(owner and owner["uid"] == daemonset["metadata"]["uid"])
 
 
 def _start_deadline(pod: Obj) -> float:
