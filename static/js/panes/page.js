@@ -7,7 +7,7 @@ import { keep, kept } from '../memory.js';
 import { aimsAtDiagram, isPointerOnDiagram } from '../pointer.js';
 import { DrawingHold } from './hold.js';
 import { arrange, gridOf, lessonWidths } from './layout.js';
-import { showsWholeQuestion } from './question.js';
+import { showsQuestion } from './question.js';
 import { Separator, STEP } from './separator.js';
 import { closed, opened, openedBehind, PANES, panesOfStep, parseOpen, parseSizes, released, resized } from './state.js';
 
@@ -108,8 +108,11 @@ function render() {
 function fitQuestion() {
   for (questionWidth of lessonWidths(grid.clientWidth / scale())) {
     render();
-    if (!visible.lesson || showsWholeQuestion(element('lesson'))) return;
+    if (!visible.lesson || showsQuestion(element('lesson'), 'bottom')) return;
   }
+  if (showsQuestion(element('lesson'), 'top')) return;
+  questionWidth = 0; // you scroll to it in any case, so the diagram keeps its room
+  render();
 }
 
 function separatorFor(key, pane) {

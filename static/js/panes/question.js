@@ -4,14 +4,15 @@
 const FOOTER_HEIGHT = 76; // pixels: one row of buttons, and *Read on*
 
 /**
- * Returns whether the lesson, scrolled to its top, shows all of its question above the buttons. A step without one always fits.
+ * Returns whether the lesson, scrolled to its top, shows an edge of its question above the buttons. Without a question, it is true.
  * @param {HTMLElement} lesson
+ * @param {'top' | 'bottom'} edge
  */
-export function showsWholeQuestion(lesson) {
+export function showsQuestion(lesson, edge) {
   const question = lesson.querySelector('article:not(.drill) > .question:not(.program)');
   if (!question) return true;
   const pane = lesson.getBoundingClientRect();
   const zoom = pane.height / lesson.offsetHeight;
-  const bottom = question.getBoundingClientRect().bottom + lesson.scrollTop * zoom;
-  return bottom <= pane.bottom - FOOTER_HEIGHT * zoom;
+  const position = question.getBoundingClientRect()[edge] + lesson.scrollTop * zoom;
+  return position <= pane.bottom - FOOTER_HEIGHT * zoom;
 }
