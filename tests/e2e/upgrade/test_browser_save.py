@@ -49,7 +49,7 @@ def test_a_completed_lab_counts_and_a_started_lab_continues(open_tab, saved):
     tab = open_tab(saved)
     completed = tab.get("/labs/").decode().partition('id="lab-basics-pods"')[2].partition("</li>")[0]
     assert "✓ Finished" in completed
-    assert "Answers correct on the first try: 4 of 5." in completed
+    assert "Answers correct on the first try: 3 of 3." in completed
 
     page = tab.post("/link/exercise", name="basics-namespaces")
     assert page == "/clusters/basics-namespaces/lab/"
