@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { withCommand } from '../../../../static/js/lesson/entered.js';
 
-const after = (lines) => lines.reduce((entered, [text, isContinuation = false]) => withCommand(entered, '3', text, isContinuation), {});
+const after = (lines) =>
+  lines.reduce((entered, [text, isContinuation = false]) => withCommand(entered, '3', text, isContinuation), {});
 
 test('a here-document is one command, and a repeated command is listed once', () => {
   const entered = after([['ls'], ['cat <<EOF'], ['  a', true], ['EOF', true], [' '], ['ls']]);
