@@ -99,9 +99,10 @@ def test_students_own_mistake_counts_beside_the_teachers_faults():
 
 def test_teacher_neither_loses_nor_restores_the_quorum_for_the_student():
     desk = begun(2, "kill etcd-0", "run 3s", "open One is left", "push kill etcd-1", "run 5s")
-    assert goals(desk)[0] == [False]
+    assert goals(desk)[0] == [False, False]
     play(desk, "restart etcd-1", "run 5s", "kill etcd-1", "run 5s")  # the next step requires this one
-    assert goals(desk)[0] == [True]
+    play(desk, "kubectl create configmap two")
+    assert goals(desk)[0] == [True, True]
     play(desk, "open Bring one back", "push restart etcd-0", "run 5s")
     assert goals(desk)[0] == [False, False]
 

@@ -3,6 +3,7 @@
 import re
 import subprocess
 import sys
+from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -184,9 +185,12 @@ def test_goals_result_and_continue_stay_in_sight_beside_a_panel(machine: Machine
             expect(page.locator("#lab-on")).to_have_text("Continue")
         go_on(page)
         expect(title).not_to_have_text(before)
+    cluster = machine.cluster(urlsplit(page.url).path.split("/")[2])
     for member in ("etcd-0", "etcd-1"):
         page.evaluate(f"location.hash = 'member/{member}'")
         page.locator(f"#kill-{member}-").click()
         expect(page.locator(f"#restart-{member}-")).to_be_visible()
+    cluster.kubectl("create", "configmap", "two", check=False)
+    expect(page.locator("#step-footer .findings .passed")).to_have_count(2, timeout=30_000)
     for selector in (".findings", ".predictions .wrong strong", "#lab-on"):
         expect(page.locator(f"#step-footer {selector}")).to_be_in_viewport(ratio=0.95)
