@@ -334,8 +334,6 @@ def _predictions(session: LabSession, state: StepState, began: Mark) -> dict[str
         elif fact.seq > began.seq:
             places["facts_before_question"].insert(0, row)
     for untested in state.untested:
-        if not untested.is_recent and untested.question is not question:
-            continue
         is_below = question is None or untested.question is question
         said = untested.question.answer.tell(untested.given, session.lab.translations.say)
         places["new_facts" if is_below else "facts_before_question"].append((untested, said, ""))

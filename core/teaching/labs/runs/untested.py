@@ -21,16 +21,11 @@ NOT_TESTED = phrase("This experiment has not taken place in your cluster, so the
 
 @dataclass(frozen=True, slots=True)
 class UntestedPrediction:
-    """An answered prediction without a verdict.
-
-    instead    what the student has done instead of the experiment, or `NOT_TESTED`
-    is_recent  whether the student is at most one step past the experiment
-    """
+    """An answered prediction without a verdict. `instead` says what the student has done, or is `NOT_TESTED`."""
 
     question: Question
     given: Any
     instead: str
-    is_recent: bool
 
 
 def experiment_of(lab: Lab, place: int) -> int:
@@ -40,18 +35,18 @@ def experiment_of(lab: Lab, place: int) -> int:
 
 
 def untested_predictions(session: LabSession) -> list[UntestedPrediction]:
-    """Return the predictions whose experiment the student has changed or left. Call `session.facts()` first."""
+    """Return the predictions whose experiment the student has changed or just left. Call `session.facts()` first."""
     found = []
     for place, step in enumerate(session.lab.steps[: session.run.step + 1]):
         stored = session.run.steps.get(step.id, {})
         if not isinstance(step, Predict) or stored.get("given") is None or stored.get("truth"):
             continue
         steps_past = session.run.step - _end_of_experiment(session, place)
-        is_recent = steps_past <= 1
-        # Later steps change the cluster for other reasons.
-        instead = _deviation(session, place, step.question) if is_recent else ""
+        if steps_past > 1:  # later steps change the cluster for other reasons
+            continue
+        instead = _deviation(session, place, step.question)
         if instead or steps_past > 0:
-            found.append(UntestedPrediction(step.question, stored["given"], instead or NOT_TESTED, is_recent))
+            found.append(UntestedPrediction(step.question, stored["given"], instead or NOT_TESTED))
     return found
 
 
