@@ -55,6 +55,20 @@ def test_a_skipped_experiment_has_no_verdict_until_it_is_done(tmp_path):
         assert "It is stored" in rows(player, "kubectl create configmap test")["new_facts"]
 
 
+def test_a_passed_task_leaves_time_for_the_next_one(tmp_path):
+    steps = PREDICTION | {"instead": []}, task(SECRET["that"]), task(CREATED), EXPLAIN
+    with played(write_steps(tmp_path, *steps)) as player:
+        assert rows(player, "answer lost", "next", "kubectl create secret generic test", "next") == {}
+        assert rows(player, "open Step 4") == {"new_facts": f"{UNTESTED} {NOT_TESTED}"}
+
+
+def test_nothing_is_reported_between_the_experiment_and_its_result(tmp_path):
+    prediction = PREDICTION | {"truth": "objects.pods[0].metadata.name"}
+    with played(write_steps(tmp_path, prediction, task(CREATED))) as player:
+        assert rows(player, "answer lost", "next", "kubectl create secret generic test") != {}
+        assert rows(player, "kubectl create configmap test") == {}
+
+
 def test_a_skipped_prediction_is_not_listed(tmp_path):
     with played(write_steps(tmp_path, PREDICTION, task(CREATED), EXPLAIN)) as player:
         assert rows(player, "open Step 3", "kubectl create secret generic test") == {}
