@@ -8,6 +8,7 @@ from core.lib.language import speaking
 from core.teaching.labs.loading.registry import lab_named
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Step
+from core.teaching.labs.parsing.controls import mentioned_controls
 from core.teaching.labs.parsing.text import displayed_text
 from core.teaching.labs.steps import ActStep
 
@@ -85,3 +86,8 @@ def test_a_basic_lab_leaves_out_etcd(name):
 
 def omits_etcd(step: Step) -> bool:
     return step.presentation.level == "application" or "etcd" in step.presentation.omit
+
+
+def test_ending_a_background_job_shows_no_power_buttons():
+    assert mentioned_controls("Close it with `kill $!` or `kill %1`.") == set()
+    assert mentioned_controls("Kill the scheduler.") == {"power"}

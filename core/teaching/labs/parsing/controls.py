@@ -16,7 +16,7 @@ MENTIONS = {
     "panes": r"(?<!\*)\*(Deployment|Service|Job|CronJob|ConfigMap|Pod with a volume|StatefulSet)\*|\bexample manifest",
     "terminal": r"\b(new|New|second|another|neuen|zweiten) (terminal|tab|Tab)\b"
     r"|\b([Uu]pload (\w+ )?files?|hochladen)\b|\*Upload",
-    "power": r"\*(Kill|Restart|Beenden|Neu starten)\*|\b([Kk]ill|power button|Ein-/Aus-Taste)",
+    "power": r"\*(Kill|Restart|Beenden|Neu starten)\*|\b([Kk]ill(?! [$%])|power button|Ein-/Aus-Taste)",
     "scale": r"\*Scale (up|down)\*|\*[+−]\* in (the|its|der|seiner) (row|Zeile)\b",
 }
 
