@@ -30,7 +30,7 @@ from core.teaching.labs.advice.near_misses import (
     other_object,
 )
 from core.teaching.labs.advice.obstacles import has_new_container
-from core.teaching.labs.advice.targets import Target, subject_targets, targets_of
+from core.teaching.labs.advice.targets import Target, is_about_settings, subject_targets, targets_of
 from core.teaching.labs.attribution import changed_by_student, has_acted
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.clauses import OLD_FILE, CheckedGoal, FileGoal, Must, Never
@@ -48,6 +48,7 @@ FROM_EARLIER = noted("The {kind} {name} from an earlier step is missing. Create 
 NOT_SELECTED = noted("The Service {target} selects “{verbatim}”, but the Pod {name} has the labels “{found}”.")
 NO_RESTART = noted("The Pod {name} is ready, and none of its containers has restarted yet.")
 UNOBSERVABLE = phrase("This question is about an object that is not in your cluster.")
+HELM_RECORD = "sh.helm.release."  # Helm writes these Secrets as the student
 GENERATED = ("EndpointSlice", "Endpoints", "Event")
 FREE_TEXT = {"data", "binaryData", "env", "value", "args", "command", "annotations"}  # can hold a password
 
@@ -76,12 +77,14 @@ class Advisor:
     @cached_property
     def behavior(self) -> Behavior:
         """What the cluster did with them."""
-        return Behavior(self.context, self.changed, self.hides_goals, self.is_visitor)
+        own = [each for each in self.changed if not each[2].startswith(HELM_RECORD)]
+        return Behavior(self.context, own, self.hides_goals, self.is_visitor)
 
     @cached_property
     def strays(self) -> list[Address]:
         """Those of them that no goal names."""
-        return [address for address in self.changed if not any(each.names(address) for each in self.targets)]
+        own = self.behavior.changed
+        return [address for address in own if not any(each.names(address) for each in self.targets)]
 
     @cached_property
     def missing_subject(self) -> Advice | None:
@@ -165,10 +168,12 @@ class Advisor:
     def _other_subject(self, goal: Expression) -> Advice | None:
         """The student has acted, but on nothing that the goal depends on."""
         goals = _expressions(self.step)
-        is_astray = not any(map(self.behavior.related, goals))
-        advice = None if self.is_fogged else unaffected_component(self.context, goal, goals, self.changed)
+        is_astray = is_about_settings(goal) and not any(map(self.behavior.related, goals))
+        has_tried = bool(self.changed or self.commands)
+        advice = None if self.is_fogged else unaffected_component(self.context, goal, goals, has_tried=has_tried)
         targets = targets_of(goal, self.context.namespace)
         advice = advice or other_object(self.context, targets, self.strays, of_any_kind=is_astray)
+        advice = advice or (self.behavior.unrelated_change(goal) if is_astray else None)
         return advice and (None if self.is_puzzle and advice.expected else advice.limited_to(self.lesson))
 
     def _observation(self, goal: Expression) -> Advice | None:

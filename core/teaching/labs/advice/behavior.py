@@ -15,14 +15,15 @@ from core.teaching.labs.advice.changes import Write, last_change, last_write
 from core.teaching.labs.advice.effects import effect_of
 from core.teaching.labs.advice.near_misses import Advice, find
 from core.teaching.labs.advice.obstacles import is_stuck, obstacle, without_effect
-from core.teaching.labs.advice.reactions import reaction
+from core.teaching.labs.advice.reactions import DEPENDENTS, reaction
 from core.teaching.labs.advice.targets import Target, depends_on, targets_of
 from core.teaching.labs.cel_context import CelContext
-from core.teaching.labs.expressions import Expression
+from core.teaching.labs.expressions import Expression, stored_name
 from core.teaching.labs.observations import status_of
 
 OBJECTS_MAX = 3  # that are examined for one goal
 ACCEPTED = noted("The API server accepted your write to the {kind} {name}, which you sent as the user {target}.")
+OTHER_KIND = noted("You changed the {kind} {name}, but this goal is about another kind of object.")
 ON_REJECTION = re.compile(r"(?s)(?<!!)journal\.exists\(.*== .request.*\.(code (==|>=|in) \[?4|(user|by|actor) ==)")
 ON_OUTCOME = re.compile(r"\bstatus\b|\bpods\b|connect\(|traffic|endpoints")
 
@@ -57,13 +58,15 @@ class Behavior:
         is_other_field = subject[0] == "services" and "selector" not in advice.text
         if found := self._reaction([subject]) or self._effect([] if is_other_field else [subject], goal):
             return [*found, advice] if subject[0] == "pods" else [advice, *found]  # its advice can end with a command
-        has_pods = subject[0] in ("pods", *WORKLOADS) and "status" in goal.text
+        has_pods = subject[0] in ("pods", *WORKLOADS) and "status" in goal.text and not advice.expected
         return [*self._obstacle([subject] if has_pods else []), advice]
 
     def of_changes(self, goal: Expression | None) -> list[Advice]:
         """Return what has come of the student's changes, for a goal that has no other reason."""
         related, newest = self.related(goal), self.changed[:1]
-        if found := self._reaction(related[:1]) or self._reaction(newest, is_related=False):
+        names = tuple(each.name for each in targets_of(goal, self.context.namespace)) if goal else ()
+        owned = [each for each in newest if not names or each[2].startswith(names)]
+        if found := self._reaction(related[:1]) or self._reaction(owned, is_related=False):
             return found + self._outcome(goal, [])
         found = self._effect([*related, *newest], goal) + self._outcome(goal, related)
         return found or self._notice(related) or self._acceptance(goal, newest)
@@ -92,9 +95,18 @@ class Behavior:
         write = next(map(self.last_write, self.related(goal)), None)
         return write and last_change(self.context, write, goal.text if goal else "", lesson, is_visitor=self.is_visitor)
 
+    def unrelated_change(self, goal: Expression) -> Advice | None:
+        """Report an update of another kind of object. A new object does not count, because it can be a prerequisite."""
+        write = next(map(self.last_write, self.changed[:1]), None)
+        if write is None or write.old is None or write.is_deletion:
+            return None
+        text = OTHER_KIND.format(kind=write.old["kind"], name=write.address[2])
+        return None if write.address[0] in map(stored_name, goal.resources) else Advice(text, (), False)
+
     def _reaction(self, addresses: Sequence[Address], *, is_related: bool = True) -> list[Advice]:
         """Unless the goal depends on the object, only a change that a controller has overruled is of interest."""
-        for write in filter(None, map(self.last_write, addresses)):
+        candidates = (each for each in addresses if is_related or each[0] in DEPENDENTS)
+        for write in filter(None, map(self.last_write, candidates)):
             is_of_interest = is_related or controller_of(write.old or {"metadata": {}})
             if is_of_interest and (text := reaction(self.context, write, is_visitor=self.is_visitor)):
                 return [Advice(text, (write.address[2],), False)]

@@ -16,6 +16,7 @@ from core.lib.language import noted
 from core.teaching.labs.advice.kubectl import kubectl_reason
 from core.teaching.labs.advice.manifests import unapplied_file
 from core.teaching.labs.advice.near_misses import Advice
+from core.teaching.labs.advice.targets import is_about_settings
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.clauses import Clause, FileGoal, Must
 from core.teaching.labs.expressions import stored_name
@@ -26,17 +27,23 @@ DOCKER = noted("You ran docker on the workstation. Its containers are not part o
 NOT_IN_CONTAINER = noted("You ran “{verbatim}” on the workstation, not in a container of the cluster.")
 NOT_ON_NODE = noted("You ran “{verbatim}” on the workstation, not on a node.")
 ONLY_IN_CONTAINER = noted("Your command ran in a container. That changes no object in the API server.")
+ONLY_TUNNEL = noted("kubectl port-forward only opens a tunnel from your workstation. It changes no object.")
+ONLY_RENDERED = noted("That Helm command only prints the manifests, and stores nothing.")
 OUTSIDE = noted(
     "The workstation is outside the cluster, so it cannot use the name or the cluster IP of the Service {name}."
 )
 
 MANAGES_CONTAINERS = re.compile(r"(docker|podman) (container )?(run|create|start|restart|stop|kill|rm|exec)\b")
-WRITES_IN_CONTAINER = re.compile(r" exec .* -- .*(>|\b(sed -i|rm|mv|cp|touch|tee|export)\b)")
+NO_WRITE = (
+    (re.compile(r" exec .* -- .*(>|\b(sed -i|rm|mv|cp|touch|tee|export)\b)"), ONLY_IN_CONTAINER),
+    (re.compile(r" port-forward "), ONLY_TUNNEL),
+)
+RENDERS = re.compile(r"^helm template | --dry-run")
 KILLS = re.compile(r"kill (-\w+ )?1$|pkill|killall")
 NODE_PATH = re.compile(r"/(etc/(kubernetes|kubelet|containerd|systemd)|var/lib/(kubelet|etcd)|etc/cni)\b")
 NODE_PROGRAMS = ("systemctl", "crictl", "kubeadm", "etcdctl", "etcdutl", "apt", "apt-get", "apt-mark")
 CLIENTS = ("curl", "wget", "nc", "ping", "nslookup")
-ON_OTHER_MACHINES = ("ssh", "scp", "helm", "docker", "podman", "git")
+ON_OTHER_MACHINES = ("ssh", "scp", "docker", "podman", "git")
 
 
 @dataclass
@@ -59,8 +66,10 @@ class Commands:
         program, is_on_cluster = self.command.words[0], not isinstance(goal, FileGoal)
         if program in ("kubectl", "k"):
             text = kubectl_reason(self.context, self.command, self.history, changed)
-            if not text and WRITES_IN_CONTAINER.search(self.command.text) and _is_about_other_objects(goal):
-                text = ONLY_IN_CONTAINER
+            if not text and isinstance(goal, Must) and is_about_settings(goal.that):
+                text = next((sentence for pattern, sentence in NO_WRITE if pattern.search(self.command.text)), "")
+        elif program == "helm":
+            text = ONLY_RENDERED if RENDERS.search(self.command.text) and not self.command.output else ""
         elif MANAGES_CONTAINERS.match(self.command.text):
             text = DOCKER if _is_about_pods(goal) else ""
         else:
@@ -101,10 +110,6 @@ class Commands:
             if not hosts.isdisjoint((*names, service["spec"].get("clusterIP"))):
                 return OUTSIDE.format(name=name)
         return ""
-
-
-def _is_about_other_objects(goal: Clause) -> bool:
-    return isinstance(goal, Must) and goal.that.names == {"objects"} and not re.search(r"pods|status", goal.that.text)
 
 
 def _is_about_pods(goal: Clause) -> bool:

@@ -5,7 +5,6 @@ from collections.abc import Sequence
 
 from django.db.models import QuerySet
 
-from core.analysis.references.model import Address
 from core.journal.events import ComponentChanged
 from core.lib.kube.objects import is_deleting
 from core.lib.kube.pods import node_of
@@ -23,9 +22,10 @@ OTHER_COMPONENT = noted("You stopped {name}, but this goal is about another comp
 ONLY_PAUSED = noted("You paused {name}, but this goal needs you to kill it.")
 NOT_RUNNING = noted("The component {name} is not running, which can keep this goal open. Start it again.")
 FOLLOWER = noted("You stopped the follower {name}, so {target} is still the leader. Start the follower again.")
-STILL_RUNNING = noted("The component {name} is still running. Your changes to objects have not stopped it.")
+STILL_RUNNING = noted("The component {name} is still running. What you have done has not stopped it.")
 ETCD = noted("The state of etcd is: {reason}.")
-FSYNC = noted("The time for an fsync is: {verbatim}.")
+FSYNC = noted("The slow disks take this long for an fsync: {verbatim}.")
+NO_SLOW_DISK = noted("No member has a slow disk.")
 PARTITIONED = noted("The only partitioned links are: {verbatim}.")
 LEADER = noted("{reason} The current leader is {name}.")
 HAS_FAULT = Expression("journal.exists(e, e.kind == 'fault')")
@@ -70,7 +70,7 @@ def stopped_component(context: CelContext, goal: Expression, steps: Sequence[str
 
 
 def unaffected_component(
-    context: CelContext, goal: Expression, goals: Sequence[Expression], changed: Sequence[Address]
+    context: CelContext, goal: Expression, goals: Sequence[Expression], *, has_tried: bool
 ) -> Advice | None:
     """Report a fault on a component that none of the step's `goals` is about, or else the state of those that one is."""
     source = " ".join(each.text for each in goals)
@@ -79,10 +79,10 @@ def unaffected_component(
         if not re.search(ON_ETCD if kind.startswith("etcd-") else re.escape(kind), source):
             return Advice(OTHER_COMPONENT.format(name=name), (), False)
     is_on_etcd = goal.names & {"cuts", "fsync", "roles"} or "quorum" in goal.text
-    if is_on_etcd and context.ask(HAS_FAULT) and (text := _etcd_state(context, goal)):
+    if is_on_etcd and (has_tried or context.ask(HAS_FAULT)) and (text := _etcd_state(context, goal)):
         context.inputs.is_volatile = True
         return Advice(text, (text,), False)
-    if changed and "parts" in goal.names:
+    if has_tried and "parts" in goal.names:
         for name, state in context.read_parts().items():
             if state == "running" and re.search(rf"{re.escape(name)}\W* (== .stopped|!= .running)", goal.text):
                 return Advice(STILL_RUNNING.format(name=name), (name,), False, name)
@@ -92,7 +92,8 @@ def unaffected_component(
 def _etcd_state(context: CelContext, goal: Expression) -> str:
     leaders = ", ".join(name for name, role in context.read_roles().items() if role == "leader")
     if "fsync" in goal.names:
-        state = FSYNC.format(verbatim=", ".join(f"{name} {time:g} s" for name, time in context.read_fsync().items()))
+        slow = ", ".join(f"{name} {time:g} s" for name, time in context.read_fsync().items() if time)
+        state = FSYNC.format(verbatim=slow) if slow else NO_SLOW_DISK
     elif cuts := context.read_cuts():
         state = PARTITIONED.format(verbatim=", ".join(cut.replace(" ", " ↔ ") for cut in cuts))
     else:

@@ -20,6 +20,7 @@ from core.teaching.labs.advice.schedules import meaning_of
 from core.teaching.labs.cel_context import CelContext
 
 BUDGETS = "poddisruptionbudgets.policy"
+REPLICATED = ("deployments.apps", "statefulsets.apps")
 ON_SELECTION = re.compile(r"selector|endpoint|connect\(")
 ON_PLACEMENT = re.compile(r"nodeName|NumberScheduled|numberReady")
 ON_PODS = re.compile(r"\bpods\b")
@@ -33,6 +34,7 @@ OLD_FILE = noted("The Pod {target} still has the old file from the {kind} {name}
 CORDONED = noted("The node {name} is cordoned, which only keeps new Pods away. It still runs {found}.")
 TAINTED = noted("A NoSchedule taint only keeps new Pods away. The node {name} still runs {found}.")
 NOT_APPLIED = noted("A {kind} applies only to new Pods, and every Pod in the namespace is older than {name}.")
+NO_PODS = noted("The {kind} {name} has no Pods.")
 PLACED = noted("The {kind} {name} is placed on {found}, and on no other node.")
 PAUSED = noted("The Deployment {name} is paused, so a change to its template starts no rollout.")
 
@@ -64,6 +66,8 @@ def effect_of(context: CelContext, resource: str, obj: Obj, goal: str) -> list[s
         return [_admission(context, obj)]
     if resource == "deployments.apps" and obj["spec"].get("paused") and concerns(r"\bpods\b|\bstatus\b"):
         return [PAUSED.format(name=key_of(obj).name)]
+    if resource in REPLICATED and obj["spec"].get("replicas") and ON_PODS.search(goal) and not _own_pods(context, obj):
+        return [NO_PODS.format(kind=obj["kind"], name=key_of(obj).name)]
     if resource in ("pods", *WORKLOADS) and ON_PLACEMENT.search(goal):
         return [_placement(context, obj)]
     return []
@@ -72,6 +76,10 @@ def effect_of(context: CelContext, resource: str, obj: Obj, goal: str) -> list[s
 def _pods_beside(context: CelContext, obj: Obj) -> list[Obj]:
     namespace = key_of(obj).namespace
     return [pod for pod in context.list_objects("pods") if is_active(pod) and key_of(pod).namespace == namespace]
+
+
+def _own_pods(context: CelContext, obj: Obj) -> list[Obj]:
+    return [pod for pod in _pods_beside(context, obj) if workload_of(pod) == f"{obj['kind']}/{key_of(obj)}"]
 
 
 def _workloads(pods: list[Obj]) -> str:
@@ -124,8 +132,7 @@ def _admission(context: CelContext, obj: Obj) -> str:
 
 
 def _placement(context: CelContext, obj: Obj) -> str:
-    pods = (pod for pod in _pods_beside(context, obj) if workload_of(pod) == f"{obj['kind']}/{key_of(obj)}")
-    nodes = listed(sorted(filter(None, map(node_of, pods))))
+    nodes = listed(sorted(filter(None, map(node_of, _own_pods(context, obj)))))
     return PLACED.format(kind=obj["kind"], name=key_of(obj).name, found=nodes) if nodes else ""
 
 

@@ -2,7 +2,8 @@
 
 from core.analysis.readmodel.history import Version
 from core.analysis.references.model import Address
-from core.lib.kube.objects import Obj, condition, controller_of, is_deleting, key_of
+from core.lib.kube.conditions import is_disrupted
+from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of
 from core.lib.kube.pods import is_mirror, workload_of
 from core.lib.language import noted
 from core.teaching.labs.advice.changes import Write, as_settings
@@ -36,7 +37,7 @@ def reaction(context: CelContext, write: Write, *, is_visitor: bool) -> str:
 
 def _after_deletion(context: CelContext, write: Write) -> str:
     old, (resource, _, name) = write.old or {}, write.address
-    if condition(write.new or old, "DisruptionTarget"):  # a drain has evicted it
+    if is_disrupted(write.new or old):  # a drain has evicted it
         return ""
     words, owner = {"kind": old["kind"], "name": name}, controller_of(old) or {}
     later = [each for each in context.list_objects(resource) if each["metadata"]["uid"] != old["metadata"]["uid"]]

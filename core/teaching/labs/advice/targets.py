@@ -53,6 +53,11 @@ def depends_on(expression: Expression, namespace: str, address: Address) -> bool
     return address[0] in resources or is_owner or bool(re.search(r"connect\(|traffic|endpointslices", expression.text))
 
 
+def is_about_settings(expression: Expression) -> bool:
+    """Return whether an expression reads only what a client stores, and nothing that a component makes of it."""
+    return expression.names == {"objects"} and not re.search(r"pods|status|endpoint|connect\(|events", expression.text)
+
+
 def subject_targets(subjects: Iterable[str], namespace: str) -> Iterator[Target]:
     """Yield the subjects that have a whole name."""
     for pattern in path_patterns(subjects):
