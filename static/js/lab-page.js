@@ -4,7 +4,7 @@ import { showProgram } from './lab-code.js';
 import { showNews } from './lab-scrolling.js';
 import './lab-presentation.js';
 import './lesson/sequence.js';
-import { affects, readsTerminal, ANY_CHANGE, Asking } from './asking.js';
+import { affects, ANY_CHANGE, Asking, readsTerminal } from './asking.js';
 import { usesNano } from './editor/step.js';
 import { hasNotices, needsPoll } from './notices/page.js';
 import { showControls } from './panes/controls.js';

@@ -289,3 +289,24 @@
     EOF
   - kubectl apply -k ~/greeter/prod
   shows: 'name: prod-web” matches no object'
+- lab: 01-who-talks-to-etcd
+  step: challenge
+  name: no Pods
+  do: [kill controller-manager, kubectl create deployment stuck --image=nginx --replicas=3]
+  shows: The Deployment stuck has no Pods
+- lab: operations-resources
+  step: autoscale
+  name: scale by hand
+  do: [kubectl scale deploy catalog --replicas=4]
+  shows: about another kind of object
+- lab: basics-services
+  step: node-port
+  name: tunnel
+  do: [kubectl port-forward service/docs 8080:80 &]
+  shows: only opens a tunnel
+- lab: apps-storage-classes
+  step: release
+  name: a step on the way is no mistake
+  do: [kubectl scale deployment ledger --replicas=0]
+  shows: The volume has outlived
+  hides: but this goal

@@ -78,3 +78,8 @@ def test_last_command_skips_those_that_only_read(line, expected):
     history = f"#1000000000\nearlier\n#1000000001\n{line}\n"
     assert last_command(history, 0).text == expected
     assert last_command(history, 1000000002) is None
+
+
+def test_starting_deployment_is_not_blamed_for_its_replicas(tmp_path):
+    with played(write_steps(tmp_path, task("objects.deployments.exists(d, d.status.readyReplicas > 0)"))) as player:
+        assert "replicas set to" not in shown(player, "kubectl create deployment web --image=nginx:1.72", "run 5s")

@@ -7,7 +7,7 @@ from functools import cached_property
 
 from core.analysis.references.model import Address, Kind
 from core.lib.kube import unreadable
-from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of, labels_of
+from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of
 from core.lib.kube.pods import is_ready
 from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import WORKLOADS
@@ -15,7 +15,7 @@ from core.lib.language import noted, phrase
 from core.models import LabRun
 from core.teaching.labs.advice import differences
 from core.teaching.labs.advice.behavior import Behavior
-from core.teaching.labs.advice.changes import outdated, with_remedy
+from core.teaching.labs.advice.changes import outdated
 from core.teaching.labs.advice.commands import Commands
 from core.teaching.labs.advice.components import is_about_waiting, stopped_component, unaffected_component
 from core.teaching.labs.advice.files import file_advice
@@ -30,7 +30,8 @@ from core.teaching.labs.advice.near_misses import (
     other_object,
 )
 from core.teaching.labs.advice.obstacles import has_new_container
-from core.teaching.labs.advice.targets import Target, is_about_settings, subject_targets, targets_of
+from core.teaching.labs.advice.targets import Target, is_about_settings, mentions, subject_targets, targets_of
+from core.teaching.labs.advice.wrong_fields import describe, unselected_pod
 from core.teaching.labs.attribution import changed_by_student, has_acted
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.clauses import OLD_FILE, CheckedGoal, FileGoal, Must, Never
@@ -45,12 +46,10 @@ from core.web.dashboard.application.objects import path_of
 
 DELETED = noted("The {kind} {name} was deleted. Create it again, or select Start over.")
 FROM_EARLIER = noted("The {kind} {name} from an earlier step is missing. Create it, or use Start over to get it back.")
-NOT_SELECTED = noted("The Service {target} selects “{verbatim}”, but the Pod {name} has the labels “{found}”.")
 NO_RESTART = noted("The Pod {name} is ready, and none of its containers has restarted yet.")
 UNOBSERVABLE = phrase("This question is about an object that is not in your cluster.")
 HELM_RECORD = "sh.helm.release."  # Helm writes these Secrets as the student
 GENERATED = ("EndpointSlice", "Endpoints", "Event")
-FREE_TEXT = {"data", "binaryData", "env", "value", "args", "command", "annotations"}  # can hold a password
 
 
 class Advisor:
@@ -85,6 +84,13 @@ class Advisor:
         """Those of them that no goal names."""
         own = self.behavior.changed
         return [address for address in own if not any(each.names(address) for each in self.targets)]
+
+    @cached_property
+    def unasked(self) -> list[Address]:
+        """Those of the strays that neither a goal nor a command of the step mentions."""
+        goals = _expressions(self.step)
+        unnamed = (each for each in self.strays if not any(mentions(goal, each) for goal in goals))
+        return [each for each in unnamed if not (self.commands and self.commands.is_requested(each[2]))]
 
     @cached_property
     def missing_subject(self) -> Advice | None:
@@ -172,8 +178,8 @@ class Advisor:
         has_tried = bool(self.changed or self.commands)
         advice = None if self.is_fogged else unaffected_component(self.context, goal, goals, has_tried=has_tried)
         targets = targets_of(goal, self.context.namespace)
-        advice = advice or other_object(self.context, targets, self.strays, of_any_kind=is_astray)
-        advice = advice or (self.behavior.unrelated_change(goal) if is_astray else None)
+        advice = advice or other_object(self.context, targets, self.unasked, of_any_kind=is_astray)
+        advice = advice or (self.behavior.unrelated_change(goal, self.unasked) if is_astray else None)
         return advice and (None if self.is_puzzle and advice.expected else advice.limited_to(self.lesson))
 
     def _observation(self, goal: Expression) -> Advice | None:
@@ -200,7 +206,9 @@ class Advisor:
         missing = self._missing(targets, self.strays)
         if missing or self.is_puzzle:
             return missing or self.missing_subject
-        found = (self._labels(goal, targets) or self._difference(goal)) if self.changed else None
+        found = None
+        if self.changed:
+            found = unselected_pod(self.context, goal, self.strays, self._is_changed) or self._difference(goal)
         if found and found.is_mistake:
             return found
         if misplaced := self._missing(self._misplaced(goal, targets), self.strays):
@@ -259,22 +267,6 @@ class Advisor:
                 return True
         return False
 
-    def _labels(self, goal: Expression, targets: Sequence[Target]) -> Advice | None:
-        """Compare a Pod that the goal expects among the endpoints of a Service with that Service's selector."""
-        name = re.search(r"targetRef\.name == .([\w.-]+)", goal.text)
-        service = next((find(self.context, each) for each in targets if each.resource == "services"), None)
-        if not name or not service or re.search(r"!(?!=|has)", goal.text):
-            return None
-        target, selector = Target("pods", key_of(service).namespace, name[1]), service["spec"].get("selector", {})
-        if (pod := find(self.context, target)) is None:
-            return mistaken_object(self.context, target, self.strays)
-        if selector.items() <= labels_of(pod).items() or not self._is_changed(pod):
-            return None
-        expected, found = differences.as_text(selector), differences.as_text(labels_of(pod))
-        text = NOT_SELECTED.format(target=key_of(service).name, verbatim=expected, name=name[1], found=found)
-        fallback = differences.UNMET.format(kind="Pod", name=name[1], target="labels", found=found)
-        return Advice(text, (expected,), expected=expected, fallback=fallback)
-
     def _difference(self, goal: Expression) -> Advice | None:
         variables = {name: VARIABLES[name].read(self.context, goal) for name in goal.names & {"objects", "history"}}
         found = differences.difference(goal.program.tree, variables, self._is_changed)
@@ -300,12 +292,14 @@ class Advisor:
         if found.is_status:
             counts_pods = obj["apiVersion"] == "apps/v1" and found.path[-1] == "readyReplicas"
             replicas = obj["spec"].get("replicas") if counts_pods else None
-            if replicas is None or not found.expected.isdecimal() or found.expected == str(replicas):
+            needed = int(found.expected) if found.expected.isdecimal() else replicas
+            is_lower_bound = replicas and needed < replicas and f"== {needed}" not in goal.text
+            if replicas is None or needed == replicas or is_lower_bound:
                 text = status_of(obj, self.context.list_objects)
                 return Advice(text, (), False, subject=self._address_of(obj), is_status=True) if text else None
             found = found._replace(sentence=differences.VALUE, path=("replicas",), found=str(replicas))
         rows = self.context.view.registry.by_name
-        others = [name for resource, _, name in self.strays if resource in rows and rows[resource].kind == obj["kind"]]
+        others = [name for resource, _, name in self.unasked if resource in rows and rows[resource].kind == obj["kind"]]
         is_begun = found.sentence != differences.REMAINS if self._is_changed(obj) else bool(others)
         is_for_other_goal = not found.is_named and any(
             f"'{found.found}'" in each.text for each in _expressions(self.step) if each != goal
@@ -327,23 +321,8 @@ class Advisor:
         return find(self.context, Target("deployments.apps", key_of(obj).namespace, owner["name"].rpartition("-")[0]))
 
     def _describe(self, found: differences.Difference, obj: Obj) -> Advice:
-        sentence, kind = found.sentence, obj.get("kind", "")
-        is_private = (kind == "Secret" or self.is_visitor) and not FREE_TEXT.isdisjoint(found.path)
-        if is_private and sentence in (differences.VALUE, differences.UNMET, differences.NO_ENTRY):
-            sentence = differences.OTHER_VALUE
-        if sentence == differences.NO_FIELD and found.path[-1].lower() not in "".join(self.lesson.lower().split()):
-            sentence = differences.NO_SETTING  # "a readiness probe" states `readinessProbe`
-        parents = [each for each in found.path[-2:-1] if each not in ("spec", "metadata", "containers")]
-        field, name = ".".join([*parents, *found.path[-1:]]), key_of(obj).name if obj else ""
-        words = {"kind": kind, "name": name, "target": field, "found": found.found, "verbatim": found.expected}
-        text, fallback = sentence.format(**words), differences.WITHOUT_EXPECTED.get(sentence, sentence).format(**words)
-        if not self.hides_goals:
-            text, fallback = (with_remedy(each, obj, found.path) for each in (text, fallback))
-        key = "" if sentence in (differences.NO_KEY, differences.SUBJECT) else "".join(found.path[-1:]) or name
-        reveals = tuple(filter(None, (key, found.expected.strip("…"))))
-        return Advice(
-            text, reveals, bool(obj) and not controller_of(obj), found.expected, fallback, self._address_of(obj)
-        )
+        advice = describe(found, obj, self.lesson, is_visitor=self.is_visitor, hides_goals=self.hides_goals)
+        return advice._replace(subject=self._address_of(obj))
 
 
 def _expressions(step: Step) -> list[Expression]:

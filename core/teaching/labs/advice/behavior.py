@@ -16,7 +16,7 @@ from core.teaching.labs.advice.effects import effect_of
 from core.teaching.labs.advice.near_misses import Advice, find
 from core.teaching.labs.advice.obstacles import is_stuck, obstacle, without_effect
 from core.teaching.labs.advice.reactions import DEPENDENTS, reaction
-from core.teaching.labs.advice.targets import Target, depends_on, targets_of
+from core.teaching.labs.advice.targets import Target, depends_on, is_about_settings, targets_of
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.expressions import Expression, stored_name
 from core.teaching.labs.observations import status_of
@@ -25,6 +25,7 @@ OBJECTS_MAX = 3  # that are examined for one goal
 ACCEPTED = noted("The API server accepted your write to the {kind} {name}, which you sent as the user {target}.")
 OTHER_KIND = noted("You changed the {kind} {name}, but this goal is about another kind of object.")
 ON_REJECTION = re.compile(r"(?s)(?<!!)journal\.exists\(.*== .request.*\.(code (==|>=|in) \[?4|(user|by|actor) ==)")
+ON_FAILURE = re.compile(r"restartCount >|(?<!!)has\(\w+\.lastState|== .Failed")
 ON_OUTCOME = re.compile(r"\bstatus\b|\bpods\b|connect\(|traffic|endpoints")
 
 
@@ -54,7 +55,8 @@ class Behavior:
         if (subject := advice.subject) is None:
             return [advice, *([] if advice.is_mistake else self._outcome(goal, []))]
         if advice.is_status:
-            return [*self._reaction(self.changed[:1], is_related=False), advice, *self._obstacle([subject])]
+            stuck = [] if ON_FAILURE.search(goal.text) else [subject]
+            return [*self._reaction(self.changed[:1], is_related=False), advice, *self._obstacle(stuck)]
         is_other_field = subject[0] == "services" and "selector" not in advice.text
         if found := self._reaction([subject]) or self._effect([] if is_other_field else [subject], goal):
             return [*found, advice] if subject[0] == "pods" else [advice, *found]  # its advice can end with a command
@@ -68,13 +70,16 @@ class Behavior:
         owned = [each for each in newest if not names or each[2].startswith(names)]
         if found := self._reaction(related[:1]) or self._reaction(owned, is_related=False):
             return found + self._outcome(goal, [])
-        found = self._effect([*related, *newest], goal) + self._outcome(goal, related)
+        near = [each for each in newest if _is_near(goal, each)]
+        found = self._effect([*related, *near], goal) + self._outcome(goal, related)
         return found or self._notice(related) or self._acceptance(goal, newest)
 
     def _outcome(self, goal: Expression | None, related: Sequence[Address]) -> list[Advice]:
         """Explain a failure only to a goal that needs something to work."""
         targets = targets_of(goal, self.context.namespace) if goal else ()
         if (goal and not ON_OUTCOME.search(goal.text)) or any(each.is_to_delete for each in targets):
+            return []
+        if goal and ON_FAILURE.search(goal.text):
             return []
         return self._obstacle([*related, *self._addresses(targets)][:OBJECTS_MAX])
 
@@ -95,9 +100,9 @@ class Behavior:
         write = next(map(self.last_write, self.related(goal)), None)
         return write and last_change(self.context, write, goal.text if goal else "", lesson, is_visitor=self.is_visitor)
 
-    def unrelated_change(self, goal: Expression) -> Advice | None:
+    def unrelated_change(self, goal: Expression, unasked: Sequence[Address]) -> Advice | None:
         """Report an update of another kind of object. A new object does not count, because it can be a prerequisite."""
-        write = next(map(self.last_write, self.changed[:1]), None)
+        write = next(map(self.last_write, unasked[:1]), None)
         if write is None or write.old is None or write.is_deletion:
             return None
         text = OTHER_KIND.format(kind=write.old["kind"], name=write.address[2])
@@ -158,3 +163,10 @@ class Behavior:
             for resource in WORKLOADS if target.is_owner else (target.resource,):
                 if obj := find(self.context, Target(resource, target.namespace, target.name)):
                     yield resource, *key_of(obj)
+
+
+def _is_near(goal: Expression | None, address: Address) -> bool:
+    """Whether an object can bear on a goal that does not read it. A goal about settings needs the same API group."""
+    if goal is None or not is_about_settings(goal):
+        return True
+    return address[0].partition(".")[2] in {stored_name(each).partition(".")[2] for each in goal.resources}

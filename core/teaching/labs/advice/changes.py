@@ -95,9 +95,9 @@ def _chosen(write: Write, fields: dict[str, str]) -> dict[str, str]:
         return fields
     candidates = list(fields)[:COMPARED_MAX]
     replaced = {path for path, old, _ in diff_of(resource, write.old or {}, new, False) if old is not None}
-    bare = clone(new)
+    bare, keys = clone(new), set(re.findall(r"\w+", " ".join(candidates)))
     for owner in _maps_in(bare.get("spec")):
-        for key in {path.rpartition(".")[2] for path in candidates} & owner.keys():
+        for key in sorted(keys & owner.keys()):
             if _is_default(resource, bare, owner, key):
                 del owner[key]
     defaults = {path for path, old, _ in diff_of(resource, bare, new, False) if old is None} - replaced
@@ -113,7 +113,7 @@ def _is_default(resource: str, obj: Obj, owner: Obj, key: str) -> bool:
     try:
         apply_defaults(REGISTRY[resource], complete)
         apply_defaults(REGISTRY[resource], reduced)
-    except KeyError:  # the field is required
+    except (LookupError, TypeError):  # the field is required
         return False
     return complete == reduced
 

@@ -62,6 +62,11 @@ class Commands:
         self.is_reported |= bool(text)
         return [Advice(text, (text,), False)] if text else []
 
+    def is_requested(self, name: str) -> bool:
+        """Return whether the step's text or a hint has a command with the same verb for the object `name`."""
+        start = re.escape(" ".join(self.command.words[:2]))
+        return name in self.command.text and bool(re.search(rf"{start} .*\b{re.escape(name)}(?![\w-])", self.lesson))
+
     def _reason(self, goal: Clause, changed: Sequence[Address]) -> str:
         program, is_on_cluster = self.command.words[0], not isinstance(goal, FileGoal)
         if program in ("kubectl", "k"):

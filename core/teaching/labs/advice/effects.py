@@ -66,7 +66,7 @@ def effect_of(context: CelContext, resource: str, obj: Obj, goal: str) -> list[s
         return [_admission(context, obj)]
     if resource == "deployments.apps" and obj["spec"].get("paused") and concerns(r"\bpods\b|\bstatus\b"):
         return [PAUSED.format(name=key_of(obj).name)]
-    if resource in REPLICATED and obj["spec"].get("replicas") and ON_PODS.search(goal) and not _own_pods(context, obj):
+    if resource in REPLICATED and obj["spec"].get("replicas") and ON_PODS.search(goal) and not _has_pods(context, obj):
         return [NO_PODS.format(kind=obj["kind"], name=key_of(obj).name)]
     if resource in ("pods", *WORKLOADS) and ON_PLACEMENT.search(goal):
         return [_placement(context, obj)]
@@ -76,6 +76,10 @@ def effect_of(context: CelContext, resource: str, obj: Obj, goal: str) -> list[s
 def _pods_beside(context: CelContext, obj: Obj) -> list[Obj]:
     namespace = key_of(obj).namespace
     return [pod for pod in context.list_objects("pods") if is_active(pod) and key_of(pod).namespace == namespace]
+
+
+def _has_pods(context: CelContext, obj: Obj) -> bool:
+    return f"{obj['kind']}/{key_of(obj)}" in map(workload_of, context.list_objects("pods"))
 
 
 def _own_pods(context: CelContext, obj: Obj) -> list[Obj]:

@@ -28,7 +28,7 @@ def file_advice(goal: FileGoal, files: Tree, lesson: str, *, since: float | None
         if not is_visitor and files[path].kind == FILE:
             text = _with_content(text, goal, files[path])
         return Advice(text, (goal.path[1:],)) if path in recent else None
-    if other := similar_file(recent, goal.path):
+    if (other := similar_file(recent, goal.path)) and not is_stated(other[1:], lesson):
         return Advice(OTHER_FILE.format(name=name, verbatim=quote(f"~{other}")), (goal.path[1:],))
     return Advice(NO_FILE.format(verbatim=name), (goal.path[1:],)) if since is None else None
 

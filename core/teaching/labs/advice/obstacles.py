@@ -4,6 +4,7 @@ An explanation is expensive, so `_may_be_stuck` first rules out a workload whose
 """
 
 import re
+from math import inf
 
 from core.analysis.incidents.explanations import steps_of
 from core.analysis.incidents.typed_call import Failure, explain_failure
@@ -19,6 +20,7 @@ from core.lib.kube.objects import Key, Obj, condition, is_deleting, is_true, key
 from core.lib.kube.pods import is_finished, is_ready, phase_of, workload_of
 from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import WORKLOADS
+from core.lib.kube.storage import CLAIMS
 from core.lib.kube.times import parse_timestamp
 from core.lib.language import noted
 from core.teaching.labs.cel_context import CelContext
@@ -40,7 +42,9 @@ def obstacle(context: CelContext, address: Address) -> list[str]:
         chain = explain_failure(context.view, Failure(call, 0, 0))
         return [CALL_FAILED.format(name=call.client.partition("/")[2]), *_root_cause(chain)]
     steps = steps_of(context.view, address_of(resource, Key(namespace, name)), is_named=True)
-    return _root_cause(chain_of(steps))
+    reasons = _root_cause(chain_of(steps))
+    needs_subject = len(steps) == 1 and resource not in ("pods", "services", CLAIMS, *WORKLOADS)
+    return [f"{obj['kind']} {name}: {each}" if needs_subject and name not in each else each for each in reasons]
 
 
 def _failed_call(view: ClusterView, job: Obj) -> FailedCall | None:
@@ -79,6 +83,8 @@ def has_new_container(context: CelContext) -> bool:
 
 
 def _may_be_stuck(context: CelContext, resource: str, obj: Obj) -> bool:
+    if condition(obj, "ReplicaFailure"):  # its status has the reason
+        return False
     has_pods = resource in ("pods", *WORKLOADS) and resource not in ("jobs.batch", "cronjobs.batch")
     return is_deleting(obj) or not has_pods or is_stuck(context, resource, obj)
 
@@ -94,5 +100,7 @@ def is_stuck(context: CelContext, resource: str, obj: Obj) -> bool:
 def _is_stuck(pod: Obj) -> bool:
     if is_ready(pod) or is_deleting(pod) or (is_finished(pod) and phase_of(pod) != "Failed"):
         return False
+    if pod.get("status", {}).get("observedGeneration", inf) < pod["metadata"].get("generation", 0):
+        return False  # its status is about the spec before an edit
     is_unschedulable = (condition(pod, "PodScheduled") or {}).get("status") == "False"
     return is_unschedulable or summary(pod).word not in STARTING

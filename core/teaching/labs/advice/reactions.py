@@ -54,7 +54,7 @@ def _after_deletion(context: CelContext, write: Write) -> str:
         return ""
     if orphan := _orphan(context, write):
         return ORPHANED.format(found=orphan["kind"], target=key_of(orphan).name, **words)
-    return GONE.format(**words)
+    return GONE.format(**words) if owner else ""
 
 
 def _created(context: CelContext, address: Address) -> int:

@@ -53,6 +53,12 @@ def depends_on(expression: Expression, namespace: str, address: Address) -> bool
     return address[0] in resources or is_owner or bool(re.search(r"connect\(|traffic|endpointslices", expression.text))
 
 
+def mentions(expression: Expression, address: Address) -> bool:
+    """Return whether an expression has the name of a namespace, or of an object of a resource that it reads."""
+    resources = {"namespaces", *map(stored_name, expression.resources)}
+    return address[0] in resources and f"'{address[2]}'" in expression.text
+
+
 def is_about_settings(expression: Expression) -> bool:
     """Return whether an expression reads only what a client stores, and nothing that a component makes of it."""
     return expression.names == {"objects"} and not re.search(r"pods|status|endpoint|connect\(|events", expression.text)
