@@ -1,18 +1,15 @@
 """Asks *Why?* about an object that is stuck or failing, and reads its notices. The results are in the reader's language.
 
 An explanation is expensive, so `_may_be_stuck` first rules out a workload whose Pods are just starting.
+The questions are imported on first use, because the web process starts without them.
 """
 
 import re
 from math import inf
 
-from core.analysis.incidents.explanations import steps_of
-from core.analysis.incidents.typed_call import Failure, explain_failure
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Address
 from core.analysis.why.answer import Chain, Verdict, worst
-from core.analysis.why.chains import chain_of
-from core.analysis.why.notices.table import notices_of
 from core.analysis.why.subjects import address_of
 from core.journal.events import DrainChanged, FailuresCounted
 from core.lib.kube.failed_calls import FailedCall
@@ -32,6 +29,10 @@ CALL_FAILED = noted("A request from the Pod {name} has failed.")
 
 def obstacle(context: CelContext, address: Address) -> list[str]:
     """Return the root cause of the explanation, but not its advice, which would name the solution."""
+    from core.analysis.incidents.explanations import steps_of
+    from core.analysis.incidents.typed_call import Failure, explain_failure
+    from core.analysis.why.chains import chain_of
+
     resource, namespace, name = address
     obj = context.view.objects.get(*address)
     if obj is None or not _may_be_stuck(context, resource, obj):
@@ -70,6 +71,8 @@ def _root_cause(chain: Chain | None) -> list[str]:
 
 def without_effect(context: CelContext, address: Address) -> list[str]:
     """Return the first notice about something in the object that has no effect."""
+    from core.analysis.why.notices.table import notices_of
+
     resource, namespace, name = address
     return [each.clause.text for each in notices_of(context.view, address_of(resource, Key(namespace, name)))[:1]]
 
