@@ -2,19 +2,18 @@
 // Shows the explanation of a passed step in the diagram, with a line to its subject. While it is open, the body has
 // `data-sequence="reading"`, and the lesson pane hides its own copy of the sentence (step-result.css).
 import { on } from '../dom.js';
-import { spots, visibleBox } from '../spotlight.js';
-import { fits, lineBetween, place } from './placement.js';
+import { presented } from '../presentation.js';
+import { elementsFor, spots, visibleBox } from '../spotlight.js';
+import { costOf, fits, lineBetween, place } from './placement.js';
 import { isReplaying } from './replay.js';
+import { measureScene } from './scene.js';
 import { chooseTarget, elementsOf } from './target.js';
 
 /** @import {Box} from './placement.js' */
 /** @import {Target} from './target.js' */
 
-const WIDTHS = [780, 640, 540, 440, 340, 260, 200, 170]; // pixels
+const WIDTHS = [780, 640, 540, 440, 340, 280, 220]; // pixels
 const NARROW = 400; // pixels, below which the buttons get a row of their own
-const CONTENT = 'text, use, .app-card, button, th, td, #part-content :is(p, :not(:has(*))), #matrix-details *';
-const SHAPE_MAX = 80; // pixels; a larger path is a line or a frame
-const CONTENT_MAX = 500; // elements; a fuller diagram has no room
 const POINTER_SIZE = 24; // pixels
 
 /** @param {string} id */
@@ -28,7 +27,7 @@ export class Explanation {
   target;
   /** @type {(Box & {widthMax: number}) | null} */
   placed = null;
-  /** The pane's size and the subject's box when the place was chosen. */
+  /** The pane's size, the subject's box and the number of drawn elements when the place was last checked. */
   placedFor = '';
   /** @type {Box[]} */
   pointer = [];
@@ -36,9 +35,10 @@ export class Explanation {
   /** @param {() => void} onChange Called when it has opened or closed. */
   constructor(onChange) {
     this.onChange = onChange;
-    this.stage.append(this.root);
+    this.stage.after(this.root);
     on('diagram:drawn', () => this.follow());
     on('levelchange', () => this.close());
+    on('terminal:line', () => this.coversTerminal && this.close());
     new ResizeObserver(() => this.follow()).observe(this.stage);
     byId('explanation-close').addEventListener('click', () => this.close());
     this.box.addEventListener('keydown', ({ key }) => key === 'Escape' && this.close());
@@ -50,6 +50,10 @@ export class Explanation {
     return !this.root.hidden;
   }
 
+  get coversTerminal() {
+    return Boolean(this.placed && this.placed.y + this.placed.height > this.stage.offsetHeight);
+  }
+
   /**
    * Opens it, unless the diagram lacks the subject or the room.
    * @type {(sentence: Element, patterns: string[], changed: string[]) => void}
@@ -57,6 +61,8 @@ export class Explanation {
   open(sentence, patterns, changed) {
     Object.assign(this, { target: chooseTarget(patterns, changed), placed: null, placedFor: '' });
     byId('explanation-text').replaceChildren(...sentence.cloneNode(true).childNodes);
+    const keepsHighlights = !this.target?.subject && elementsFor(presented.highlight).length > 1;
+    this.root.toggleAttribute('data-has-ring', !keepsHighlights);
     this.root.hidden = false;
     this.follow();
     this.onChange();
@@ -70,7 +76,7 @@ export class Explanation {
     if (hadFocus) (document.getElementById('lab-on') ?? byId('diagram')).focus();
   }
 
-  /** Keeps the line on the subject. The text moves only if the subject has, and never from under the pointer. */
+  /** Keeps the line on the subject. The text moves only if it would cover something, and never from under the pointer. */
   follow() {
     if (!this.isOpen) return;
     const pane = this.stage.getBoundingClientRect();
@@ -83,27 +89,20 @@ export class Explanation {
 
   /** @type {(pane: DOMRect, subject: Box) => void} */
   move(pane, subject) {
-    const situation = String([pane.width, pane.height, ...Object.values(subject)].map(Math.round));
-    const isInUse = this.box.matches(':hover') || isReplaying();
-    const canStay = this.placed && fits(this.placed, pane, subject);
-    if (situation === this.placedFor || (canStay && isInUse)) return;
-    const shapes = this.spotsOf('path', pane).filter(({ width, height }) => Math.max(width, height) < SHAPE_MAX);
-    const content = [...this.spotsOf(CONTENT, pane), ...shapes];
-    const scene = { pane, subject, content, reserved: this.placed ? [] : this.pointer };
-    const sizes = WIDTHS.map((width) => this.measure(width));
-    const best = content.length > CONTENT_MAX ? null : place(sizes, scene);
-    this.placed = best ?? (isReplaying() ? this.placed : null);
+    const drawn = this.stage.getElementsByTagName('*').length;
+    const situation = String([pane.width, pane.height, drawn, ...Object.values(subject)].map(Math.round));
+    if (situation === this.placedFor || (this.placed && isReplaying())) return;
+    const scene = measureScene(this.stage, subject);
+    const canStay = scene && this.placed && fits(this.placed, scene);
+    if (canStay && this.box.matches(':hover')) return;
     this.placedFor = situation;
+    if (canStay && this.placed && costOf(this.placed, scene) < Infinity) return;
+    const sizes = WIDTHS.map((width) => this.measure(width));
+    this.placed = scene && place(sizes, { ...scene, reserved: [...scene.reserved, ...this.pointer] });
     if (!this.placed) return;
     const { x, y, widthMax } = this.placed;
     this.limitWidth(widthMax);
     this.box.style.translate = `${x}px ${y}px`;
-  }
-
-  /** @type {(selector: string, pane: DOMRect) => Box[]} */
-  spotsOf(selector, pane) {
-    const elements = [...this.stage.querySelectorAll(selector)].filter((each) => !this.root.contains(each));
-    return spots(elements.map(visibleBox), pane);
   }
 
   /** @param {number} widthMax Before the page's zoom for large windows. */

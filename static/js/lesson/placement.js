@@ -1,5 +1,6 @@
 // @ts-check
-// Finds a place in the diagram for the explanation of a step, and the line to its subject. Pure.
+// Finds a place for the explanation of a step, and the line to its subject. It covers nothing in the diagram, because
+// its text can be about any card or label. Pure.
 
 /** @typedef {{x: number, y: number, width: number, height: number}} Box */
 /** @typedef {{width: number, height: number}} Size */
@@ -8,9 +9,9 @@ const MARGIN = 8; // pixels to the edge of the pane
 const GAP = 14; // pixels to the subject, in which the line is visible
 const GRID = 12; // pixels between two candidates
 const CORNER = 14; // pixels at each end of an edge, where a line would meet a rounded corner
-const COVERED_MAX = 0.2; // of the explanation's area can lie on labels and shapes
-const CROSSED_MAX = 1; // of them can lie under the line, such as the card whose row is the subject
-const COST = { covered: 0.25, crossed: 60, slanted: 80, offCenter: 0.05, height: 1.3 }; // in pixels of the line's length
+const CROSSED_MAX = 2; // cards, labels and shapes can lie under the line, such as the card whose row is the subject
+/** In pixels of the line's length. */
+const COST = { avoided: 0.02, below: 60, crossed: 120, slanted: 80, offCenter: 0.05, height: 2 };
 
 /** @type {(a: Box, b: Box) => number} */
 function overlap(a, b) {
@@ -23,6 +24,9 @@ function overlap(a, b) {
 const distance = (a, b) =>
   Math.abs(a.x + a.width / 2 - b.x - b.width / 2) + Math.abs(a.y + a.height / 2 - b.y - b.height / 2);
 
+/** @type {(inner: Box, outer: Box) => boolean} */
+const isInside = (inner, outer) => overlap(inner, outer) >= inner.width * inner.height - 1;
+
 /** @type {(box: Box, by: number) => Box} */
 const grown = ({ x, y, width, height }, by) => ({
   x: x - by,
@@ -30,12 +34,6 @@ const grown = ({ x, y, width, height }, by) => ({
   width: width + 2 * by,
   height: height + 2 * by,
 });
-
-/** @type {(box: Box, pane: Size, subject: Box) => boolean} Whether the explanation can stay where it is. */
-export function fits(box, pane, subject) {
-  const isInside = box.x + box.width <= pane.width && box.y + box.height <= pane.height;
-  return isInside && !overlap(box, grown(subject, GAP / 2));
-}
 
 /**
  * Where a line ends on two intervals: at the same point if they face each other, and else at their closest points.
@@ -66,23 +64,46 @@ export function lineBetween(box, subject) {
  * @typedef {object} Scene
  * @property {Size} pane
  * @property {Box} subject
- * @property {Box[]} content The labels and shapes, of which it covers as few as it can.
- * @property {Box[]} reserved What it must not cover either, such as the place of the pointer.
+ * @property {Box[]} content The cards, labels and shapes. It covers none, and its line crosses as few as it can.
+ * @property {Box[]} reserved What it must not cover either, such as the pointer and the terminal's prompt.
+ * @property {Box[]} [avoided] What it covers as little as it can, such as lines between cards and older output.
+ * @property {Box} [below] The part of the pane that is outside the diagram.
  */
 
+/** @type {(box: Box, scene: Pick<Scene, 'pane' | 'subject'>) => boolean} */
+export function fits(box, { pane, subject }) {
+  const isInPane = box.x + box.width <= pane.width && box.y + box.height <= pane.height;
+  return isInPane && !overlap(box, grown(subject, GAP / 2));
+}
+
+/** @type {(line: ReturnType<typeof lineBetween>, box: Box) => boolean} */
+function crosses({ x1, y1, x2, y2 }, { x, y, width, height }) {
+  const missesAlongX = Math.max(x1, x2) <= x || Math.min(x1, x2) >= x + width;
+  const missesAlongY = Math.max(y1, y2) <= y || Math.min(y1, y2) >= y + height;
+  if (missesAlongX || missesAlongY) return false;
+  const sides = [x, x + width].flatMap((cornerX) =>
+    [y, y + height].map((cornerY) => Math.sign((x2 - x1) * (cornerY - y1) - (y2 - y1) * (cornerX - x1))),
+  );
+  return sides.includes(1) && sides.includes(-1);
+}
+
 /** @type {(box: Box, scene: Scene) => number} Infinity for a place that is ruled out. */
-function costOf(box, { subject, content, reserved }) {
-  if ([grown(subject, GAP), ...reserved].some((each) => overlap(box, each))) return Infinity;
-  const covered = content.reduce((sum, each) => sum + overlap(box, each), 0);
-  if (covered > COVERED_MAX * box.width * box.height) return Infinity;
-  const { x1, y1, x2, y2 } = lineBetween(box, subject);
-  const [width, height] = [Math.abs(x2 - x1), Math.abs(y2 - y1)];
-  const path = { x: Math.min(x1, x2), y: Math.min(y1, y2), width: width || 1, height: height || 1 };
-  const crossed = content.filter((each) => overlap(path, each)).length;
+export function costOf(box, { subject, content, reserved, avoided = [], below }) {
+  const isCovered = (/** @type {Box} */ each) => overlap(box, each) > 0;
+  if (isCovered(grown(subject, GAP)) || reserved.some(isCovered) || content.some(isCovered)) return Infinity;
+  const line = lineBetween(box, subject);
+  const crossed = content.filter((each) => crosses(line, each) && !isInside(each, grown(subject, GAP / 2))).length;
   if (crossed > CROSSED_MAX) return Infinity;
-  const offCenter = distance(box, subject);
-  const penalties = COST.crossed * crossed + (width && height ? COST.slanted : 0) + COST.offCenter * offCenter;
-  return Math.hypot(width, height) + COST.covered * covered + COST.height * box.height + penalties;
+  const [width, height] = [line.x2 - line.x1, line.y2 - line.y1];
+  return (
+    Math.hypot(width, height) +
+    COST.avoided * avoided.reduce((sum, each) => sum + overlap(box, each), 0) +
+    COST.below * Number(Boolean(below && isCovered(below))) +
+    COST.crossed * crossed +
+    COST.slanted * Number(Boolean(width && height)) +
+    COST.offCenter * distance(box, subject) +
+    COST.height * box.height
+  );
 }
 
 /** @type {(room: number) => number[]} The offsets at which a box that leaves so much room can start. */

@@ -14,6 +14,8 @@ export class StepChanges {
   changed = [];
   /** @type {Set<string>} */
   created = new Set();
+  /** @type {Set<string>} The workloads that are scaled to zero, and the Pods that are terminating. */
+  ending = new Set();
   /** @type {{first: number, last: number} | null} The cluster times of the learner's last run of actions. */
   actions = null;
   /** @type {{first: number, last: number} | null} The same for any change, such as one that a command on a node causes. */
@@ -26,8 +28,11 @@ export class StepChanges {
   add({ objects = [], journal = [], counts, now }, exists) {
     for (const [resource, key, value] of objects) {
       if (value === null) continue;
-      if (!exists(resource, key)) this.created.add(objectSubject(resource, key));
-      this.note(objectSubject(resource, key));
+      const subject = objectSubject(resource, key);
+      if (!exists(resource, key)) this.created.add(subject);
+      if (value.want === 0 || value.word === 'Terminating') this.ending.add(subject);
+      else this.ending.delete(subject);
+      this.note(subject);
     }
     for (const event of journal) {
       if (event.k === FAULT) this.note(subjectOf(String(event.target)));
@@ -43,9 +48,10 @@ export class StepChanges {
     this.changed = [subject, ...this.changed.filter((each) => each !== subject)].slice(0, SUBJECTS_MAX);
   }
 
-  /** The changed subjects: new ones first, and then the most recent. */
+  /** The changed subjects: new ones first, then the most recent, and those that are ending last. */
   get subjects() {
-    return this.changed.toSorted((a, b) => Number(this.created.has(b)) - Number(this.created.has(a)));
+    const rank = (/** @type {string} */ subject) => (this.ending.has(subject) ? 2 : Number(!this.created.has(subject)));
+    return this.changed.toSorted((a, b) => rank(a) - rank(b));
   }
 
   /**

@@ -16,7 +16,9 @@ function isInSight(element) {
 
 /** @type {(target: Target) => Element[]} */
 export function elementsOf({ pattern, subject }) {
-  const matches = elementsFor([pattern]).filter(isInSight);
+  const drawn = elementsFor([pattern]).filter(isInSight);
+  const rows = drawn.filter((element) => element.matches('.workload-row'));
+  const matches = rows.length ? rows : drawn; // a workload also matches its Pods
   if (!subject) return matches;
   const [, ...fields] = pattern.split('#');
   return elementsFor([[subject, ...fields].join('#')]).filter((element) => matches.includes(element));

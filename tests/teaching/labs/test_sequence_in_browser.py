@@ -150,6 +150,17 @@ def test_one_explanation_points_at_the_new_pod_and_replays_the_change(learner: L
     expect(page.locator("body")).to_have_attribute("data-was", "false")
 
 
+def test_the_explanation_covers_no_card(learner: Learner) -> None:
+    page, callout = learner.page, learner.page.locator("#explanation aside")
+    learner.open("application")
+    learner.create_pod()
+    learner.tick()
+    expect(callout).to_be_visible()
+    cards = page.locator("#application-graph .app-card").all()
+    assert cards
+    assert not any(overlap(callout, card) for card in cards)
+
+
 def test_banners_and_toasts_are_silent_but_a_refusal_is_not(learner: Learner) -> None:
     page, toast = learner.page, learner.page.locator("#said")
 

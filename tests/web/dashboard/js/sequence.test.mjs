@@ -124,6 +124,13 @@ test('a new Pod is preferred to one that has changed since, and a deleted one is
   assert.deepEqual(changes.subjects, ['pod/default/new', 'pod/default/old']);
 });
 
+test('after a rollback, the ReplicaSet that has grown is preferred to the one that is scaled to zero', () => {
+  const changes = new StepChanges();
+  const scaled = (name, want) => ['replicasets.apps', `default/${name}`, { want }, '', 1];
+  changes.add({ objects: [scaled('first', 0), scaled('first', 4), scaled('second', 0)] }, () => true);
+  assert.equal(changes.subjects[0], 'object/replicasets.apps/default/first');
+});
+
 test('a replay starts before the last run of actions, and plays a long period faster', () => {
   const changes = new StepChanges();
   assert.equal(changes.replayUntil(100), null);
@@ -142,7 +149,7 @@ test('wherever the subject is, the explanation is in the pane, beside it, and jo
       const subject = { x, y, width: 100, height: 80 };
       const box = place([SIZE], scene(subject));
       const { x1, y1, x2, y2 } = lineBetween(box, subject);
-      assert.ok(fits(box, PANE, subject) && box.x >= 0 && box.y >= 0);
+      assert.ok(fits(box, scene(subject)) && box.x >= 0 && box.y >= 0);
       assert.ok(x1 >= box.x && x1 <= box.x + box.width && y1 >= box.y && y1 <= box.y + box.height);
       assert.ok(x2 >= x && x2 <= x + 100 && y2 >= y && y2 <= y + 80);
     }
@@ -154,6 +161,18 @@ test('the explanation avoids labels and the pointer', () => {
   const [above, below] = [0, 240].map((y) => [{ x: 0, y, width: 900, height: 160 }]);
   assert.ok(place([SIZE], scene(subject, { content: above })).y > 240);
   assert.ok(place([SIZE], scene(subject, { reserved: below })).y < 160);
+});
+
+test('the explanation leaves the diagram rather than cover the corner of a card, and stays off the prompt', () => {
+  const subject = { x: 330, y: 20, width: 240, height: 130 };
+  const content = [subject, { ...subject, y: 170, height: 100 }, { ...subject, x: 30 }, { ...subject, x: 630 }];
+  assert.equal(place([SIZE], scene(subject, { content, pane: { width: 900, height: 300 } })), null);
+  const below = { x: 0, y: 300, width: 900, height: 260 };
+  const withTerminal = (prompt) =>
+    scene(subject, { content, below, pane: { width: 900, height: 560 }, reserved: [{ ...below, y: prompt }] });
+  const box = place([SIZE], withTerminal(400));
+  assert.ok(box.y >= 270 && box.y + box.height <= 400);
+  assert.equal(place([SIZE], withTerminal(310)), null);
 });
 
 test('a pane that the subject or the labels fill has no room', () => {
