@@ -22,9 +22,11 @@ export function beliefOf(state, name) {
   const cut = cutFrom(state, `node/${name}`);
   const impairment = impairmentOf(state, `node/${name}`);
   const isWell = node && machine === STATES.RUNNING && !cut.length && !impairment && !node.cordoned && !node.pressed.length;
-  const tone = node && node.word !== 'Ready' ? 'bad' : isWell ? 'ok' : 'wait';
+  const isUnready = Boolean(node) && node.word !== 'Ready';
+  const isStarting = isUnready && state.now < node.warn_at && state.tones?.[`node/${name}`] !== 'bad'; // it has just registered
+  const tone = isUnready && !isStarting ? 'bad' : isWell && !isStarting ? 'ok' : 'wait';
   const isBroken = state.tones ? state.tones[`node/${name}`] === 'bad' : tone === 'bad' || machine === STATES.STOPPED; // a drill has no report
-  return { node, machine, cut, impairment, tone, isBroken, labels: optionalLabels(state, name, node) };
+  return { node, machine, cut, impairment, tone, isBroken, isStarting, labels: optionalLabels(state, name, node) };
 }
 
 /** The labels of a node's card as one text, in fewer and fewer words. */

@@ -20,6 +20,7 @@ export const PARTS = [
 export const LINE = 15;
 export const MARGIN = 8;
 export const SIGN = 19; // the width of an icon or a ring, with its gap
+const STARTING = tr('starting');
 const BUTTON = 24;
 const ICON_FROM = 190; // a narrower node has no icon
 const SPACE = 7;
@@ -53,16 +54,15 @@ export function statusOf(belief, stopped) {
   const word = node?.word ?? (labels[0]?.texts.length ? '' : tr('not registered')); // a pool's machine says more
   const readyTone = truth.length ? 'mute' : 'ok';
   const tone = belief.tone === 'bad' ? 'bad' : readyTone;
+  const reported = truth.length && node && !node.unreadable ? [`API: ${word}`, word] : [word];
+  const isStarting = belief.isStarting && !truth.length;
+  const isRepeated = (/** @type {Status} */ { texts }) => isStarting && texts[0] === STARTING;
   return [
-    {
-      key: 'status',
-      texts: truth.length && node && !node.unreadable ? [`API: ${word}`, word] : [word],
-      tone: node ? tone : 'wait',
-    },
+    { key: 'status', texts: isStarting ? [STARTING] : reported, tone: node && !isStarting ? tone : 'wait' },
     { key: 'truth', texts: truth, tone: belief.isBroken || !problem.length ? 'bad' : 'wait' },
     { key: 'cordon', texts: node?.cordoned ? [tr('cordoned')] : [], tone: 'wait', icon: 'cordoned' },
     { key: 'pressure', texts: node?.pressed.slice(0, 1) ?? [], tone: 'wait', icon: 'incident' },
-    ...labels.filter((label) => label.tone !== 'mute').map((label) => ({ ...label })),
+    ...labels.filter((label) => label.tone !== 'mute' && !isRepeated(label)).map((label) => ({ ...label })),
   ].filter(({ texts }) => texts[0]);
 }
 

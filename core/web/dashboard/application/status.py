@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from functools import cached_property
 
 from core.analysis.gaps import GapKind, gaps_of, loop_unavailability, replica_counts
+from core.analysis.incidents.deadlines import NOW, node_deadline
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.pod_states import tone_of
 from core.analysis.readmodel.secrecy import EXPLANATIONS
@@ -123,7 +124,8 @@ class Statuses:
         if is_off(self.view, key_of(node).name):
             return tr("powered off"), "bad"
         if (word := word_of(node)) != "Ready":
-            return word, "bad"
+            is_starting = self.view.now < (node_deadline(node) or NOW)
+            return (tr("starting"), "wait") if is_starting else (word, "bad")
         return (tr("cordoned"), "wait") if node.get("spec", {}).get("unschedulable") else (word, "")
 
     def _pod(self, pod: Obj) -> tuple[str, Tone]:

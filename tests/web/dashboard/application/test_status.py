@@ -1,11 +1,12 @@
-"""The Application view and the Cluster view agree on the status of a claim."""
+"""The Application view and the Cluster view agree on the status of a claim or a node."""
 
 import pytest
 
 from core.simulator.faults import act
 from core.teaching.labs.loading.loader import read_lab
+from core.web.dashboard.application.status import Statuses
 from tests.support.teaching.labs.catalog import CATALOGUE
-from tests.support.traffic.clusters import kubectl
+from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.volumes import make_claim
 from tests.support.web.dashboard.cluster_picture import picture_of, problems_of
 from tests.support.world import World
@@ -42,3 +43,13 @@ def test_the_views_agree_throughout_the_life_of_a_claim():
     assert problems_of(pictures) == []
     statuses = {card.status for each in pictures for card in each["cards"].values()}
     assert {"Pending", "Bound", "Lost", "Terminating", "leaving worker-1", "stuck on worker-1"} <= statuses
+
+
+@pytest.mark.parametrize(("age", "status"), [(5, ("starting", "wait")), (60, ("NotReady", "bad"))])
+def test_a_node_that_has_just_registered_is_starting(age, status):
+    world = World(members=1, workers=1)
+    world.run(age)
+    view = view_of(world)
+    node = view.objects.get("nodes", "", "worker-1")
+    unready = node | {"status": {"conditions": [{"type": "Ready", "status": "False"}]}}
+    assert Statuses(view).of("nodes", unready) == status
