@@ -140,7 +140,7 @@ export class Picture {
 
   /** The tunnels of `kubectl port-forward` that both views draw. */
   tunnels(state, time) {
-    return shownTunnels(state, time, this.focus.view.isPinned);
+    return shownTunnels(state, time, this.focus.view);
   }
 
   /** Draw the top bar and the event log, if they wait for it. In a crowd they get a frame of their own, after the diagram's. */

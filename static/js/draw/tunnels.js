@@ -51,8 +51,8 @@ function drawLine(pen, tunnel, plan, node) {
   const [endX, endY] = toPod.slice(-2);
   if (tunnel.port && plan.nodes.some((/** @type {any} */ { pods }) => pods?.[0]?.isTile)) {
     const wide = width(String(tunnel.port), 'small strong') + 8;
-    pen.rect('port', endX - wide + 8, endY - 8, wide, 16, CORNER.mark, 'tunnel-box');
-    pen.text('number', endX - wide / 2 + 8, endY + 4.5, String(tunnel.port), 'small strong middle');
+    pen.rect('port', endX - wide + 1, endY - 8, wide, 16, CORNER.mark, 'tunnel-box');
+    pen.text('number', endX - wide / 2 + 1, endY + 4.5, String(tunnel.port), 'small strong middle');
   }
   const whole = path.replace(/(?!^)M/, 'L'); // one stroke, through the API server
   if (tunnel.isInUse) pen.path(`request ${tunnel.connections}`, whole, 'tunnel-request', { pathLength: 100 });

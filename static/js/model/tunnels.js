@@ -25,10 +25,11 @@ export const told = {
 };
 
 /**
- * Returns the tunnels to draw at the virtual time `now`, the open ones first. A closed one stays while a step points at it.
- * @type {(state: import('../layout/types.js').State, now: number, isPinned?: (subject: string) => boolean) => Tunnel[]}
+ * Returns the tunnels to draw at the virtual time `now`, the open ones first. A closed one stays while a step points at it,
+ * and goes at once if the step has other subjects.
+ * @type {(state: import('../layout/types.js').State, now: number, view?: Partial<import('../layout/types.js').View>) => Tunnel[]}
  */
-export function shownTunnels({ portForward: entry, tables }, now, isPinned = () => false) {
+export function shownTunnels({ portForward: entry, tables }, now, view) {
   /** @type {[string, number, number, Tunnel['state'], number, number][]} */
   const rows = entry?.tunnels ?? [];
   const tunnels = rows.map(([pod, local, port, state, connections, usedAt]) => ({
@@ -41,11 +42,10 @@ export function shownTunnels({ portForward: entry, tables }, now, isPinned = () 
     isInUse: connections > 0 && now - usedAt < USE_SECONDS,
   }));
   const open = tunnels.filter(({ state }) => state === 'open');
+  const isRelevant = (/** @type {Tunnel} */ { state, subject }) =>
+    view?.isPinned?.(subject) || (now - entry.at < CLOSED_SECONDS && (state === 'refused' || !view?.highlights?.length));
   const closed = tunnels.filter(
-    ({ state, subject, address }) =>
-      state !== 'open' &&
-      (now - entry.at < CLOSED_SECONDS || isPinned(subject)) &&
-      !open.some((other) => other.address === address),
+    (tunnel) => tunnel.state !== 'open' && isRelevant(tunnel) && !open.some(({ address }) => address === tunnel.address),
   );
   return [...open, ...closed].filter(({ pod }) => tables.pods.get(pod)?.node).slice(0, SHOWN_MAX);
 }

@@ -39,13 +39,15 @@ test('every level names the local port, and the text changes when the tunnel clo
 });
 
 test('a closed tunnel stays for a while, or for as long as a step points at it', () => {
-  const counts = (state, isPinned) => [1020, 1100].map((now) => shownTunnels(cluster(state), now, isPinned).length);
+  const counts = (state, highlights = []) => {
+    const view = { highlights, isPinned: (subject) => highlights.includes(subject) };
+    return [1020, 1100].map((now) => shownTunnels(cluster(state), now, view).length);
+  };
   assert.deepEqual(counts('open'), [1, 1]);
   assert.deepEqual(counts('closed'), [1, 0]);
-  assert.deepEqual(
-    counts('closed', (subject) => subject === 'tunnel/default/web'),
-    [1, 1],
-  );
+  assert.deepEqual(counts('closed', ['tunnel/default/web']), [1, 1]);
+  assert.deepEqual(counts('closed', ['pod/default/web']), [0, 0]);
+  assert.deepEqual(counts('refused', ['pod/default/web']), [1, 0]);
 });
 
 test('the Pod stands for a tunnel that is not drawn', () => {
