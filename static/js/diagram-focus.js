@@ -2,7 +2,7 @@
 // What the diagram keeps unfolded: the selection, the matches of a filter, a step's subjects, and the groups that the
 // user opened. It also marks the matches, so that the style sheet can dim everything else.
 import { on } from './dom.js';
-import { level } from './level.js';
+import { level, omittedAt } from './level.js';
 import { matches } from './model/subjects.js';
 import { aimsAtDiagram, onLeavingDiagram } from './pointer.js';
 import { elementsFor } from './spotlight.js';
@@ -57,9 +57,8 @@ export class DiagramFocus {
       highlights.some((pattern) => (pattern.includes('*') ? matches(pattern, subject) : pattern === subject));
     const hasFocus = document.body.hasAttribute('data-has-focus');
     const hasSubjects = highlights.length > 0 || document.body.classList.contains('showing');
-    const { omit = '', stepLevel } = document.body.dataset;
-    const names = !stepLevel || stepLevel === level() ? omit.split(' ').filter(Boolean) : [];
-    return { expanded, selected, isPinned, hasFocus, hasSubjects, highlights, omit: names, firstStep: this.step.index };
+    const omit = omittedAt(level(), document.body.dataset);
+    return { expanded, selected, isPinned, hasFocus, hasSubjects, highlights, omit, firstStep: this.step.index };
   }
 
   /**

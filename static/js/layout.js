@@ -14,7 +14,7 @@ import { cardSizes, layoutComponents, layoutControlPlane } from './layout/contro
 import { FOLDED_STEP, layoutNodeCards } from './layout/node-cards.js';
 import { NODE_GAP } from './layout/node-grid.js';
 import { layoutNodes, leastHeight } from './layout/nodes.js';
-import { CONTROL_CARDS, omittedOf } from './layout/omitted.js';
+import { CONTROL_CARDS, omittedOf, withNeededComponents } from './layout/omitted.js';
 import { layoutReducedControlPlane } from './layout/reduced-control-plane.js';
 import { GAP, box, seenOf } from './layout/rhythm.js';
 import { layoutStrips, stripsOf } from './layout/strips.js';
@@ -114,6 +114,7 @@ function layoutCards(state, width, height, view) {
   const free = box(GAP, top, wide, rest - top - gap - below.steadyHeight - BOTTOM);
   const shown = layers.objects ? state : { ...state, placed: new Map() };
   const cards = layoutNodeCards(shown, free, { ...view, hasParts: layers.components && !omitted.has('node-components') });
+  if (cards && !view.reconciliation) cards.boxes = withNeededComponents(state, view, cards.boxes);
   const area = { ...free, h: cards?.height ?? Math.max(free.h, leastHeight(shown, wide)) };
   const y = top + area.h + gap;
   const strips = layoutStrips(contents, { x: GAP, y: y + reserved, w: wide, isRoomy }, view);

@@ -18,6 +18,13 @@ export const isMatrix = () => MATRICES.includes(level());
 /** `traffic` is the Application view zoomed out. */
 export const isApplication = (name = level()) => ['application', 'traffic'].includes(canonicalLevel(name));
 
+/** The names in a step's `omit` that apply at a level. *Show the cluster* leads from another view to `components`. Pure. */
+export function omittedAt(name, { omit = '', stepLevel = '' }) {
+  const isOtherView = isApplication(stepLevel) || MATRICES.includes(stepLevel);
+  const applies = !stepLevel || name === (isOtherView ? 'components' : stepLevel);
+  return applies ? omit.split(' ').filter(Boolean) : [];
+}
+
 /** The ids of the current level's elements, if it does not draw in `#picture`. */
 export const ownView = () => (isMatrix() ? { root: 'matrix' } : isApplication() ? { root: 'application', svg: 'application-graph' } : undefined);
 

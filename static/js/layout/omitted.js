@@ -31,13 +31,29 @@ function needsProcess(state, place, isPinned) {
   return isHidden || processStatus(state, process).tone !== 'mute' || isPinned(`${place}/`);
 }
 
-/** @type {(state: State, isPinned: IsPinned) => boolean} */
-const needsNodeComponents = (state, isPinned) =>
-  nodeNames(state).some(
-    (/** @type {string} */ node) =>
-      stoppedComponent(state, node).length > 0 ||
-      PARTS.some(([kind]) => isPinned(`component/${kind}/${node}`) || state.components.get(`${kind}/${node}`)?.fog),
-  );
+/**
+ * Returns the kinds of node components to draw: all if one fails or is hidden, and otherwise the pinned ones.
+ * @type {(state: State, isPinned: IsPinned) => string[]}
+ */
+function neededNodeComponents(state, isPinned) {
+  /** @type {string[]} */
+  const nodes = nodeNames(state);
+  const kinds = PARTS.map(([kind]) => kind);
+  const isHidden = (/** @type {string} */ node) => kinds.some((kind) => state.components.get(`${kind}/${node}`)?.fog);
+  if (nodes.some((node) => stoppedComponent(state, node).length > 0 || isHidden(node))) return kinds;
+  return kinds.filter((kind) => nodes.some((node) => isPinned(`component/${kind}/${node}`)));
+}
+
+/**
+ * Removes the components that a lab omits from the cards of the nodes, if it needs one of the others.
+ * @type {(state: State, view: View, nodes: any[]) => any[]}
+ */
+export function withNeededComponents(state, { omit = [], isPinned = () => false }, nodes) {
+  if (!omit.includes('node-components')) return nodes;
+  const needed = neededNodeComponents(state, isPinned);
+  const isNeeded = (/** @type {{kind: string}} */ { kind }) => needed.includes(kind);
+  return nodes.map((node) => ({ ...node, parts: node.parts.filter(isNeeded) }));
+}
 
 /**
  * For each name, whether the diagram must draw it all the same. `system-pods` is decided for each Pod (node-cards.js).
@@ -50,7 +66,7 @@ const IS_NEEDED = {
   scheduler: (state, isPinned) => needsProcess(state, 'scheduler', isPinned) || hasStuckPods(state),
   controllers: (state, isPinned, highlights) =>
     needsProcess(state, 'controllers', isPinned) || highlights.some((subject) => /^controllers?\//.test(subject)),
-  'node-components': needsNodeComponents,
+  'node-components': (state, isPinned) => neededNodeComponents(state, isPinned).length > 0,
   'node-usage': (state) =>
     hasStuckPods(state) ||
     nodeNames(state).some((/** @type {string} */ node) => beliefOf(state, node).node?.pressed.length),

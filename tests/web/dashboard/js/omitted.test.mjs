@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { REGIONS } from '../../../../static/js/draw/stage.js';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
+import { omittedAt } from '../../../../static/js/level.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { route } from '../../../../static/js/ways.js';
 import { collisions, drawn } from './drawn.mjs';
@@ -83,4 +84,17 @@ test('every combination is readable in every width, and has only the links of it
       }
     }
   }
+});
+
+test('a highlighted kubelet brings back no other component of its node', () => {
+  const { text } = picture(cluster(), { omit: ALL, isPinned: (subject) => subject.startsWith('component/kubelet/') });
+  assert.match(text, /kubelet/);
+  assert.doesNotMatch(text, /containerd|kube-proxy/);
+});
+
+test('omit also applies to the Cluster view of a step that opens another view', () => {
+  assert.deepEqual(omittedAt('components', { omit: 'etcd', stepLevel: 'application' }), ['etcd']);
+  assert.deepEqual(omittedAt('overview', { omit: 'etcd', stepLevel: 'overview' }), ['etcd']);
+  assert.deepEqual(omittedAt('internals', { omit: 'etcd', stepLevel: 'application' }), []);
+  assert.deepEqual(omittedAt('components', { omit: 'etcd', stepLevel: 'overview' }), []);
 });
