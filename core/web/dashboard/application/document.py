@@ -21,6 +21,7 @@ from core.web.dashboard.application.drawing import Graph
 from core.web.dashboard.application.focus import focused
 from core.web.dashboard.application.links import Link, links_of
 from core.web.dashboard.application.model import Card, Document
+from core.web.dashboard.application.node_ports import node_port_edges
 from core.web.dashboard.application.objects import is_in_feed, is_system, matching, objects_of, path_patterns
 from core.web.dashboard.application.registry import REGISTRY, add_registry
 from core.web.dashboard.application.request_path import request_document
@@ -86,6 +87,8 @@ def _document(view: ClusterView, query: Query) -> Document:
     wanted = subject_ids or _in_namespace(graph, visible, query.namespace)
     first = _failing_first(graph, wanted)[: SUBJECTS_MAX if subjects else CARDS_MAX]
     document = focused(graph, first, visible) if subjects else graph.draw(first)
+    if graph.has_fields and not query.hides_fields:
+        document.edges += node_port_edges(document, cards)
 
     shown = {card.id for card in document.cards}
     document.omitted = sum(cards.of(address).id not in shown for address in own) if subjects else 0

@@ -3,8 +3,9 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import chain, islice, starmap
+from itertools import chain, count, islice, starmap
 
+from core.analysis.references.inputs import LABELS
 from core.analysis.references.model import Kind
 from core.lib.language import tr
 from core.web.dashboard.application.card_marks import Marks
@@ -48,8 +49,9 @@ class Graph:
         for link in sorted(links, key=lambda link: (SEVERITY.get(link.edge.state, 0), bool(link.edge.rate))):
             edge = replace(link.edge)
             if link.is_unmet or detailed.intersection(link.ends):
+                right = _with_own_labels(link.right, rows[edge.target], linked[edge.target])
                 edge.source_row = self._attach(edge.source, rows[edge.source], link.left, link.kind) or edge.source_row
-                edge.target_row = self._attach(edge.target, rows[edge.target], link.right, link.kind) or edge.target_row
+                edge.target_row = self._attach(edge.target, rows[edge.target], right, link.kind) or edge.target_row
             linked[edge.source].add(edge.source_row)
             linked[edge.target].add(edge.target_row)
             edges.append(edge)
@@ -119,6 +121,14 @@ class Graph:
         has_more = is_pod or len(card.subjects) > 1
         has_more = has_more or any(row.id not in kept_ids for row in self._read(card_id, is_open=True))
         return replace(card, rows=[*kept, *card.rows], can_open=self.has_fields and (has_more or card.is_open))
+
+
+def _with_own_labels(row: Row | None, rows: dict[str, Row], linked: set[str]) -> Row | None:
+    """Give a selector's labels their own row, if another selector's line ends at other labels of the card."""
+    if row is None or row.path != LABELS:
+        return row
+    ids = (f"{row.id}.{number}" if number else row.id for number in count())
+    return replace(row, id=next(each for each in ids if each not in linked or rows[each].value == row.value))
 
 
 def _merged(edges: list[Edge], cards: list[Card]) -> list[Edge]:

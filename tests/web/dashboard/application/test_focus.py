@@ -44,3 +44,34 @@ def test_a_focus_that_names_fields_keeps_the_requests_of_its_pods():
     assert (call.source, call.state) == ("pod/default/api", "broken")
     assert [card.rows for card in document.cards if card.id == call.target] == [[]]
     assert len(document_of(view, Query(["pod/default/db#labels"])).cards) == 1
+
+
+def test_each_selector_ends_at_the_labels_that_it_selects():
+    world = World(members=1, workers=1)
+    kubectl(world, "run extra --image=nginx:1.27 --labels=app=hello,track=preview")
+    selectors = {"hello": "app=hello", "other": "app=hello", "preview": "track=preview"}
+    for name, selector in selectors.items():
+        kubectl(world, f"expose pod extra --name={name} --port=80 --selector={selector}")
+    world.run(20)
+    document = document_of(view_of(world), Query(["pod/default/extra", "service/default/*"]))
+    (pod,) = (card for card in document.cards if card.id == "pod/default/extra")
+    labels = {row.id: row.value for row in pod.rows if row.key == "labels:"}
+    ends = {edge.source.split("/")[-1]: labels[edge.target_row] for edge in document.edges if edge.target_row in labels}
+    assert (ends, len(labels)) == (selectors, 2)
+
+
+@pytest.mark.parametrize(
+    ("spec", "nodes"),
+    [
+        ({}, []),
+        ({"type": "NodePort"}, ["node/worker-1", "node/worker-2"]),
+        ({"type": "NodePort", "externalTrafficPolicy": "Local"}, []),
+    ],
+)
+def test_a_node_port_leads_from_each_node_to_its_service(spec, nodes):
+    world = World(members=1, workers=2)
+    kubectl(world, "create service clusterip docs --tcp=80")
+    world.patch("services", "default", "docs", {"spec": spec})
+    world.run(10)
+    document = document_of(view_of(world), Query(["service/default/docs#type", "node/*#"]))
+    assert [edge.source for edge in document.edges if edge.label == "node port"] == nodes
