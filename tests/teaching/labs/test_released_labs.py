@@ -1,0 +1,31 @@
+"""A built-in lab keeps what the runs, polls and grades of the newest release store about it."""
+
+import pytest
+
+from core.teaching.catalog import ARCHIVED
+from core.teaching.labs.loading.curriculum import ORDER
+from core.teaching.labs.loading.registry import as_submitted, lab_named, pinned_folders
+
+
+@pytest.fixture
+def released(db):
+    labs = [lab_named(name, edition=ARCHIVED[-1]) for name in pinned_folders(ARCHIVED[-1]) if name in ORDER]
+    assert len(labs) >= 42
+    return labs
+
+
+def stored_keys(step):
+    question = getattr(step, "question", None)
+    answer = getattr(question, "answer", None)
+    choices = {*getattr(answer, "choices", ()), *getattr(answer, "steps", ())}
+    return step.id, step.kind, step.points, getattr(question, "name", ""), choices
+
+
+def test_each_lab_keeps_its_steps_points_and_answer_keys(released):
+    before = {lab.name: [*map(stored_keys, lab.steps)] for lab in released}
+    assert {name: [*map(stored_keys, lab_named(name).steps)] for name in before} == before
+
+
+def test_a_submission_is_graded_by_the_goals_of_its_release(released):
+    for lab in released:
+        assert as_submitted(lab_named(lab.name), lab.edition).steps == lab.steps, lab.name
