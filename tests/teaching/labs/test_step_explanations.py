@@ -13,6 +13,21 @@ from core.teaching.labs.parsing.text import displayed_text
 from core.teaching.labs.steps import ActStep
 
 NEW_SUBJECTS: dict[str, dict[str, str]] = {
+    "admin-helm": {"install": "the objects of a release"},
+    "admin-kustomize": {"base": "the objects that Kustomize builds"},
+    "admin-rbac": {"certificate": "the API server", "predict-scope": "who may do what"},
+    "apps-daemonsets": {},
+    "apps-gateways": {},
+    "apps-ingress": {},
+    "apps-init-containers": {},
+    "apps-jobs": {},
+    "apps-network-policies": {
+        "allow": "who can reach whom",
+        "predict-egress": "the calls of one client",
+        "challenge": "who can reach whom",
+    },
+    "apps-projected-volumes": {},
+    "apps-storage-classes": {},
     "basics-configuration": {},
     "basics-deployments": {"predict-update": "the ReplicaSets"},
     "basics-namespaces": {},

@@ -5,6 +5,11 @@ minutes: 20
 prepare: true
 editor: nano
 concepts: [ServiceAccount, Role, ClusterRole, RoleBinding, client certificate]
+outcomes:
+  - Give an application its own identity, and only the access that it needs
+  - Add a user with a client certificate
+  - Grant a ClusterRole in one namespace
+  - Find and remove a binding that grants too much
 misconceptions:
   - belief: A ClusterRole always grants access in every namespace.
     step: predict-scope
@@ -13,6 +18,7 @@ workers: 1
 profile: classroom
 layout: terminal
 level: permissions
+omit: [etcd, scheduler, controllers, node-components, node-usage, system-pods]
 ---
 apiVersion: v1
 kind: Namespace

@@ -5,6 +5,10 @@ editor: nano
 about: Run an agent on every node, give it the node's files and network, and repair a rollout that stops at the first node.
 minutes: 20
 concepts: [DaemonSet, toleration, hostPath, downward API, hostNetwork]
+outcomes:
+  - Run one Pod on every node, including tainted ones
+  - Give a Pod the files, the name and the network of its node
+  - Limit a DaemonSet to some nodes
 misconceptions:
   - belief: A DaemonSet runs on every node, whatever its taints.
     step: predict-taint

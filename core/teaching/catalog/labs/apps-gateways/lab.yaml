@@ -5,6 +5,10 @@ minutes: 20
 prepare: true
 editor: nano
 concepts: [Gateway, HTTPRoute, canary, ReferenceGrant]
+outcomes:
+  - Create a Gateway, and attach a route from another namespace
+  - Divide requests by weight, path and header
+  - Let a Gateway use a certificate from another namespace
 misconceptions:
   - belief: A route can attach to any Gateway that it names.
     step: predict-attach

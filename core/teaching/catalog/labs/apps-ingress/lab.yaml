@@ -5,6 +5,10 @@ minutes: 20
 prepare: true
 editor: nano
 concepts: [Ingress, IngressClass, pathType, TLS]
+outcomes:
+  - Trace the statuses 404 and 503 to a mistake in an Ingress
+  - Write an Ingress that routes by host and path
+  - Serve a site over HTTPS with your own certificate
 misconceptions:
   - belief: A path of the type Prefix matches every URL that starts with the same characters.
     step: predict-path

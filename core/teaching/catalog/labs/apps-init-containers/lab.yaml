@@ -5,6 +5,11 @@ minutes: 20
 prepare: true
 editor: nano
 concepts: [init container, sidecar, ephemeral container]
+outcomes:
+  - Prepare a Pod with an init container
+  - Find out why a Pod does not get past its init containers
+  - Run a helper as a sidecar
+  - Debug a Pod whose image has no shell
 misconceptions:
   - belief: All containers of a Pod start at the same time.
     step: predict-wait

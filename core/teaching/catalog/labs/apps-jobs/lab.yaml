@@ -5,6 +5,11 @@ minutes: 20
 prepare: true
 editor: nano
 concepts: [Job, CronJob, backoffLimit, concurrencyPolicy]
+outcomes:
+  - Run a Job, and limit its retries and its duration
+  - Divide work among parallel Pods
+  - Schedule a CronJob whose runs do not pile up
+  - Test a CronJob without waiting for its schedule
 misconceptions:
   - belief: Like a Deployment, a Job replaces failed Pods forever.
     step: predict-failure

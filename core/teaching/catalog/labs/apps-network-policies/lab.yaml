@@ -5,6 +5,10 @@ minutes: 20
 prepare: true
 editor: nano
 concepts: [NetworkPolicy, ingress, egress, namespaceSelector]
+outcomes:
+  - Isolate the Pods of a namespace
+  - Admit clients by label, namespace and port
+  - Restrict outgoing traffic without breaking DNS
 misconceptions:
   - belief: An egress rule for a server is all that a client needs to call it.
     step: predict-egress

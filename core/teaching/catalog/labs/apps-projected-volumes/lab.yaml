@@ -5,6 +5,10 @@ minutes: 15
 prepare: true
 editor: nano
 concepts: [subPath, projected volume, sizeLimit]
+outcomes:
+  - Tell which mounted files follow a change to a ConfigMap
+  - Combine ConfigMaps and Secrets in one directory
+  - Limit the size of a temporary volume, on disk or in memory
 misconceptions:
   - belief: Every file that is mounted from a ConfigMap follows its changes.
     step: predict-update

@@ -5,6 +5,10 @@ minutes: 20
 prepare: true
 editor: nano
 concepts: [StorageClass, reclaim policy, claimRef, nodeAffinity]
+outcomes:
+  - Create a StorageClass, and expand a volume
+  - Keep a volume after its claim is deleted, and recover its data
+  - Offer a directory of a node as a volume
 misconceptions:
   - belief: A new claim with the same name gets the retained volume back.
     step: predict-retain
