@@ -35,11 +35,17 @@ const headingOf = (heading, scope) =>
     html('small', {}, heading.detail),
   );
 
+/** @type {(cell: Cell) => string[]} The objects that allow its access. A highlight of one of them outlines the cell. */
+const subjectsOf = ({ extent, reasons }) =>
+  extent === 'none' ? [] : reasons.flatMap(({ links }) => links.map(({ subject }) => subject));
+
 /** @type {(cell: Cell, isCompact: boolean) => Element} */
-function cellOf({ extent, text, cause }, isCompact) {
+function cellOf(cell, isCompact) {
+  const { extent, text, cause } = cell;
   const title = titleOf({ name: text, detail: cause });
   const content = isCompact ? [] : [html('span', {}, text), html('small', {}, cause)];
-  return html('td', { 'data-extent': extent, tabindex: '-1', 'aria-label': title, title }, ...content);
+  const data = { 'data-extent': extent, 'data-contains': [...new Set(subjectsOf(cell))].join(' ') };
+  return html('td', { ...data, tabindex: '-1', 'aria-label': title, title }, ...content);
 }
 
 /** @type {(matrix: Matrix, name: string) => Element} */

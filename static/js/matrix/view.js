@@ -4,6 +4,7 @@ import { chooseLevel } from '../top-bar/view-switch.js';
 import { isMatrix, level } from '../level.js';
 import { pauseAfter } from '../parts/detail.js';
 import { trackView } from '../requested-views.js';
+import { follow } from '../spotlight.js';
 import { updateHtml } from '../update-dom.js';
 import { clamp } from '../words.js';
 import { fitMatrix } from './fit.js';
@@ -49,7 +50,8 @@ export class MatrixView {
     this.table.addEventListener('focusin', (event) => this.select(/** @type {Element} */ (event.target).closest('td')));
     this.table.addEventListener('keydown', (event) => this.press(event));
     document.addEventListener('levelchange', () => this.open());
-    new ResizeObserver(() => requestAnimationFrame(() => fitMatrix(this.root, this.table))).observe(this.root);
+    this.table.addEventListener('scroll', () => follow());
+    new ResizeObserver(() => requestAnimationFrame(() => this.fit())).observe(this.root);
     this.open();
   }
 
@@ -105,8 +107,14 @@ export class MatrixView {
     this.table.replaceChildren(...(matrix.rows.length ? [tableOf(matrix, level())] : []));
     this.details.hidden = !matrix.rows.length;
     const tabStop = this.showSelection();
-    fitMatrix(this.root, this.table);
+    this.fit();
     if (hadFocus) tabStop?.focus({ preventScroll: true });
+  }
+
+  /** Fits the table into the pane, and moves the highlights with their cells. */
+  fit() {
+    fitMatrix(this.root, this.table);
+    if (isMatrix()) follow();
   }
 
   /** The row and column of the selected cell. Each is -1 if the matrix lacks it. */
