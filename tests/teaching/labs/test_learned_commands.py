@@ -52,6 +52,12 @@ def test_commands_are_found_in_blocks_and_sentences():
     assert commands_in(text) == ("helm list", "cd app\nls", "curl web")
 
 
+def test_a_comparison_with_docker_and_the_name_of_a_command_are_not_listed():
+    text = "Instead of `docker run -d nginx`, use `kubectl run`. `kubectl logs --previous` needs a Pod: `kubectl logs web`."
+    assert commands_in(text) == ("kubectl logs web",)
+    assert commands_in("```sh\ndocker build .\n```") == ("docker build .",)
+
+
 def test_a_hint_and_a_result_are_listed_only_after_the_lesson_has_shown_them(client, home):
     write_lab(home, LESSON)
     student = Learner(client)
