@@ -1,10 +1,11 @@
 // @ts-check
 // The bar above the panes of an exercise with users. It draws what the feed has delivered, and requests nothing.
+// In an exercise that opens without users, it appears when they start, and then stays.
 /** @import {Bar, Status} from './status.js' */
 import { html, setText, svg } from '../dom.js';
 import { tr } from '../language.js';
 import { room } from '../stage-page.js';
-import { BAR_SECONDS, BARS, userStatuses } from './status.js';
+import { BAR_SECONDS, BARS, isSteady, userStatuses } from './status.js';
 
 const INTERVAL = 1000; // milliseconds
 const FIRST_COUNT_MAX = 10; // virtual seconds by which the users' first counts can follow those of other clients
@@ -40,9 +41,12 @@ function drawStatus({ name, figure, tone, bars }) {
 
 function draw() {
   const { play, timeline } = /** @type {any} */ (room);
-  if (document.hidden || !root.offsetHeight || !play.state || !timeline) return;
+  const isInDebrief = document.body.dataset.layout === 'debrief';
+  if (document.hidden || isInDebrief || !play.state || !timeline) return;
   const { time } = play.now(performance.now());
   const statuses = userStatuses(timeline.traffic, play.traffic.entries, time);
+  if (root.hidden && !statuses.some(isSteady)) return;
+  root.hidden = false;
   const hasStopped = time - (play.traffic.entries[0]?.start ?? time) > FIRST_COUNT_MAX;
   setText(note, hasStopped ? tr('No requests from users arrive.') : tr('Waiting for the first requests…'));
   note.hidden = statuses.length > 0;

@@ -10,6 +10,7 @@ import { total, within } from '../series.js';
 
 export const [BARS, BAR_SECONDS] = [60, 3];
 const TARGETS_MAX = 3;
+const STEADY_BARS = 3; // in a row, which a learner's own single requests do not fill
 const ENTRY_POINT = /^(Service|Ingress|Gateway)\//;
 
 /**
@@ -57,3 +58,6 @@ export function userStatuses(series, entries, time) {
     return { name: edge.target.split('/').at(-1) ?? '', ...figureOf(edge), bars: barsOf(rows, time) };
   });
 }
+
+/** @type {(status: Status) => boolean} Whether requests have kept arriving, as those of simulated users do. */
+export const isSteady = ({ bars }) => bars.slice(-STEADY_BARS).every(Boolean);

@@ -5,6 +5,8 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, expect
 
 from tests.support.machine import Machine
+from tests.support.manual_pictures.teaching import post
+from tests.support.web.dashboard.scenes.activities import SMALL_LAPTOP
 
 pytestmark = pytest.mark.slow
 
@@ -44,3 +46,15 @@ def test_failures_are_in_sight_and_the_chain_shows_the_leaked_pods(empty_machine
         page.locator("#worked-repair").get_by_role("button", name="Run in terminal").click()
         expect(page.locator("#shell")).to_be_visible()
         expect(page.locator("#link-caption")).to_be_hidden()
+
+
+def test_the_bar_appears_when_the_users_of_a_game_day_start(empty_machine: Machine, browser: Browser) -> None:
+    with browser.new_page(base_url=f"http://127.0.0.1:{empty_machine.port}", viewport=SMALL_LAPTOP) as page:
+        page.goto("/labs/")
+        url = post(page, "/labs/traffic-spike/")
+        post(page, f"{url}do/on")
+        page.goto(url)
+        expect(page.locator("#users")).to_be_hidden()
+        page.locator("#start-experiment").click()
+        expect(page.locator("#users strong").first).to_be_in_viewport(timeout=TIMEOUT)
+    empty_machine.delete_clusters()

@@ -1,7 +1,7 @@
 // What the bar of an exercise's users says.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { BARS, userStatuses } from '../../../../static/js/users/status.js';
+import { BARS, isSteady, userStatuses } from '../../../../static/js/users/status.js';
 
 const edge = (client, service, failed, { via = '', millis = 1, tone = failed ? 'bad' : '' } = {}) => [
   ...[client, via, `Service/shop/${service}`, 8, failed, millis, 0, ''],
@@ -45,4 +45,13 @@ test('the bars show the course up to the time that is shown', () => {
   assert.equal(bars.length, BARS);
   const last = [null, { failed: 1, isSlow: false }, { failed: 0, isSlow: true }, { failed: 0.25, isSlow: false }];
   assert.deepEqual(bars.slice(-4), last);
+});
+
+test('a single request is not the start of users', () => {
+  const hasUsersAfter = (seconds) => {
+    const rows = seconds.map((second) => [second, 8, 0, 8]);
+    return statuses([edge('', 'web', 0)], [['shop/web', rows]]).some(isSteady);
+  };
+  assert.equal(hasUsersAfter([288, 300]), false);
+  assert.equal(hasUsersAfter([294, 297, 300]), true);
 });
