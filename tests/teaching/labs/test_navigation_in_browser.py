@@ -24,7 +24,7 @@ from tests.support.web.dashboard.scenes.activities import SMALL_LAPTOP
 pytestmark = pytest.mark.slow
 
 LONGEST = 12
-NAVIGATION = (".crumb > a", ".crumb h1", "#lab-back", ".steps", "#step-number", "#lab-commands-button")
+NAVIGATION = (".crumb h1", "#lab-back", ".steps", "#step-number", "#lab-commands-button")
 LOAD_STEP = "() => document.dispatchEvent(new Event('feed:snapshot'))"
 COVERED = """() => [...document.querySelectorAll('.question :is(.ask, label, .button), #step-footer .acts .button')]
   .filter((each) => each.checkVisibility())
@@ -94,7 +94,7 @@ def test_a_dragged_width_stays_and_read_on_covers_nothing(browser: Browser, empt
 @pytest.mark.parametrize("language", ["en", "de"])
 def test_title_steps_and_back_stay_in_sight(browser: Browser, empty_machine: Machine, language: str) -> None:
     with lab_page(browser, empty_machine, language) as page:
-        expect(page.locator("#lab-back")).to_be_disabled()
+        expect(page.locator("#lab-back")).to_be_hidden()
         for place in ("1", "2"):
             go_on(page)
             expect(page.locator("#lab article")).to_have_attribute("data-place", place)
@@ -106,6 +106,7 @@ def test_title_steps_and_back_stay_in_sight(browser: Browser, empty_machine: Mac
             assert cut_off_labels(page, ".top") == []
         page.locator("#all-controls").dispatch_event("click")
         expect(page.locator(".top > #view")).to_be_visible()
+        expect(page.locator("#to-learn")).to_be_in_viewport(ratio=1)
         page.set_viewport_size({"width": 1200, "height": 650})
         expect(page.locator("#menu > summary")).to_be_in_viewport(ratio=1)
         page.locator("#lab-back").click()

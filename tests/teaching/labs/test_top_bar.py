@@ -8,13 +8,24 @@ from django.utils.html import escape
 from core.models import LabRun
 from core.teaching.labs.loading.registry import lab_named
 from tests.support.markup import compact
-from tests.support.teaching.labs.custom_lab import Learner
+from tests.support.teaching.labs.custom_lab import Learner, home, write_lab
 from tests.support.teaching.labs.drills.exams import Candidate, four_tasks
 from tests.support.teaching.labs.drills.runs import NAME, learner
 
-__all__ = ["four_tasks", "learner"]
+__all__ = ["four_tasks", "home", "learner"]
 
 pytestmark = pytest.mark.django_db(transaction=True)
+
+QUESTION = """---
+kind: observe
+title: Count
+ask: How many?
+number: {unit: Pods}
+truth: "2"
+hints: [Count again.]
+---
+Count the Pods.
+"""
 
 
 def title_of(client, language="en"):
@@ -45,3 +56,13 @@ def test_each_response_updates_the_step_bar(client):
     assert "hx-swap-oob" in bar
     assert ">3 of 10<" in bar
     assert re.search(r'id="lab-back" name="answer" value="1"\s*>', bar)
+
+
+def test_a_question_needs_start_over_after_an_attempt_and_no_hint_after_a_pass(client, home):
+    write_lab(home, QUESTION)
+    student = Learner(client)
+    assert "data-is-unneeded" in client.get(student.url).text
+    tried = student.do("answer", "1")
+    assert "data-is-unneeded" not in tried
+    assert 'id="lab-hint"' in tried
+    assert 'id="lab-hint"' not in student.do("answer", "2")
