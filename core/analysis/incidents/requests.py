@@ -15,7 +15,7 @@ from core.analysis.why import target_port
 from core.analysis.why.calls.question import service_of
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.subjects import Subject
-from core.journal.events import EdgeCount, Outcome
+from core.journal.events import EdgeCount, Outcome, PathCount
 from core.journal.traffic import LATE_MAX, SLOW_MILLIS, WINDOW, is_failing, is_troubled, sum_of_edges
 from core.journal.traffic_text import latency_text
 from core.lib.kube.failed_calls import Cause
@@ -44,8 +44,7 @@ def request_problems(view: ClusterView) -> Iterator[Problem]:
     for key in dict.fromkeys(edge.target.removeprefix(SERVICE) for edge in troubled):
         if _is_callers_problem(view, key):
             continue
-        paths = (path for path in view.recent_traffic.paths if path.service == key and path.outcome != Outcome.SUCCESS)
-        pods = tuple(sorted({f"pod/{path.pod}" for path in paths if path.pod}))
+        pods = tuple(sorted({f"pod/{path.pod}" for path in _failed_paths(view, key) if path.pod}))
         symptom = _symptom(incoming(view, key), view.recent_traffic.failed_percent(key))
         is_passing = _is_rollout_loss(view, key) or _is_starting(view, key) or _has_awaited_rules(view, key)
         warn_at = NEVER if is_passing else NOW
@@ -63,7 +62,7 @@ def _is_callers_problem(view: ClusterView, service: str) -> bool:
         return all(each.call.is_exec and not each.is_lasting for each in calls)
     cause = Cause.FORBIDDEN if service == "default/kubernetes" else Cause.NO_RULE
     rejected = {(each.call.client, each.call.pod) for each in series if each.call.cause == cause}
-    failed = [path for path in view.recent_traffic.paths if path.service == service and path.outcome != Outcome.SUCCESS]
+    failed = _failed_paths(view, service)
     has_server = all(path.outcome == Outcome.ERROR and (path.pod or cause == Cause.FORBIDDEN) for path in failed)
     is_rejected = has_server and all((path.client, path.pod) in rejected for path in failed)
     return bool(failed) and is_rejected and total.millis < SLOW_MILLIS
@@ -71,10 +70,10 @@ def _is_callers_problem(view: ClusterView, service: str) -> bool:
 
 def _is_starting(view: ClusterView, key: str) -> bool:
     """Return whether a new Service has only refused the clients that started before its Pods."""
-    service = view.objects.get("services", *Key.parse(key))
-    if service is None or view.now - created(service) > START_SECONDS or view.status["faults"]:
+    service = _new_service(view, key)
+    if service is None:
         return False
-    failed = [path for path in view.recent_traffic.paths if path.service == key and path.outcome != Outcome.SUCCESS]
+    failed = _failed_paths(view, key)
     pods = pods_of(view, service)
     are_new = all(
         created(pod) <= created(service) + 2 and (not is_ready(pod) or _ready_seconds(view, pod) <= WINDOW + 2)
@@ -85,12 +84,23 @@ def _is_starting(view: ClusterView, key: str) -> bool:
 
 def _has_awaited_rules(view: ClusterView, key: str) -> bool:
     """Return whether the only failures of a new Service were calls that came before the nodes had its rules."""
-    service = view.objects.get("services", *Key.parse(key))
-    if service is None or view.now - created(service) > START_SECONDS or view.status["faults"]:
+    service = _new_service(view, key)
+    if service is None or any(path.pod for path in _failed_paths(view, key)):
         return False
     counts = (count for entry in view.traffic(created(service)) for count in entry.counts)
     seconds = [count.second for count in counts if count.service == key and count.outcome != Outcome.SUCCESS]
     return bool(seconds) and max(seconds) <= created(service) + RULES_SECONDS
+
+
+def _new_service(view: ClusterView, key: str) -> Obj | None:
+    """Return a Service that may still be starting, unless a fault can explain its failures."""
+    service = view.objects.get("services", *Key.parse(key))
+    is_new = service is not None and view.now - created(service) <= START_SECONDS
+    return service if is_new and not view.status["faults"] else None
+
+
+def _failed_paths(view: ClusterView, key: str) -> list[PathCount]:
+    return [path for path in view.recent_traffic.paths if path.service == key and path.outcome != Outcome.SUCCESS]
 
 
 def _is_rollout_loss(view: ClusterView, service: str) -> bool:

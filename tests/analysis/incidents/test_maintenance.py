@@ -3,6 +3,7 @@
 import pytest
 
 from core.analysis.incidents.detection import detect, failing
+from core.journal.events import EdgeCount, Outcome, PathCount, RequestCount, RequestsCounted
 from core.simulator.faults import act
 from core.web.dashboard.outlook import outlook_of
 from tests.support.linux.programs.control_plane.static_pods import MANIFESTS, NODE, renew, run
@@ -84,3 +85,21 @@ def test_an_expired_certificate_is_named_while_the_api_server_runs():
     assert view.parts["apiserver"].runs
     assert "is running, but its certificate has expired" in outlook.detail
     assert outlook.next.text.endswith("kubeadm certs check-expiration")
+
+
+@pytest.mark.parametrize(("pod", "is_reported"), [("", False), ("default/web", True)], ids=["no rules", "wrong port"])
+def test_the_first_calls_to_a_service_are_an_incident_only_if_they_reach_a_pod(pod, is_reported):
+    world = World(members=1, workers=1)
+    run(world, "kubectl run web --image=nginx:1.27")
+    world.run(30)
+    run(world, "kubectl expose pod web --port=80")
+    start, service = world.now, "default/web"
+    world.run(1)
+    counts = (RequestCount(int(start), service, Outcome.REFUSED, 1.0, 20),)
+    paths = (PathCount("default/client", service, pod, Outcome.REFUSED, 20),)
+    edges = (EdgeCount("Pod/default/client", "", f"Service/{service}", 20, 20, 1.0),)
+    world.host.notes.record(RequestsCounted(start, world.now, counts, paths, edges))
+    world.run(1)
+    view = view_of(world)
+    assert [problem.subject for problem in detect(view)] == [f"service/{service}"]
+    assert bool(failing(view)) == is_reported
