@@ -30,9 +30,14 @@ export const told = {
  * @type {(state: import('../layout/types.js').State, now: number, view?: Partial<import('../layout/types.js').View>) => Tunnel[]}
  */
 export function shownTunnels({ portForward: entry, tables }, now, view) {
-  /** @type {[string, number, number, Tunnel['state'], number, number][]} */
+  /** @type {[string, number, number, Tunnel['state'], number, number, number][]} */
   const rows = entry?.tunnels ?? [];
-  const tunnels = rows.map(([pod, local, port, state, connections, usedAt]) => ({
+  const hasPod = (/** @type {(typeof rows)[number]} */ [key, , , , , , openedAt]) => {
+    const pod = tables.pods.get(key);
+    const isReplaced = pod?.created > openedAt;
+    return pod?.node && !isReplaced;
+  };
+  const tunnels = rows.filter(hasPod).map(([pod, local, port, state, connections, usedAt]) => ({
     pod,
     subject: `tunnel/${pod}`,
     address: local ? `localhost:${local}` : 'localhost',
@@ -47,7 +52,7 @@ export function shownTunnels({ portForward: entry, tables }, now, view) {
   const closed = tunnels.filter(
     (tunnel) => tunnel.state !== 'open' && isRelevant(tunnel) && !open.some(({ address }) => address === tunnel.address),
   );
-  return [...open, ...closed].filter(({ pod }) => tables.pods.get(pod)?.node).slice(0, SHOWN_MAX);
+  return [...open, ...closed].slice(0, SHOWN_MAX);
 }
 
 /** @type {(tunnel: Tunnel) => string} */

@@ -104,5 +104,5 @@ EXAMPLES = [
     RequestSampled("default/web", "typical", 5200, "", (Span(0, "call", 0, 1500, "default/web"), Span(1, "cpu", 0, 900))),
     FailuresCounted(5.0, 5.9, (FailedCall("default/client", "no-such-name", "wbe", calls=2),)),
     CallTyped((FailedCall("default/client", "no-such-name", "wbe", is_exec=True),)),
-    PortForwarded("connected", "default/web", (Tunnel("default/web", 8080, 80, "open", 1, 60.0),)),
+    PortForwarded("connected", "default/web", (Tunnel("default/web", 8080, 80, "open", 1, 60.0, 50.0),)),
 ]  # fmt: skip

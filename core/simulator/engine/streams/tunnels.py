@@ -17,11 +17,13 @@ PORTS_MAX = 4  # of one tunnel, that the journal lists
 class TunnelStream(Stream):
     """The connection to the kubelet, which lasts as long as `kubectl port-forward` does."""
 
-    def __init__(self, target: PortForward, on_end: Callable[["TunnelStream"], None]) -> None:
+    def __init__(self, target: PortForward, now: float, on_end: Callable[["TunnelStream"], None]) -> None:
         super().__init__(target.node)
         self.target = target
         self.pod = f"{target.namespace}/{target.pod}"
-        self.rows = [Tunnel(self.pod, local, port) for local, port in target.ports[:PORTS_MAX] or [(0, 0)]]
+        self.rows = [
+            Tunnel(self.pod, local, port, opened_at=now) for local, port in target.ports[:PORTS_MAX] or [(0, 0)]
+        ]
         self.is_refused = False
         self._on_end = on_end
 
@@ -46,7 +48,7 @@ class Tunnels:
 
     def open(self, target: PortForward) -> Stream:
         """Return the stream of a new tunnel."""
-        stream = TunnelStream(target, self._close)
+        stream = TunnelStream(target, self._now(), self._close)
         self._open.append(stream)
         self._report("opened", stream)
         return stream

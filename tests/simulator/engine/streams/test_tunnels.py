@@ -13,6 +13,7 @@ from core.simulator.processes.streams.frames import decode_target, encode_target
 from tests.support.analysis.why.outlook import get
 from tests.support.simulator.engine.streams.inline import with_pods
 from tests.support.simulator.engine.streams.requests import forward
+from tests.support.traffic.clusters import kubectl
 from tests.support.world import World
 
 
@@ -76,9 +77,19 @@ def test_a_copy_of_the_cluster_has_no_open_tunnel(world):
     assert recorded(World.as_it_was(checkpoints.take(world.cluster), "copy"))[0][3] == "closed"
 
 
+def test_a_tunnel_does_not_lead_to_a_new_pod_with_the_same_name(world):
+    world.host.streams.open(target(world))
+    world.run(5)
+    kubectl(world, "delete pod web --force --grace-period=0")
+    kubectl(world, "run web --image=nginx:1.27")
+    world.run(5)
+    assert "Your terminal" not in get(world, "text/").text
+
+
 def test_the_snapshot_and_the_text_view_have_the_tunnel(world):
+    opened_at = world.now
     world.host.streams.open(target(world))
     world.run()
     (entry,) = (each for each in get(world, "snapshot.json").json()["journal"] if each["k"] == "portforward")
-    assert entry["tunnels"] == [["default/web", 8080, 80, "open", 0, 0]]
+    assert entry["tunnels"] == [["default/web", 8080, 80, "open", 0, 0, opened_at]]
     assert "Your terminal, localhost:8080 → API server → " in " ".join(get(world, "text/").text.split())

@@ -12,7 +12,7 @@ import { drawn } from './drawn.mjs';
 import { pod, snapshot } from './pictures.mjs';
 
 function cluster(state = 'open') {
-  const entry = { k: 'portforward', s: 4, at: 1000, tunnels: [['default/web', 8080, 80, state, 1, 999]] };
+  const entry = { k: 'portforward', s: 4, at: 1000, tunnels: [['default/web', 8080, 80, state, 1, 999, 990]] };
   const pods = { 'default/db': pod('worker-2'), 'default/web': pod('worker-2') };
   return fromSnapshot(snapshot({ nodes: 2, pods, journal: [entry] }), 0);
 }
@@ -75,4 +75,13 @@ test('the Application view joins your terminal to the Pod, and shows a request f
   ]);
   assert.equal(lines(1020)[0][3], false);
   assert.deepEqual(withTunnels({ cards: [], edges: [] }, shownTunnels(cluster(), 1000)).cards, []);
+});
+
+test('a tunnel does not lead to a new Pod with the same name', () => {
+  const counts = [980, 995].map((created) => {
+    const state = cluster();
+    state.tables.pods.get('default/web').created = created;
+    return shownTunnels(state, 1000).length;
+  });
+  assert.deepEqual(counts, [1, 0]);
 });

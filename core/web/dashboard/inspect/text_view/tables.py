@@ -11,7 +11,6 @@ from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.why.availability import panel_of
 from core.analysis.why.node import heartbeat
-from core.journal.events import PortForwarded, Tunnel
 from core.journal.terms import term
 from core.lib.kube.grouping import group_by
 from core.lib.kube.nodes import pressures
@@ -37,6 +36,7 @@ from core.web.dashboard.inspect.request.words import subject, took
 from core.web.dashboard.inspect.service import facts as services
 from core.web.dashboard.inspect.silence import APISERVER, stale, unreachable_nodes
 from core.web.dashboard.inspect.text_view.desired_state import undone_work
+from core.web.dashboard.inspect.text_view.tunnels import tunnels
 from core.web.dashboard.inspect.text_view.users import user_statuses
 from core.web.dashboard.inspect.volume import facts as volumes
 from core.web.dashboard.inspect.volume import words as volume_words
@@ -50,7 +50,6 @@ REQUESTS_SHOWN = 8
 PODS_SHOWN = 300
 DISKS_READ = 6  # for the last work of node components, each time the tables reload
 FIXES_OFFERED = 3  # for notices; each offer detects the problems again, and panels have the others
-CLOSED_TUNNEL_SECONDS = 30  # as in static/js/model/tunnels.js
 ON_NODES = ("kubelet", "runtime", "kube-proxy")
 SIMULATED = marked(
     "Container processes are simulated: no real program runs, and their output and resource usage are generated."
@@ -118,16 +117,6 @@ def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, A
         "workers": workers(view),
         "requests": [(one, subject(one), took(one, status["clock"])) for one in requests.newest(view, REQUESTS_SHOWN)],
     }
-
-
-def tunnels(view: ClusterView) -> list[Tunnel]:
-    """Return the open tunnels of `kubectl port-forward`, and one that has just closed."""
-    return [
-        each
-        for past in view.journal(PortForwarded, most=1)
-        for each in past.event.tunnels
-        if each.state == "open" or past.age < CLOSED_TUNNEL_SECONDS
-    ]
 
 
 def noticed_objects(
