@@ -25,6 +25,7 @@ from core.teaching.labs import kinds
 from core.teaching.labs.loading.format import Format, formats, kind_of
 from core.teaching.labs.loading.goal_scopes import with_goal_scopes
 from core.teaching.labs.loading.images import read_descriptions
+from core.teaching.labs.loading.lab_only_fields import misplaced_fields
 from core.teaching.labs.loading.lesson import LESSON, STEPS_MAX, LessonReader
 from core.teaching.labs.loading.releases import read_release, with_leniencies, without_release
 from core.teaching.labs.loading.translatable import texts_of
@@ -142,9 +143,7 @@ def _read_files(
         expected_failures=read_expected(card, FAILURES),
         outcomes=read_outcomes(card),
     )
-    for name, value in {"prepare": lab.prepares, "outcomes": lab.outcomes}.items():
-        if value and lab.kind != kinds.LAB.name:
-            card.report(f"only a lab can have {name!r}; remove it from this {lab.kind}", name)
+    problems += misplaced_fields(card, lab)
     problems += _unknown_parts(card, lab)
     card.end()
     if not problems:

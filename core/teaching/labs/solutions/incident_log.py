@@ -55,7 +55,7 @@ class IncidentLog:
             step = self._lab.steps[place]
             yield (
                 f"{LESSON}:{step.line_of('title')}: the solution causes an incident in “{step.title}” ({problem.text}); "
-                f"if that is intended, add {problem.subject} to {FAILURES!r}"
+                f"if that is intended, add {problem.subject} to {FAILURES!r}, or to {INCIDENTS!r} to keep the report"
             )
         for pattern in self._lab.expected_failures:
             if not self._has_matched(pattern, 0):
