@@ -1,10 +1,13 @@
 """A failure that a lab declares is no incident, and everything else that the student breaks still is one."""
 
+import re
+import shutil
 from contextlib import closing, contextmanager
 
 import pytest
 
 from core.teaching.labs.loading.loader import read_lab, read_steps
+from core.teaching.labs.loading.registry import DRILLS, GAME_DAYS
 from core.teaching.labs.parsing.problems import BadLab
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.solutions import proofs
@@ -132,6 +135,42 @@ def test_going_back_does_not_report_the_failure_of_a_later_step(write):
         report_after(player, "next", BREAK, "run 20s", "next")
         player.session.go_to(0)
         assert incidents_after(player) == set()
+
+
+def begin_again(player, place):
+    """Go back to a step, and start it over. The later steps keep their records."""
+    report_after(player, UNRELATED, "run 5s")
+    player.session.go_to(place)
+    player.session.refresh()
+    player.session.reopen()
+
+
+def test_a_failure_stays_expected_after_its_step_was_started_over(write):
+    with playing(write(f"expected_failures: [{WEB}]")) as player:
+        report_after(player, "next")
+        begin_again(player, 0)
+        assert incidents_after(player, BREAK, "run 20s", "next", "run 5s") == set()
+
+
+def test_starting_over_withdraws_the_declarations_of_later_steps(write):
+    with playing(write("", f"expected_failures: [{WEB}]")) as player:
+        report_after(player, "next")
+        begin_again(player, 0)
+        assert incidents_after(player, BREAK, "run 20s") == {WEB}
+        assert incidents_after(player, "next") == set()
+
+
+@pytest.mark.parametrize("original", [DRILLS / "37-service-unreachable", GAME_DAYS / "1-losing-a-node"])
+@pytest.mark.parametrize(
+    ("file", "name"),
+    [("lab.yaml", "expected_failures"), ("lesson.md", "expected_failures"), ("lesson.md", "expected_incidents")],
+)
+def test_only_a_lab_can_declare_failures(tmp_path, original, file, name):
+    path = shutil.copytree(original, tmp_path / "mine") / file
+    first = "title:" if file == "lab.yaml" else "kind:"
+    path.write_text(re.sub(f"(?m)^{first}", f"{name}: [{WEB}]\n{first}", path.read_text(), count=1))
+    with pytest.raises(BadLab, match=f"only a lab can have '{name}'"):
+        read_lab(path.parent)
 
 
 def test_a_step_can_ask_for_the_incident_of_a_failure_that_the_lab_expects(write):

@@ -77,12 +77,23 @@ def _names(pattern: str, subject: str) -> bool:
 
 
 def _declarations(lab: Lab, run: LabRun) -> Iterator[Declaration]:
+    """If the student starts a step over, the later steps keep their old marks. They count again once they are reached."""
     yield Declaration(lab.expected_failures, 0.0, None)
-    opened = [(place, step) for place, step in enumerate(lab.steps) if step.id in run.steps]
-    starts = [Mark(**run.steps[step.id]["began"]) for _, step in opened]
-    for (place, step), start, end in zip(opened, starts, [*starts[1:], None], strict=False):
-        patterns = (*step.expected_failures, *step.expected_incidents)
-        yield Declaration(patterns, start.time, None if place == run.step else end)
+    marks = {place: Mark(**run.steps[step.id]["began"]) for place, step in enumerate(lab.steps) if step.id in run.steps}
+    start = Mark(0.0, 0, 0)
+    for place, began in marks.items():
+        if _position(began) >= _position(start):
+            start = began
+        elif place > run.step:
+            continue
+        later = (mark for other, mark in marks.items() if other > place and _position(mark) >= _position(start))
+        patterns = (*lab.steps[place].expected_failures, *lab.steps[place].expected_incidents)
+        yield Declaration(patterns, start.time, None if place == run.step else next(later, None))
+
+
+def _position(mark: Mark) -> tuple[int, int]:
+    """Starting over turns the clock back, but never these numbers."""
+    return mark.seq, mark.revision
 
 
 def _has_lasted(finder: CauseFinder, problem: Problem, step_end: Mark) -> bool:
