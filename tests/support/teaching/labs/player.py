@@ -133,18 +133,20 @@ class Player:
         self.hand.show("diagram")
         if (close := self.page.locator("#explanation-close")).is_visible():  # it can cover the subject
             self.hand.press(close)
-        if (
-            self.page.locator("body").get_attribute("data-level") != "internals"
-            or self.page.locator("#part").is_visible()
-        ):
-            choose_level(self.page, "internals", self.hand.press)
-        expect(self.page.locator("#picture .lane").first).to_be_attached()
         thing = self.page.locator(f'#picture .hit[data-inspect="{subject}"]')
+        if not thing.count():  # the step's own drawing lacks it
+            self.show_internals()
         if not thing.count():
             self.open(f"node/{subject.rpartition('/')[2]}")
             thing = self.page.locator(f'#inspector [data-inspect="{subject}"]')
         self.hand.press(thing.first, HEAD if "head" in (thing.first.get_attribute("class") or "") else None)
         expect(self.page.locator("#inspector")).to_have_attribute("data-here", subject)
+
+    def show_internals(self) -> None:
+        is_shown = self.page.locator("body").get_attribute("data-level") == "internals"
+        if not is_shown or self.page.locator("#part").is_visible():
+            choose_level(self.page, "internals", self.hand.press)
+        expect(self.page.locator("#picture .lane").first).to_be_attached()
 
     def fault(self, verb: str, words: list[str]) -> None:
         """The button of a panel, or the form of an impairment."""
