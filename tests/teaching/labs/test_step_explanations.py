@@ -13,6 +13,7 @@ from core.teaching.labs.parsing.text import displayed_text
 from core.teaching.labs.steps import ActStep
 
 NEW_SUBJECTS: dict[str, dict[str, str]] = {
+    "a-rollout-gone-wrong": {},
     "admin-helm": {"install": "the objects of a release"},
     "admin-kustomize": {"base": "the objects that Kustomize builds"},
     "admin-rbac": {"certificate": "the API server", "predict-scope": "who may do what"},
@@ -35,6 +36,26 @@ NEW_SUBJECTS: dict[str, dict[str, str]] = {
     "basics-probes": {"requests": "the scheduler's decision", "challenge": "the fields of a Pod"},
     "basics-services": {},
     "basics-volumes": {"predict-move": "the nodes", "policy": "the volume"},
+    "blind-drill": {},
+    "elections-and-terms": {},
+    "five-wanted": {"What belongs to it": "the owner references"},
+    "from-bind-to-running": {},
+    "nobody-overwrites-me": {"Save what is old": "the API server", "Again, with open eyes": "the ConfigMap"},
+    "one-packet": {
+        "Kill the middleman": "the nodes",
+        "New pods, old rules": "the path of a packet",
+        "Mend it": "the node's rules",
+        "An address for the world": "the fields of a Service",
+    },
+    "the-gatekeepers": {
+        "Allowed, and yet refused": "the quota",
+        "That is no pod": "the API server",
+        "Five lines": "the stored Pod",
+        "In which order do they stand?": "the API server",
+    },
+    "when-a-node-dies": {"delay": "the tolerations", "challenge": "the nodes"},
+    "where-does-it-run": {},
+    "who-talks-to-etcd": {"The way of an order": "the stored objects", "Without the one in the middle": "the cluster"},
 }
 """The labs that these tests cover. Each lists the steps that change the drawing, by id, with their new subject."""
 

@@ -5,6 +5,10 @@ editor: nano
 about: Delete Pods and stop the controller manager to see how a control loop works. Then write a controller of your own.
 minutes: 30
 concepts: [desired state, control loop, reconcile, level-triggered, idempotent, ReplicaSet, StatefulSet, owner reference]
+outcomes:
+  - Predict how a controller reacts to a change, even one that it missed
+  - Write an idempotent reconcile function
+  - Follow owner references to the object that manages a Pod
 misconceptions:
   - belief: A controller reacts to notifications, so a change that it misses is lost.
     step: While nobody looks
@@ -17,8 +21,8 @@ members: 3
 workers: 3
 profile: classroom
 layout: terminal
-level: application
-focus: [object/deployments.apps/default/web#replicas, object/replicasets.apps/default/web-*#replicas, pod/default/web-*#]
+level: components
+omit: [etcd, apiserver, scheduler, node-components, node-usage, system-pods]
 ---
 apiVersion: apps/v1
 kind: Deployment

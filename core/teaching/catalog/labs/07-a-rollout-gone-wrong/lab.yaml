@@ -5,6 +5,10 @@ editor: nano
 about: Update a Deployment without downtime, deploy a broken version, and roll it back.
 minutes: 20
 concepts: [rolling update, maxSurge, maxUnavailable, readiness probe, rollback]
+outcomes:
+  - Roll out a new version, and record its change cause
+  - Return a stalled rollout to a working revision
+  - Set the pace of a rollout, and pause it
 misconceptions:
   - belief: A rolling update stops the old version before it starts the new one.
     step: Roll out a new version

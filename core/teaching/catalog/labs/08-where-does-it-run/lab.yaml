@@ -5,6 +5,11 @@ editor: nano
 about: Rule out nodes with a node selector, a resource request and a taint, and read the scheduler's reasons.
 minutes: 25
 concepts: [scheduler, filtering, scoring, node selector, resource request, taint, toleration]
+outcomes:
+  - Find out why a Pod is Pending
+  - Restrict a Pod to certain nodes with a node selector
+  - Reserve CPU for a container
+  - Dedicate a node with a taint and a toleration
 misconceptions:
   - belief: The scheduler places Pods by how busy the nodes are.
     step: How many were out?
@@ -17,3 +22,4 @@ profile: classroom
 layout: terminal
 level: components
 highlight: [scheduler/]
+omit: [etcd, controllers, node-components, system-pods]

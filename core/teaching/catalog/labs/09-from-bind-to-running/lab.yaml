@@ -5,6 +5,10 @@ editor: nano
 about: Watch the kubelet and the container runtime start a container, and see what they do when it keeps exiting.
 minutes: 20
 concepts: [kubelet, container runtime, CRI, Pod sandbox, Linux namespace, cgroup, CrashLoopBackOff]
+outcomes:
+  - Explain how the kubelet and the container runtime start a Pod
+  - List and stop containers on a node with crictl
+  - Explain what CrashLoopBackOff means
 misconceptions:
   - belief: A container is a small virtual machine.
     step: What is a container?
@@ -16,3 +20,4 @@ workers: 1
 profile: classroom
 layout: terminal
 level: components
+parts: [node/worker-1]

@@ -5,6 +5,10 @@ editor: nano
 about: Power off a node, and measure how long the cluster takes to notice and to replace its Pods.
 minutes: 25
 concepts: [Lease, node controller, condition, taint, toleration, eviction]
+outcomes:
+  - Predict when the cluster notices a failed node and replaces its Pods
+  - Explain why an evicted Pod stays Terminating
+  - Change the eviction delay with a toleration
 misconceptions:
   - belief: When a node fails, its Pods move to another node immediately.
     step: "Predict: time to replacement"
@@ -15,8 +19,9 @@ members: 3
 workers: 3
 profile: classroom
 layout: terminal
-level: overview
-highlight: [node/worker-2]
+level: components
+highlight: [node/worker-2, pod/default/web-*]
+omit: [etcd, apiserver, scheduler, node-components, node-usage, system-pods]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -5,6 +5,11 @@ editor: nano
 about: Trace a packet from a client to a Pod behind a Service, then stop kube-proxy and see what breaks.
 minutes: 25
 concepts: [Service, ClusterIP, EndpointSlice, kube-proxy, iptables, DNAT, LoadBalancer]
+outcomes:
+  - Trace a packet from a client to a Pod behind a Service
+  - Recognize and repair stale rules on a node
+  - Publish Pods through a node port or a load balancer
+  - Preserve the address of an external client
 misconceptions:
   - belief: Traffic to a Service passes through a proxy process.
     step: "Predict: without kube-proxy"
@@ -17,6 +22,7 @@ profile: classroom
 layout: diagram
 level: components
 highlight: [service/default/web]
+omit: [etcd, apiserver, scheduler, controllers, node-usage, system-pods]
 ---
 apiVersion: apps/v1
 kind: Deployment

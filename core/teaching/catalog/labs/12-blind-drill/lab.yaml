@@ -3,6 +3,9 @@ release: 0.5.0
 about: Diagnose three hidden failures from their symptoms, and fix them.
 minutes: 25
 concepts: [control plane, desired state, Event, condition]
+outcomes:
+  - Test a cluster with a small change
+  - Trace a symptom back to the component that failed
 misconceptions:
   - belief: If all Pods are running, the cluster is healthy.
     step: "Incident 1: no new Pods start"
@@ -13,6 +16,7 @@ workers: 3
 profile: classroom
 layout: terminal
 level: components
+omit: [etcd-members, node-usage, system-pods]
 ---
 apiVersion: apps/v1
 kind: Deployment
