@@ -23,7 +23,7 @@ const column = /** @type {HTMLElement} */ (document.getElementById('lab'));
 /** @type {HeldResponses<any>} The request contexts of htmx. */
 const held = new HeldResponses();
 const released = new WeakSet();
-const explanation = new Explanation(markPhase);
+const explanation = new Explanation(onExplanation);
 let changes = new StepChanges();
 let shown = progressIn(column);
 /** @type {import('./replay.js').Period | null} */
@@ -41,7 +41,7 @@ function progressIn(root) {
   /** @type {(selector: string) => Element[]} */
   const all = (selector) => [...root.querySelectorAll(selector)];
   const ticks = all('.findings > li').flatMap((goal, index) => (goal.matches('.passed') ? `goal ${index}` : []));
-  const verdicts = all('.predictions > :is(.passed, .wrong) > dt').map((ask) => `${VERDICT} ${ask.textContent}`);
+  const verdicts = all('.predictions > :is(.passed, .wrong) > dt').map((ask) => `${VERDICT} ${ask.getAttribute('title')}`);
   const isPassed = standing === 'passed' && kind !== 'predict' && kind !== 'explain';
   const reveals = [...ticks, ...verdicts, ...(isPassed ? [PASS] : [])];
   return { place, reveals, judged: /** @type {Position} */ (judged.split('.').map(Number)) };
@@ -64,6 +64,12 @@ function markPhase() {
   if (phase) page.dataset.sequence = phase;
   else delete page.dataset.sequence;
   if (phase) silenceToast();
+}
+
+/** The sentence returns to the lesson pane, where it can be out of sight. */
+function onExplanation() {
+  markPhase();
+  if (!explanation.isOpen) document.getElementById('step-explanation')?.scrollIntoView({ block: 'nearest' });
 }
 
 /** A screen reader still gets the message, and everyone gets an error. */
@@ -92,10 +98,11 @@ function holdResponse(event) {
   passTime = next.reveals.includes(PASS) ? (passTime ?? clusterTime()) : null;
   const hasVerdict = newsOf(next, shown).some((key) => key.startsWith(VERDICT));
   const onlyGradesAnswer = ctx.sourceElement.matches('.question') && !hasVerdict; // the diagram has nothing to show
+  const isRefusal = Boolean(tasks[0].fragment.querySelector('[data-refusal] .problem')); // no later response repeats it
   const situation = {
     next,
     shown,
-    isWatched: isWatched() && !onlyGradesAnswer,
+    isWatched: isWatched() && !onlyGradesAnswer && !isRefusal,
     isAction: ctx.request.method === 'POST',
   };
   const now = performance.now();

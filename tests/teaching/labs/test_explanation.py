@@ -7,6 +7,7 @@ from django.utils.html import strip_tags
 
 from core.teaching.labs.pages.sequence import with_explanation
 from core.teaching.labs.parsing.text import html
+from core.web.dashboard.templatetags.formatting import last_sentence
 
 LONG = "This sentence goes on" + " and on" * 40 + "."
 MARKED = re.compile(r'<(p|span) id="step-explanation"><span class="first-sentence">(.*?)</span>(.*?)</\1>', re.DOTALL)
@@ -35,3 +36,16 @@ def test_the_first_short_sentences_are_marked_and_no_text_changes(result: str, s
     found = MARKED.search(marked)
     assert (found and [strip_tags(each).strip() for each in found.groups()[1:]]) == sentences
     assert strip_tags(marked) == strip_tags(html(result))
+
+
+@pytest.mark.parametrize(
+    ("ask", "shown"),
+    [
+        ("Next you will apply hello.yaml. How many Pods run in the end?", "How many Pods run in the end?"),
+        ("Du wechselst zu Version 2.0. Was passiert?", "Was passiert?"),
+        ("Was passiert, wenn z. B. Pods ausfallen?", "Was passiert, wenn z. B. Pods ausfallen?"),
+        ("You delete the Pod. Why?", "You delete the Pod. Why?"),
+    ],
+)
+def test_a_verdict_repeats_only_the_question_of_a_prediction(ask: str, shown: str) -> None:
+    assert last_sentence(ask) == shown

@@ -34,6 +34,12 @@ def clock(seconds: float) -> str:
 
 
 @register.filter
+def last_sentence(text: str) -> str:
+    """Return the last sentence of a plain text. A period after a single letter belongs to an abbreviation."""
+    return re.split(r"(?<=[.!])(?<![\s.][^\W\d]\.)\s+(?=[A-ZÄÖÜ]\w* \w)", str(text))[-1]
+
+
+@register.filter
 def breakable(name: str) -> SafeString:
     """Let a long name wrap after `/` and `:` instead of inside a word."""
     return mark_safe(re.sub("([/:])", r"\1<wbr>", escape(str(name))))
