@@ -1,39 +1,98 @@
-"""Removes an outage that has ended from the recent request counts, so that a repair shows with the first success.
+"""Decides whether an outage has ended, so that the current traffic figures show a repair before their window has passed.
 
-Current figures cover some seconds. They would report failures for that long after a repair. An outage has ended if no
-request succeeded until the last failure, and one has succeeded since. Requests that fail only now and then still count.
+Only an outage in which every request in the window failed can end in this way. A success alone proves little, because a
+Service that fails most requests also has some. So the evidence must be more:
+
+- The first success is enough if somebody changed the cluster during the outage.
+- Otherwise, it takes `SUCCESSES_MIN` in a row.
+- If the requests had already failed and recovered in the last `HISTORY` seconds, it takes both.
+
+The journal keeps every count, and grades, plots and measurements read those. The browser gets the result in the report.
 """
 
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import accumulate
+from math import inf
 
 from core.journal.events import EdgeCount, Outcome, PathCount, RequestsCounted
 from core.lib.kube.failed_calls import CONNECTIONS, LOOKUPS, Cause, FailedCall
 
 DNS_PORT = 53
+SUCCESSES_MIN = 3
+HISTORY = 60.0  # virtual seconds
+
+Ends = tuple[str, str, str]
+"""The caller, the proxy and the target of an `EdgeCount`."""
+
+Successes = Sequence[tuple[float, int]]
+"""The virtual time and the number of successful requests in each entry that has any, oldest first."""
 
 
-def without_ended_outages(entries: Sequence[RequestsCounted]) -> Sequence[RequestsCounted]:
-    """Return the entries, oldest first, without the failures between the callers and targets that have recovered."""
-    last_failure = {edge[:3]: index for index, entry in enumerate(entries) for edge in entry.edges if edge.failed}
-    if not last_failure:
-        return entries
-    successes = [
-        (edge[:3], index)
-        for index, entry in enumerate(entries)
-        for edge in entry.edges
-        if edge.failed < edge.requests and edge[:3] in last_failure
-    ]
-    recovered = {ends for ends, index in successes if index > last_failure[ends]}
-    recovered -= {ends for ends, index in successes if index < last_failure[ends]}
+@dataclass(frozen=True)
+class Recoveries:
+    """The outages that have ended in `window`, the entries of the current figures.
+
+    `read_history` returns the entries of the last `HISTORY` seconds, and `read_last_change` the virtual time of the last
+    write or fault. They are called only if an outage may have ended.
+    """
+
+    window: Sequence[RequestsCounted]
+    read_history: Callable[[], Sequence[RequestsCounted]]
+    read_last_change: Callable[[], float]
+
+    @cached_property
+    def edges(self) -> Mapping[Ends, float]:
+        """The time from which each recovered edge counts as working."""
+        failing = {edge[:3] for entry in self.window for edge in entry.edges if edge.failed}
+        recent = _outcomes(self.window, failing)
+        candidates = {ends for ends, outcomes in recent.items() if _has_only_later_successes(*outcomes)}
+        history = _outcomes(self._history, candidates) if candidates else {}
+        times = {ends: self._ended_at(*outcomes) for ends, outcomes in history.items()}
+        return {ends: time for ends, time in times.items() if time is not None}
+
+    def includes(self, call: FailedCall, failures: Sequence[float]) -> bool:
+        """Return whether a program reaches what it asked for again. `failures` are the times at which the call failed."""
+        recent = {} if call.is_exec else _successes_by_target(call, self.window)
+        targets = [target for target, successes in recent.items() if _has_only_later_successes(failures, successes)]
+        history = _successes_by_target(call, self._history) if targets else {}
+        return any(self._ended_at(failures, history.get(target, ())) is not None for target in targets)
+
+    @cached_property
+    def _history(self) -> Sequence[RequestsCounted]:
+        return self.read_history()
+
+    @cached_property
+    def _last_change(self) -> float:
+        return self.read_last_change()
+
+    def _ended_at(self, failures: Sequence[float], successes: Successes) -> float | None:
+        last_failure = max(failures, default=inf)
+        worked_at = max((time for time, _ in successes if time < last_failure), default=-inf)
+        began = min((time for time in failures if time >= worked_at), default=inf)
+        is_flapping = any(time < worked_at for time in failures)
+        later = [each for each in successes if each[0] > last_failure]
+        totals = zip(later, accumulate(count for _, count in later), strict=True)
+        confirmed_at = next((time for (time, _), total in totals if total >= SUCCESSES_MIN), None)
+        if is_flapping:
+            return confirmed_at if confirmed_at is not None and self._last_change > began else None
+        if confirmed_at is None and later and self._last_change > began:
+            return later[0][0]
+        return confirmed_at
+
+
+def without_failures(entries: Sequence[RequestsCounted], recovered: Iterable[Ends]) -> Sequence[RequestsCounted]:
+    """Return the entries without the failures of these edges."""
+    recovered = set(recovered)
     if not recovered:
         return entries
-    targets = {target for _, _, target in recovered} - {target for _, _, target in last_failure.keys() - recovered}
-    services = {target.removeprefix("Service/") for target in targets}
 
     def is_current(edge: EdgeCount) -> bool:
         return not edge.failed or edge[:3] not in recovered
 
+    still_failing = {edge.target for entry in entries for edge in entry.edges if edge.failed and is_current(edge)}
+    services = {target.removeprefix("Service/") for _, _, target in recovered if target not in still_failing}
     return [
         replace(
             entry,
@@ -46,16 +105,31 @@ def without_ended_outages(entries: Sequence[RequestsCounted]) -> Sequence[Reques
     ]
 
 
-def has_recovered(call: FailedCall, failed_at: float, entries: Sequence[RequestsCounted]) -> bool:
-    """Return whether a program has reached what it asked for, but only after the virtual time of its last failure."""
-    if call.is_exec:
-        return False
-    first_success: dict[tuple[str, str], float] = {}
+def _has_only_later_successes(failures: Sequence[float], successes: Successes) -> bool:
+    """The entry in which an outage ends can have both failures and successes."""
+    return bool(successes) and successes[0][0] >= max(failures) and successes[-1][0] > max(failures)
+
+
+def _outcomes(entries: Iterable[RequestsCounted], wanted: set[Ends]) -> Mapping[Ends, tuple[list[float], Successes]]:
+    """Return the times of the failures, and the successes, of each wanted edge."""
+    found: dict[Ends, tuple[list[float], list[tuple[float, int]]]] = {ends: ([], []) for ends in wanted}
+    for entry in entries if wanted else ():
+        for edge in (each for each in entry.edges if each[:3] in wanted):
+            failures, successes = found[edge[:3]]
+            if edge.failed:
+                failures.append(entry.end)
+            if edge.failed < edge.requests:
+                successes.append((entry.end, edge.requests - edge.failed))
+    return found
+
+
+def _successes_by_target(call: FailedCall, entries: Iterable[RequestsCounted]) -> Mapping[str, Successes]:
+    found: dict[str, list[tuple[float, int]]] = {}
     for entry in entries:
         for path in entry.paths:
             if path.client == call.client and path.outcome == Outcome.SUCCESS and _could_lead_to(call, path):
-                first_success.setdefault((path.service, "" if path.service else path.pod), entry.end)
-    return any(time > failed_at for time in first_success.values())
+                found.setdefault(path.service or f"Pod/{path.pod}", []).append((entry.end, path.requests))
+    return found
 
 
 def _could_lead_to(call: FailedCall, path: PathCount) -> bool:

@@ -5,7 +5,6 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from core.journal.events import EdgeCount, Outcome, PathCount, RequestCount, RequestsCounted
-from core.journal.recovery import without_ended_outages
 from core.lib.kube.grouping import group_by
 from core.lib.kube.remembering import remembered
 from core.models import JournalEntry
@@ -187,8 +186,13 @@ class RecentTraffic(NamedTuple):
         return failed_percent(sum_of_edges(edges)) if edges else 0
 
 
+def window_of(entries: Sequence[RequestsCounted]) -> list[RequestsCounted]:
+    """Return the entries of the last `WINDOW` seconds that `entries` cover."""
+    return [entry for entry in entries if entry.end > entries[-1].end - WINDOW]
+
+
 def recent_in(entries: Sequence[RequestsCounted]) -> RecentTraffic:
-    """Add up the request counts of the last `WINDOW` seconds that `entries` cover, without an outage that has ended."""
-    recent = without_ended_outages([entry for entry in entries if entry.end > entries[-1].end - WINDOW])
+    """Add up the request counts of the last `WINDOW` seconds that `entries` cover."""
+    recent = window_of(entries)
     paths = [path for entry in recent for path in entry.paths]
     return RecentTraffic(edges_in(recent), paths, [count for entry in recent for count in entry.counts])

@@ -68,6 +68,7 @@ export class Play {
   /** Draw these regions anew, or everything. */
   redraw(...regions) {
     if (!regions.length) this.pace.hurry();
+    this.traffic.forget(report()?.ended_outages);
     if (this.state && (!regions.length || regions.includes('nodes'))) this.picture.traffic = summarizeTraffic(this.traffic.entries, this.now(performance.now()).time, report()?.failures);
     this.picture.forget(...regions);
     this.go();

@@ -20,12 +20,15 @@ from core.analysis.readmodel.history import NO_HISTORY, History, Version, path_o
 from core.analysis.readmodel.history import Objects as Objects
 from core.analysis.readmodel.last_writes import StoredWrite, last_writes
 from core.analysis.readmodel.newest_counts import NewestCounts
+from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.readmodel.secret_filter import SecretFilter
-from core.journal.events import FailuresCounted, NodeStarved, RequestsCounted, UsageSampled
+from core.journal.actors import is_person
+from core.journal.events import FailuresCounted, Intervened, NodeStarved, RequestsCounted, UsageSampled
 from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry, newest
+from core.journal.recovery import HISTORY, Recoveries, without_failures
 from core.journal.terms import term
-from core.journal.traffic import LATE_MAX, WINDOW, RecentTraffic, counted_between, recent_in
+from core.journal.traffic import LATE_MAX, WINDOW, RecentTraffic, counted_between, recent_in, window_of
 from core.journal.usage import usage_between
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.apiserver.store.retained import RetainedObjects
@@ -192,6 +195,7 @@ class ClusterView:
     unfiltered: "ClusterView | None" = None
     read_proxy_notes: Callable[[Sequence[str]], Mapping[str, Disk]] | None = None
     read_last_writes: Callable[[], Mapping[str, StoredWrite]] = dict
+    keeps_ended_outages: bool = False  # in `recent_traffic`, for a measurement
 
     @property
     def shows_commands(self) -> bool:
@@ -317,17 +321,32 @@ class ClusterView:
 
     @cached_property
     def recent_traffic(self) -> RecentTraffic:
-        """The requests of the last seconds."""
-        return recent_in(self.recent_entries)
+        """The requests of the last seconds, without an outage that has ended."""
+        return recent_in(without_failures(self._recent_entries, self.recoveries.edges))
 
     @cached_property
-    def recent_entries(self) -> Sequence[RequestsCounted]:
-        """The counts of the last seconds. In the past, an entry that ends later would add future failures."""
+    def recoveries(self) -> Recoveries:
+        """The outages that have just ended. A drill has none, so that its figures agree with its verdict."""
+
+        def last_change() -> float:
+            writes = [write.time for write in self.last_writes.values() if is_person(write.actor)]
+            faults = [self.now - past.age for past in self.journal(Intervened, most=1)]
+            return max([*writes, *faults], default=-inf)
+
+        window = () if self.keeps_ended_outages or EXPLANATIONS in self.hidden else self._recent_entries
+        return Recoveries(window, lambda: self._counted_since(self.now - HISTORY), last_change)
+
+    @cached_property
+    def _recent_entries(self) -> Sequence[RequestsCounted]:
         for since in (self.now - WINDOW - 2, self.now - LATE_MAX):  # the counts usually lag by less than two seconds
-            entries = [entry for entry in self.traffic(since) if not self.is_past or entry.end <= self.now]
+            entries = self._counted_since(since)
             if entries and entries[-1].end - WINDOW >= since:
                 break
-        return entries
+        return window_of(entries)
+
+    def _counted_since(self, since: float) -> list[RequestsCounted]:
+        """In the past, an entry that ends later would add future failures."""
+        return [entry for entry in self.traffic(since) if not self.is_past or entry.end <= self.now]
 
     @cached_property
     def controlled(self) -> Mapping[str, list[Obj]]:

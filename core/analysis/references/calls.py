@@ -13,7 +13,7 @@ from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.journal.events import FailuresCounted
-from core.journal.recovery import has_recovered
+from core.journal.recovery import HISTORY
 from core.journal.traffic import WINDOW, failed_percent, is_failing
 from core.lib.kube.failed_calls import CONNECTIONS, Cause, FailedCall
 from core.lib.kube.ingresses import INGRESSES
@@ -66,15 +66,18 @@ def recent_failures(view: ClusterView, seconds: float = WINDOW) -> list[FailedCa
     if not any(past.age < seconds for past in view.newest_failures):
         return []
     counts: Counter[FailedCall] = Counter()
-    failed_at: dict[FailedCall, float] = {}
+    failed_at: dict[FailedCall, list[float]] = {}
     for past in view.journal(FailuresCounted, most=ENTRIES_MAX):
-        for call in past.event.failures if past.age < seconds else ():
+        for call in past.event.failures if past.age < max(seconds, HISTORY) else ():
             key = call._replace(calls=0)
-            counts[key] += call.calls
-            failed_at[key] = max(past.event.end, failed_at.get(key, 0))
-    entries = view.recent_entries if seconds <= WINDOW else ()
-    frequent = counts.most_common(FAILURES_MAX)
-    return [call._replace(calls=calls) for call, calls in frequent if not has_recovered(call, failed_at[call], entries)]
+            failed_at.setdefault(key, []).append(past.event.end)
+            if past.age < seconds:
+                counts[key] += call.calls
+    return [
+        call._replace(calls=calls)
+        for call, calls in counts.most_common(FAILURES_MAX)
+        if seconds > WINDOW or not view.recoveries.includes(call, failed_at[call])
+    ]
 
 
 def failure_references(view: ClusterView, seconds: float = WINDOW) -> Iterator[tuple[FailedCall, Reference]]:

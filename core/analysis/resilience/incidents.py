@@ -99,4 +99,5 @@ def view_of(runner: Runner) -> ClusterView:
     cluster = Cluster.read(runner.cluster.pk)
     cluster.clock_base, cluster.paused = runner.now(), True
     traffic = partial(counted_between, cluster.pk, until=runner.now())
-    return with_cached_reads(replace(ClusterView.bare(cluster), now=runner.now(), traffic=traffic, is_shared=True))
+    view = replace(ClusterView.bare(cluster), now=runner.now(), traffic=traffic)
+    return with_cached_reads(replace(view, is_shared=True, keeps_ended_outages=True))

@@ -138,6 +138,8 @@ def _report(view: ClusterView, *, may_work: bool, seen: Sequence[float], track: 
     overdue = [problem for problem in problems if problem.warn_at <= view.now]
     found, expected = (incidents(view, each) for each in split_expected(view, overdue))
     fields = outlook_fields(view, found) | health_fields(view, problems, found, expected)
+    if recovered := view.recoveries.edges:
+        fields["ended_outages"] = [[*ends, time] for ends, time in sorted(recovered.items())]
     if failure := last_failure(view):
         fields["typed_call"] = {"id": failure.seq, "title": failure.title}
     if notices := reported_notices(view, {problem.subject for problem in overdue}):

@@ -1,16 +1,25 @@
 """When a goal reports that requests succeed, the Application view no longer draws the failure that came before."""
 
+from dataclasses import replace
+from math import inf
+from random import Random
+from unittest.mock import ANY
+
 import pytest
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.analysis.references.model import Kind
 from core.journal.events import EdgeCount, PathCount, RequestsCounted
-from core.journal.recovery import has_recovered
-from core.journal.traffic import recent_in
+from core.journal.recovery import Recoveries, without_failures
+from core.journal.traffic import recent_in, window_of
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.models import Cluster
 from core.simulator.engine.clock import WallClock
+from core.teaching.labs.broken_references import KINDS
 from core.teaching.labs.solutions.proofs import read_solution
 from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.outlook import report_of
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.detour_player import player_at
 
@@ -25,21 +34,77 @@ def counted(outcomes: str, service: str = "default/api") -> list[RequestsCounted
     return entries
 
 
-@pytest.mark.parametrize(("outcomes", "failed"), [("----+", 0), ("-++++", 0), ("-----", 5), ("-+--+", 3), ("---+-", 4)])
+def recoveries(outcomes: str, service: str = "default/api") -> Recoveries:
+    """Somebody changes the cluster at the `!`."""
+    entries = counted(outcomes.replace("!", ""), service)
+    last_change = outcomes.index("!") - 0.5 if "!" in outcomes else -inf
+    return Recoveries(window_of(entries), lambda: entries, lambda: last_change)
+
+
+@pytest.mark.parametrize(
+    ("outcomes", "failed"),
+    [
+        ("----!+", 0),
+        ("++--!--------+", 0),
+        ("----+", 4),
+        ("!----++", 4),
+        ("----+++", 0),
+        ("-----", 5),
+        ("-+--!+++", 3),
+        ("---!+-", 4),
+        ("--++++----------+++++", 5),
+        ("--++++----------!+", 9),
+        ("--++++----------!+++", 0),
+    ],
+)
 def test_only_an_outage_that_has_ended_leaves_the_current_figures(outcomes: str, failed: int) -> None:
-    (edge,), paths, _ = recent_in(counted(outcomes))
+    ended = recoveries(outcomes)
+    (edge,), paths, _ = recent_in(without_failures(ended.window, ended.edges))
     assert edge.failed == failed
     assert sum(path.outcome != "success" for path in paths) == failed
 
 
+def test_a_service_that_fails_most_requests_never_looks_healthy() -> None:
+    outcomes = "".join(Random(1).choices("-+", weights=(95, 5), k=1000))
+    assert "---------+" in outcomes
+    assert not any(recoveries(outcomes[end - 60 : end]).edges for end in range(60, 1000))
+
+
+def test_a_cluster_without_an_ended_outage_causes_no_further_query() -> None:
+    for outcomes in ("++++", "----", "+-+-+"):
+        assert not Recoveries(counted(outcomes), pytest.fail, pytest.fail).edges
+
+
+def test_no_goal_depends_on_the_current_calls() -> None:
+    assert Kind.CALL not in KINDS
+
+
 @pytest.mark.parametrize(
     ("outcomes", "service", "is_over"),
-    [("--+", "default/api", True), ("+-+", "default/api", False), ("--+", "default/db", False)],
-    ids=["repaired", "fails now and then", "reaches another Service"],
+    [
+        ("--!+", "default/api", True),
+        ("--+", "default/api", False),
+        ("+-!+", "default/api", False),
+        ("--!+", "default/db", False),
+    ],
+    ids=["repaired", "succeeds once", "fails now and then", "reaches another Service"],
 )
 def test_a_failed_lookup_is_over_once_its_service_responds(outcomes: str, service: str, is_over: bool) -> None:
     lookup = FailedCall("default/web", Cause.DNS_TIMEOUT, "api.default")
-    assert has_recovered(lookup, 1, counted(outcomes, service)) == is_over
+    failures = [second for second, sign in enumerate(outcomes) if sign == "-"]
+    assert recoveries(outcomes, service).includes(lookup, failures) == is_over
+
+
+@pytest.mark.long
+@pytest.mark.django_db(transaction=True)
+def test_the_browser_learns_of_an_ended_outage_but_a_drill_and_a_measurement_keep_it() -> None:
+    with player_at("apps-network-policies", "dns") as player:
+        view = replace(ClusterView.of(player.cluster.cluster), traffic=lambda since: counted("----+++"))
+        ended = report_of(view, may_work=True)["ended_outages"]
+        assert ended == [["Pod/default/web", "", "Service/default/api", ANY]]
+        assert view.recent_traffic.failed_percent("default/api") == 0
+        for other in (replace(view, keeps_ended_outages=True), replace(view, hidden={EXPLANATIONS: ""})):
+            assert other.recent_traffic.failed_percent("default/api") == 57
 
 
 @pytest.mark.long

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
+from dataclasses import replace
 from enum import StrEnum
 from functools import cached_property
 from itertools import count, islice
@@ -80,7 +81,7 @@ class Goal(Protocol):
 
 def view_of(copy: Runner) -> ClusterView:
     """Return the view of a copy at its own time."""
-    return ClusterView.bare(Cluster.read(copy.cluster.pk), copy.now())
+    return replace(ClusterView.bare(Cluster.read(copy.cluster.pk), copy.now()), keeps_ended_outages=True)
 
 
 class Verifier:

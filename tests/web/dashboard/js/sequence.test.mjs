@@ -10,6 +10,8 @@ import {
 } from '../../../../static/js/lesson/held-responses.js';
 import { fits, lineBetween, place } from '../../../../static/js/lesson/placement.js';
 import { StepChanges } from '../../../../static/js/lesson/step-changes.js';
+import { edgeRates } from '../../../../static/js/model/service-traffic.js';
+import { Traffic } from '../../../../static/js/traffic.js';
 import { numbered, request, section, watch } from './journal.mjs';
 
 const step = (revision, ...reveals) => ({ place: '1', reveals, judged: [revision, 0] });
@@ -179,4 +181,23 @@ test('a pane that the subject or the labels fill has no room', () => {
   const whole = { x: 0, y: 0, ...PANE };
   assert.equal(place([SIZE], scene(whole)), null);
   assert.equal(place([SIZE], scene({ x: 0, y: 0, width: 9, height: 9 }, { content: [whole] })), null);
+});
+
+test('the Cluster view drops an outage that the server reports as ended, except at an earlier time', () => {
+  const ends = ['', '', 'Service/default/api'];
+  const entries = [1, 1, 1, 1, 0].map((failed, second) => ({
+    start: second,
+    end: second,
+    edges: [[...ends, 1, failed, failed ? 5000 : 2, 0, '']],
+    edge_details: [[0, failed ? 'bad' : '']],
+  }));
+  const figures = (shown) => {
+    const traffic = new Traffic();
+    traffic.begin({ at: [0, 0], traffic: shown });
+    traffic.forget([[...ends, 4]]);
+    const [{ rate, failed, millis, tone }] = edgeRates(traffic.entries, 4);
+    return [rate, failed, millis, tone];
+  };
+  assert.deepEqual(figures(entries), [1, 0, 2, 'plain']);
+  assert.deepEqual(figures(entries.slice(0, 4)), [1, 1, 5000, 'bad']);
 });
