@@ -11,7 +11,7 @@ from core.lib.language import tr
 from core.web.dashboard.application.card_marks import Marks
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.containers import pod_rows, with_headings
-from core.web.dashboard.application.fields import field_row, field_rows, is_named, values_at
+from core.web.dashboard.application.fields import annotation_rows, field_row, field_rows, is_named, values_at
 from core.web.dashboard.application.links import Link
 from core.web.dashboard.application.model import Card, Document, Edge, Group, Row
 from core.web.dashboard.application.stateful_pods import stateful_pod_rows
@@ -80,7 +80,8 @@ class Graph:
             return ()
         if address[0] == "pods":
             return pod_rows(obj, is_open=is_open)
-        return field_rows(address[0], obj, is_open=is_open, named=self.source.named_fields.get(card_id, ()))
+        names = self.source.named_fields.get(card_id, ())
+        return [*field_rows(address[0], obj, is_open=is_open, named=names), *annotation_rows(address[0], obj, names)]
 
     def _attach(self, card_id: str, rows: dict[str, Row], row: Row | None, kind: str) -> str:
         """Add a link's row, and return its id. If the kind lists the field, or a part or parent of it, use that row."""

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from itertools import islice
 from typing import Any
 
@@ -123,6 +124,15 @@ def field_rows(resource: str, obj: Obj, *, is_open: bool, named: Iterable[str] =
             if resource == "resourcequotas" and (used := obj.get("status", {}).get("used", {}).get(path[-1])):
                 row.note = tr("{amount} used", amount=shortened(str(used)))
             yield row
+
+
+def annotation_rows(resource: str, obj: Obj, names: Iterable[str]) -> Iterator[Row]:
+    """Yield a row for each annotation whose key is one of the names."""
+    annotations = obj["metadata"].get("annotations") or {}
+    for key in names:
+        if key in annotations:
+            value = HIDDEN if resource == "secrets" else annotations[key]  # kubectl apply copies the data there
+            yield replace(field_row(("metadata", "annotations", key), value), key=f"{key.rpartition('/')[2]}:")
 
 
 def is_named(path: str, names: Iterable[str]) -> bool:

@@ -75,3 +75,14 @@ def test_a_node_port_leads_from_each_node_to_its_service(spec, nodes):
     world.run(10)
     document = document_of(view_of(world), Query(["service/default/docs#type", "node/*#"]))
     assert [edge.source for edge in document.edges if edge.label == "node port"] == nodes
+
+
+@pytest.mark.parametrize(
+    ("kind", "resource", "is_shown"), [("configmap", "configmaps", True), ("secret generic", "secrets", False)]
+)
+def test_a_focus_can_name_an_annotation(kind, resource, is_shown):
+    world = World(members=1, workers=1)
+    kubectl(world, f"create {kind} notes")
+    kubectl(world, f"annotate {resource} notes example.com/reason=approved example.com/author=ops")
+    (card,) = document_of(view_of(world), Query([f"object/{resource}/default/notes#example.com/reason"])).cards
+    assert [(row.key, row.value == "approved") for row in card.rows] == [("reason:", is_shown)]
