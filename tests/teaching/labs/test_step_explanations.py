@@ -56,6 +56,7 @@ NEW_SUBJECTS: dict[str, dict[str, str]] = {
     "when-a-node-dies": {"delay": "the tolerations", "challenge": "the nodes"},
     "where-does-it-run": {},
     "who-talks-to-etcd": {"The way of an order": "the stored objects", "Without the one in the middle": "the cluster"},
+    "why-three": {},
 }
 """The labs that these tests cover. Each lists the steps that change the drawing, by id, with their new subject."""
 
