@@ -20,6 +20,7 @@ IMAGES = "spec.template.spec.containers.*.image"
 CONFIGMAP_REFS = "spec.template.spec.containers.*.envFrom.*.configMapRef.name"
 WEBHOOKS = "webhooks.*.name webhooks.*.rules.*.resources webhooks.*.failurePolicy"
 POLICY_RULES = "spec.matchConstraints.resourceRules.*.resources"
+SPEC_SCHEMA = "spec.versions.*.schema.openAPIV3Schema.properties.spec"
 FIELDS = {
     "certificatesigningrequests": "spec.signerName spec.usages status.conditions.*.type",
     "clusterrolebindings": "subjects.* roleRef",
@@ -75,7 +76,7 @@ Other kinds list their `spec` and their finalizers.
 """
 DETAILS = {
     "configmaps": "metadata.resourceVersion",
-    "customresourcedefinitions": "spec.versions.*.schema.openAPIV3Schema.properties.spec.properties.*",
+    "customresourcedefinitions": f"{SPEC_SCHEMA}.properties.* {SPEC_SCHEMA}.required",
     "daemonsets": "spec.template.spec.hostNetwork",
     "deployments": f"spec.selector spec.strategy.rollingUpdate.* spec.template.spec.hostNetwork {CONFIGMAP_REFS}",
     "gateways": "spec.listeners.*.allowedRoutes.namespaces.from spec.listeners.*.tls.certificateRefs.*",

@@ -65,6 +65,7 @@ SHOWN = {
     ("apps-daemonsets", "create", "end"): r"worker-2 .*dedicated=db NoSchedule",
     ("apps-gateways", "weights", "end"): r"canary:80 weight 1",
     ("operations-admission", "policy", "end"): r"expression: .*replicas",
+    ("operations-custom-resources", "validate", "end"): r"maximum=5 .*required: image",
     ("operations-image-builds", "push", "end"): r"Image registry .*Image layers .*COPY .*FROM",
     ("operations-image-builds", "stale", "end"): r"digest: (\S+)[\s\S]*digest: \1",
 }
