@@ -14,8 +14,12 @@ from core.teaching.labs.steps import ActStep
 
 NEW_SUBJECTS: dict[str, dict[str, str]] = {
     "a-rollout-gone-wrong": {},
+    "admin-cluster-upgrades": {"certificates": "the API server and the health of the nodes"},
     "admin-helm": {"install": "the objects of a release"},
     "admin-kustomize": {"base": "the objects that Kustomize builds"},
+    "admin-node-autoscaling": {},
+    "admin-node-maintenance": {"budget": "the budget", "uncordon": "the nodes"},
+    "admin-quotas": {},
     "admin-rbac": {"certificate": "the API server", "predict-scope": "who may do what"},
     "apps-daemonsets": {},
     "apps-gateways": {},
@@ -47,6 +51,14 @@ NEW_SUBJECTS: dict[str, dict[str, str]] = {
         "Mend it": "the node's rules",
         "An address for the world": "the fields of a Service",
     },
+    "operations-admission": {},
+    "operations-cascading-failures": {},
+    "operations-custom-resources": {"define": "the definition and its objects"},
+    "operations-etcd-backup": {},
+    "operations-image-builds": {},
+    "operations-resources": {},
+    "operations-slow-disks": {},
+    "operations-static-pods": {},
     "the-gatekeepers": {
         "Allowed, and yet refused": "the quota",
         "That is no pod": "the API server",

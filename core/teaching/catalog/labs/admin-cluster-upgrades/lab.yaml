@@ -4,6 +4,11 @@ about: Upgrade a cluster with kubeadm, join a node, and renew an expired certifi
 minutes: 20
 prepare: true
 concepts: [kubeadm, version skew, bootstrap token, certificate]
+outcomes:
+  - Upgrade the control plane with kubeadm
+  - Drain a node, and upgrade its kubelet
+  - Join a machine to the cluster
+  - Find and renew an expired certificate
 misconceptions:
   - belief: kubeadm upgrades the kubelets too.
     step: predict-version
@@ -12,7 +17,8 @@ members: 1
 workers: 2
 profile: classroom
 layout: terminal
-level: overview
+level: application
+focus: [node/*#kubeletVersion]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -5,6 +5,10 @@ minutes: 20
 prepare: true
 editor: nano
 concepts: [node pool, cluster autoscaler, HorizontalPodAutoscaler, PodDisruptionBudget]
+outcomes:
+  - Let the number of Pods and nodes follow the load
+  - Find out why no node is coming for a pending Pod
+  - Find out what keeps an idle node in the cluster
 misconceptions:
   - belief: The cluster autoscaler adds a node when the CPU usage of the nodes is high.
     step: predict-busy
@@ -15,8 +19,9 @@ workers: 1
 autoscale: "1:2"
 profile: classroom
 layout: terminal
-level: overview
+level: components
 highlight: [object/nodepools.cloud.cluster-viz.dev/worker]
+omit: [etcd, apiserver, scheduler, controllers, node-components, system-pods]
 ---
 apiVersion: cloud.cluster-viz.dev/v1
 kind: NodePool

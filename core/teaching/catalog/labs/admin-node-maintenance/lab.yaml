@@ -5,6 +5,11 @@ minutes: 17
 prepare: true
 editor: nano
 concepts: [cordon, drain, eviction, PodDisruptionBudget]
+outcomes:
+  - Cordon and drain a node, and return it to service
+  - Tell which Pods and files a drain loses
+  - Keep an application available with a PodDisruptionBudget
+  - Find out why a drain does not finish
 misconceptions:
   - belief: A drain evicts a Pod only if another node has room for it.
     step: predict-drain
@@ -12,7 +17,8 @@ members: 1
 workers: 2
 profile: classroom
 layout: terminal
-level: overview
+level: components
+omit: [etcd, apiserver, scheduler, controllers, node-components, node-usage, system-pods]
 ---
 apiVersion: apps/v1
 kind: Deployment

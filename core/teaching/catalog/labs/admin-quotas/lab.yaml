@@ -5,6 +5,11 @@ minutes: 17
 prepare: true
 editor: nano
 concepts: [ResourceQuota, LimitRange, PriorityClass, preemption]
+outcomes:
+  - Limit what a namespace can request with a ResourceQuota
+  - Give containers default requests and limits
+  - Find out why a Deployment gets no Pods under a quota
+  - Get an important Pod onto a full node
 misconceptions:
   - belief: A Pod without requests always fits in a quota.
     step: predict-quota

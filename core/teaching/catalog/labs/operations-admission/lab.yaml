@@ -5,6 +5,11 @@ minutes: 30
 prepare: true
 editor: nano
 concepts: [admission controller, Pod Security, ValidatingAdmissionPolicy, MutatingAdmissionPolicy, CEL]
+outcomes:
+  - Enforce a Pod Security level in a namespace
+  - Harden a container with a security context
+  - Reject requests with a policy of your own
+  - Change new objects with a mutating policy
 misconceptions:
   - belief: Enforcing a Pod Security level stops the Pods that violate it.
     step: predict-running

@@ -5,6 +5,11 @@ minutes: 30
 prepare: true
 editor: nano
 concepts: [cascading failure, retry storm, load shedding]
+outcomes:
+  - Trace a failure from a slow Service to its callers
+  - Choose a timeout that contains the failure
+  - Recognize a retry storm, and end it
+  - Keep an overloaded server useful with a short queue
 misconceptions:
   - belief: A slow dependency does less harm than one that is down.
     step: predict-slow

@@ -5,6 +5,11 @@ minutes: 35
 prepare: true
 editor: nano
 concepts: [CustomResourceDefinition, operator, reconcile, owner reference, finalizer]
+outcomes:
+  - Add a kind to the API with a CustomResourceDefinition
+  - Validate its objects with a schema
+  - Write a controller that acts on them
+  - Finish a deletion that a finalizer blocks
 misconceptions:
   - belief: A CustomResourceDefinition makes the cluster do something.
     step: predict-website

@@ -6,6 +6,11 @@ prepare: true
 editor: nano
 concepts: [etcd, snapshot, revision, data directory]
 sentences: [2]
+outcomes:
+  - Connect to etcd with its certificates
+  - Save a snapshot, and check it
+  - Restore a cluster from a snapshot
+  - Tell which changes a restore loses
 misconceptions:
   - belief: A restore adds the missing objects and keeps the newer ones.
     step: predict-late
@@ -16,7 +21,8 @@ members: 1
 workers: 1
 profile: classroom
 layout: terminal
-level: components
+level: application
+focus: [pod/kube-system/etcd-*#volumeMounts, pod/default/*#]
 ---
 apiVersion: apps/v1
 kind: Deployment

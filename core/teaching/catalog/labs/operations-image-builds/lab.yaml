@@ -5,6 +5,11 @@ minutes: 25
 prepare: true
 editor: nano
 concepts: [Dockerfile, layer, build cache, registry, imagePullPolicy, digest]
+outcomes:
+  - Build an image from a Dockerfile, and read its layers
+  - Push an image to a registry, and run it in a Pod
+  - Release a new version with a new tag
+  - Build a variant with a build argument, and save it as an archive
 misconceptions:
   - belief: Deleting a file in a later step makes an image smaller.
     step: layers
@@ -15,4 +20,4 @@ misconceptions:
 members: 3
 workers: 1
 layout: terminal
-level: overview
+level: application

@@ -5,6 +5,11 @@ minutes: 30
 prepare: true
 editor: nano
 concepts: [resource request, resource limit, CPU throttling, noisy neighbor, HorizontalPodAutoscaler]
+outcomes:
+  - Recognize CPU throttling, and choose a limit
+  - Protect a server from a noisy neighbor with a request
+  - Create an autoscaler, and calculate its replicas
+  - Control how soon an autoscaler scales down
 misconceptions:
   - belief: A container that reaches its CPU limit is killed.
     step: predict-limit

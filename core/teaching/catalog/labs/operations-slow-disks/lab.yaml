@@ -4,6 +4,11 @@ about: Slow down the disks of etcd one by one, and see when writes get slow, whe
 minutes: 20
 prepare: true
 concepts: [fsync, quorum, heartbeat, election timeout]
+outcomes:
+  - Tell which members a write waits for
+  - Explain how a slow disk causes an election
+  - Diagnose an outage in which every member is running
+  - Move the leadership away from a slow disk
 misconceptions:
   - belief: Every write waits for the slowest member.
     step: predict-follower
@@ -16,3 +21,4 @@ layout: terminal
 level: components
 parts: [etcd]
 highlight: [etcd/]
+omit: [node-components, node-usage, system-pods]
