@@ -52,8 +52,10 @@ export function drawNodeCard(pen, state, plan, node, now) {
   else if (!plan.omitted.has('node-usage')) drawThinUsage(pen, state, name, node);
   const inside = pen.inside('pods');
   for (const card of node.pods) drawPodCard(inside, subject, card, now);
-  if (!node.pods.length && plan.layers.objects)
-    pen.text('empty', x + w / 2, (node.top + y + h) / 2 + 2, tr('no Pods'), 'small mute middle');
+  if (node.pods.length || !plan.layers.objects) return;
+  const hasOmittedPods = plan.omitted.has('system-pods') && state.placed.get(name)?.length;
+  const note = hasOmittedPods ? tr('no application Pods') : tr('no Pods');
+  pen.text('empty', x + w / 2, (node.top + y + h) / 2 + 2, note, 'small mute middle');
 }
 
 /**

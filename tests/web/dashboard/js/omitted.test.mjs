@@ -36,6 +36,11 @@ test('a Pod has its name, its status and its restarts in a low pane', () => {
   assert.deepEqual([plan.podStyle, plan.height], ['large', 270]);
 });
 
+test('a node whose Pods are all omitted does not claim to have none', () => {
+  assert.match(picture(cluster(), { omit: ALL }).text, /no application Pods/);
+  assert.match(picture(cluster({ pods: {} }), { omit: ALL }).text, /no Pods/);
+});
+
 test('what fails is not omitted', () => {
   const failures = {
     apiserver: /API server/,
