@@ -65,6 +65,7 @@ export function lineBetween(box, subject) {
  * @property {Size} pane
  * @property {Box} subject
  * @property {Box[]} content The cards, labels and shapes. It covers none, and its line crosses as few as it can.
+ * @property {Box[]} [cells] Those of a table. It covers none, but its line can cross any number.
  * @property {Box[]} reserved What it must not cover either, such as the pointer and the terminal's prompt.
  * @property {Box[]} [avoided] What it covers as little as it can, such as lines between cards and older output.
  * @property {Box} [below] The part of the pane that is outside the diagram.
@@ -88,9 +89,9 @@ function crosses({ x1, y1, x2, y2 }, { x, y, width, height }) {
 }
 
 /** @type {(box: Box, scene: Scene) => number} Infinity for a place that is ruled out. */
-export function costOf(box, { subject, content, reserved, avoided = [], below }) {
+export function costOf(box, { subject, content, cells = [], reserved, avoided = [], below }) {
   const isCovered = (/** @type {Box} */ each) => overlap(box, each) > 0;
-  if (isCovered(grown(subject, GAP)) || reserved.some(isCovered) || content.some(isCovered)) return Infinity;
+  if ([[grown(subject, GAP)], reserved, content, cells].some((boxes) => boxes.some(isCovered))) return Infinity;
   const line = lineBetween(box, subject);
   const crossed = content.filter((each) => crosses(line, each) && !isInside(each, grown(subject, GAP / 2))).length;
   if (crossed > CROSSED_MAX) return Infinity;
@@ -99,7 +100,7 @@ export function costOf(box, { subject, content, reserved, avoided = [], below })
     Math.hypot(width, height) +
     COST.avoided * avoided.reduce((sum, each) => sum + overlap(box, each), 0) +
     COST.below * Number(Boolean(below && isCovered(below))) +
-    COST.crossed * crossed +
+    COST.crossed * (crossed + cells.filter((each) => crosses(line, each)).length) +
     COST.slanted * Number(Boolean(width && height)) +
     COST.offCenter * distance(box, subject) +
     COST.height * box.height

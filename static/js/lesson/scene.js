@@ -5,11 +5,11 @@ import { spots, visibleBox } from '../spotlight.js';
 
 /** @import {Box, Scene} from './placement.js' */
 
-const LABELS =
-  ':is(text, use):not(.app-card *), .app-card, button, th, td, #part-content :is(p, :not(:has(*))), #matrix-details *';
+const LABELS = ':is(text, use):not(.app-card *), .app-card, button:not(table *), #part-content :is(p, :not(:has(*)))';
+const CELLS = 'th, td, #matrix input, #matrix-details > *';
 const SHAPE_MAX = 80; // pixels; a larger path is a line or a frame
 const CONTENT_MAX = 500; // elements; a fuller diagram has no room
-const LINES_KEPT = 5; // of the terminal, including the prompt
+const LINES_KEPT = 3; // of the terminal, including the prompt
 const EDGE = 2; // pixels by which the edges of adjacent panes can differ
 
 /** @type {(root: Element, selector: string, origin: DOMRect) => Box[]} */
@@ -44,11 +44,12 @@ export function measureScene(stage, subject) {
   const paths = boxesIn(stage, 'path:not(.app-card *, .app-line *)', diagram);
   const shapes = paths.filter(({ width, height }) => Math.max(width, height) < SHAPE_MAX);
   const content = [...boxesIn(stage, LABELS, diagram), ...shapes];
-  if (content.length > CONTENT_MAX) return null;
+  const cells = boxesIn(stage, CELLS, diagram);
+  if (content.length + cells.length > CONTENT_MAX) return null;
   const avoided = boxesIn(stage, '.app-line', diagram);
   const rings = boxesIn(stage, '#highlights .highlight', diagram);
   const terminal = terminalBelow(diagram);
-  if (!terminal) return { pane: diagram, subject, content, avoided, reserved: rings };
+  if (!terminal) return { pane: diagram, subject, content, cells, avoided, reserved: rings };
 
   const height = terminal.getBoundingClientRect().bottom - diagram.top;
   const room = new DOMRect(diagram.left, diagram.top, diagram.width, height);
@@ -56,5 +57,5 @@ export function measureScene(stage, subject) {
   const controls = boxesIn(document.body, '#timebar, #shell > header :is(button, a)', room);
   const below = { x: 0, y: diagram.height, width: room.width, height: height - diagram.height };
   const reserved = [...rings, ...kept, ...controls];
-  return { pane: room, subject, content, avoided: [...avoided, ...older], reserved, below };
+  return { pane: room, subject, content, cells, avoided: [...avoided, ...older], reserved, below };
 }

@@ -177,6 +177,12 @@ test('the explanation leaves the diagram rather than cover the corner of a card,
   assert.equal(place([SIZE], withTerminal(310)), null);
 });
 
+test('the line reaches a cell in the middle of a matrix, from outside the table', () => {
+  const cell = (index) => ({ x: 100 * (index % 9), y: 30 * Math.floor(index / 9), width: 100, height: 30 });
+  const cells = Array.from({ length: 81 }, (_, index) => cell(index));
+  assert.ok(place([SIZE], scene(cell(31), { cells })).y >= 270);
+});
+
 test('a pane that the subject or the labels fill has no room', () => {
   const whole = { x: 0, y: 0, ...PANE };
   assert.equal(place([SIZE], scene(whole)), null);
