@@ -139,7 +139,8 @@ class Player:
         if not thing.count():
             self.open(f"node/{subject.rpartition('/')[2]}")
             thing = self.page.locator(f'#inspector [data-inspect="{subject}"]')
-        self.hand.press(thing.first, HEAD if "head" in (thing.first.get_attribute("class") or "") else None)
+        has_contents = subject in ("controllers/", "scheduler/") or "head" in (thing.first.get_attribute("class") or "")
+        self.hand.press(thing.first, HEAD if has_contents else None)
         expect(self.page.locator("#inspector")).to_have_attribute("data-here", subject)
 
     def show_internals(self) -> None:
