@@ -129,12 +129,25 @@ function drawWires(pen, state, spots) {
     if (!kind) continue;
     const curve = b === state.leader && kind === 'raft' ? ringRoute(other, one) : ringRoute(one, other); // a faulty link keeps its curve
     pen.path(`wire-${a}-${b}`, pathData(curve), `wire ${kind}`);
-    const crosses = kind === 'cut' ? [0.5] : [isBlocked(state, a, b) && 0.78, isBlocked(state, b, a) && 0.22];
+    const crosses = kind === 'cut' ? [uncoveredShare(curve, spots)] : [isBlocked(state, a, b) && 0.78, isBlocked(state, b, a) && 0.22];
     for (const share of crosses.filter(Boolean)) {
       const [x, y] = along(curve, share);
       pen.path(`cut-${a}-${b}-${share}`, cross({ x, y, r: 4 }), 'ballot cross');
     }
   }
+}
+
+/**
+ * In a flat ring, the middle of a link can lie behind a third member.
+ * @param {number[]} curve
+ * @param {{x: number, y: number, r: number, rim?: number}[]} spots
+ */
+function uncoveredShare(curve, spots) {
+  const isUncovered = (/** @type {number} */ share) => {
+    const [x, y] = along(curve, share);
+    return spots.every((spot) => Math.hypot(spot.x - x, spot.y - y) > (spot.rim ?? spot.r) + 4);
+  };
+  return [0.5, 0.3, 0.7, 0.15, 0.85].find(isUncovered) ?? 0.5;
 }
 
 /** A held vote waits on its link, near the receiver. */

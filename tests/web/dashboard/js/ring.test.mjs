@@ -54,6 +54,20 @@ test('nothing in the room is written smaller than 12 pixels, and its words cover
   }
 });
 
+test('no member covers the cross of a partitioned link', () => {
+  const faults = [[0, 1], [0, 2], [1, 2]].map(([a, b]) => ({ kind: 'partition', target: `etcd-${a}`, peer: `etcd-${b}` }));
+  const state = { ...alone(), faults };
+  for (const etcd of ROOMS) {
+    const ring = layoutRing(state.members, etcd);
+    const crosses = [];
+    const path = (key, data) => key.startsWith('cut-') && crosses.push(data.match(/[\d.]+/g).map((each) => Number(each) + 4));
+    const recording = (pen) => ({ ...pen, group: (key, attributes, paint) => paint({ ...pen, path }) });
+    drawn((pen) => drawEtcd(recording(pen), state, { etcd, ring }, { time: 1000.5 }));
+    assert.equal(crosses.length, 3);
+    assert.deepEqual(crosses.filter(([x, y]) => ring.spots.some((spot) => Math.hypot(spot.x - x, spot.y - y) < spot.rim)), []);
+  }
+});
+
 // -- time-outs --
 
 /** Three members whose leader is gone: the time-outs of the others end at 1001.0 and 1001.4. */
