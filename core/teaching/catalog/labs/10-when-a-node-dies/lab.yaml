@@ -20,7 +20,7 @@ workers: 3
 profile: classroom
 layout: terminal
 level: components
-highlight: [node/worker-2, pod/default/web-*]
+highlight: [node/worker-2]
 omit: [etcd, apiserver, scheduler, node-components, node-usage, system-pods]
 ---
 apiVersion: apps/v1
