@@ -21,3 +21,4 @@ profile: classroom
 layout: terminal
 level: components
 parts: [node/worker-1]
+omit: [etcd, scheduler, controllers, node-usage, system-pods]

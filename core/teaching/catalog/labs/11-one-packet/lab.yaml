@@ -22,7 +22,7 @@ profile: classroom
 layout: diagram
 level: components
 highlight: [service/default/web]
-omit: [etcd, apiserver, scheduler, controllers, node-usage, system-pods]
+omit: [etcd, scheduler, controllers, node-usage, system-pods]
 ---
 apiVersion: apps/v1
 kind: Deployment
