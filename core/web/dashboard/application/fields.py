@@ -86,7 +86,7 @@ DETAILS = {
     "persistentvolumes": "spec.accessModes",
     "replicasets": "spec.replicas status.replicas status.conditions.*",
     "secrets": "type",
-    "services": "spec.type spec.clusterIP",
+    "services": "spec.type spec.clusterIP status.loadBalancer.ingress.*.ip",
     "storageclasses": "provisioner volumeBindingMode",
 }
 """The fields that only an open card lists, besides its owners and labels. A focus can name them too."""
@@ -103,6 +103,7 @@ SHORT_KEYS = {
     "conditions.type": "condition",
     "requests.cpu": "requests.cpu",
     "from.namespace": "from",
+    "ingress.ip": "loadBalancer",
 }
 """The key of a row, by the last name or the last two names of its path."""
 

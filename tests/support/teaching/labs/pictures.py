@@ -55,6 +55,7 @@ SHOWN = {
     ("operations-resources", "neighbor", "end"): r"<gauge CPU: 3\d{3}m request 1900m>",
     ("04-nobody-overwrites-me", "The first sale", "end"): r"seats: 9 .*resourceVersion",
     ("11-one-packet", "New pods, old rules", "end"): r"DNAT[\s\S]*no Pod on this node",
+    ("11-one-packet", "An address for the world", "end"): r"Service shop .*loadBalancer: \d+\.",
     ("admin-cluster-upgrades", "kubelet", "end"): r"kubeletVersion: (\S+) [\s\S]*kubeletVersion: (?!\1)",
     ("apps-storage-classes", "expand", "end"): r"StorageClass durable .*allowVolumeExpansion: true",
     ("apps-storage-classes", "release", "end"): r"PersistentVolume \S+ Released",
