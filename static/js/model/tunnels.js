@@ -48,9 +48,11 @@ export function shownTunnels({ portForward: entry, tables }, now, view) {
   }));
   const open = tunnels.filter(({ state }) => state === 'open');
   const isRelevant = (/** @type {Tunnel} */ { state, subject }) =>
-    view?.isPinned?.(subject) || (now - entry.at < CLOSED_SECONDS && (state === 'refused' || !view?.highlights?.length));
+    view?.isPinned?.(subject) ||
+    (now - entry.at < CLOSED_SECONDS && (state === 'refused' || !view?.highlights?.length));
   const closed = tunnels.filter(
-    (tunnel) => tunnel.state !== 'open' && isRelevant(tunnel) && !open.some(({ address }) => address === tunnel.address),
+    (tunnel) =>
+      tunnel.state !== 'open' && isRelevant(tunnel) && !open.some(({ address }) => address === tunnel.address),
   );
   return [...open, ...closed].slice(0, SHOWN_MAX);
 }
