@@ -100,6 +100,13 @@ def test_fog_lifts_for_who_has_found_it_and_not_for_who_guesses(drill: Client) -
     assert LabRun.objects.get().fog == {}
 
 
+def test_the_explanation_points_at_the_component_only_after_the_pass(drill: Client) -> None:
+    column = drill.post(f"{HERE}/lab/do/answer", {"answer": BROKEN}, follow=True).content.decode()
+    assert 'data-highlight=""' in column
+    drill.post(f"/api{HERE}/faults", {"verb": "restart", "target": BROKEN}, content_type="application/json")
+    assert 'data-highlight="controllers/ "' in drill.get(f"{HERE}/lab/", follow=True).content.decode()
+
+
 def test_who_judges_sees_through_the_fog(drill: Client) -> None:
     sitting = LabSession(LabRun.objects.get(), lab_named("blind-drill"))
     assert sitting.cluster_view.parts[BROKEN].state == State.STOPPED

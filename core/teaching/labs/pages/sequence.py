@@ -6,9 +6,12 @@ from collections.abc import Iterator
 from django.utils.html import strip_tags
 from django.utils.safestring import SafeString
 
+from core.analysis.gaps.availability import panel_of
 from core.teaching.labs.model.step import StepStatus
 from core.teaching.labs.pages.step_state import StepState
+from core.teaching.labs.records import Record
 from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.labs.steps import Diagnose
 
 EXPLANATION_MAX = 260  # characters
 FIRST_PARAGRAPH = re.compile(r"<p>(.*?)</p>", re.DOTALL)
@@ -23,6 +26,13 @@ def judged_position(session: LabSession, state: StepState) -> str:
         return ""
     position = session.here()
     return f"{position.revision}.{position.seq}"
+
+
+def diagnosed_subject(session: LabSession, record: Record) -> str:
+    """Return the component of a passed diagnosis, or "". The step's own `highlight` would give it away."""
+    if isinstance(session.step, Diagnose) and record.passed is not None and record.given:
+        return panel_of(record.given)
+    return ""
 
 
 def with_explanation(result: SafeString) -> SafeString:

@@ -39,7 +39,7 @@ from core.teaching.labs.pages.lab_list import lab_list
 from core.teaching.labs.pages.lab_references import lesson_text
 from core.teaching.labs.pages.next_item import NextItem
 from core.teaching.labs.pages.page import page_of
-from core.teaching.labs.pages.sequence import judged_position, with_explanation
+from core.teaching.labs.pages.sequence import diagnosed_subject, judged_position, with_explanation
 from core.teaching.labs.pages.step_state import StepState
 from core.teaching.labs.pages.study import study_links
 from core.teaching.labs.parsing.controls import CONTROLS, mentioned_controls
@@ -286,6 +286,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "step": session.step,
         "text": html(say(session.step.text), pictures),
         "result": with_explanation(html(say(session.step.result), pictures)) if is_done else "",
+        "diagnosed_subject": diagnosed_subject(session, record),
         "judged_position": judged_position(session, state),
         "last_hint": html(say(session.step.hints[-1]), pictures) if is_shown and session.step.hints else "",
         "preparation": preparation.context_of(session, record),
