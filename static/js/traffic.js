@@ -48,6 +48,8 @@ function withoutFailures(entry, [source, via, target, time]) {
     ...entry,
     edges: current,
     edge_details: current.map((_, each) => (each === index ? [requests, ''] : details[each])),
-    paths: paths.filter(([, service, , outcome]) => stillFails || outcome === 'success' || `Service/${service}` !== target),
+    paths: paths.filter(
+      ([, service, , outcome]) => stillFails || outcome === 'success' || `Service/${service}` !== target,
+    ),
   };
 }

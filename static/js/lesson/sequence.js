@@ -41,7 +41,9 @@ function progressIn(root) {
   /** @type {(selector: string) => Element[]} */
   const all = (selector) => [...root.querySelectorAll(selector)];
   const ticks = all('.findings > li').flatMap((goal, index) => (goal.matches('.passed') ? `goal ${index}` : []));
-  const verdicts = all('.predictions > :is(.passed, .wrong) > dt').map((ask) => `${VERDICT} ${ask.getAttribute('title')}`);
+  const verdicts = all('.predictions > :is(.passed, .wrong) > dt').map(
+    (ask) => `${VERDICT} ${ask.getAttribute('title')}`,
+  );
   const isPassed = standing === 'passed' && kind !== 'predict' && kind !== 'explain';
   const reveals = [...ticks, ...verdicts, ...(isPassed ? [PASS] : [])];
   return { place, reveals, judged: /** @type {Position} */ (judged.split('.').map(Number)) };
