@@ -3,7 +3,7 @@
 Only an outage in which every request in the window failed can end in this way. A success alone proves little, because a
 Service that fails most requests also has some. So the evidence must be more:
 
-- The first success is enough if somebody changed the cluster during the outage.
+- The first success is enough if a user changed the cluster during the outage.
 - Otherwise, it takes `SUCCESSES_MIN` in a row.
 - If the requests had already failed and recovered in the last `HISTORY` seconds, it takes both.
 
