@@ -18,6 +18,10 @@ from tests.support.web.dashboard.recorded_site import Feed, in_virtual_time, rec
 pytestmark = pytest.mark.django_db
 
 POLICY = "object/networkpolicies.networking.k8s.io/default/deny-all"
+HIGHLIGHT = """async (subject) => {
+  const url = new URL('presentation.js', document.querySelector('[src*=theme]').src);
+  (await import(url)).present({ highlight: [subject] });
+}"""
 
 
 def get(world, query, version=""):
@@ -145,3 +149,22 @@ def test_all_columns_fit_a_pane_beside_the_editor():
         for heading in page.get_by_role("columnheader").all():
             expect(heading).to_be_in_viewport(ratio=0.95)
         assert violations(page, "#matrix") == []
+
+
+@pytest.mark.system
+@pytest.mark.slow
+def test_a_highlighted_policy_outlines_the_cells_that_it_allows():
+    world = blocked_database()
+    rule = '{"from":[{"ipBlock":{"cidr":"192.0.2.7/32"}}],"ports":[{"port":80}]}'
+    kubectl(world, f"""patch netpol deny-all -p '{{"spec":{{"ingress":[{rule}]}}}}'""")
+    with recorded_site(responses_of(world, "", "matrix.json")) as origin, chromium() as browser:
+        page = browser.new_page(viewport={"width": 1366, "height": 650})
+        Feed(page)
+        page.goto(f"{origin}/clusters/demo/?level=connections")
+        cell = page.get_by_role("gridcell", name="80/TCP (deny-all)")
+        expect(cell).to_be_visible()
+        page.evaluate(HIGHLIGHT, POLICY)
+        outline = page.locator("#highlights .highlight")
+        expect(outline).to_have_count(1)
+        for side in ("x", "y"):
+            assert outline.bounding_box()[side] == pytest.approx(cell.bounding_box()[side], abs=6)
