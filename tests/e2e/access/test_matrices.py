@@ -1,5 +1,7 @@
 """The dashboard's access matrices."""
 
+import re
+
 import pytest
 from django.test import Client
 from playwright.sync_api import expect
@@ -168,3 +170,20 @@ def test_a_highlighted_policy_outlines_the_cells_that_it_allows():
         expect(outline).to_have_count(1)
         for side in ("x", "y"):
             assert outline.bounding_box()[side] == pytest.approx(cell.bounding_box()[side], abs=6)
+
+
+@pytest.mark.system
+@pytest.mark.slow
+def test_a_matrix_clips_no_name_that_fits():
+    world = blocked_database()
+    kubectl(world, "create role reader --verb=list --resource=pods")
+    kubectl(world, "create rolebinding monitor --role=reader --serviceaccount=default:monitor")
+    responses = responses_of(world, "") | {"/clusters/demo/matrix.json": get(world, "name=permissions").content}
+    with recorded_site(responses) as origin, chromium() as browser:
+        page = browser.new_page(viewport={"width": 1366, "height": 650})
+        Feed(page)
+        page.goto(f"{origin}/clusters/demo/?level=permissions")
+        page.locator("#matrix").evaluate("(matrix) => { matrix.style.cssText = 'width: 930px; height: 330px'; }")
+        expect(page.locator("#matrix")).to_have_attribute("data-fit", re.compile("brief"))
+        name = page.get_by_role("rowheader").get_by_text("default/monitor")
+        assert name.evaluate("(name) => name.scrollWidth <= name.clientWidth")
