@@ -133,7 +133,8 @@ class Player:
         self.hand.show("diagram")
         if (close := self.page.locator("#explanation-close")).is_visible():  # it can cover the subject
             self.hand.press(close)
-        thing = self.page.locator(f'#picture .hit[data-inspect="{subject}"]')
+        card = self.page.locator(f'#application .head[data-inspect="{subject}"]:visible')
+        thing = card if card.count() else self.page.locator(f'#picture .hit[data-inspect="{subject}"]')
         if not thing.count():  # the step's own drawing lacks it
             self.show_internals()
         if not thing.count():
