@@ -4,6 +4,7 @@
 /** @import {Bar, Status} from './status.js' */
 import { html, setText, svg } from '../dom.js';
 import { tr } from '../language.js';
+import { aimsAtDiagram } from '../pointer.js';
 import { room } from '../stage-page.js';
 import { BAR_SECONDS, BARS, isSteady, userStatuses } from './status.js';
 
@@ -45,7 +46,8 @@ function draw() {
   if (document.hidden || isInDebrief || !play.state || !timeline) return;
   const { time } = play.now(performance.now());
   const statuses = userStatuses(timeline.traffic, play.traffic.entries, time);
-  if (root.hidden && !statuses.some(isSteady)) return;
+  const canAppear = statuses.some(isSteady) && !aimsAtDiagram(); // the bar moves the diagram down
+  if (root.hidden && !canAppear) return;
   root.hidden = false;
   const hasStopped = time - (play.traffic.entries[0]?.start ?? time) > FIRST_COUNT_MAX;
   setText(note, hasStopped ? tr('No requests from users arrive.') : tr('Waiting for the first requests…'));

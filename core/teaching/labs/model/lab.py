@@ -93,7 +93,8 @@ class Lab:
     def has_users(self) -> bool:
         """Whether it is a drill or a game day whose cluster starts with simulated users."""
         is_exercise = bool(self.drill or self.experiment)
-        has_load = bool(self.drill and self.drill.sets_up_users)
+        has_clients = any(step.kind == "experiment" for step in self.steps)
+        has_load = has_clients or bool(self.drill and self.drill.sets_up_users)
         return has_load or (is_exercise and any(map(users_of, self.beginning.objects)))
 
     def title_of(self, step_id: str) -> str:

@@ -118,6 +118,7 @@ def test_users_fail_until_the_repair_and_the_cause_stays_hidden(client):
 
 def test_only_an_exercise_with_users_opens_with_their_bar(tmp_path):
     assert lab_named("slow-without-a-change").has_users
+    assert lab_named("traffic-spike").has_users
     assert not lab_named("service-unreachable").has_users
     assert not lab_named("operations-cascading-failures").has_users  # a lab presents its own steps
     scripts = shutil.copytree(DRILLS / "37-service-unreachable", tmp_path / "mine") / "scripts.txt"

@@ -5,7 +5,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, expect
 
 from tests.support.machine import Machine
-from tests.support.manual_pictures.teaching import post
+from tests.support.manual_pictures.teaching import run_command
 from tests.support.web.dashboard.scenes.activities import SMALL_LAPTOP
 
 pytestmark = pytest.mark.slow
@@ -48,13 +48,13 @@ def test_failures_are_in_sight_and_the_chain_shows_the_leaked_pods(empty_machine
         expect(page.locator("#link-caption")).to_be_hidden()
 
 
-def test_the_bar_appears_when_the_users_of_a_game_day_start(empty_machine: Machine, browser: Browser) -> None:
-    with browser.new_page(base_url=f"http://127.0.0.1:{empty_machine.port}", viewport=SMALL_LAPTOP) as page:
-        page.goto("/labs/")
-        url = post(page, "/labs/traffic-spike/")
-        post(page, f"{url}do/on")
-        page.goto(url)
+def test_the_bar_appears_when_users_start_after_the_opening(empty_machine: Machine, browser: Browser) -> None:
+    empty_machine.manage("drill", "start", "service-unreachable", "--seed", "1")
+    with browser.new_page(viewport=SMALL_LAPTOP) as page:
+        page.goto(f"http://127.0.0.1:{empty_machine.port}/clusters/service-unreachable/lab/")
+        run_command(page, "kubectl run late --image=nginx:1.27 --port=80 --expose", "pod/late created")
         expect(page.locator("#users")).to_be_hidden()
-        page.locator("#start-experiment").click()
-        expect(page.locator("#users strong").first).to_be_in_viewport(timeout=TIMEOUT)
+        run_command(page, "kubectl annotate service late cluster-viz.dev/users=10", "annotated")
+        expect(page.locator("#users")).to_be_in_viewport(timeout=TIMEOUT)
+        expect(page.locator("#users")).to_contain_text("Requests to late")
     empty_machine.delete_clusters()
