@@ -65,6 +65,13 @@ export class Shell {
     this.continue();
   }
 
+  /** Put a command at the prompt, in place of the line that is being edited. */
+  insert(command) {
+    this.terminal.scrollToBottom();
+    this.line = EMPTY;
+    this.press(command);
+  }
+
   /** Store a file. Resolves to the reason if that fails. */
   save(path, text, target) {
     if (!this.connection.isOpen) return Promise.resolve(tr('there is no connection to the server'));

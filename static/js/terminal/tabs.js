@@ -22,13 +22,14 @@ export class Tabs {
     this.runIn(this.current?.session?.startsWith('kubectl') ? this.idleTab() : this.ensure(), command);
   }
 
-  /** Paste a command at a prompt, without running it. */
+  /** Put a command at a prompt, without running it. */
   insert(command) {
     const isAtPrompt = this.current?.shell.mode === 'command' && !this.current.session?.startsWith('kubectl');
     const tab = isAtPrompt ? this.current : this.idleTab();
     this.select(tab);
     tab.shell.terminal.focus();
-    tab.shell.press(command);
+    tab.room.dispatchEvent(new Event('terminal:fit')); // if the pane has just opened, a later resize would cut the line off
+    tab.shell.insert(command);
   }
 
   runOnWorkstation(command) {

@@ -51,6 +51,7 @@ export function openTerminal(room, leave, needsEscape) {
     fit.fit();
   };
   resize();
+  room.addEventListener('terminal:fit', resize);
   // xterm.js pauses until it observes that it is visible. A resize before then leaves it scrolled up.
   const whenVisible = new IntersectionObserver((entries) => {
     if (entries.at(-1).isIntersecting) resize();

@@ -126,6 +126,7 @@ def test_a_command_goes_into_the_terminal_without_running(browser: Browser, empt
         expect(screen).to_contain_text("42")
         go_on(page)
         expect(page.locator("#step-number")).to_contain_text("2 of")
+        page.locator("#shell textarea").press_sequentially("unfinished ")
         page.get_by_role("button", name="Your commands").click()
         entered = commands.get_by_role("button", name="echo $((6 * 7))")
         expect(entered).to_be_visible()
@@ -134,6 +135,21 @@ def test_a_command_goes_into_the_terminal_without_running(browser: Browser, empt
         expect(commands).to_be_hidden()
         page.keyboard.type("0\n")
         expect(screen).to_contain_text("420")
+
+
+def test_a_phone_shows_all_of_an_inserted_command(browser: Browser, empty_machine: Machine) -> None:
+    origin = f"http://127.0.0.1:{empty_machine.port}"
+    with browser.new_page(base_url=origin, viewport=VIEWPORTS["phone"]) as page:
+        page.goto("/labs/")
+        page.goto(post(page, "/labs/basics-pods/"))
+        expect(page.locator("#shell > header")).to_contain_text("Simulated shell", timeout=60_000)
+        button = page.locator("#lab [data-type]")
+        button.evaluate("(it) => { it.dataset.insert = `echo ${'x'.repeat(60)} end`; delete it.dataset.type; }")
+        page.locator("#lab [data-insert]").click()
+        expect(page.locator("#shell .xterm-rows")).to_contain_text("x end")
+        page.wait_for_timeout(500)  # for a resize that would cut it off
+        expect(page.locator("#shell .xterm-rows")).to_contain_text("x end")
+    empty_machine.delete_clusters()
 
 
 def test_inline_commands_keep_their_dashes_and_fit(browser: Browser, empty_machine: Machine) -> None:
