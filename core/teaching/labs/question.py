@@ -6,6 +6,7 @@ from typing import Any
 
 from core.teaching.labs.answer_types import ANSWERS, CLICKS, Answer, Choice, Click, Number, Order, key_of
 from core.teaching.labs.cel_context import CelContext
+from core.teaching.labs.deviations import Deviation, first_deviation, read_deviations
 from core.teaching.labs.expressions import Expression, NotYet
 from core.teaching.labs.parsing.fields import Fields
 
@@ -16,14 +17,6 @@ class Truth:
 
     value: Any
     at: float | None = None
-
-
-@dataclass(frozen=True, slots=True)
-class Deviation:
-    """Something that a student can do instead of a question's experiment: a condition, and the text that reports it."""
-
-    that: Expression
-    say: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +55,7 @@ class Question:
 
     def deviation(self, context: CelContext) -> str:
         """Return the text of the first entry of `instead` that holds, or "" if none does or `when` is true."""
-        text = next((each.say for each in self.instead if context.holds(each.that)), "")
+        text = first_deviation(self.instead, context)
         return "" if text and self.when and context.holds(self.when) else text
 
 
@@ -82,7 +75,7 @@ def read_question(fields: Fields) -> Question:
         fields.expression("shown") if fields.has("shown") else None,
         {key_of(key): str(value) for key, value in fields.take("misled", dict, {}).items()},
         fields.take("shuffle", bool) if fields.has("shuffle") else None,
-        tuple(map(_deviation, fields.inner("instead", []))),
+        read_deviations(fields),
     )
     if question.instead and not (question.when and question.truth):
         fields.report("'instead' needs 'truth', and the experiment in 'when'", "instead")
@@ -91,14 +84,6 @@ def read_question(fields: Fields) -> Question:
     if words and (unknown := [key for key in question.misled or () if key not in getattr(answer, "choices", ())]):
         fields.report(f"'misled' names {unknown[0]!r}, which is not one of the choices", "misled")
     return question
-
-
-def _deviation(fields: Fields) -> Deviation:
-    deviation = Deviation(fields.expression("that"), fields.take("say", str).strip())
-    if not deviation.say:
-        fields.report("'say' must report what the student has done", "say")
-    fields.end()
-    return deviation
 
 
 def _choice(fields: Fields) -> Choice:

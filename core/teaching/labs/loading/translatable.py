@@ -6,11 +6,12 @@ from functools import cache
 from core.lib.language import Phrase
 from core.teaching.labs.answer_types import Choice, Number, Order
 from core.teaching.labs.clauses import CheckedGoal, FileGoal, Must, Never
+from core.teaching.labs.deviations import Deviation
 from core.teaching.labs.loading.format import formats
 from core.teaching.labs.model.lab import Lab, Misconception
 from core.teaching.labs.model.step import Step
 from core.teaching.labs.parsing.translations import Text
-from core.teaching.labs.question import Deviation, Question
+from core.teaching.labs.question import Question
 from core.teaching.labs.steps.act import ActStep
 from core.teaching.labs.steps.build import Build, Table
 from core.teaching.labs.steps.observe import Observe
@@ -29,7 +30,7 @@ SAID: dict[type, tuple[str, ...]] = {
     Number: ("unit", "one"),
     Order: ("steps",),
     Write: ("ask",),
-    ActStep: ("wants",),
+    ActStep: ("wants", "instead"),
     Build: ("code", "table"),
     Table: ("worlds",),
     World: ("name", "wants"),

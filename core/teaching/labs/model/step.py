@@ -57,6 +57,7 @@ class Finding:
     output: str = ""  # a `noted` sentence about what a command or a request returned in the last check
     is_public: bool = field(default=False, compare=False)  # `reason` reveals no more of the goal than `say` does
     holds_so_far: bool = field(default=False, compare=False)  # an open `never` goal that is not violated
+    deviation: str = field(default="", compare=False)  # the lab's text for what the student has done instead
 
 
 @dataclass(frozen=True, slots=True)

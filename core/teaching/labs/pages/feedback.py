@@ -1,5 +1,6 @@
 """What the lesson shows below the goals of a step."""
 
+import logging
 import re
 from collections.abc import Sequence
 from dataclasses import replace
@@ -9,12 +10,15 @@ from core.lib.language import phrase
 from core.teaching.labs.advice.advisor import Advisor
 from core.teaching.labs.advice.commands import Commands
 from core.teaching.labs.clauses import Must
+from core.teaching.labs.expressions import BadExpression
 from core.teaching.labs.last_command import last_command
 from core.teaching.labs.model.step import Finding, StepResult, StepStatus
 from core.teaching.labs.recent_traffic import WINDOW, recent_traffic
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.steps import ActStep
 from core.teaching.labs.steps.observe import EARLY, OTHERWISE
+
+logger = logging.getLogger(__name__)
 
 NO_MATCH = phrase("That does not match your cluster. Check again.")
 SERVICE = re.compile(r"""\btraffic\[['"]([^'"]+)['"]\]""")
@@ -57,6 +61,8 @@ def with_useful_reasons(session: LabSession, verdict: StepResult) -> StepResult:
     goals = [goal.say for goal in step.wants] if isinstance(step, ActStep) else [EARLY]
     if session.run.steps[step.id]["passed"] is not None or texts[: len(goals)] != goals:
         return verdict
+    if deviation := _deviation(session):
+        return _with_deviation(verdict, deviation)
     advisor = _advisor(session, session.run.step)
     if isinstance(step, ActStep) and not session.is_read_only:
         history = session.shell_history()
@@ -73,3 +79,25 @@ def with_reasons(session: LabSession, place: int, findings: Sequence[Finding]) -
 def _advisor(session: LabSession, place: int) -> Advisor:
     context = session.cel_context(place, session.cluster_view)
     return Advisor(session.lab, session.run, place, context, is_visitor=session.is_read_only)
+
+
+def _deviation(session: LabSession) -> str:
+    """Return the task's own text for what the student has done. A faulty entry must not block the step."""
+    step = session.step
+    if not isinstance(step, ActStep) or not step.instead:
+        return ""
+    try:
+        return step.deviation(session.cel_context(session.run.step, session.cluster_view))
+    except BadExpression as error:
+        logger.warning("The lab %s has a faulty entry in 'instead': %s", session.lab.name, error)
+        return ""
+
+
+def _with_deviation(verdict: StepResult, text: str) -> StepResult:
+    """Put the text below the first goal that is not met."""
+    findings = list(verdict.findings)
+    for index, finding in enumerate(findings):
+        if finding.standing != StepStatus.PASSED and not finding.holds_so_far:
+            findings[index] = replace(finding, deviation=text)
+            break
+    return replace(verdict, findings=tuple(findings))

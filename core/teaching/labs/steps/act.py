@@ -9,6 +9,7 @@ from core.lib.language import Quote, phrase
 from core.teaching.labs.broken_references import broken_reference
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.clauses import CheckedGoal, Clause, FileGoal, Never, read_clause
+from core.teaching.labs.deviations import Deviation, first_deviation, read_deviations
 from core.teaching.labs.model.step import Finding, Step, StepResult, StepStatus
 from core.teaching.labs.parsing.fields import Fields
 
@@ -24,6 +25,7 @@ class ActStep(Step):
 
     after  the id of an earlier step that this one undoes. Without that step its goals would hold from the start, so
            they do not count until it is passed
+    instead  likely mistakes. They replace the feedback below the goals, and never change the result
 
     The loader sets `checks_references` from the lab's release and `broken_references`, and resolves `namespace`.
     """
@@ -36,6 +38,7 @@ class ActStep(Step):
     namespace: str = ""
     broken_references: bool = False
     checks_references: bool = False
+    instead: tuple[Deviation, ...] = ()
 
     @classmethod
     def own(cls, fields: Fields) -> dict[str, Any]:
@@ -60,6 +63,10 @@ class ActStep(Step):
                 for is_goal, finding in checked
             )
         )
+
+    def deviation(self, context: CelContext) -> str:
+        """Return the text of the first entry of `instead` that holds, or "". Raises BadExpression."""
+        return first_deviation(self.instead, replace(context, namespace=self.namespace))
 
     def broken_reference(self, context: CelContext, subject: str = "") -> Reference | None:
         """Return the reference that keeps the step open, if any. `subject` replaces the step's subjects."""
@@ -121,4 +128,5 @@ def _goals(fields: Fields) -> dict[str, Any]:
         "after": fields.take("after", str, ""),
         "namespace": read_namespace(fields),
         "broken_references": fields.take("broken_references", bool, False),
+        "instead": read_deviations(fields),
     }

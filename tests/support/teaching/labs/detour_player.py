@@ -62,6 +62,7 @@ class DetourPlayer(Player):
         for finding in state.verdict.findings:
             lines.append(f"  {MARKS[finding.standing]} {finding.say}")
             lines += [f"        -> {retold(text)}" for text in (finding.output, finding.reason) if text]
+            lines += [f"        -> {finding.deviation}"] if finding.deviation else []
         lines += [f"  {each.service}: {each.percent}% of {each.rate} requests/s succeed" for each in state.measurements]
         return "\n".join(lines)
 

@@ -8,7 +8,7 @@ import pytest
 
 from core.simulator.engine.loop.drive import Driver
 from core.teaching.labs.runs.untested import experiment_of
-from core.teaching.labs.steps import Predict
+from core.teaching.labs.steps import ActStep, Predict
 from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import TESTED_BY_THE_LAB
 
@@ -16,7 +16,7 @@ from tests.support.teaching.labs.catalog import TESTED_BY_THE_LAB
 class Onlooker:
     """`truths`: name of a question → all that was said to it during the step in which it came to light.
 
-    `reports`: the entries of `instead` that have held while a prediction had no verdict.
+    `reports`: the entries of `instead` that have held while a prediction had no verdict, or while a task was open.
     """
 
     def __init__(self, desk: words.Desk, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -43,6 +43,10 @@ class Onlooker:
             return
         sitting = self.desk.at
         here = sitting.run.step
+        if isinstance(task := sitting.step, ActStep) and task.instead:
+            context = sitting.cel_context(here, sitting.cluster_view)
+            if (text := task.deviation(context)) and task.judge(context, None).standing != "passed":
+                self.reports.add(text)
         for place, step in enumerate(sitting.lab.steps[: here + 1]):
             is_open = isinstance(step, Predict) and self._steps.get(step.question.name, here) == here
             if is_open and (truth := step.question.known(sitting.cel_context(place, sitting.cluster_view))):

@@ -40,5 +40,6 @@ def shown(player: Player, *commands: str) -> str:
         result = player.execute(Exchange(1, command, [], []))
         assert not result.status, result.output
     verdict = step_state.judge(player.session).verdict
-    texts = [text for each in verdict.findings for text in (each.say, each.reason) if text not in ("", "Do it.")]
+    parts = [text for each in verdict.findings for text in (each.say, each.reason, each.deviation)]
+    texts = [text for text in parts if text not in ("", "Do it.")]
     return " | ".join([verdict.standing, *texts])

@@ -1,0 +1,34 @@
+"""The field `instead`: what a student may do in place of a task or of a question's experiment."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from core.teaching.labs.cel_context import CelContext
+from core.teaching.labs.expressions import Expression
+from core.teaching.labs.parsing.fields import Fields
+
+
+@dataclass(frozen=True, slots=True)
+class Deviation:
+    """A condition, and the text that reports it."""
+
+    that: Expression
+    say: str
+
+
+def read_deviations(fields: Fields) -> tuple[Deviation, ...]:
+    """Read the optional field `instead`. Raises BadLab."""
+    return tuple(map(_deviation, fields.inner("instead", [])))
+
+
+def first_deviation(deviations: Sequence[Deviation], context: CelContext) -> str:
+    """Return the text of the first entry that holds, or "". Raises BadExpression."""
+    return next((each.say for each in deviations if context.holds(each.that)), "")
+
+
+def _deviation(fields: Fields) -> Deviation:
+    deviation = Deviation(fields.expression("that"), fields.take("say", str).strip())
+    if not deviation.say:
+        fields.report("'say' must report what the student has done", "say")
+    fields.end()
+    return deviation

@@ -1,0 +1,58 @@
+"""A task's field `instead` reports a likely mistake. `test_catalogue.py` checks that no solution gets a report."""
+
+from pathlib import Path
+
+import pytest
+
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import builtin_folders
+from core.teaching.labs.pages import step_state
+from core.teaching.labs.pages.feedback import without_answers
+from core.teaching.labs.steps import ActStep
+from tests.support.soak import IS_SOAK
+from tests.support.teaching.labs.detour_feedback import read_detours, report
+from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+FILES = sorted(Path(__file__).with_name("deviations").glob("*.yaml"))
+DETOURS = [detour for path in FILES for detour in read_detours(path)]
+PLAYED = DETOURS if IS_SOAK else DETOURS[::10]
+
+HAS_DEPLOYMENT = "objects.deployments.size() == 1"
+BARE_POD = {"that": "objects.pods.exists(p, !has(p.metadata.ownerReferences))", "say": "Nothing manages your Pod."}
+RUN = "kubectl run web --image=nginx"
+
+
+def test_an_entry_replaces_the_feedback_while_it_holds(tmp_path):
+    with played(write_steps(tmp_path, task(HAS_DEPLOYMENT, instead=[BARE_POD]))) as player:
+        assert shown(player) == "open"
+        assert shown(player, RUN) == "open | Nothing manages your Pod."
+        graded = without_answers(step_state.judge(player.session).verdict)
+        assert graded.findings[0].deviation == BARE_POD["say"]
+        assert "manages" not in shown(player, "kubectl delete pod web", "run 5s")
+
+
+def test_an_entry_does_not_keep_a_step_open(tmp_path):
+    with played(write_steps(tmp_path, task(HAS_DEPLOYMENT, instead=[BARE_POD]))) as player:
+        assert shown(player, RUN, "kubectl create deployment web --image=nginx") == "passed"
+
+
+def test_an_entry_sees_only_the_namespace_of_the_goals(tmp_path):
+    with played(write_steps(tmp_path, task(HAS_DEPLOYMENT, instead=[BARE_POD]))) as player:
+        assert "manages" not in shown(player, f"{RUN} -n kube-public")
+
+
+@pytest.mark.consistency
+def test_each_built_in_entry_has_a_detour():
+    for folder in builtin_folders():
+        for step in (each for each in read_lab(folder).steps if isinstance(each, ActStep)):
+            parts = [each.shows for each in DETOURS if (each.lab, each.step) == (folder.name, step.id) and each.shows]
+            untested = [entry.say for entry in step.instead if not any(part in entry.say for part in parts)]
+            assert untested == [], f"{folder.name}: {step.id}"
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("detour", PLAYED, ids=lambda each: f"{each.lab}: {each.name}")
+def test_a_detour_gets_its_report(detour):
+    assert detour.shows in "\n".join(report(detour))
