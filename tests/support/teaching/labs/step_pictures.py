@@ -13,6 +13,7 @@ django.setup()
 from playwright.sync_api import Browser, expect
 
 from core.teaching.labs.runner.placeholders import named
+from core.teaching.labs.solutions.player import READING
 from tests.support.chromium import chromium
 from tests.support.machine import Machine
 from tests.support.teaching.labs.catalog import CATALOGUE
@@ -41,7 +42,7 @@ class DrawingPlayer(Player):
         self.drawn = set()
 
     def play_until(self, last: int) -> None:
-        own_actions = {"run": self.wait, "next": self.go_on}
+        own_actions = {"begin": self.begin, "run": self.wait, "next": self.go_on}
         for exchange in filter(lambda exchange: exchange.command, self.script):
             verb, *words = named(exchange.command.split(), self.look)
             if verb in own_actions:
@@ -52,6 +53,12 @@ class DrawingPlayer(Player):
                 return
             self.draw("open")
             self.draw_if_passed()
+
+    def begin(self, words: list[str], given: list[str], expected: list[str]) -> None:
+        """A solution starts after the time that a student needs to read the first step."""
+        super().begin(words, given, expected)
+        self.draw("open")
+        self.wait([f"{READING}s"], [], [])
 
     def draw(self, state: str) -> None:
         path = self.folder / f"{self.number:02}-{state}.png"
