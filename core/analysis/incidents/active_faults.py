@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from core.analysis.incidents.starting_components import component_deadline
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.effects import undo_of
 from core.journal.events import Effect
@@ -38,12 +39,17 @@ def active_faults(view: ClusterView) -> Iterator[ActiveFault]:
     off = {part.node for part in view.parts.values() if part.kind == "node" and part.state == State.STOPPED}
     for row in (*view.status["etcd"]["members"], *view.status["components"]):
         machine = row["node"] if row.get("kind") == "kube-proxy" else row.get("machine")
-        if row["state"] != State.RUNNING and machine not in off:
+        if row["state"] != State.RUNNING and machine not in off and not _is_being_replaced(view, row["name"]):
             state = State.PAUSED if row["state"] == State.PAUSED else State.STOPPED
             yield from _with_undo(term(row["state"]), Effect(state, row["name"]))
     for row in view.status["faults"]:
         kind = DROP if row["kind"] == DRIFT else row["kind"]
         yield from _with_undo(_symptom(row), Effect(kind, row["target"], row["peer"]))
+
+
+def _is_being_replaced(view: ClusterView, target: str) -> bool:
+    part = view.parts.get(target)
+    return part is not None and part.state == State.STOPPED and component_deadline(view, part) > view.now
 
 
 def _with_undo(symptom: str, effect: Effect) -> Iterator[ActiveFault]:

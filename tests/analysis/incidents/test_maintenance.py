@@ -2,6 +2,7 @@
 
 import pytest
 
+from core.analysis.incidents.active_faults import active_faults
 from core.analysis.incidents.detection import detect, failing
 from core.journal.events import EdgeCount, Outcome, PathCount, RequestCount, RequestsCounted
 from core.simulator.faults import act
@@ -38,6 +39,14 @@ def test_a_rollout_of_kube_proxy_is_only_progressing():
     run(world, "kubectl -n kube-system set image daemonset/kube-proxy kube-proxy=registry.k8s.io/kube-proxy:v1.38.0")
     seen, failed = watch(world, 10)
     assert (PROXY in seen, failed) == (True, set())
+
+
+def test_a_rollout_of_kube_proxy_is_not_listed_as_a_fault():
+    world = kubeadm_world()
+    run(world, "kubectl -n kube-system set image daemonset/kube-proxy kube-proxy=registry.k8s.io/kube-proxy:v1.38.0")
+    for _ in range(50):
+        assert list(active_faults(view_of(world))) == []
+        world.run(0.2)
 
 
 @pytest.mark.parametrize(
