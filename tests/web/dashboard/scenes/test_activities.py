@@ -88,6 +88,7 @@ def test_first_lab_has_at_most_12_controls_and_all_are_reachable(browser: Browse
         expect(page.locator("#step-number")).to_contain_text("1 of")
         page.locator('#picture [data-inspect="node/worker-2"]').first.press("x")
         expect(page.locator("#outlook")).to_be_visible()
+        expect(page.locator("#faults")).to_be_visible(timeout=90_000)
         expect_controls(page, 12)
         page.locator('[data-clock="pause"]').dispatch_event("click")
         expect(page.get_by_role("button", name="Resume the clock")).to_be_visible()
