@@ -96,7 +96,7 @@ function drawNote(pen, state, { x, y, w }) {
 
 /** In fewer and fewer words. */
 export function noteOf(state) {
-  const { needed, total } = quorum(state);
+  const { needed } = quorum(state);
   const standing = candidateOf(state);
   if (!state.quorum) return [tr('no quorum: no member can win an election'), tr('no quorum: no election possible')];
   if (standing) {
@@ -110,7 +110,7 @@ export function noteOf(state) {
   }
   if (!state.leader) return [tr('no heartbeats: the first member to time out starts an election'), tr('no heartbeats: election pending')];
   if (state.election?.member !== state.leader) return [tr('{member} is leader', { member: state.leader })];
-  const { member, voters } = state.election;
+  const { member, voters, total } = state.election;
   return [state.election.why, ...waitedLeast(state.election), tr('{member} won with {votes} of {total} votes', { member, votes: voters.length, total }), tr('{member} is leader', { member })].filter(Boolean);
 }
 

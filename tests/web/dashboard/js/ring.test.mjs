@@ -144,6 +144,8 @@ test('why it was this one stays written as long as it leads', () => {
   assert.equal(noteOf(state)[0], 'etcd-0 waited 1.0 s');
   const forced = { ...state, election: { ...won, why: undefined } };
   assert.equal(noteOf(forced)[0], 'etcd-0 won with 2 of 3 votes', 'no timeout started this election');
+  const grown = { ...forced, members: [...state.members, { ...state.members[1], name: 'etcd-3' }] };
+  assert.equal(noteOf(grown)[0], 'etcd-0 won with 2 of 3 votes', 'a later member had no vote');
   const narrow = { ...state, election: { ...won, waits: [['etcd-0', 1], ['etcd-2', 1.4], ['etcd-1', 1.9]] } };
   assert.equal(noteOf(narrow)[1], 'etcd-0 timed out after 1.0 s; other timeouts were 1.4 s or more');
   assert.deepEqual(noteOf({ ...state, leader: 'etcd-1' }), ['etcd-1 is leader']);
