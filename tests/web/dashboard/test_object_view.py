@@ -74,7 +74,7 @@ def test_a_double_click_opens_a_card_and_a_new_scope_starts_at_the_top(page: Pag
 
 
 def test_a_step_sets_its_level_once_and_its_highlights_follow_the_learners_level(page: Page, machine: Machine) -> None:
-    lab = lab_named("five-wanted")
+    lab = lab_named("a-rollout-gone-wrong")
     page.goto(f"http://127.0.0.1:{machine.port}/labs/")
     page.get_by_role("button", name=f"Start lab: {lab.title}").click()
     body, first = page.locator("body"), lab.steps[0].presentation
