@@ -10,7 +10,10 @@ export const told = {
   /** One that waited is one row: its answer takes the place of the entry that said so, and counts once. */
   [REQUEST](state, entry) {
     const open = entry.of === undefined ? -1 : state.requests.findIndex((one) => one.s === entry.of);
-    const requests = open < 0 ? [...state.requests, entry].slice(-ROWS) : state.requests.with(open, entry);
+    // The answer to a short wait has a shorter way in the diagram, so it can arrive first.
+    const isAnswered = Boolean(entry.waits) && state.requests.some((one) => one.of === entry.s);
+    const appended = isAnswered ? state.requests : [...state.requests, entry].slice(-ROWS);
+    const requests = open < 0 ? appended : state.requests.with(open, entry);
     const isOfClient = entry.client !== undefined || !entry.actor?.startsWith('system:');
     const refusal = entry.refused && entry.code !== 404 && isOfClient ? entry : state.refusal;
     return { requests, refusal, rate: entry.of === undefined ? counted(state.rate, entry.at, 1) : state.rate };

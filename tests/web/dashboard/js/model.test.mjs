@@ -166,6 +166,12 @@ test('of two schedulers one leads, and stands in for the other', () => {
 
 // -- requests --
 
+test('a request does not wait if its answer is drawn before its start', () => {
+  const answered = hear(start(), request({ s: 9, of: 6, waited: 0.5, code: 201 }));
+  const { requests } = hear(answered, request({ code: 0, waits: 'etcd', patience: 7 }));
+  assert.deepEqual(requests.map(({ code }) => code), [201]);
+});
+
 test('a request that waits is one row, open until its answer comes, and counts once', () => {
   const waits = hear(start(), request({ code: 0, waits: 'etcd', patience: 7 }));
   assert.deepEqual([waits.requests.length, isWaiting(waits, waits.requests[0], 1004), requestLine(waits.requests[0]).code], [1, true, '…']);
