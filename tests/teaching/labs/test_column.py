@@ -80,7 +80,7 @@ def test_explanation_follows_the_wrong_prediction_and_no_other_question(is_late)
             column(player, "open predict-delete")
         page = column(player, "kubectl exec web -- nginx -s stop", "run 15s")
         assert (
-            page.index("stays stopped</span>") < page.index("That is Docker") < page.index("starts again in the same")
+            page.index("stays stopped</span>") < page.index("starts again in the same") < page.index("That is Docker")
         )
         before, _, after = column(player, "open predict-delete").partition('id="asked"')
         assert "That is Docker" not in after
