@@ -12,7 +12,7 @@ from collections.abc import Callable
 from functools import cache, partial
 from typing import Any
 
-OPT_INDENT_2, OPT_SORT_KEYS, OPT_APPEND_NEWLINE = 1, 32, 1024
+OPT_INDENT_2, OPT_NON_STR_KEYS, OPT_SORT_KEYS, OPT_APPEND_NEWLINE = 1, 4, 32, 1024
 JSONDecodeError, JSONEncodeError = json.JSONDecodeError, TypeError
 ZEROED = bytes.maketrans(b"123456789", b"0" * 9)  # finds long numbers faster than a regular expression
 
