@@ -281,6 +281,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "etcd member, {role}, votes from {voters}": "etcd-Mitglied, {role}, Stimmen von {voters}",
 "impaired": "gestört",
 "stale": "veraltet",
+"no application Pods": "keine Anwendungs-Pods",
 "node {node}": "Node {node}",
 "on {node}, {state}": "auf {node}, {state}",
 "Pod {pod}": "Pod {pod}",
