@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
-from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
+from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds, waits
 from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.corrections.containers import with_pull_policy
 from core.analysis.why.kubelets import after_wait, sync_context_of, wait_for
@@ -16,6 +16,7 @@ from core.analysis.why.symptoms import in_status
 from core.analysis.why.view import View
 from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.rules.images import latest_pull
+from core.kubernetes.runtime.built.registry import NOT_PUSHED
 from core.kubernetes.runtime.images import ASSUMED, ERR_IMAGE_PULL, INVALID_IMAGE_NAME, ONLY_KNOWN, full_name
 from core.kubernetes.runtime.references import BadReference, parse_reference
 from core.lib.kube.pods import node_of
@@ -52,6 +53,13 @@ def explain(view: View, pod: Subject, lacking: ContainerReport) -> Answer:
 
 
 def _failure(view: View, pod: Subject, container: ContainerReport) -> Iterator[Clause]:
+    if _is_pushed(view, container):
+        text = tr(
+            "The last pull failed before {image} was pushed. The kubelet tries again after its back-off",
+            image=container.spec["image"],
+        )
+        yield waits(text, pod.address, "status.containerStatuses")
+        return
     is_denied = any(words in container.waiting.get("message", "") for words in DENIED)
     key, advice = "image", tr("Correct the image's name or tag.")
     if container.waiting["reason"] == NEVER:
@@ -75,6 +83,13 @@ def _failure(view: View, pod: Subject, container: ContainerReport) -> Iterator[C
     yield from (reference_clause(view, each) for each in secrets if each.missing)
 
 
+def _is_pushed(view: View, container: ContainerReport) -> bool:
+    """Whether the registry now has the image that the last pull did not find."""
+    has_asked = container.waiting["reason"] not in (NEVER, INVALID_IMAGE_NAME)
+    was_missing = has_asked and UNAUTHORIZED not in container.waiting.get("message", "")
+    return was_missing and not view.is_past and full_name(container.spec["image"]) in view.pushed_tags()
+
+
 def missing(pod: Subject, container: ContainerReport) -> str:
     """Return why the node cannot get the image."""
     image, reason = container.spec["image"], container.waiting["reason"]
@@ -88,6 +103,8 @@ def missing(pod: Subject, container: ContainerReport) -> str:
         registry = parse_reference(image).registry
     except BadReference:
         return tr("{image!r} is not a valid image name", image=image)
+    if NOT_PUSHED in container.waiting.get("message", ""):
+        return tr("The image {image} is on the workstation, but not on {registry}", registry=registry, image=image)
     if any(words in container.waiting.get("message", "") for words in DENIED):
         return tr(
             "{registry} denied access to {image}: the image does not exist or requires credentials",

@@ -36,6 +36,10 @@ def insufficient_resource(
     check, info, resource = outcome.check, pod_info(pod.obj), outcome.check.key
     nodes = [diagnosis.cache.nodes[name] for name in outcome.checks]
     workloads = {workload_of(each.pod): each for node in nodes for each in node.pods.values()}.values()
+    if resource == "pods" and not any(any(node.allocatable.values()) for node in nodes):
+        text = tr("The Node {node} is only an object: no kubelet has reported a capacity for it", node=nodes[0].name)
+        yield fails(text, f"node/{nodes[0].name}", ALLOCATABLE)
+        return
     if resource == "pods":
         replicas = replica_fields(view, (Field.of("pods", each.pod) for each in (info, *workloads)))
         yield fails(
