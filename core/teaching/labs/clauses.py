@@ -119,7 +119,7 @@ class FileGoal:
         file = context.home_files().get(from_text(self.path))
         is_met = file is not None and file.kind == FILE and self.contains.encode() in to_bytes(file.data)
         if file and is_met and file.mtime == context.old_files.get(self.path):
-            return Finding(self.say, StepStatus.OPEN, reason=OLD_FILE, is_public=True)
+            return Finding(self.say, StepStatus.OPEN, reason=OLD_FILE, public_reason=OLD_FILE)
         return Finding(self.say, StepStatus.PASSED if is_met else StepStatus.OPEN)
 
 

@@ -10,18 +10,25 @@ from core.terminal.workstation.history import timed_commands
 LENGTH_MAX = 2000  # characters of a line that is parsed
 SEPARATORS = ("&&", "||", ";", "|", "&")
 ONLY_READS = re.compile(
-    r"(cd|ls|pwd|clear|history|help|man|less|more|head|tail|grep|echo|sleep|which|wc|sort|awk|jq|base64|cat (?!/))(?![\w-])"
+    r"(cd|ls|pwd|clear|history|help|man|less|more|head|tail|grep|echo|sleep|which|wc|sort|awk|jq|base64)(?![\w-])|cat (?!/)"
     r"|(kubectl|k) (.* )?(get|describe|logs|explain|events|top|diff|wait|auth|version|status|history|kustomize|--help)\b"
     r"|(docker|podman) (ps|logs|images|inspect)\b"
+)
+ONLY_TESTS = re.compile(
+    r"(kubectl|k) (.* )?exec .* -- (printenv|env|cat|ls|ps|id|hostname|curl|wget|nc|nslookup|ping)\b"
 )
 
 
 class TypedCommand(NamedTuple):
-    """One program of a command line. `output` is the file that it writes to, or `|` for a pipe."""
+    """One program of a command line. `output` is the file that it writes to, or `|` for a pipe.
+
+    `source` has the words of the first program of its pipeline, if that is another one.
+    """
 
     time: int
     words: tuple[str, ...]
     output: str = ""
+    source: tuple[str, ...] = ()
 
     @property
     def text(self) -> str:
@@ -30,18 +37,25 @@ class TypedCommand(NamedTuple):
 
 
 def last_command(history: str, since: float) -> TypedCommand | None:
-    """`history` is the content of `~/.bash_history`. Commands before the time `since` do not count."""
+    """`history` is the content of `~/.bash_history`. Commands before the time `since` do not count.
+
+    A command that tests something in a container counts only if there is no other.
+    """
+    test = None
     for time, text in reversed(timed_commands(history)):
         if time < int(since):
             break
-        for words, output in reversed(_programs(text.replace("\\\n", " ").partition("\n")[0][:LENGTH_MAX])):
-            if output not in ("", "|") or not ONLY_READS.match(" ".join(words).partition(" -- ")[0]):
-                return TypedCommand(time, words, output)
-    return None
+        for program in reversed(_programs(text.replace("\\\n", " ").partition("\n")[0][:LENGTH_MAX])):
+            writes_file = program.output not in ("", "|")
+            if not writes_file and ONLY_TESTS.match(program.text):
+                test = test or program._replace(time=time)
+            elif writes_file or not ONLY_READS.match(program.text.partition(" -- ")[0]):
+                return program._replace(time=time)
+    return test
 
 
 @lru_cache(1024)
-def _programs(line: str) -> list[tuple[tuple[str, ...], str]]:
+def _programs(line: str) -> list[TypedCommand]:
     """Split a line at its separators. A line with an open quotation has no programs."""
     reader = shlex.shlex(re.sub(r" 2>(&1| ?/dev/null)", "", line), posix=True, punctuation_chars=True)
     reader.whitespace_split = True
@@ -49,11 +63,13 @@ def _programs(line: str) -> list[tuple[tuple[str, ...], str]]:
         tokens = iter([*reader, ";"])
     except ValueError:
         return []
-    programs: list[tuple[tuple[str, ...], str]] = []
-    words, output = list[str](), ""
+    programs: list[TypedCommand] = []
+    words, output, source = list[str](), "", tuple[str, ...]()
     for token in tokens:
         if token in SEPARATORS:
-            programs += [(tuple(words), output or ("|" if token == "|" else ""))] if words else []
+            if words:
+                programs.append(TypedCommand(0, tuple(words), output or ("|" if token == "|" else ""), source))
+            source = (source or tuple(words)) if token == "|" else ()
             words, output = [], ""
         elif token in (">", ">>"):
             output = next(tokens, "")

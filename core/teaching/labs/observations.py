@@ -4,8 +4,9 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.lib.kube.events import failed_creation
-from core.lib.kube.objects import Obj, condition, is_deleting, key_of, labels_of
+from core.lib.kube.objects import Obj, annotations_of, condition, controller_of, is_deleting, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import REGISTRY
@@ -82,7 +83,7 @@ def missing_object(explanation: Explanation) -> str:
 
 def workload_problem(workload: Obj, objects: ListObjects) -> str:
     """Return why a workload has a Pod that is missing or not ready, or ""."""
-    if message := (condition(workload, "ReplicaFailure") or {}).get("message"):
+    if message := _replica_failure(workload, objects):
         return _rejection(workload, message)
     namespace, selector = key_of(workload).namespace, workload["spec"].get("selector", {})
     pods = [pod for pod in objects("pods") if key_of(pod).namespace == namespace and matches(selector, labels_of(pod))]
@@ -97,6 +98,16 @@ def workload_problem(workload: Obj, objects: ListObjects) -> str:
         return ""
     message = failed_creation(objects("events"), workload)  # it has no condition for a rejected Pod
     return _rejection(workload, message) if message else ""
+
+
+def _replica_failure(workload: Obj, objects: ListObjects) -> str:
+    """A Deployment's condition keeps its first message, which can be about an older template."""
+    source = workload
+    if workload["kind"] == "Deployment" and condition(workload, "ReplicaFailure"):
+        uid, revision = workload["metadata"]["uid"], annotations_of(workload).get(REVISION)
+        own = (each for each in objects("replicasets.apps") if (controller_of(each) or {}).get("uid") == uid)
+        source = next((each for each in own if annotations_of(each).get(REVISION) == revision), workload)
+    return str((condition(source, "ReplicaFailure") or {}).get("message", ""))
 
 
 def is_unready(pod: Obj) -> bool:

@@ -310,3 +310,290 @@
   do: [kubectl scale deployment ledger --replicas=0]
   shows: The volume has outlived
   hides: but this goal
+- lab: 01-who-talks-to-etcd
+  step: One order
+  name: two bare pods
+  do:
+  - kubectl run hello-1 --image=nginx --labels=app=hello
+  - kubectl run hello-2 --image=nginx --labels=app=hello
+  - run 12s
+  shows: directly, so no controller manages it
+- lab: 10-when-a-node-dies
+  step: Pull the plug
+  name: powered off worker 1
+  do:
+  - kill node/worker-1
+  - run 60s
+  - kubectl get nodes
+  shows: about node/worker-2
+  hides: Start it again
+- lab: 10-when-a-node-dies
+  step: Wait for the others
+  name: dead node pods need deleting
+  do:
+  - kubectl delete pods -l app=web --field-selector spec.nodeName=worker-2 --wait=false
+  - run 20s
+  shows: in its place
+- lab: 10-when-a-node-dies
+  step: delay
+  name: tolerates not ready
+  do:
+  - 'kubectl patch deployment web -p ''{"spec": {"template": {"spec": {"tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 600}]}}}}'''
+  - run 30s
+  shows: not when its heartbeats stop
+  hides: unreachable
+- lab: admin-cluster-upgrades
+  step: kubelet
+  name: forgot uncordon
+  do:
+  - kubectl drain control-plane-1 --ignore-daemonsets
+  - |
+    $ ssh control-plane-1 bash -e <<EOF
+    apt-get install -y kubelet=1.38.0-1.1 kubectl=1.38.0-1.1
+    apt-mark hold kubeadm kubelet kubectl
+    systemctl daemon-reload
+    systemctl restart kubelet
+    EOF
+  - run 10s
+  shows: A cordoned node keeps its Pods
+- lab: admin-cluster-upgrades
+  step: worker
+  name: kubeadm upgrades kubelet
+  do:
+  - kubectl drain worker-1 --ignore-daemonsets
+  - |
+    $ ssh worker-1 bash -e <<EOF
+    sed -i s/v1.37/v1.38/ /etc/apt/sources.list.d/kubernetes.list
+    apt-get update
+    apt-mark unhold kubeadm kubelet
+    apt-get install -y kubeadm=1.38.0-1.1
+    kubeadm upgrade node
+    systemctl restart kubelet
+    EOF
+  - kubectl uncordon worker-1
+  - run 10s
+  - kubectl get nodes
+  shows: as its kubeletVersion
+  hides: You last set
+- lab: admin-kustomize
+  step: patch
+  name: applied base directory
+  do:
+  - |
+    $ cat >> ~/greeter/prod/kustomization.yaml <<EOF
+    patches:
+    - target: {kind: Deployment, name: web}
+      patch: |
+        - op: replace
+          path: /spec/template/spec/containers/0/readinessProbe/httpGet/port
+          value: 9090
+    EOF
+  - kubectl apply -k ~/greeter/base
+  - run 10s
+  shows: outside that path, in ~/greeter/prod/kustomization.yaml
+- lab: admin-quotas
+  step: challenge
+  name: quota applies per pod
+  do:
+  - kubectl describe quota team -n search
+  - kubectl set resources deployment index -n search --requests=memory=200Mi
+  - run 15s
+  shows: exceeded quota
+  hides: must specify
+- lab: apps-daemonsets
+  step: host-network
+  name: dns default is cluster dns
+  do:
+  - 'kubectl patch daemonset agent -p ''{"spec": {"template": {"spec": {"hostNetwork": true, "dnsPolicy": "Default"}}}}'''
+  - run 30s
+  shows: its node's resolver
+  hides: is placed on
+- lab: apps-daemonsets
+  step: new-node
+  name: node object creates machine
+  do:
+  - |
+    kubectl apply -f -
+    apiVersion: v1
+    kind: Node
+    metadata:
+      name: worker-3
+  - run 20s
+  - kubectl get nodes
+  shows: no kubelet has reported
+  hides: maximum number
+- lab: apps-gateways
+  step: match
+  name: header match listed first
+  do:
+  - |
+    apply
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: HTTPRoute
+    metadata: {name: shop}
+    spec:
+      parentRefs: [{name: public, namespace: infra}]
+      hostnames: [shop.example.com]
+      rules:
+        - matches:
+            - headers: [{name: X-Channel, value: beta}]
+            - path: {type: PathPrefix, value: /}
+          backendRefs: [{name: canary, port: 80}]
+        - backendRefs: [{name: shop, port: 80}]
+  - run 10s
+  shows: if it matches any one of
+  hides: weight
+- lab: apps-network-policies
+  step: allow
+  name: policy opens service port
+  do:
+  - |
+    apply
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: api-from-web}
+    spec:
+      podSelector: {matchLabels: {app: api}}
+      policyTypes: [Ingress]
+      ingress:
+      - from:
+        - podSelector:
+            matchLabels: {app: web}
+        ports: [{protocol: TCP, port: 80}]
+  - run 8s
+  shows: No process in api listens on such a port
+  hides: '5678'
+- lab: apps-storage-classes
+  step: challenge
+  name: class name premuim
+  do:
+  - |
+    kubectl apply -f -
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: premuim}
+    provisioner: disk.csi.cluster-viz.dev
+    reclaimPolicy: Retain
+    allowVolumeExpansion: true
+  - run 30s
+  shows: No claim names the StorageClass premuim
+- lab: basics-configuration
+  step: change
+  name: export writes to configmap
+  do:
+  - kubectl exec deployment/app -- sh -c 'export GREETING=bonjour; printenv GREETING'
+  - kubectl exec deployment/app -- printenv GREETING
+  shows: Your command ran in a container
+- lab: basics-deployments
+  step: create
+  name: manifest never applied
+  do:
+  - $ kubectl create deployment hello --image=gcr.io/google-samples/hello-app:1.0 --replicas=3 --dry-run=client -o yaml > hello.yaml
+  - $ cat hello.yaml
+  - kubectl get pods
+  shows: is only in that file
+- lab: basics-namespaces
+  step: save
+  name: log spans restarts
+  do:
+  - $ mkdir -p ~/logs
+  - $ kubectl logs orders -n shop -c worker | grep FATAL > ~/logs/crash.log
+  - $ cat ~/logs/crash.log
+  shows: only the log of its current run
+  hides: previous
+- lab: basics-services
+  step: repair
+  name: service label selects pods
+  do:
+  - kubectl describe service docs
+  - kubectl label service docs app=docs --overwrite
+  - run 3s
+  shows: affect neither its selector
+- lab: operations-slow-disks
+  step: slow-all
+  name: slow majority unseats leader
+  do:
+  - slow ANOTHER-FOLLOWER 5s
+  - run 15s
+  shows: still fast on etcd-2
+- lab: basics-namespaces
+  step: break
+  name: another image in a Pod
+  do:
+  - kubectl set image pod/web -n shop server=nginx:1.73
+  shows: needs “nginx:1.72”
+  hides: create it again
+- lab: basics-namespaces
+  step: save
+  name: default container
+  do:
+  - $ mkdir logs; kubectl logs orders -n shop --previous > logs/crash.log
+  shows: the log of only one container
+- lab: basics-services
+  step: label
+  name: annotation as a label
+  do:
+  - kubectl run extra --image=gcr.io/google-samples/hello-app:2.0
+  - kubectl annotate pod extra track=preview app=hello
+  shows: An annotation is not a label
+- lab: 07-a-rollout-gone-wrong
+  step: change-cause
+  name: label as an annotation
+  do:
+  - kubectl label deployment web kubernetes.io/change-cause=approved
+  shows: this goal reads an annotation
+- lab: 08-where-does-it-run
+  step: A label
+  name: label on the Pod
+  do:
+  - kubectl label pod fast disk=ssd
+  shows: in the Pod fast, but this goal is about another object
+- lab: 03-elections-and-terms
+  step: Cut it off
+  name: kill as a partition
+  do:
+  - kill LEADER
+  shows: No network link is partitioned
+- lab: admin-cluster-upgrades
+  step: join
+  name: token without a join
+  do:
+  - $ ssh control-plane-1 kubeadm token create --print-join-command
+  shows: Creating one adds no node
+  hides: Start it again
+- lab: admin-node-autoscaling
+  step: grow
+  name: fixed replicas
+  do:
+  - kubectl scale deployment photos --replicas=4
+  - run 20s
+  shows: no HorizontalPodAutoscaler exists
+- lab: operations-image-builds
+  step: push
+  name: pushed during the back-off
+  do:
+  - run 100s
+  - $ docker push -q registry.example.com/site:1
+  shows: The last pull failed before
+  hides: does not exist
+- lab: operations-image-builds
+  step: release
+  name: not pushed
+  do:
+  - $ docker tag registry.example.com/site:1 registry.example.com/site:2
+  - kubectl run site-new --image=registry.example.com/site:2
+  shows: is on the workstation, but not on
+- lab: operations-resources
+  step: raise-limit
+  name: request as a limit
+  do:
+  - kubectl set resources deployment catalog --requests=cpu=150m
+  - run 10s
+  shows: does not cap
+- lab: operations-static-pods
+  step: stop-scheduler
+  name: stopped container
+  do:
+  - $ ssh control-plane-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
+  - run 10s
+  shows: The kubelet restarts it

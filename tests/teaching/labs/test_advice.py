@@ -34,7 +34,7 @@ ENDPOINT = (
 ENV = "x.spec.containers[0].envFrom.size() > 0 || x.spec.containers[0].env.exists(e, e.name == 'MODE' && true)"
 FIRST = "objects.pods.filter(p, p.metadata.name == 'web')[0]"
 CASES = {
-    "immutable": (named("pods", IMAGE), [POD], "create it again. Delete it with: kubectl delete pod web"),
+    "immutable": (named("pods", "x.spec.restartPolicy == 'Never'"), [POD], "Delete it with: kubectl delete pod web"),
     "computed": (named("deployments", "[x.spec.replicas * 300].all(n, n < 9)"), [DEPLOY], "depends on replicas"),
     "last change": (
         named("services", "x.status.loadBalancer.ingress.size() > 0"),
@@ -247,7 +247,7 @@ def test_last_change_in_a_puzzle_hides_the_value_of_a_secret(tmp_path, goal):
         (finding,) = with_reasons(player.session, 0, [Finding("Do it.", StepStatus.OPEN)])
         assert "You last set “data.a" in finding.reason
         assert "Yg==" not in finding.reason
-        assert not finding.is_public
+        assert not finding.public_reason
 
 
 def test_only_the_student_sees_how_a_file_begins(tmp_path):

@@ -1,9 +1,13 @@
 """An open goal says what the cluster did, and a command that changed nothing gets a reason."""
 
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
+from core.teaching.labs.advice.meanings import meaning_of_change
+from core.teaching.labs.advice.near_misses import is_stated
+from core.teaching.labs.advice.routes import ingress_rules
 from core.teaching.labs.advice.schedules import meaning_of
 from core.teaching.labs.last_command import last_command
 from core.teaching.labs.pages import step_state
@@ -72,6 +76,8 @@ def test_schedule_in_words(schedule, meaning):
         ("kubectl exec web -- apt-get version", "kubectl exec web -- apt-get version"),
         ("echo 'open", "earlier"),
         ("cat >", "earlier"),
+        ("cat web.yaml", "earlier"),
+        ("kubectl exec web -- printenv MODE", "earlier"),
     ],
 )
 def test_last_command_skips_those_that_only_read(line, expected):
@@ -83,3 +89,55 @@ def test_last_command_skips_those_that_only_read(line, expected):
 def test_starting_deployment_is_not_blamed_for_its_replicas(tmp_path):
     with played(write_steps(tmp_path, task("objects.deployments.exists(d, d.status.readyReplicas > 0)"))) as player:
         assert "replicas set to" not in shown(player, "kubectl create deployment web --image=nginx:1.72", "run 5s")
+
+
+def test_graded_run_keeps_the_status_beside_a_withheld_explanation(tmp_path):
+    with played(write_steps(tmp_path, task(READY))) as player:
+        shown(player, *BAD_IMAGE)
+        assert "web has the status" in without_answers(step_state.judge(player.session).verdict).findings[0].reason
+
+
+def test_failing_explanation_leaves_the_other_goals_their_reasons(tmp_path):
+    goals = READY, "objects.configmaps.exists(c, c.metadata.name == 'web')"
+    with played(write_steps(tmp_path, task(*goals))) as player:
+        shown(player, *BAD_IMAGE, "kubectl create configmap web -n kube-system")
+        with (
+            patch("core.teaching.labs.advice.advisor.reported_status", side_effect=KeyError),
+            patch("core.teaching.labs.advice.advisor.unreadable.report") as report_error,
+        ):
+            assert "is in the namespace kube-system" in shown(player)
+    assert report_error.call_count == 1
+
+
+def test_change_without_helm_is_named_to_a_goal_that_needs_a_revision(tmp_path):
+    revision = "history.exists(h, h.resource == 'secrets' && h.name.startsWith('sh.helm.release.v1.web.'))"
+    owned = "kubectl create deployment web --image=nginx", "kubectl annotate deploy web meta.helm.sh/release-name=web"
+    with played(write_steps(tmp_path, task(revision))) as player:
+        assert "without Helm" in shown(player, *owned, "kubectl scale deployment web --replicas=2")
+        assert "without Helm" not in shown(player, "kubectl create secret generic sh.helm.release.v1.other.v1")
+
+
+def test_goal_that_counts_pods_blames_the_replicas(tmp_path):
+    goal = "objects.deployments.exists(d, d.metadata.name == 'web' && d.status.replicas == 1)"
+    with played(write_steps(tmp_path, task(goal))) as player:
+        assert "replicas set to “3”" in shown(player, "kubectl create deploy web --image=nginx --replicas=3", "run 5s")
+
+
+def test_setting_is_explained_only_if_it_is_new_and_not_requested():
+    pod = {"kind": "Pod", "spec": {"containers": [{"livenessProbe": {"periodSeconds": 2}}]}}
+    assert "only restarts" in meaning_of_change(None, pod, "readinessProbe", "")
+    assert not meaning_of_change(None, pod, "livenessProbe", "")
+    assert not meaning_of_change(pod, pod, "readinessProbe", "")
+    assert not meaning_of_change(None, pod, None, "")
+
+
+def test_ingress_rule_in_words():
+    path = {"path": "/api", "pathType": "Prefix", "backend": {"service": {"name": "api", "port": {"number": 80}}}}
+    ingress = {"kind": "Ingress", "metadata": {"name": "web"}, "spec": {"rules": [{"http": {"paths": [path]}}]}}
+    assert ingress_rules(ingress) == ["A rule of the Ingress web sends requests for “*/api…” to “api:80”."]
+
+
+def test_version_number_does_not_state_an_expected_count():
+    assert not is_stated("1", "Upgrade to nginx:1.28.")
+    assert not is_stated("28", "Upgrade to nginx:1.28.")
+    assert is_stated("1.28", "Upgrade to nginx:1.28.")

@@ -1,7 +1,7 @@
 """Says what one NetworkPolicy, role or binding allows, with the computations of the two access matrices."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from itertools import islice
 
 from core.kubernetes.apiserver.access.authorization import (
@@ -17,6 +17,7 @@ from core.kubernetes.apiserver.access.permissions import Binding, title_of
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import workload_of
 from core.lib.language import noted
+from core.linux.kernel.state import ANY_PORT
 from core.linux.network.objects import POLICIES
 from core.linux.network.policy import EGRESS, FIELDS, INGRESS, rules_of
 from core.linux.network.ports import ALL_PORTS, Ports
@@ -49,6 +50,7 @@ IGNORED = {
     INGRESS: noted("Its ingress rules have no effect, because its policyTypes lack Ingress."),
     EGRESS: noted("Its egress rules have no effect, because its policyTypes lack Egress."),
 }
+NO_LISTENER = noted("No process in {target} listens on such a port.")
 ON_PORTS = noted("{reason} The open ports are: {verbatim}.")
 
 ROLE_ALLOWS = noted("The {kind} {name} allows “{verbatim}”.")
@@ -63,18 +65,32 @@ def policy_effect(context: CelContext, policy: Obj) -> list[str]:
     """Describe the connections between Pods that a policy allows. Raises TooComplex."""
     context.inputs.resources.add("pods")
     reachability = Reachability(context.list_objects(POLICIES), context.list_objects("namespaces"))
-    key, profiles = key_of(policy), {}
+    key, profiles, pods = key_of(policy), {}, {}
     for peer in pod_peers(context.view):
         if peer.pod is not None:
             name = workload_of(peer.pod).partition("/")[2].removeprefix(f"{key.namespace}/")
-            profiles[name] = reachability.profile(peer)
+            profiles[name], pods[name] = reachability.profile(peer), peer.pod
+
+    def has_no_listener(names: list[str], ports: Ports) -> bool:
+        return _has_no_listener(context, [pods[name] for name in names], ports)
+
     sentences, ignored = list[str](), list[str]()
     for direction in FIELDS:
         if selected := [name for name, profile in profiles.items() if _isolates(str(key), profile, direction)]:
-            sentences += _connections(reachability, policy, direction, selected, profiles)
+            sentences += _connections(reachability, policy, direction, selected, profiles, has_no_listener)
         elif any(rules_of(policy, direction)):
             ignored.append(IGNORED[direction])
     return [*sentences, *ignored] if sentences else [NO_POD.format(name=key.name, target=key.namespace)]
+
+
+def _has_no_listener(context: CelContext, pods: list[Obj], ports: Ports) -> bool:
+    """Whether the Pods listen, but only on other ports."""
+    from core.analysis.why.unknown_image import listeners_of  # the web process starts without the questions
+
+    listeners = [each for pod in pods for each in listeners_of(context.view, pod)]
+    return bool(listeners) and not any(
+        each.port == ANY_PORT or (each.protocol, each.port) in ports for each in listeners
+    )
 
 
 def _isolates(policy: str, profile: Profile, direction: str) -> bool:
@@ -82,7 +98,12 @@ def _isolates(policy: str, profile: Profile, direction: str) -> bool:
 
 
 def _connections(
-    reachability: Reachability, policy: Obj, direction: str, selected: list[str], profiles: dict[str, Profile]
+    reachability: Reachability,
+    policy: Obj,
+    direction: str,
+    selected: list[str],
+    profiles: dict[str, Profile],
+    has_no_listener: Callable[[list[str], Ports], bool],
 ) -> Iterator[str]:
     key, own = key_of(policy), profiles[selected[0]]
     peers = {name: profile for name, profile in profiles.items() if [name] != selected}
@@ -105,6 +126,9 @@ def _connections(
             if ports == ALL_PORTS
             else ON_PORTS.format(reason=sentence, verbatim=listed(str(ports).split(", ")))
         )
+        servers = selected if direction == INGRESS else names
+        if ports != ALL_PORTS and len(servers) == 1 and has_no_listener(servers, ports):
+            yield NO_LISTENER.format(target=servers[0])
     if not by_ports:
         yield ALLOWS_NONE[direction].format(**words)
     if by_others and len(selected) == 1:  # other policies can treat the selected Pods differently

@@ -14,7 +14,7 @@ from core.lib.kube.resources import WORKLOADS
 from core.lib.language import noted, phrase
 from core.models import LabRun
 from core.teaching.labs.advice import differences
-from core.teaching.labs.advice.behavior import Behavior
+from core.teaching.labs.advice.behavior import HELM_RECORD, Behavior
 from core.teaching.labs.advice.changes import outdated
 from core.teaching.labs.advice.commands import Commands
 from core.teaching.labs.advice.components import is_about_waiting, stopped_component, unaffected_component
@@ -23,22 +23,26 @@ from core.teaching.labs.advice.near_misses import (
     OTHER_OBJECT,
     Advice,
     created_instead,
+    created_other_kind,
     deletion,
     find,
+    is_stated,
     joined,
     mistaken_object,
     other_object,
 )
 from core.teaching.labs.advice.obstacles import has_new_container
+from core.teaching.labs.advice.statuses import reported_status, wrong_replicas
 from core.teaching.labs.advice.targets import Target, is_about_settings, mentions, subject_targets, targets_of
+from core.teaching.labs.advice.violations import violation
 from core.teaching.labs.advice.wrong_fields import describe, unselected_pod
 from core.teaching.labs.attribution import changed_by_student, has_acted
 from core.teaching.labs.cel_context import CelContext
-from core.teaching.labs.clauses import OLD_FILE, CheckedGoal, FileGoal, Must, Never
+from core.teaching.labs.clauses import OLD_FILE, CheckedGoal, Clause, FileGoal, Must, Never
 from core.teaching.labs.expressions import Expression, stored_name
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Finding, StepStatus
-from core.teaching.labs.observations import is_about_status, observation, pending_deletion, status_of
+from core.teaching.labs.observations import is_about_status, observation, pending_deletion
 from core.teaching.labs.steps import ActStep, Step
 from core.teaching.labs.steps.observe import Observe
 from core.teaching.labs.variables import VARIABLES
@@ -48,7 +52,6 @@ DELETED = noted("The {kind} {name} was deleted. Create it again, or select Start
 FROM_EARLIER = noted("The {kind} {name} from an earlier step is missing. Create it, or use Start over to get it back.")
 NO_RESTART = noted("The Pod {name} is ready, and none of its containers has restarted yet.")
 UNOBSERVABLE = phrase("This question is about an object that is not in your cluster.")
-HELM_RECORD = "sh.helm.release."  # Helm writes these Secrets as the student
 GENERATED = ("EndpointSlice", "Endpoints", "Event")
 
 
@@ -77,7 +80,7 @@ class Advisor:
     def behavior(self) -> Behavior:
         """What the cluster did with them."""
         own = [each for each in self.changed if not each[2].startswith(HELM_RECORD)]
-        return Behavior(self.context, own, self.hides_goals, self.is_visitor)
+        return Behavior(self.context, own, self.hides_goals, self.is_visitor, has_release=own != self.changed)
 
     @cached_property
     def strays(self) -> list[Address]:
@@ -106,43 +109,47 @@ class Advisor:
             advice = self._missing(self.targets, []) or self.missing_subject
             if advice is None or (advice.reveals and self.hides_goals):
                 return result
-            return [Finding(UNOBSERVABLE, StepStatus.OPEN, reason=advice.text, is_public=not advice.reveals)]
+            shown = "" if advice.reveals else advice.text
+            return [Finding(UNOBSERVABLE, StepStatus.OPEN, reason=advice.text, public_reason=shown)]
         goals = list(zip(getattr(self.step, "wants", ()), findings, strict=False))
         met = [each.standing == StepStatus.PASSED for goal, each in goals if isinstance(goal, Must)]
         broken: list[Finding] = []
         for index, (goal, finding) in enumerate(goals):
             if finding.standing == StepStatus.PASSED or finding.reason == OLD_FILE:
                 continue
-            cause = self._cause(goal, all(met)) if isinstance(goal, Must | FileGoal) else None
-            parts = [cause] if cause and not (finding.standing == StepStatus.WRONG and is_about_waiting(cause)) else []
-            if finding.standing == StepStatus.OPEN and not isinstance(goal, Never):
-                own = self._own_references(goal.that) if isinstance(goal, Must) and not cause else []
-                broken = broken or own
-                parts = self._with_behavior(goal, finding, cause, has_reference=bool(own))
-            if advice := self._unsaid(parts):
-                result[index] = replace(finding, reason=advice.text, is_public=advice.is_stated_in(goal.say))
+            try:
+                parts, references = self._reasons(goal, finding, is_last=all(met))
+            except Exception as error:  # an unreadable object must not hide the other goals
+                unreadable.report(error, f"the feedback for the step {self.step.id}")
+                continue
+            broken, parts = broken or references, self._unsaid(parts)
+            if advice := joined(parts):
+                public = joined([each for each in parts if each.is_stated_in(goal.say)])
+                result[index] = replace(finding, reason=advice.text, public_reason=public.text if public else "")
                 self.has_mistake |= advice.is_mistake
         return result if all(met) else result + (broken or self._references())
 
-    def _with_behavior(
-        self, goal: Must | CheckedGoal | FileGoal, finding: Finding, cause: Advice | None, *, has_reference: bool
-    ) -> list[Advice]:
-        """Add what the cluster and the last command did. An unreadable object must not break the lesson."""
+    def _reasons(self, goal: Clause, finding: Finding, *, is_last: bool) -> tuple[list[Advice], list[Finding]]:
+        """Return the sentences for one goal, and a broken reference of an object that it depends on."""
+        if isinstance(goal, Never):
+            return violation(self.behavior, goal) if finding.standing == StepStatus.WRONG else [], []
+        cause = self._cause(goal, is_last) if isinstance(goal, Must | FileGoal) else None
+        if finding.standing != StepStatus.OPEN:
+            return [cause] if cause and not is_about_waiting(cause) else [], []
+        references = self._own_references(goal.that) if isinstance(goal, Must) and not cause else []
         parts = [cause] if cause else []
-        try:
-            if cause and isinstance(goal, Must):
-                parts = self.behavior.around(goal.that, cause)
-            elif isinstance(goal, Must | CheckedGoal) and not has_reference:
-                parts = self._outcome(goal, finding)
-            return (self.commands.reasons(goal, self.changed) if self.commands else []) + parts
-        except Exception as error:
-            unreadable.report(error, f"the feedback for the step {self.step.id}")
-            return parts
+        if cause and isinstance(goal, Must):
+            parts = self.behavior.around(goal.that, cause)
+        elif isinstance(goal, Must | CheckedGoal) and not references:
+            parts = self._outcome(goal, finding)
+        if isinstance(goal, Must | CheckedGoal):
+            parts += self.behavior.meaning(goal.that if isinstance(goal, Must) else None, _requested(self.step), parts)
+        return (self.commands.reasons(goal, self.changed) if self.commands else []) + parts, references
 
-    def _unsaid(self, parts: Sequence[Advice]) -> Advice | None:
+    def _unsaid(self, parts: Sequence[Advice]) -> list[Advice]:
         new = list({each.text: each for each in parts if each.text not in self.said}.values())
         self.said.update(each.text for each in new)
-        return joined(new)
+        return new
 
     def _cause(self, goal: Must | FileGoal, is_last: bool) -> Advice | None:
         if isinstance(goal, Must):
@@ -179,6 +186,7 @@ class Advisor:
         advice = None if self.is_fogged else unaffected_component(self.context, goal, goals, has_tried=has_tried)
         targets = targets_of(goal, self.context.namespace)
         advice = advice or other_object(self.context, targets, self.unasked, of_any_kind=is_astray)
+        advice = advice or self.behavior.misplaced_change(goal)
         advice = advice or (self.behavior.unrelated_change(goal, self.unasked) if is_astray else None)
         return advice and (None if self.is_puzzle and advice.expected else advice.limited_to(self.lesson))
 
@@ -255,7 +263,9 @@ class Advisor:
         earlier = [each for each in earlier if each.names((resource, target.namespace, target.name))]
         if (not earlier[-1].is_to_delete) if earlier else revision:
             return Advice(FROM_EARLIER.format(**words), (target.name,))
-        return created_instead(self.context, target._replace(resource=resource), strays)
+        unasked = [each for each in strays if not is_stated(each[2], self.lesson)]
+        same_kind = created_instead(self.context, target._replace(resource=resource), strays)
+        return same_kind or created_other_kind(self.context, target, unasked)
 
     def _is_changed(self, obj: Obj) -> bool:
         """Whether the student has written the object, or the workload that it is named after."""
@@ -290,14 +300,11 @@ class Advisor:
                 NO_RESTART.format(name=key_of(obj).name), (), False, subject=self._address_of(obj), is_status=True
             )
         if found.is_status:
-            counts_pods = obj["apiVersion"] == "apps/v1" and found.path[-1] == "readyReplicas"
-            replicas = obj["spec"].get("replicas") if counts_pods else None
-            needed = int(found.expected) if found.expected.isdecimal() else replicas
-            is_lower_bound = replicas and needed < replicas and f"== {needed}" not in goal.text
-            if replicas is None or needed == replicas or is_lower_bound:
-                text = status_of(obj, self.context.list_objects)
-                return Advice(text, (), False, subject=self._address_of(obj), is_status=True) if text else None
-            found = found._replace(sentence=differences.VALUE, path=("replicas",), found=str(replicas))
+            if (replicas := wrong_replicas(found, obj, goal.text)) is None:
+                text = reported_status(found, obj, self.context.list_objects)
+                reveals = () if is_about_status(text) else (text,)
+                return Advice(text, reveals, False, subject=self._address_of(obj), is_status=True) if text else None
+            found = replicas
         rows = self.context.view.registry.by_name
         others = [name for resource, _, name in self.unasked if resource in rows and rows[resource].kind == obj["kind"]]
         is_begun = found.sentence != differences.REMAINS if self._is_changed(obj) else bool(others)
@@ -329,6 +336,12 @@ def _expressions(step: Step) -> list[Expression]:
     if isinstance(step, Observe):
         return [each for each in (step.question.when, step.question.truth) if each]
     return [goal.that for goal in step.wants if isinstance(goal, Must)] if isinstance(step, ActStep) else []
+
+
+def _requested(step: Step) -> str:
+    """Return the expressions of a step's goals, and the code blocks of its text and of all its hints."""
+    blocks = re.findall(r"(?s)```.*?```", "\n".join((step.text, *step.hints)))
+    return "\n".join((*blocks, *(each.text for each in _expressions(step))))
 
 
 def _targets(step: Step) -> list[Target]:

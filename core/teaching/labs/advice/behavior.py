@@ -11,12 +11,15 @@ from core.analysis.references.model import Address
 from core.lib.kube.objects import controller_of, key_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import noted
+from core.teaching.labs.advice import misplaced
 from core.teaching.labs.advice.changes import Write, last_change, last_write
-from core.teaching.labs.advice.effects import effect_of
+from core.teaching.labs.advice.effects import BUDGETS, effect_of
+from core.teaching.labs.advice.meanings import meaning_of_change
 from core.teaching.labs.advice.near_misses import Advice, find
 from core.teaching.labs.advice.obstacles import is_stuck, obstacle, without_effect
 from core.teaching.labs.advice.reactions import DEPENDENTS, reaction
-from core.teaching.labs.advice.targets import Target, depends_on, is_about_settings, targets_of
+from core.teaching.labs.advice.targets import Target, depends_on, is_about_settings, operands, resource_of, targets_of
+from core.teaching.labs.advice.unused import unused
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.expressions import Expression, stored_name
 from core.teaching.labs.observations import status_of
@@ -24,6 +27,8 @@ from core.teaching.labs.observations import status_of
 OBJECTS_MAX = 3  # that are examined for one goal
 ACCEPTED = noted("The API server accepted your write to the {kind} {name}, which you sent as the user {target}.")
 OTHER_KIND = noted("You changed the {kind} {name}, but this goal is about another kind of object.")
+NO_SUCH_KIND = noted("You changed the {kind} {name}, but no {target} exists.")
+HELM_RECORD = "sh.helm.release."  # Helm writes these Secrets as the student
 ON_REJECTION = re.compile(r"(?s)(?<!!)journal\.exists\(.*== .request.*\.(code (==|>=|in) \[?4|(user|by|actor) ==)")
 ON_FAILURE = re.compile(r"restartCount >|(?<!!)has\(\w+\.lastState|== .Failed")
 ON_OUTCOME = re.compile(r"\bstatus\b|\bpods\b|connect\(|traffic|endpoints")
@@ -31,12 +36,16 @@ ON_OUTCOME = re.compile(r"\bstatus\b|\bpods\b|connect\(|traffic|endpoints")
 
 @dataclass
 class Behavior:
-    """`changed` has the objects that the student has written in this step, newest first."""
+    """`changed` has the objects that the student has written in this step, newest first.
+
+    `has_release` means that Helm has recorded a revision in this step.
+    """
 
     context: CelContext
     changed: Sequence[Address]
     hides_cause: bool
     is_visitor: bool
+    has_release: bool = False
     _writes: dict[Address, Write | None] = field(default_factory=dict)
 
     def last_write(self, address: Address) -> Write | None:
@@ -54,6 +63,8 @@ class Behavior:
         """Return the advice together with what its subject does."""
         if (subject := advice.subject) is None:
             return [advice, *([] if advice.is_mistake else self._outcome(goal, []))]
+        if advice.is_status and subject[0] == BUDGETS and (effect := self._effect([subject], goal)):
+            return effect
         if advice.is_status:
             stuck = [] if ON_FAILURE.search(goal.text) else [subject]
             return [*self._reaction(self.changed[:1], is_related=False), advice, *self._obstacle(stuck)]
@@ -94,6 +105,42 @@ class Behavior:
             return []
         text = ACCEPTED.format(kind=write.new["kind"], name=write.address[2], target=write.actor)
         return [Advice(text, (text,), False)]
+
+    def meaning(self, goal: Expression | None, requested: str, parts: Sequence[Advice]) -> list[Advice]:
+        """Explain what the student's last writes do. `requested` has the step's goals and commands."""
+        source, related = goal.text if goal else "", self.related(goal)
+        for write in filter(None, map(self.last_write, dict.fromkeys([*related, *self.changed[:1]]))):
+            text = "" if self.has_release else misplaced.without_helm(write, source)
+            if text := text or self._meaning(write, source, requested, parts):
+                return [Advice(text, (text,), False)]
+        return []
+
+    def _meaning(self, write: Write, goal: str, requested: str, parts: Sequence[Advice]) -> str:
+        if write.new is None or write.is_deletion or not self.context.view.objects.get(*write.address):
+            return ""
+        mistakes = [each for each in parts if each.is_mistake and each.subject]
+        lacks_field = any(each.subject == write.address and not each.expected for each in mistakes)
+        is_chosen = not self.has_release and (write.old or lacks_field)  # a new object can come from a given file
+        reason = " ".join(each.text for each in parts)
+        text = misplaced.in_other_metadata(write, goal)
+        text = text or meaning_of_change(write.old, write.new, requested if is_chosen else None, reason)
+        if write.old:
+            return text or misplaced.in_own_metadata(write, requested)
+        return text or ("" if mistakes else unused(self.context, write.new, goal))
+
+    def misplaced_change(self, goal: Expression) -> Advice | None:
+        """Report an update of another object that has a value of the goal, or replaces a kind that does not exist."""
+        write = next(map(self.last_write, self.changed[:1]), None)
+        if not (write and write.old and is_about_settings(goal)) or write.is_deletion or self.related(goal):
+            return None
+        if text := misplaced.in_other_object(write, goal.text, is_visitor=self.is_visitor):
+            return Advice(text, (text,), False)
+        first = operands(goal.program.tree)[0]
+        row = self.context.view.registry.by_name.get(resource_of(first.children[0]) if first.value == "exists" else "")
+        if row is None or self.context.list_objects(row.name):
+            return None
+        words = {"kind": write.old["kind"], "name": write.address[2], "target": row.kind}
+        return Advice(NO_SUCH_KIND.format(**words), (row.kind,), False, row.kind, OTHER_KIND.format(**words))
 
     def last_change(self, goal: Expression | None, lesson: str) -> Advice | None:
         """Repeat what the student has last set in an object that can affect a goal."""

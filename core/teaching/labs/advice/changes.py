@@ -29,7 +29,8 @@ ELSEWHERE = noted("You wrote the {kind} {name} in the namespace {found}.")
 RECREATE = noted("{reason} To change this, delete the object and create it again. Delete it with: {verbatim}")
 OUTDATED = noted("The {kind} {name} is older than your change to the template of {target}, and keeps its old settings.")
 IMMUTABLE = re.compile(
-    r"Pod\.spec\.(?!tolerations|activeDeadline|schedulingGates)|PersistentVolumeClaim\.spec\.(?!resources|volumeAttr)"
+    r"Pod\.spec\.(?!tolerations|activeDeadline|schedulingGates|\w*ontainers\.image$)"
+    r"|PersistentVolumeClaim\.spec\.(?!resources|volumeAttr)"
     r"|Job\.spec\.(template|completion)|(Job|Deployment|\w+Set)\.spec\.selector|\w*RoleBinding\.roleRef"
 )
 
@@ -131,7 +132,7 @@ def _read_by(goal: str, fields: dict[str, str]) -> dict[str, str]:
 
 
 def with_remedy(text: str, obj: Obj, path: Path) -> str:
-    """Add the command that deletes an object whose field at `path` is immutable, or is a bare Pod's image."""
+    """Add the command that deletes an object whose field at `path` is immutable."""
     if not obj or controller_of(obj) or not IMMUTABLE.match(".".join((obj["kind"], *path))):
         return text
     namespace, name = key_of(obj)

@@ -9,13 +9,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from core.analysis.references.model import Address
-from core.lib.kube.objects import key_of
+from core.lib.kube.objects import key_of, labels_of
 from core.lib.kube.pods import containers_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import noted
+from core.teaching.labs.advice.behavior import HELM_RECORD
 from core.teaching.labs.advice.kubectl import kubectl_reason
 from core.teaching.labs.advice.manifests import unapplied_file
 from core.teaching.labs.advice.near_misses import Advice
+from core.teaching.labs.advice.partial_commands import limit_of
 from core.teaching.labs.advice.targets import is_about_settings
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.clauses import Clause, FileGoal, Must
@@ -29,6 +31,7 @@ NOT_ON_NODE = noted("You ran “{verbatim}” on the workstation, not on a node.
 ONLY_IN_CONTAINER = noted("Your command ran in a container. That changes no object in the API server.")
 ONLY_TUNNEL = noted("kubectl port-forward only opens a tunnel from your workstation. It changes no object.")
 ONLY_RENDERED = noted("That Helm command only prints the manifests, and stores nothing.")
+SAME_MANIFESTS = noted("Your upgrade has changed no object. Helm ignores a value that no template of the chart reads.")
 OUTSIDE = noted(
     "The workstation is outside the cluster, so it cannot use the name or the cluster IP of the Service {name}."
 )
@@ -38,6 +41,8 @@ NO_WRITE = (
     (re.compile(r" exec .* -- .*(>|\b(sed -i|rm|mv|cp|touch|tee|export)\b)"), ONLY_IN_CONTAINER),
     (re.compile(r" port-forward "), ONLY_TUNNEL),
 )
+KUBECTL = ("kubectl", "k")
+PUSHES = re.compile(r"(docker|podman) .*\bpush\b")
 RENDERS = re.compile(r"^helm template | --dry-run")
 KILLS = re.compile(r"kill (-\w+ )?1$|pkill|killall")
 NODE_PATH = re.compile(r"/(etc/(kubernetes|kubelet|containerd|systemd)|var/lib/(kubelet|etcd)|etc/cni)\b")
@@ -48,16 +53,21 @@ ON_OTHER_MACHINES = ("ssh", "scp", "docker", "podman", "git")
 
 @dataclass
 class Commands:
-    """`lesson` has the step's text and all its hints. The reason goes to the first goal that it can explain."""
+    """`lesson` has the step's text and all its hints, and `opened` is the time at which the step opened.
+
+    The reason goes to the first goal that it can explain.
+    """
 
     context: CelContext
     command: TypedCommand
     history: str
     lesson: str
+    opened: float
     is_reported: bool = False
 
     def reasons(self, goal: Clause, changed: Sequence[Address]) -> list[Advice]:
         """`changed` has the objects that the student has written in this step."""
+        self.context.inputs.is_volatile |= bool(PUSHES.match(self.command.text))  # a registry announces no change
         text = "" if self.is_reported else self._reason(goal, changed)
         self.is_reported |= bool(text)
         return [Advice(text, (text,), False)] if text else []
@@ -69,17 +79,31 @@ class Commands:
 
     def _reason(self, goal: Clause, changed: Sequence[Address]) -> str:
         program, is_on_cluster = self.command.words[0], not isinstance(goal, FileGoal)
-        if program in ("kubectl", "k"):
-            text = kubectl_reason(self.context, self.command, self.history, changed)
+        if program not in KUBECTL and self.command.source and self.command.source[0] in KUBECTL:
+            piped = TypedCommand(self.command.time, self.command.source, "|")
+            text = kubectl_reason(self.context, piped, self.history, changed, self.opened)
+        elif program in KUBECTL:
+            text = kubectl_reason(self.context, self.command, self.history, changed, self.opened)
             if not text and isinstance(goal, Must) and is_about_settings(goal.that):
                 text = next((sentence for pattern, sentence in NO_WRITE if pattern.search(self.command.text)), "")
         elif program == "helm":
             text = ONLY_RENDERED if RENDERS.search(self.command.text) and not self.command.output else ""
+            text = text or self._unchanged_release(changed)
         elif MANAGES_CONTAINERS.match(self.command.text):
             text = DOCKER if _is_about_pods(goal) else ""
         else:
             text = self._wrong_place() if is_on_cluster and program not in ON_OTHER_MACHINES else ""
-        return text or (unapplied_file(self.context, self.command) if is_on_cluster else "")
+        if text or not is_on_cluster:
+            return text
+        source = goal.that.text if isinstance(goal, Must) else getattr(goal, "run", "")
+        return limit_of(self.command.text, source) or unapplied_file(self.context, self.command)
+
+    def _unchanged_release(self, changed: Sequence[Address]) -> str:
+        """Report a successful upgrade that has written only Helm's own records."""
+        is_only_recorded = changed and all(name.startswith(HELM_RECORD) for _, _, name in changed)
+        is_upgrade = is_only_recorded and self.command.words[1:2] == ("upgrade",)
+        record = self.context.view.objects.get(*changed[0]) if is_upgrade else None
+        return SAME_MANIFESTS if record and labels_of(record).get("status") == "deployed" else ""
 
     def _wrong_place(self) -> str:
         command = self.command

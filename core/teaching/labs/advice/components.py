@@ -25,8 +25,10 @@ FOLLOWER = noted("You stopped the follower {name}, so {target} is still the lead
 STILL_RUNNING = noted("The component {name} is still running. What you have done has not stopped it.")
 ETCD = noted("The state of etcd is: {reason}.")
 FSYNC = noted("The slow disks take this long for an fsync: {verbatim}.")
+FSYNC_AND_FAST = noted("The disk is still fast on {name}. The slow disks take this long for an fsync: {verbatim}.")
 NO_SLOW_DISK = noted("No member has a slow disk.")
 PARTITIONED = noted("The only partitioned links are: {verbatim}.")
+NO_PARTITION = noted("No network link is partitioned. The state of etcd is: {reason}.")
 LEADER = noted("{reason} The current leader is {name}.")
 HAS_FAULT = Expression("journal.exists(e, e.kind == 'fault')")
 ON_FAULTS = re.compile(r"\bparts\b|== .(fault|component)\b")
@@ -92,12 +94,15 @@ def unaffected_component(
 def _etcd_state(context: CelContext, goal: Expression) -> str:
     leaders = ", ".join(name for name, role in context.read_roles().items() if role == "leader")
     if "fsync" in goal.names:
-        slow = ", ".join(f"{name} {time:g} s" for name, time in context.read_fsync().items() if time)
-        state = FSYNC.format(verbatim=slow) if slow else NO_SLOW_DISK
+        fsync = context.read_fsync()
+        slow = ", ".join(f"{name} {time:g} s" for name, time in fsync.items() if time)
+        fast = ", ".join(name for name in context.read_roles() if not fsync.get(name))
+        sentence = FSYNC_AND_FAST if fast else FSYNC
+        state = sentence.format(verbatim=slow, name=fast) if slow else NO_SLOW_DISK
     elif cuts := context.read_cuts():
         state = PARTITIONED.format(verbatim=", ".join(cut.replace(" ", " ↔ ") for cut in cuts))
     else:
-        return "" if "cuts" in goal.names else ETCD.format(reason=context.view.status["etcd"]["say"])
+        return (NO_PARTITION if "cuts" in goal.names else ETCD).format(reason=context.view.status["etcd"]["say"])
     return LEADER.format(reason=state, name=leaders) if leaders else state
 
 
@@ -120,6 +125,9 @@ def _blocks(context: CelContext, name: str, goal: Expression) -> bool:
     kind, _, node = name.partition("/")
     uses_network = "connect(" in goal.text or "traffic" in goal.text
     needs_pods = uses_network or bool(re.search(r"\bstatus\b|\bpods\b|endpoint", goal.text))
+    if list(goal.resources) == ["nodes"] and node:
+        is_meant = f"'{node}'" in goal.text or "metadata.name" not in goal.text
+        return kind in ("node", "kubelet") and is_meant and bool(context.view.objects.get("nodes", "", node))
     if kind == "apiserver":
         return not node and bool(goal.names & {"objects", "history"})
     if kind == "controller-manager":

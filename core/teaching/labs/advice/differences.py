@@ -24,6 +24,7 @@ VALUE = noted("The {kind} {name} has {target} set to “{found}”, but this goa
 OTHER_VALUE = noted("This goal depends on {target} in the {kind} {name}.")
 UNMET = noted("The {kind} {name} has {target} set to “{found}”, which does not meet this goal.")
 NO_FIELD = noted("The {kind} {name} does not set {target}.")
+NOT_IN_EVERY_ENTRY = noted("The {kind} {name} sets {target} in only some entries of that list.")
 NO_KEY = noted("The {kind} {name} has no key “{verbatim}” in {target}. It has “{found}”.")
 NO_ENTRY = noted("The {kind} {name} has no entry with {target} set to “{verbatim}”. It has “{found}”.")
 SUBJECT = noted("The {kind} {name} names a {found}, not the {verbatim}.")
@@ -106,6 +107,8 @@ class Search:
                 return Difference(REMAINS, obj=next(remaining, None)) if is_by_name else Difference()
             case Node(Kind.CALL, _, operator, (Node(Kind.CALL, _, ".size", (items,)), count)) if not self.paths:
                 return self._count(items, operator, count)
+            case Node(Kind.CALL, _, "!_", (flag,)) if _is_flag(flag) and (path := self._path(flag)):
+                return Difference(UNMET, path, "true")
         return self._field(node)
 
     def _with(self, name: str, value: Any, path: Path | None) -> "Search":
@@ -140,6 +143,9 @@ class Search:
             is_meant = obj and all(map(search.holds, [*naming, *filter(blank._is_identity, tests)]))
             if is_meant and not is_deleting(obj) and (naming or self.is_changed(obj)):
                 candidates.append((obj, search))
+        if not candidates and macro.value == "all" and condition.kind is Kind.MACRO:  # such as a Pod for each node
+            searches = (self._with(name, item, None) for item in self.scope.value(items) or ())
+            return next((each.compare(condition) for each in searches if not each.holds(condition)), Difference())
         candidates.sort(key=lambda each: each[0]["metadata"].get("creationTimestamp", ""))
         if items.qualified_name == "history" or resource_of(items) == "pods":
             candidates = candidates[-1:]  # an older one can have an outdated template
@@ -152,8 +158,11 @@ class Search:
         if not isinstance(entries := self.scope.value(items), list) or not entries:
             return self._field(items)
         searches = [self._with(macro.names[0], each, self._path(items)) for each in entries]
-        found = [each.compare(condition) for each in searches if not each.holds(condition)]
+        required = _consequence(condition) if macro.value == "all" else condition
+        found = [each.compare(required) for each in searches if not each.holds(condition)]
         best = max(found, key=lambda each: each.rank, default=Difference())
+        if macro.value == "all" and best.sentence == NO_FIELD and len(found) < len(entries):
+            return best._replace(sentence=NOT_IN_EVERY_ENTRY)
         if _is_computed(items) and best.sentence in (VALUE, UNMET):
             return Difference(OTHER_VALUE, best.path)
         first = searches[0]._path(operands(condition)[0])
@@ -217,6 +226,17 @@ def _indexed_object(node: Node) -> Node | None:
         case Node(Kind.CALL, _, "_[_]", (Node(Kind.MACRO, _, "filter", (items, _)), _)) if resource_of(items):
             return node
     return _indexed_object(node.children[0]) if node.children else None
+
+
+def _consequence(condition: Node) -> Node:
+    """Return `b` of `a || b` if `a` only exempts the entries that the goal is not about, or else the condition."""
+    *guards, last = operands(condition, "||")
+    is_exempting = any(each.value in ("_!=_", "!_") for guard in guards for each in guard.walk())
+    return last if is_exempting else condition
+
+
+def _is_flag(node: Node) -> bool:
+    return node.kind is Kind.SELECT or (node.kind, node.value) == (Kind.CALL, ".orValue")
 
 
 def _is_computed(node: Node) -> bool:

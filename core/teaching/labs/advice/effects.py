@@ -16,7 +16,10 @@ from core.lib.language import noted
 from core.linux.network.objects import POLICIES
 from core.linux.network.reachability import is_active
 from core.teaching.labs.advice.access import binding_effect, listed, policy_effect, role_effect
+from core.teaching.labs.advice.obstacles import is_stuck
+from core.teaching.labs.advice.routes import INGRESSES, ROUTES, ingress_rules, route_rules
 from core.teaching.labs.advice.schedules import meaning_of
+from core.teaching.labs.advice.unused import UNUSED
 from core.teaching.labs.cel_context import CelContext
 
 BUDGETS = "poddisruptionbudgets.policy"
@@ -28,7 +31,6 @@ ON_PODS = re.compile(r"\bpods\b")
 SELECTS = noted("The {kind} {name} selects the Pods of {found}.")
 SELECTS_NONE = noted("The {kind} {name} selects no Pod.")
 DISRUPTIONS = noted("The number of evictions that it allows now is {count}.")
-UNUSED = noted("No Pod uses the {kind} {name}.")
 OLD_VARIABLE = noted("The Pod {target} still has the old value from the {kind} {name}, which it read when it started.")
 OLD_FILE = noted("The Pod {target} still has the old file from the {kind} {name}.")
 CORDONED = noted("The node {name} is cordoned, which only keeps new Pods away. It still runs {found}.")
@@ -52,6 +54,8 @@ def effect_of(context: CelContext, resource: str, obj: Obj, goal: str) -> list[s
         return role_effect(context, obj, needs_binding=concerns(r"bindings|\bstatus\b|journal"))
     if resource in (BINDINGS, CLUSTER_BINDINGS):
         return binding_effect(context, obj)
+    if resource in (INGRESSES, ROUTES) and concerns("rules"):
+        return ingress_rules(obj) if resource == INGRESSES else route_rules(obj)
     if resource == "cronjobs.batch" and re.search("schedule|timeZone", goal):
         return [meaning_of(obj)]
     if resource == "services" and selector_of(obj) and concerns(ON_SELECTION):
@@ -68,7 +72,7 @@ def effect_of(context: CelContext, resource: str, obj: Obj, goal: str) -> list[s
         return [PAUSED.format(name=key_of(obj).name)]
     if resource in REPLICATED and obj["spec"].get("replicas") and ON_PODS.search(goal) and not _has_pods(context, obj):
         return [NO_PODS.format(kind=obj["kind"], name=key_of(obj).name)]
-    if resource in ("pods", *WORKLOADS) and ON_PLACEMENT.search(goal):
+    if resource in ("pods", *WORKLOADS) and ON_PLACEMENT.search(goal) and not is_stuck(context, resource, obj):
         return [_placement(context, obj)]
     return []
 

@@ -13,7 +13,7 @@ from core.lib.language import noted
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.inodes import FILE
 from core.teaching.labs.advice.effects import evictable_workloads
-from core.teaching.labs.advice.manifests import unchanged_file
+from core.teaching.labs.advice.manifests import other_edited_file, unchanged_file
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.last_command import TypedCommand
 from core.teaching.labs.mismatch import excerpt
@@ -31,6 +31,8 @@ OTHER_NAMESPACE = noted("Your command looked only in the namespace {target}, but
 BY_CONTEXT = noted("{reason} Your current context selects that namespace.")
 NOT_A_POD = noted("Your command named the Pod {name}, but that is a {kind}. Its Pods have longer names.")
 NOT_DRAINED = noted("Your drain has not emptied the node {name}, which still runs {found}. The terminal shows why.")
+ONE_CONTAINER = noted("Your command read the log of only one container, but the Pod {name} has these: {found}.")
+CURRENT_RUN = noted("The container {name} has restarted, and your command read only the log of its current run.")
 EXISTS = noted("The {kind} {name} already existed, so your command did not create or change it.")
 
 BY_NAME = ("delete", "label", "annotate", "scale", "patch", "edit", "expose", "autoscale", "set", "rollout")
@@ -38,8 +40,10 @@ BY_POD_NAME = ("exec", "debug", "attach", "logs", "port-forward", "run")
 SWITCHES_CONTEXT = re.compile(r"set-context|use-context|kubens|kubectx")
 
 
-def kubectl_reason(context: CelContext, typed: TypedCommand, history: str, changed: Sequence[Address]) -> str:
-    """Return a `noted` sentence, or "". `changed` has the objects that the student has written in this step."""
+def kubectl_reason(
+    context: CelContext, typed: TypedCommand, history: str, changed: Sequence[Address], since: float
+) -> str:
+    """Return a `noted` sentence, or "". `changed` has the objects that the student has written from the time `since`."""
     if re.search(r"[$`(]", typed.text.partition(" -- ")[0]):  # only the shell knows the words
         return ""
     with suppress(Failed, Refused, ApiError):  # kubectl has reported these
@@ -52,10 +56,28 @@ def kubectl_reason(context: CelContext, typed: TypedCommand, history: str, chang
             remaining = evictable_workloads(context, command.names[0])
             return NOT_DRAINED.format(name=command.names[0], found=remaining) if remaining else ""
         if command.verb == "apply":
-            return "" if changed else unchanged_file(context, command.value("filename"))
+            name = command.value("filename") or command.value("kustomize")
+            return "" if changed else other_edited_file(context, name, since) or unchanged_file(context, name)
         if command.flags.keys().isdisjoint(("filename", "kubeconfig", "context", "all-namespaces")):
-            return _unmatched(context, command, history, changed)
+            return _unmatched(context, command, history, changed) or _partial_log(context, command, typed, history)
     return ""
+
+
+def _partial_log(context: CelContext, command: Command, typed: TypedCommand, history: str) -> str:
+    """Say which container and which of its runs a saved log is from, if there are several. Raises Failed."""
+    if command.verb != "logs" or not typed.output or not command.names or command.has("all-containers"):
+        return ""
+    namespace = command.value("namespace") or _context_namespace(context, history)
+    context.inputs.resources.add("pods")
+    if (pod := context.view.objects.get("pods", namespace, command.names[0].removeprefix("pod/"))) is None:
+        return ""
+    statuses = {each["name"]: each for each in pod.get("status", {}).get("containerStatuses", ())}
+    name = command.value("container") or "".join(command.names[1:2])
+    if not name and len(statuses) > 1:
+        return ONE_CONTAINER.format(name=key_of(pod).name, found=", ".join(statuses))
+    status = statuses.get(name) if name else next(iter(statuses.values()), None)
+    has_restarted = status and status.get("restartCount") and "running" in status.get("state", {})
+    return CURRENT_RUN.format(name=status["name"]) if status and has_restarted and not command.has("previous") else ""
 
 
 def _unmatched(context: CelContext, command: Command, history: str, changed: Sequence[Address]) -> str:

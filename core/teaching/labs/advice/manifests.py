@@ -20,6 +20,7 @@ MANIFEST = re.compile(r".*\.(ya?ml|json)")
 SET_BY_CLUSTER = ("status", "resourceVersion", "generation", "managedFields", "annotations", "creationTimestamp")
 
 UNAPPLIED = noted("Your change to {verbatim} is only in that file. Saving a file does not change the cluster.")
+NOT_APPLIED = noted("Applying “{found}” changed nothing. Your last edit is outside that path, in {verbatim}.")
 UNCHANGED = noted("The file {verbatim} describes what the cluster already has, so applying it changed nothing.")
 
 
@@ -31,10 +32,22 @@ def unapplied_file(context: CelContext, command: TypedCommand) -> str:
     if found is None or found[1].mtime < command.time:
         return ""
     objects = _objects(found[1])
-    if objects is not None and posixpath.basename(found[0]).startswith("kustomization."):
+    if objects is not None and posixpath.basename(found[0]).startswith(("kustomization.", "values.")):
         return UNAPPLIED.format(verbatim=excerpt(f"~{found[0]}"))
     is_pending = objects and not all(_is_in_cluster(context, each) for each in objects)
     return UNAPPLIED.format(verbatim=excerpt(f"~{found[0]}")) if is_pending else ""
+
+
+def other_edited_file(context: CelContext, name: str, since: float) -> str:
+    """Report that the student has applied one path without a write, but has last edited a manifest outside it."""
+    ending = _ending(name).rstrip("/")
+    files = {to_text(path): inode for path, inode in context.home_files().items() if inode.kind == FILE}
+    edited = [path for path in files if MANIFEST.fullmatch(path) and files[path].mtime >= since]
+    applied = [path for path in files if f"/{ending}/" in f"{path}/"]
+    newest = max(edited, key=lambda path: files[path].mtime, default="")
+    if not (newest and applied) or newest in applied:
+        return ""
+    return NOT_APPLIED.format(found=excerpt(name), verbatim=excerpt(f"~{newest}"))
 
 
 def unchanged_file(context: CelContext, name: str) -> str:
@@ -49,10 +62,14 @@ def _file(context: CelContext, name: str) -> tuple[str, Inode] | None:
     """The history lacks the working directory, so this takes the newest file whose path ends with the name."""
     if not MANIFEST.fullmatch(name):
         return None
-    ending = re.sub(rf"^(~|\$HOME|{HOME}|\.\.?)/(\.\./)*", "", name)
+    ending = _ending(name)
     files = ((to_text(path), inode) for path, inode in context.home_files().items() if inode.kind == FILE)
     matching = (each for each in files if each[0].endswith(f"/{ending}"))
     return max(matching, key=lambda each: each[1].mtime, default=None)
+
+
+def _ending(name: str) -> str:
+    return re.sub(rf"^(~|\$HOME|{HOME}|\.\.?)/(\.\./)*", "", name)
 
 
 def _objects(file: Inode) -> list[Obj] | None:

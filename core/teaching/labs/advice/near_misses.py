@@ -26,6 +26,9 @@ NOT_STATIC = noted(
     "You created the Pod {found} through the API server, so it is an ordinary Pod, and not a static one."
 )
 OTHER_DELETED = noted("You deleted the {kind} {found}, but this goal is about the {target} {name}.")
+BARE_POD = noted("You created the Pod {found} directly, so no controller manages it. There is no {target} {name}.")
+CREATED_OTHER = noted("You created the {kind} {found}, but there is no {target} {name}.")
+CREATED_IN_VAIN = noted("You created the {kind} {found}, but this goal is about another kind of object.")
 RBAC = ".rbac.authorization.k8s.io"
 SIMILAR_KINDS = (
     ("pods", *WORKLOADS),
@@ -72,8 +75,8 @@ def joined(parts: Sequence[Advice]) -> Advice | None:
 
 
 def is_stated(value: str, text: str) -> bool:
-    """Return whether a text has a value as a whole word."""
-    return bool(re.search(rf"(?i)(?<![\w-]){re.escape(value)}(?![\w-])", text))
+    """Return whether a text has a value as a whole word. A part of a version number is none."""
+    return bool(re.search(rf"(?i)(?<![\w-])(?<!\d\.){re.escape(value)}(?![\w-]|\.\d)", text))
 
 
 def find(context: CelContext, target: Target) -> Obj | None:
@@ -111,13 +114,32 @@ def mistaken_object(context: CelContext, target: Target, strays: Sequence[Addres
 def created_instead(context: CelContext, target: Target, strays: Sequence[Address]) -> Advice | None:
     """Report an object of the target's kind that the student has created in this step, whatever its name."""
     for address in (each for each in strays if each[0] == target.resource):
-        obj, versions = context.view.objects.get(*address), context.view.versions(*address)
-        if obj and versions and versions[0].created > context.since.revision and not controller_of(obj):
+        if obj := _new_object(context, address):
             words = {"kind": obj["kind"], "name": target.name, "found": address[2]}
             node = context.view.objects.get("nodes", "", target.name.removeprefix(f"{address[2]}-"))
             sentence = NOT_STATIC if node and obj["kind"] == "Pod" else OTHER_NAME
             return Advice(sentence.format(**words), (obj["kind"], target.name), False, target.name)
     return None
+
+
+def created_other_kind(context: CelContext, target: Target, strays: Sequence[Address]) -> Advice | None:
+    """Report a new object of a kind that is similar to the target's, whatever its name."""
+    similar = next((each for each in SIMILAR_KINDS if target.resource in each and not target.is_owner), ())
+    for address in (each for each in strays if each[0] in similar and each[0] != target.resource):
+        if obj := _new_object(context, address):
+            expected = context.view.registry.by_name[target.resource].kind
+            words = {"kind": obj["kind"], "found": address[2], "target": expected, "name": target.name}
+            text = (BARE_POD if obj["kind"] == "Pod" else CREATED_OTHER).format(**words)
+            reveals = expected, target.name
+            return Advice(text, reveals, False, ",".join(reveals), CREATED_IN_VAIN.format(**words))
+    return None
+
+
+def _new_object(context: CelContext, address: Address) -> Obj | None:
+    """Return an object if it was created in this step, and has no controller."""
+    obj, versions = context.view.objects.get(*address), context.view.versions(*address)
+    is_new = versions and versions[0].created > context.since.revision
+    return obj if obj and is_new and not controller_of(obj) else None
 
 
 def other_object(

@@ -49,7 +49,7 @@ def measurements(session: LabSession, verdict: StepResult) -> tuple[Measurement,
 
 def without_answers(verdict: StepResult) -> StepResult:
     """Keep only the reasons that cannot give away a graded answer."""
-    findings = (each if each.is_public else replace(each, reason="") for each in verdict.findings)
+    findings = (replace(each, reason=each.public_reason) for each in verdict.findings)
     return replace(verdict, findings=tuple(findings))
 
 
@@ -67,7 +67,8 @@ def with_useful_reasons(session: LabSession, verdict: StepResult) -> StepResult:
     if isinstance(step, ActStep) and not session.is_read_only:
         history = session.shell_history()
         if command := last_command(history, advisor.opened):
-            advisor.commands = Commands(advisor.context, command, history, "\n".join((step.text, *step.hints)))
+            lesson = "\n".join((step.text, *step.hints))
+            advisor.commands = Commands(advisor.context, command, history, lesson, advisor.opened)
     return replace(verdict, findings=tuple(advisor.with_reasons(verdict.findings)))
 
 
