@@ -1,6 +1,7 @@
 // @ts-check
 // The terminal's Why? button. While its panel is open, the Application view draws the failed call's path.
 import { setText } from '../dom.js';
+import { outdatedCalls } from '../lesson/outdated-calls.js';
 import { level, setLevel } from '../level.js';
 import { report } from './report.js';
 
@@ -10,7 +11,9 @@ const status = document.querySelector('#typed-call > span'); // absent for a rea
 /** @type {(inspector: {subject: string, close: () => void}, isSecret: boolean) => void} */
 export function offerTypedCall(inspector, isSecret) {
   if (isSecret && inspector.subject === CALL) inspector.close();
-  if (status) setText(status, isSecret ? '' : (report()?.typed_call?.title ?? ''));
+  const call = report()?.typed_call;
+  const isOffered = call && !isSecret && !outdatedCalls.has(call.id);
+  if (status) setText(status, isOffered ? call.title : '');
 }
 
 /** @param {{subject: string, refresh: (delay: number) => void}} inspector */

@@ -7,6 +7,7 @@ import { hurryViews, oldestRequest } from '../requested-views.js';
 import { past, play, room } from '../stage-page.js';
 import { Explanation } from './explanation.js';
 import { HeldResponses, newsOf } from './held-responses.js';
+import { outdatedCalls } from './outdated-calls.js';
 import { replay } from './replay.js';
 import { StepChanges } from './step-changes.js';
 
@@ -118,6 +119,7 @@ function holdResponse(event) {
 
 function explain() {
   passedAt = performance.now();
+  outdatedCalls.passStep();
   period = changes.replayUntil(passTime ?? clusterTime());
   page.toggleAttribute('data-can-replay', Boolean(period));
   const sentence = document.getElementById('step-explanation');
@@ -147,11 +149,18 @@ function silenceFault(ctx) {
   if (isFault && hasGoals && isWatched()) silenceToast();
 }
 
+/** What failed in an earlier step would contradict this one. */
+function forgetFailures() {
+  outdatedCalls.openStep(play.director.heard[1]);
+}
+
 document.addEventListener('htmx:before:swap', holdResponse);
 document.addEventListener('visibilitychange', releaseIfDue);
 on('htmx:after:swap', ({ ctx }) => ctx.target === column && onSwap());
 on('htmx:finally:request', ({ ctx }) => silenceFault(ctx));
 on('feed:batch', (batch) => changes.add(batch, (resource, key) => play.state?.tables[resource]?.has(key)));
+on('feed:batch', (batch) => outdatedCalls.add(batch));
+document.addEventListener('told', forgetFailures, { once: true }); // the page has its first snapshot
 on('deed', () => performance.now() > passedAt + SAME_COMMAND && explanation.close());
 
 // The past is read-only, but that must not stop the lesson.
@@ -161,6 +170,7 @@ for (const type of ['step:changed', 'step:restarted']) {
   on(type, () => {
     changes = new StepChanges();
     passTime = null;
+    forgetFailures();
     endSequence();
   });
 }
