@@ -59,6 +59,13 @@ export class Play {
     this.go();
   }
 
+  /** Stop marking the stage of the API server that last refused a request. */
+  forgetRefusal() {
+    if (!this.state?.refusal) return;
+    this.state = { ...this.state, refusal: null };
+    this.redraw('apiserver');
+  }
+
   /** Draw the history up to `position` within `ms`. Returns the milliseconds that it will take. */
   finish(position, ms) {
     this.go();

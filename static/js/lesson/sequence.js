@@ -152,6 +152,7 @@ function silenceFault(ctx) {
 /** What failed in an earlier step would contradict this one. */
 function forgetFailures() {
   outdatedCalls.openStep(play.director.heard[1]);
+  play.forgetRefusal();
 }
 
 document.addEventListener('htmx:before:swap', holdResponse);
