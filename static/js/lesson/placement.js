@@ -65,7 +65,7 @@ export function lineBetween(box, subject) {
  * @property {Size} pane
  * @property {Box} subject
  * @property {Box[]} content The cards, labels and shapes. It covers none, and its line crosses as few as it can.
- * @property {Box[]} [cells] Those of a table. It covers none, but its line can cross any number.
+ * @property {Box[]} [cells] Those of a table, and the labels of an open part. It covers none, but its line can cross any number.
  * @property {Box[]} reserved What it must not cover either, such as the pointer and the terminal's prompt.
  * @property {Box[]} [avoided] What it covers as little as it can, such as lines between cards and older output.
  * @property {Box} [below] The part of the pane that is outside the diagram.

@@ -18,7 +18,9 @@ function isInSight(element) {
 export function elementsOf({ pattern, subject }) {
   const drawn = elementsFor([pattern]).filter(isInSight);
   const rows = drawn.filter((element) => element.matches('.workload-row'));
-  const matches = rows.length ? rows : drawn; // a workload also matches its Pods
+  const inPart = drawn.filter((element) => element.closest('#part-content'));
+  // A workload also matches its Pods, and an open part has more detail than the cards around it.
+  const matches = [rows, inPart].find((elements) => elements.length) ?? drawn;
   if (!subject) return matches;
   const [, ...fields] = pattern.split('#');
   return elementsFor([[subject, ...fields].join('#')]).filter((element) => matches.includes(element));
