@@ -115,17 +115,25 @@ def field_rows(resource: str, obj: Obj, *, is_open: bool, named: Iterable[str] =
     patterns = FIELDS[plural] if is_listed else "spec.* metadata.finalizers"
     if is_open:
         patterns += f" {DETAILS.get(plural, '')} metadata.ownerReferences.* metadata.labels.*"
-    for pattern in (*patterns.split(), *(each for each in named if each.startswith("spec."))):
-        for path, value in values_at(obj, pattern.split(".")):
-            is_hidden = (resource, path[0]) == ("secrets", "data") or path[0] == "binaryData"
-            row = field_row(path, HIDDEN if is_hidden else value)
-            if is_listed and plural == "ingresses" and path[1] == "rules" and len(obj["spec"]["rules"]) > 1:
-                if path[-1] == "host":  # with several rules, each path names its own
-                    continue
-                row.key = shortened(obj["spec"]["rules"][path[2]].get("host", "") + row.key)
-            if resource == "resourcequotas" and (used := obj.get("status", {}).get("used", {}).get(path[-1])):
-                row.note = tr("{amount} used", amount=shortened(str(used)))
-            yield row
+    wanted = *patterns.split(), *(each for each in named if each.startswith("spec."))
+    fields: Iterable[tuple[Path, Any]] = (each for pattern in wanted for each in values_at(obj, pattern.split(".")))
+    if is_listed and plural == "httproutes":
+        fields = sorted(fields, key=lambda field: _place_in_route(field[0]))
+    for path, value in fields:
+        is_hidden = (resource, path[0]) == ("secrets", "data") or path[0] == "binaryData"
+        row = field_row(path, HIDDEN if is_hidden else value)
+        if is_listed and plural == "ingresses" and path[1] == "rules" and len(obj["spec"]["rules"]) > 1:
+            if path[-1] == "host":  # with several rules, each path names its own
+                continue
+            row.key = shortened(obj["spec"]["rules"][path[2]].get("host", "") + row.key)
+        if resource == "resourcequotas" and (used := obj.get("status", {}).get("used", {}).get(path[-1])):
+            row.note = tr("{amount} used", amount=shortened(str(used)))
+        yield row
+
+
+def _place_in_route(path: Path) -> tuple[bool, Path]:
+    """The sort key that keeps the matches and the backends of a rule together."""
+    return path[0] != "spec", path[2:3] if path[:2] == ("spec", "rules") else ()
 
 
 def annotation_rows(resource: str, obj: Obj, names: Iterable[str]) -> Iterator[Row]:
