@@ -17,6 +17,10 @@ MARKED = re.compile(r'<(p|span) id="step-explanation"><span class="first-sentenc
     ("result", "sentences"),
     [
         ("It is new. It has a name.\n\nMore.", ["It is new.", "It has a name."]),
+        ("It is new. kubectl lists it.", ["It is new.", "kubectl lists it."]),
+        ("It is new. etcd stores it.", ["It is new.", "etcd stores it."]),
+        ("It is new. worker-1 runs it.", ["It is new.", "worker-1 runs it."]),
+        ("It takes approx. five seconds.", ["It takes approx. five seconds.", ""]),
         ("It is new", ["It is new", ""]),
         ("It runs `sh -c 'a. B'`. `ps` shows it.", ["It runs sh -c 'a. B'.", "ps shows it."]),
         ("*It is new. Look.* So it is.", ["It is new. Look. So it is.", ""]),

@@ -15,8 +15,10 @@ from core.teaching.labs.steps import Diagnose
 
 EXPLANATION_MAX = 260  # characters
 FIRST_PARAGRAPH = re.compile(r"<p>(.*?)</p>", re.DOTALL)
-TAG_OR_SENTENCE_END = re.compile(r"<(?P<closes>/)?(?P<tag>\w+)[^>]*>|(?<![\s.][^\W\d])[.!?][”“)]?(?=\s+[^\sa-z0-9])")
-"""A period after a single letter, or before a lowercase word or a number, belongs to an abbreviation."""
+LOWERCASE_NAME = r"(?:kube[\w-]+|etcd\w*|containerd|crictl|systemd|nginx|curl|metrics-server|[a-z-]+-\d+)\b"
+SENTENCE_END = rf"(?<![\s.][^\W\d])[.!?][”“)]?(?=\s+(?:[^\sa-z0-9]|{LOWERCASE_NAME}))"
+"""A period after a single letter, or before a number or a lowercase word that is no name, ends an abbreviation."""
+TAG_OR_SENTENCE_END = re.compile(rf"<(?P<closes>/)?(?P<tag>\w+)[^>]*>|{SENTENCE_END}")
 
 
 def judged_position(session: LabSession, state: StepState) -> str:
