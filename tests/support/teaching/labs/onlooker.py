@@ -43,7 +43,8 @@ class Onlooker:
             return
         sitting = self.desk.at
         here = sitting.run.step
-        if isinstance(task := sitting.step, ActStep) and task.instead:
+        has_begun = sitting.record(sitting.step) is not None  # not during its set-up
+        if isinstance(task := sitting.step, ActStep) and task.instead and has_begun:
             context = sitting.cel_context(here, sitting.cluster_view)
             if (text := task.deviation(context)) and task.judge(context, None).standing != "passed":
                 self.reports.add(text)
