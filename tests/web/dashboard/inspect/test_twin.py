@@ -76,7 +76,7 @@ def test_every_table_is_filled_from_a_cluster_at_work() -> None:
     found = tables.tables(ClusterView.of(working_world("lab").cluster))
     empty = {name for name, rows in found.items() if not rows}
     problems = {"notes", "cuts", "impairments", "failures", "unmet_references", "undone_work", "more_undone_work"}
-    assert empty == problems | {"more_pods", "noticed_objects", "pools", "requests", "volumes"}
+    assert empty == problems | {"more_pods", "noticed_objects", "pools", "requests", "tunnels", "volumes"}
     assert [tally for _, tally, _ in found["workloads"]] == ["4 of 4 ready"]
     assert found["simulated"].startswith(
         "Container processes are simulated: no real program runs, and their output and resource usage are generated."
