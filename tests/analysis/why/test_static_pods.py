@@ -45,7 +45,7 @@ def broken(command: str = "", *faults: str) -> World:
             "sed -i s/:2379/:2397/g /etc/kubernetes/manifests/etcd.yaml",
             [],
             "apiserver/",
-            ["is running, but has no connection to etcd", "Its last log line", "--etcd-servers"],
+            ["is running, but has no connection to etcd", "Its last log line", "a member in its --etcd-servers"],
         ),
         (f"rm {MANIFEST}", [], "scheduler/", ["No container of the static Pod", INVESTIGATE]),
         (f"sed -i s/--leader-elect/--x/ {MANIFEST}", [], "scheduler/", [f"{POD} exited with code 1", INVESTIGATE]),
