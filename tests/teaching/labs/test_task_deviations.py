@@ -1,9 +1,11 @@
 """A task's field `instead` reports a likely mistake. `test_catalogue.py` checks that no solution gets a report."""
 
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
+from core.lib.kube import unreadable
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.loading.registry import builtin_folders
 from core.teaching.labs.pages import step_state
@@ -41,6 +43,15 @@ def test_an_entry_does_not_keep_a_step_open(tmp_path):
 def test_an_entry_sees_only_the_namespace_of_the_goals(tmp_path):
     with played(write_steps(tmp_path, task(HAS_DEPLOYMENT, instead=[BARE_POD]))) as player:
         assert "manages" not in shown(player, f"{RUN} -n kube-public")
+
+
+def test_an_entry_that_meets_an_unreadable_object_does_not_block_the_step(tmp_path, monkeypatch):
+    report_error = Mock()
+    with played(write_steps(tmp_path, task(HAS_DEPLOYMENT, instead=[BARE_POD]))) as player:
+        monkeypatch.setattr(ActStep, "deviation", Mock(side_effect=TypeError("unreadable")))
+        monkeypatch.setattr(unreadable, "report", report_error)
+        assert shown(player) == "open"
+    report_error.assert_called()
 
 
 @pytest.mark.consistency

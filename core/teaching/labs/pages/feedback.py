@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from core.lib.kube import unreadable
 from core.lib.language import phrase
 from core.teaching.labs.advice.advisor import Advisor
 from core.teaching.labs.advice.commands import Commands
@@ -91,7 +92,9 @@ def _deviation(session: LabSession) -> str:
         return step.deviation(session.cel_context(session.run.step, session.cluster_view))
     except BadExpression as error:
         logger.warning("The lab %s has a faulty entry in 'instead': %s", session.lab.name, error)
-        return ""
+    except Exception as error:  # an unreadable object must not hide the goals
+        unreadable.report(error, f"the feedback for the step {step.id}")
+    return ""
 
 
 def _with_deviation(verdict: StepResult, text: str) -> StepResult:
