@@ -5,7 +5,7 @@ import { spots, visibleBox } from '../spotlight.js';
 
 /** @import {Box, Scene} from './placement.js' */
 
-const LABELS = ':is(text, use):not(.app-card *, #part-content *), .app-card, button:not(table *)';
+const LABELS = ':is(text, use):not(.app-card *, #part-content *), .app-card, .chart-area, button:not(table *)';
 const CELLS = 'th, td, #matrix input, #matrix-details > *';
 const PART_MARKS = '#part-content :is(svg, :empty:not(svg *))';
 const SHAPE_MAX = 80; // pixels; a larger path is a line or a frame
