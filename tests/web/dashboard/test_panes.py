@@ -149,7 +149,9 @@ def test_lab_fits_a_laptop_a_desktop_and_a_phone(machine: Machine, browser: Brow
     for name in PANES:
         page.locator("#pane-bar").get_by_role("button", name=name).click()
         expect_panes(page, name)
-    assert page.locator(".top").evaluate("(bar) => bar.scrollHeight < 60 && bar.scrollWidth <= bar.clientWidth")
+    bar, steps = page.locator(".top").bounding_box(), page.locator("#step-bar").bounding_box()
+    assert steps["y"] - bar["y"] < 60  # one row, and below it the lab's steps
+    assert page.locator(".top").evaluate("(bar) => bar.scrollHeight < 90 && bar.scrollWidth <= bar.clientWidth")
     page.locator("#menu > summary").click()
     speed = page.locator("#speeds").get_by_role("button", name="¼×", include_hidden=True)
     speed.click()
