@@ -82,6 +82,16 @@ CASES = {
     "secret copy": (named("secrets", "x.metadata == {}"), [f"{SECRET}a=a --save-config"], "annotations=…"),
     "label": (ENDPOINT, [SERVICE, f"{POD} -l app=wb"], "“app=web”, but the Pod web has the labels “app=wb”"),
     "entry": (named("pods", f"({ENV})"), [f"{POD} --env=MOD=a"], "env.name set to “MODE”. It has “MOD”"),
+    "variable": (
+        named("pods", "x.spec.containers[0].env.all(e, e.name != 'MODE' || e.value == 'b')"),
+        [f"{POD} --env=LEVEL=c --env=MODE=a"],
+        "has MODE set to “a”",
+    ),
+    "misspelled choice": (
+        named("configmaps", "x.data.a in ['/usr/share/html/', '/usr/share/html']"),
+        [f"{MAP}a=/user/share/html"],
+        "but this goal needs “/usr/share/html”",
+    ),
     "port": (named("services", "x.spec.ports.exists(p, p.port == 80 && p.targetPort == 8)"), [SERVICE], "to “81”"),
     "other object": (
         named("configmaps", "has(x.data.a)", "kube-root-ca.crt"),

@@ -13,7 +13,7 @@ from core.lib.apimachinery.cel.tree import Kind, Node
 from core.lib.apimachinery.steps import StepCounter, StepLimitExceeded, counting
 from core.lib.kube.objects import Obj, is_deleting
 from core.lib.language import noted
-from core.teaching.labs.advice.spelling import is_misspelling
+from core.teaching.labs.advice.spelling import is_misspelling, meant_choices
 from core.teaching.labs.advice.targets import operands, resource_of
 from core.teaching.labs.expression_mismatch import EXPECTED, MIRRORED, STEPS_MAX, Scope
 from core.teaching.labs.mismatch import excerpt
@@ -40,7 +40,10 @@ IDENTITY = (("metadata", "name"), ("metadata", "namespace"), ("name",), ("namesp
 
 
 class Difference(NamedTuple):
-    """`sentence` is empty if nothing useful is known. `rank` counts the operands that were met, and then rates the value."""
+    """`sentence` is empty if nothing useful is known. `rank` counts the operands that were met, and then rates the value.
+
+    `variable` names the environment variable whose value differs.
+    """
 
     sentence: str = ""
     path: Path = ()
@@ -49,6 +52,7 @@ class Difference(NamedTuple):
     rank: tuple[int, ...] = (0,)
     obj: Obj | None = None
     is_named: bool = False
+    variable: str = ""
 
     @property
     def is_status(self) -> bool:
@@ -159,7 +163,8 @@ class Search:
             return self._field(items)
         searches = [self._with(macro.names[0], each, self._path(items)) for each in entries]
         required = _consequence(condition) if macro.value == "all" else condition
-        found = [each.compare(required) for each in searches if not each.holds(condition)]
+        unmet = (pair for pair in zip(entries, searches, strict=True) if not pair[1].holds(condition))
+        found = [_with_variable(search.compare(required), entry, condition) for entry, search in unmet]
         best = max(found, key=lambda each: each.rank, default=Difference())
         if macro.value == "all" and best.sentence == NO_FIELD and len(found) < len(entries):
             return best._replace(sentence=NOT_IN_EVERY_ENTRY)
@@ -168,7 +173,7 @@ class Search:
         first = searches[0]._path(operands(condition)[0])
         if macro.value == "exists" and best.sentence == VALUE and best.path == first:  # it may be another entry
             values = sorted({each.found for each in found if each.sentence == VALUE})
-            return best._replace(sentence=NO_ENTRY, found=as_text(values))
+            return best._replace(sentence=NO_ENTRY, found=as_text(values), variable="")
         return best
 
     def _count(self, items: Node, operator: str, count: Node) -> Difference:
@@ -203,7 +208,7 @@ class Search:
         if expected is None or not is_plain or node.value in ("_!=_", ".matches"):
             return Difference(UNMET, path, as_text(found)) if is_plain and found else Difference(OTHER_VALUE, path)
         if pattern == EXPECTED["@in"] and isinstance(expected, list):
-            pattern, expected = "{}", " | ".join(map(as_text, expected))
+            pattern, expected = "{}", meant_choices(as_text(found), list(map(as_text, expected)))
         elif path[-1] == "image" and node.value == ".endsWith" and "/" not in str(found):
             pattern = "{}"
         rank = (0, 2 if is_misspelling(as_text(found), as_text(expected)) else 1)
@@ -226,6 +231,13 @@ def _indexed_object(node: Node) -> Node | None:
         case Node(Kind.CALL, _, "_[_]", (Node(Kind.MACRO, _, "filter", (items, _)), _)) if resource_of(items):
             return node
     return _indexed_object(node.children[0]) if node.children else None
+
+
+def _with_variable(found: Difference, entry: Any, condition: Node) -> Difference:
+    """Name an entry of `env`, if the condition selects it by its name."""
+    name = entry.get("name") if isinstance(entry, dict) and found.path[-2:] == ("env", "value") else None
+    is_selected = name and any(each.kind is Kind.LITERAL and each.value == name for each in condition.walk())
+    return found._replace(variable=str(name)) if is_selected else found
 
 
 def _consequence(condition: Node) -> Node:

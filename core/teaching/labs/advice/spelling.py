@@ -15,6 +15,12 @@ def is_misspelling(found: str, expected: str) -> bool:
     return common > 0 and max(len(found), len(expected)) - common <= (2 if len(expected) > 10 else 1)
 
 
+def meant_choices(found: str, choices: list[str]) -> str:
+    """Return the accepted values, or only one of them if `found` is a misspelling of a long name or path."""
+    similar = [each for each in choices if len(each) > 10 and is_misspelling(found, each)]
+    return " | ".join(get_close_matches(found, similar, n=1) or choices)
+
+
 def similar_line(text: str, expected: str) -> str:
     """Return the line of a text that most resembles `expected`, or "" if none does."""
     lines = {line.strip()[:LENGTH_MAX] for line in text[:TEXT_MAX].splitlines()}

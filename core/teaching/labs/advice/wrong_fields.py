@@ -8,7 +8,7 @@ from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 from core.lib.language import noted
 from core.teaching.labs.advice import differences
 from core.teaching.labs.advice.changes import with_remedy
-from core.teaching.labs.advice.near_misses import Advice, find, mistaken_object
+from core.teaching.labs.advice.near_misses import Advice, find, is_stated, mistaken_object
 from core.teaching.labs.advice.targets import Target, targets_of
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.expressions import Expression
@@ -27,12 +27,13 @@ def describe(found: differences.Difference, obj: Obj, lesson: str, *, is_visitor
         sentence = differences.NO_SETTING  # "a readiness probe" states `readinessProbe`
     parents = [each for each in found.path[-2:-1] if each not in ("spec", "metadata", "containers")]
     field, name = ".".join([*parents, *found.path[-1:]]), key_of(obj).name if obj else ""
-    words = {"kind": kind, "name": name, "target": field, "found": found.found, "verbatim": found.expected}
+    variable = found.variable if is_stated(found.variable, lesson) else ""
+    words = {"kind": kind, "name": name, "target": variable or field, "found": found.found, "verbatim": found.expected}
     text, fallback = sentence.format(**words), differences.WITHOUT_EXPECTED.get(sentence, sentence).format(**words)
     if not hides_goals:
         text, fallback = (with_remedy(each, obj, found.path) for each in (text, fallback))
     key = "" if sentence in (differences.NO_KEY, differences.SUBJECT) else "".join(found.path[-1:]) or name
-    reveals = tuple(filter(None, (key, found.expected.strip("…"))))
+    reveals = tuple(filter(None, (key, variable, found.expected.strip("…"))))
     return Advice(text, reveals, bool(obj) and not controller_of(obj), found.expected, fallback)
 
 

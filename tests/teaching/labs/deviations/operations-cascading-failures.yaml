@@ -82,3 +82,10 @@
   do:
     - kubectl set env deployment/orders TIMEOUT=3s RETRIES=0
   shows: With this timeout, orders can wait longer than a user
+
+- lab: operations-cascading-failures
+  step: end-storm
+  name: a misspelled variable
+  do:
+    - kubectl set env deployment/storefront RETRY=1
+  shows: has RETRIES set to “3”
