@@ -55,6 +55,19 @@ LIMITS = (
         noted("A restore only writes a new data directory. It does not change the one that etcd uses."),
     ),
     Limit(
+        r"^(?!.*snapshot save).*(\bsnapshot status\b|\bkubectl get .*(-o|--output)[ =]?(yaml|json)\b)",
+        noted(
+            "That command does not ask etcd for a snapshot. "
+            "A snapshot is a copy of etcd's database, not an export from kubectl."
+        ),
+        r"snapshot save",
+    ),
+    Limit(
+        r"^(kubectl|k) (.* )?(run|exec) .* -- .*\b(curl|wget|nc) (.*[ /])?(localhost|127\.0\.0\.1)\b",
+        noted("In a Pod, localhost is that Pod itself. A request to that address does not go through a Service."),
+        r"kind == .traffic",
+    ),
+    Limit(
         r"^(docker|podman) (image )?(build|tag)\b",
         noted("That command changes only the images on the workstation. The nodes pull theirs from a registry."),
         r"\bpods\b|deployments",

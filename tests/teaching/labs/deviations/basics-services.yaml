@@ -95,3 +95,10 @@
     - kubectl create deployment shop --image=nginx:1.27 --replicas=2
     - kubectl expose deployment shop --port=3000 --target-port=80
   shows: The Service shop has the type ClusterIP
+
+- lab: basics-services
+  step: call
+  name: a request to localhost
+  do:
+    - $ kubectl run client -i --rm --restart=Never --image=busybox:1.37 -- wget -qO- localhost:80
+  shows: In a Pod, localhost is that Pod itself

@@ -45,3 +45,12 @@
     - 'ssh control-plane-1 "sed -i ''s#path: /var/lib/etcd.*#path: /var/lib/etcd-nightly#'' /etc/kubernetes/manifests/etcd.yaml"'
     - run 20s
   shows: etcd no longer serves the damaged state, and no snapshot
+
+- lab: operations-etcd-backup
+  step: save
+  name: an export as a snapshot
+  do:
+    - $ kubectl get all -A -o yaml > backup.db
+    - $ scp backup.db control-plane-1:/opt/backup.db
+    - $ ssh control-plane-1 etcdutl snapshot status /opt/backup.db -w table
+  shows: not an export from kubectl
