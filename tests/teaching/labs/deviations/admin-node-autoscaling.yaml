@@ -27,3 +27,11 @@
   do:
     - kubectl annotate pods -l app=mail cluster-autoscaler.kubernetes.io/safe-to-evict=true
   shows: The annotation safe-to-evict does not force an eviction
+
+- lab: admin-node-autoscaling
+  step: challenge
+  name: deleting the budget
+  do:
+    - kubectl delete pdb mail
+    - run 50s
+  shows: An eviction stops a Pod without waiting for its replacement

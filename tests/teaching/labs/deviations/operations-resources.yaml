@@ -46,3 +46,10 @@
   do:
     - kubectl scale deployment catalog --replicas=7
   shows: You set the replicas by hand
+
+- lab: operations-resources
+  step: autoscale
+  name: a percentage of one CPU
+  do:
+    - kubectl autoscale deployment catalog --cpu-percent=20 --min=1 --max=4
+  shows: With a request of 400m, 20% is only 80m
