@@ -10,7 +10,7 @@ from core.teaching.labs.model.step import Finding, StepStatus
 from core.teaching.labs.pages import step_state
 from core.teaching.labs.pages.feedback import with_reasons, without_answers
 from tests.support.teaching.labs.catalog import CATALOGUE
-from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
+from tests.support.teaching.labs.small_lessons import general_feedback, played, shown, task, write_steps
 from tests.support.translations import required_translations
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -310,7 +310,7 @@ LESSON_MISTAKES = {
 
 @pytest.mark.parametrize("lab", LESSON_MISTAKES)
 def test_built_in_lesson_names_the_mistake(lab):
-    with played(CATALOGUE / lab) as player:
+    with general_feedback(), played(CATALOGUE / lab) as player:
         for step, command, expected in LESSON_MISTAKES[lab]:
             assert expected in shown(player, f"open {step}", command, "run 2s")
 

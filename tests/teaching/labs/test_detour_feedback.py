@@ -13,7 +13,7 @@ from core.teaching.labs.last_command import last_command
 from core.teaching.labs.pages import step_state
 from core.teaching.labs.pages.feedback import without_answers
 from tests.support.teaching.labs.detour_feedback import read_detours, report
-from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
+from tests.support.teaching.labs.small_lessons import general_feedback, played, shown, task, write_steps
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -24,10 +24,11 @@ BAD_IMAGE = "kubectl run web --image=nginx:1.72", "run 10s"
 
 @pytest.mark.parametrize("detour", DETOURS, ids=lambda each: f"{each.lab}: {each.name}")
 def test_detour_gets_a_reason(detour):
-    feedback = "\n".join(report(detour))
+    with general_feedback() as withheld:
+        feedback = "\n".join(report(detour))
     assert detour.shows in feedback
     assert "still open" not in feedback
-    assert not detour.hides or detour.hides not in feedback
+    assert not detour.hides or detour.hides not in "\n".join((feedback, *withheld))
 
 
 def test_explanation_is_only_for_the_student_of_an_ungraded_step_that_hides_nothing(tmp_path):

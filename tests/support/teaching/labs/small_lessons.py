@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import yaml
 
@@ -11,6 +12,7 @@ from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.pages import step_state
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.solutions.player import Player, create_cluster
+from core.teaching.labs.steps import ActStep
 
 CARD = {"title": "Goals", "about": "Goals.", "minutes": 1, "concepts": ["Pod"], "members": 1, "workers": 1}
 
@@ -43,3 +45,16 @@ def shown(player: Player, *commands: str) -> str:
     parts = [text for each in verdict.findings for text in (each.say, each.reason, each.deviation)]
     texts = [text for text in parts if text not in ("", "Do it.")]
     return " | ".join([verdict.standing, *texts])
+
+
+@contextmanager
+def general_feedback():
+    """Keep the `instead` entries of tasks from replacing the other feedback. Provide a list of the texts that hold."""
+    deviation, withheld = ActStep.deviation, []
+
+    def withhold(step, context):
+        withheld.append(deviation(step, context))
+        return ""
+
+    with patch.object(ActStep, "deviation", withhold):
+        yield withheld
