@@ -28,8 +28,10 @@ SAMPLES = (
     "tests/teaching/labs/game_days/test_proofs.py::test_game_day_is_proven_and_no_scale_command_wins_it[3-bad-rollout-0]",
     "tests/e2e/scenarios/test_scenarios.py::test_scenario[killed-leader]",
     "tests/e2e/readers/test_readers.py::test_every_reader_works[file-6d0b96d3-why-three-run]",
+    "tests/e2e/gaps/test_outages.py::test_undone_work_is_listed_and_explained_until_the_part_is_back"
+    "[managed-kill-kubelet-jobs-delete-pod-25s]",
 )
-"""What `make test` runs at any cost: a real instance, a lab, a drill, a task, a game day, a scenario and the readers."""
+"""What `make test` runs at any cost: a real instance, each kind of exercise, a scenario, the readers and a gap."""
 
 NOISE = 0.2
 """A cost that changes by less than this share keeps its record, so that the suites stay the same."""
