@@ -64,8 +64,14 @@ class LabPage:
         assert not any(line.startswith("  passed") for line in self.verdict()), "no goal is met without the work"
 
     def facts(self, argument, expected):
+        """Return to the step of each prediction, which has its verdict."""
+        current = self.lab.steps.index(self.step())
+        places = {step.question.name: place for place, step in enumerate(self.lab.steps) if step.kind == "predict"}
         for line in expected:
-            assert f">{line.partition('; was ')[2]}<" in self.column()
+            self.browser.press(f"{self.path}do/to", answer=places[line.partition(":")[0]])
+            results = self.column().partition('id="step-results"')[2]
+            assert line.partition("; was ")[2] in results
+        self.browser.press(f"{self.path}do/to", answer=current)
 
 
 @pytest.mark.parametrize("path", SERVER_SCRIPTS, ids=lambda path: f"{path.parent.name}-{path.stem}")

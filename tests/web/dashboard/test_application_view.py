@@ -74,7 +74,7 @@ def test_a_learner_sees_a_stale_variable_beside_a_synced_file(
         assert cut_off_labels(page, "#application") == []
         assert violations(page, "#stage") == []
 
-        page.locator("#lab mark", has_text="the old value").hover()
+        page.locator("mark:visible", has_text="its old value").hover()
         rim = page.locator('#spotlight[data-on="true"] .rim')
         rim.wait_for()
         assert page.evaluate(
