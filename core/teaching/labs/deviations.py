@@ -3,9 +3,14 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from core.journal.events import ComponentChanged
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.expressions import Expression
+from core.teaching.labs.inputs import TRACKED
 from core.teaching.labs.parsing.fields import Fields
+
+COMPONENT_VARIABLES = frozenset({"parts", "members", "roles", "cuts", "fsync"})
+HAS_FAULT = Expression("journal.exists(e, e.kind == 'fault')")
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,7 +28,18 @@ def read_deviations(fields: Fields) -> tuple[Deviation, ...]:
 
 def first_deviation(deviations: Sequence[Deviation], context: CelContext) -> str:
     """Return the text of the first entry that holds, or "". Raises BadExpression."""
-    return next((each.say for each in deviations if context.holds(each.that)), "")
+    return next((each.say for each in deviations if _holds(each.that, context)), "")
+
+
+def _holds(condition: Expression, context: CelContext) -> bool:
+    """A step that reads the components is judged every second. For an entry, that starts with the first fault."""
+    was_volatile = context.inputs.is_volatile
+    result = context.holds(condition)
+    untracked = condition.names - TRACKED
+    if untracked and untracked <= COMPONENT_VARIABLES and not context.holds(HAS_FAULT):
+        context.inputs.is_volatile = was_volatile
+        context.inputs.kinds.add(ComponentChanged.kind)
+    return result
 
 
 def _deviation(fields: Fields) -> Deviation:

@@ -54,6 +54,15 @@ def test_an_entry_that_meets_an_unreadable_object_does_not_block_the_step(tmp_pa
     report_error.assert_called()
 
 
+def test_an_entry_about_components_costs_no_polling_before_a_fault(tmp_path):
+    entry = {"that": "parts.scheduler == 'stopped'", "say": "You stopped the scheduler."}
+    with played(write_steps(tmp_path, task(HAS_DEPLOYMENT, instead=[entry]))) as player:
+        assert shown(player) == "open"
+        assert not player.session.inputs.is_volatile
+        assert shown(player, "kill scheduler") == "open | You stopped the scheduler."
+        assert player.session.inputs.is_volatile
+
+
 @pytest.mark.consistency
 def test_each_built_in_entry_has_a_detour():
     for folder in builtin_folders():

@@ -14,6 +14,7 @@ from core.models import Component
 from core.models.prepared import prepared
 from core.teaching.labs.advice.near_misses import Advice
 from core.teaching.labs.cel_context import CelContext
+from core.teaching.labs.deviations import HAS_FAULT
 from core.teaching.labs.expressions import Expression
 from core.teaching.labs.observations import is_unready
 
@@ -30,7 +31,6 @@ NO_SLOW_DISK = noted("No member has a slow disk.")
 PARTITIONED = noted("The only partitioned links are: {verbatim}.")
 NO_PARTITION = noted("No network link is partitioned. The state of etcd is: {reason}.")
 LEADER = noted("{reason} The current leader is {name}.")
-HAS_FAULT = Expression("journal.exists(e, e.kind == 'fault')")
 ON_FAULTS = re.compile(r"\bparts\b|== .(fault|component)\b")
 ON_ETCD = r"etcd|members|roles|raft|fsync|quorum"
 STOPPED = Expression("journal.filter(e, e.kind == 'fault' && e.verb in ['kill', 'stop', 'pause']).map(e, e.target)")
