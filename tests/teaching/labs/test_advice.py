@@ -126,10 +126,11 @@ def test_mistake_gets_a_reason_in_both_languages(tmp_path, goal, commands, expec
         before = shown(player)
         assert before.count(" | ") == 1
         *rest, reason = shown(player, *commands, "run 2s").split(" | ")
+        with speaking("de"):  # a request judges the step in its reader's language
+            german = retold(shown(player).split(" | ")[-1])
     assert " | ".join(rest) == before
     assert expected in reason
-    with speaking("de"):
-        assert required_translations({"the", "this", "has", "is"} & set(retold(reason).lower().split())) == []
+    assert required_translations({"the", "this", "has", "is"} & set(german.lower().split())) == []
 
 
 def test_goal_that_is_not_begun_and_a_requested_fault_get_no_reason(tmp_path):
