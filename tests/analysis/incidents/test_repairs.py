@@ -168,7 +168,7 @@ def test_an_undo_is_not_blamed_while_the_traffic_recovers(failure):
     [incident] = incidents(view_of(world))
     assert undo(world, {"id": incident.cause.id}) == 204
     causes = set()
-    for seconds in (0.1, 0.4, 0.5, 1, 2, 2, 2, 2, 2, 2):  # a total outage ends with the first success
+    for seconds in (0, 0.1, 0.4, 0.5, 1, 2, 2, 2, 2, 2, 2):  # a total outage ends with the first success
         world.run(seconds)
         causes.update(each.cause.id for each in incidents(view_of(world)) if each.cause)
         assert "undo-cause" not in get(world).text
