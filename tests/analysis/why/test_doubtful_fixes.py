@@ -215,3 +215,10 @@ def test_a_copy_is_refused_after_its_original_has_changed() -> None:
 
     with pytest.raises(NothingToDo, match="default/login has changed"):
         apply_fix(fix, execute)
+
+
+def test_a_database_on_a_mount_point_is_explained_with_its_log() -> None:
+    world = staged(empty(), line_of(claim("data")) + "\n" + line_of(stores(DATA, POSTGRES)) + "\ntrue", seconds=70)
+    text = why(world)
+    assert "exists but is not empty" in text
+    assert "lost+found" in text
