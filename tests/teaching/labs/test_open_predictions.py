@@ -43,7 +43,7 @@ def test_notices_and_fixes_wait_for_the_answer(monkeypatch):
     monkeypatch.setattr(fixes, "_run_job", lambda *_: [SearchResult(None, "No fix.")])
     world, lab = typed(ignored_volume(), "kubectl set selector service web run=wbe; sleep 40"), lab_named("basics-pods")
     number, step = next(each for each in enumerate(lab.steps) if each[1].kind == "predict")
-    record = {"began": {"revision": 0}}
+    record = {"began": {"time": 0.0, "revision": 0, "seq": 0}}
     LabRun.objects.create(cluster=world.cluster, lab=lab.name, step=number, steps={step.id: record})
     assert [reader for reader, is_shown in answers_of(world).items() if is_shown] == []
     LabRun.objects.update(steps={step.id: record | {"given": 0}})

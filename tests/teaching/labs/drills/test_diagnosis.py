@@ -88,7 +88,7 @@ def test_debrief_shows_the_original_output_and_a_repair_that_runs(client):
     learner = Learner(client, "node-stays-silent")
     assert "sed -i" not in learner.column()
     page = learner.do("debrief")
-    *path, repair = map(html.unescape, re.findall(r'data-type="([^"]*)"', page))
+    repair, *path = map(html.unescape, re.findall(r'data-type="([^"]*)"', page))
     assert path == [clue.run for clue in learner.drill.debrief.path]
     cluster = learner.run.cluster
     with VirtualCluster(cluster, cluster.clock_base) as virtual:
