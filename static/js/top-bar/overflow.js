@@ -12,6 +12,7 @@ export class Bar {
     for (const [item, place] of this.places) item.before(place);
     addEventListener('resize', () => this.fit()); // before the next paint; the diagram may take longer
     document.addEventListener('levelchange', () => this.isTight && this.fit());
+    document.addEventListener('pane:opened', () => this.isTight && this.fit()); // the diagram brings its controls
     document.addEventListener('controls:changed', () => this.fit());
     bar.dataset.fitted = 'true';
     this.fit();
