@@ -55,10 +55,14 @@ def _grace_end(objects: Objects, node: Obj) -> tuple[str, float]:
     name, ready = node["metadata"]["name"], condition(node, "Ready")
     if readiness(node) == "Unknown":
         return name, inf
-    lease = objects.get(LEASES, NODE_LEASES, name) or {}
+    return name, last_heartbeat(objects, node) + (nodelifecycle.GRACE if ready else nodelifecycle.STARTUP_GRACE)
+
+
+def last_heartbeat(objects: Objects, node: Obj) -> float:
+    """Return when a node last renewed its Lease or its status, or else when it was created."""
+    lease, ready = objects.get(LEASES, NODE_LEASES, node["metadata"]["name"]) or {}, condition(node, "Ready")
     renewed, reported = (lease.get("spec") or {}).get("renewTime"), (ready or {}).get("lastHeartbeatTime")
-    last = max(parse_timestamp(stamp) for stamp in (renewed, reported, node["metadata"]["creationTimestamp"]) if stamp)
-    return name, last + (nodelifecycle.GRACE if ready else nodelifecycle.STARTUP_GRACE)
+    return max(parse_timestamp(stamp) for stamp in (renewed, reported, node["metadata"]["creationTimestamp"]) if stamp)
 
 
 def node_gaps(inventory: Inventory, overdue: frozenset[str], memo: Memo) -> Iterator[Gap]:

@@ -83,7 +83,7 @@ def _survey(view: ClusterView) -> Survey:
     else:
         gaps += endpoint_gaps(inventory, memo)
         gaps += () if view.is_past else rule_gaps(view, inventory, memo)
-        gaps += node_gaps(inventory, _overdue_nodes(view), memo)
+        gaps += node_gaps(inventory, overdue_nodes(view), memo)
         gaps = _with_holders(view, gaps)
     if isinstance(view.objects, WatchCache):
         _memos[view.objects] = memo.entries
@@ -91,7 +91,7 @@ def _survey(view: ClusterView) -> Survey:
     return Survey([(workload, each.counts) for workload, each in compared if is_top_level(workload)], gaps)
 
 
-def _overdue_nodes(view: ClusterView) -> frozenset[str]:
+def overdue_nodes(view: ClusterView) -> frozenset[str]:
     """An old Lease says nothing about its node while no Lease is renewed.
 
     That happens during an outage of the API server or etcd, and when a busy server's clock runs ahead of the components.

@@ -1,0 +1,78 @@
+"""Translates the writes of the ReplicaSet controller."""
+
+from collections.abc import Iterator
+
+from core.analysis.by_hand.advice.names import short_name
+from core.analysis.by_hand.model import Action, Suggestion, Verb
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.journal.events import Compared
+from core.kubernetes.controllers.workloads.replicaset import ReplicaSetController
+from core.lib.kube.objects import Key, Obj, controller_of, key_of
+from core.lib.kube.requests import Request
+from core.lib.language import tr, trn
+from core.simulator.engine.analysis.dry_run import DryRun, Reconciliation
+
+
+def advice(view: ClusterView) -> Iterator[Suggestion]:
+    """Yield the Pods that the controller would adopt, release, create or delete."""
+    run = DryRun(ReplicaSetController, ReplicaSetController.resource, view.objects, view.now)
+    for reconciliation in run.reconciliations():
+        yield from _suggestions(reconciliation)
+
+
+def _suggestions(reconciliation: Reconciliation) -> Iterator[Suggestion]:
+    owner = reconciliation.subject
+    writes = [write for write in reconciliation.writes if write.resource == "pods"]
+    if created := sum(write.verb == "create" for write in writes):
+        yield _creation(owner, reconciliation.counts[0], created)
+    for write in writes:
+        if write.verb == "delete":
+            yield _deletion(owner, reconciliation.counts[0], write)
+        elif write.verb == "patch":
+            yield _change_of_owner(owner, write)
+
+
+def _creation(owner: Obj, pods: Compared, created: int) -> Suggestion:
+    """The new Pods are all alike, so one suggestion stands for them."""
+    key = key_of(owner)
+    how_many = trn("The controller would create {count} Pod.", "The controller would create {count} Pods.", created)
+    return Suggestion(
+        tr("Create a Pod for {name}.", name=short_name(key)),
+        Action(Verb.CREATE_POD, str(key)),
+        f"{_compared(key, pods)} {how_many}",
+    )
+
+
+def _deletion(owner: Obj, pods: Compared, write: Request) -> Suggestion:
+    pod = Key(write.namespace, write.name)
+    reason = _compared(key_of(owner), pods)
+    if pods.desired:
+        order = tr("The controller prefers to delete Pods that are not ready, that share a node, or that are new.")
+        reason = f"{reason} {order}"
+    return Suggestion(tr("Delete the Pod {pod}.", pod=short_name(pod)), Action(Verb.DELETE_POD, str(pod)), reason)
+
+
+def _compared(key: Key, pods: Compared) -> str:
+    return trn(
+        "The ReplicaSet {name} asks for {count} Pod and has {actual}.",
+        "The ReplicaSet {name} asks for {count} Pods and has {actual}.",
+        pods.desired,
+        name=short_name(key),
+        actual=pods.observed,
+    )
+
+
+def _change_of_owner(owner: Obj, write: Request) -> Suggestion:
+    key, pod = key_of(owner), Key(write.namespace, write.name)
+    names = {"name": short_name(key), "pod": short_name(pod)}
+    if controller_of(write.body):
+        return Suggestion(
+            tr("Let {name} adopt the Pod {pod}.", **names),
+            Action(Verb.ADOPT_POD, str(key), str(pod)),
+            tr("The Pod has no controller, and its labels match the ReplicaSet's selector."),
+        )
+    return Suggestion(
+        tr("Release the Pod {pod} from {name}.", **names),
+        Action(Verb.RELEASE_POD, str(key), str(pod)),
+        tr("The Pod's labels no longer match the ReplicaSet's selector."),
+    )

@@ -1,0 +1,1 @@
+"""Tests for `core.analysis.by_hand.advice`."""

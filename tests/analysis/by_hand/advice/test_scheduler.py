@@ -1,0 +1,99 @@
+"""What the scheduler would do, and why."""
+
+import pytest
+
+from core.analysis.by_hand.advice.node_choice import ADVANTAGES
+from core.analysis.by_hand.advice.roles import SUGGESTIONS_MAX
+from core.kubernetes.scheduler.framework import Score
+from core.kubernetes.scheduler.plugins import REGISTRY
+from core.lib.kube.manual_roles import ManualRole
+from core.lib.kube.storage import CLAIMS, SELECTED_NODE
+from core.lib.kube.wellknown import HOSTNAME
+from tests.support.analysis.advice import actions_now, advice_now, web_world
+from tests.support.analysis.gaps import inject
+from tests.support.builders import make_pod
+from tests.support.volumes import claiming, make_claim
+
+pytestmark = pytest.mark.django_db
+ROLE = ManualRole.SCHEDULER
+
+
+@pytest.fixture
+def world():
+    return web_world("kill scheduler")
+
+
+def create(world, *pods):
+    for pod in pods:
+        world.create("pods", pod.obj())
+
+
+def test_waiting_pods_count_on_each_others_placement(world):
+    create(world, *(make_pod(name).asks(cpu="3") for name in "abcd"))
+    *bindings, last = advice_now(world, ROLE).suggestions
+    assert sorted(each.action.argument for each in bindings) == ["worker-1", "worker-2", "worker-3"]
+    assert (last.text, last.action) == ("Leave d waiting: no node fits.", None)
+    assert "3 Insufficient cpu" in last.reason
+
+
+def test_the_real_scheduler_makes_the_advised_bindings(world):
+    create(world, *(make_pod(f"p{size}").asks(cpu=f"{size}00m") for size in range(1, 9)))
+    advised = actions_now(world, ROLE)
+    inject(world, "restart scheduler")
+    world.run(30)
+    nodes = {size: world.get("pods", "default", f"p{size}")["spec"]["nodeName"] for size in range(1, 9)}
+    assert advised == [f"bind default/p{size} {node}" for size, node in nodes.items()]
+
+
+def test_the_reason_names_the_best_score_and_the_rejected_nodes(world):
+    create(world, make_pod("big").asks(cpu="3").on("worker-1"), make_pod("small").asks(cpu="1").on("worker-2"))
+    create(world, make_pod("new").asks(cpu="2"))
+    (suggestion,) = advice_now(world, ROLE).suggestions
+    assert suggestion.text == "Bind new to worker-3."
+    assert suggestion.reason.startswith("worker-3 has the best score: ")
+    assert "for worker-2. More of its CPU and memory is free." in suggestion.reason
+    assert "Ruled out: worker-1 (Insufficient cpu)." in suggestion.reason
+
+
+def test_a_tie_and_a_single_node_are_named_as_such(world):
+    create(world, make_pod("any"), make_pod("picky").selects(**{HOSTNAME: "worker-2"}))
+    tie, single = (each.reason for each in advice_now(world, ROLE).suggestions)
+    assert tie.startswith("worker-1 has the best score, and worker-2, worker-3 would all be just as good.")
+    assert single.startswith("worker-2 is the only node that fits.")
+
+
+def test_every_scoring_plugin_has_a_sentence():
+    assert ADVANTAGES.keys() == {plugin.name for plugin in REGISTRY if issubclass(plugin, Score)}
+
+
+def test_preemption_names_the_victim_and_offers_no_binding(world):
+    world.create("priorityclasses.scheduling.k8s.io", {"metadata": {"name": "high"}, "value": 1000})
+    urgent = make_pod("urgent").asks(cpu="3").selects(**{HOSTNAME: "worker-1"})
+    urgent.spec["priorityClassName"] = "high"
+    urgent.spec.pop("priority", None)
+    create(world, make_pod("batch").asks(cpu="3").on("worker-1"), urgent)
+    (suggestion,) = advice_now(world, ROLE).suggestions
+    assert (suggestion.text, suggestion.action) == ("Delete batch to make room for urgent on worker-1.", None)
+
+
+def test_pods_that_share_a_delayed_claim_get_the_same_node(world):
+    world.create(CLAIMS, make_claim())
+    create(world, claiming(make_pod("a")), claiming(make_pod("b")))
+    advice = advice_now(world, ROLE)
+    (suggestion,) = advice.suggestions
+    assert "would first request the Pod's volume there" in suggestion.reason
+    assert advice.note == "The scheduler would not bind b until the requested volumes exist."
+    assert SELECTED_NODE not in world.get(CLAIMS, "default", "data")["metadata"].get("annotations", {})
+
+
+def test_a_gated_pod_is_named_in_the_note(world):
+    create(world, make_pod("held").gated("quota"))
+    advice = advice_now(world, ROLE)
+    assert (advice.suggestions, advice.note) == ((), "The scheduler ignores Pods with a scheduling gate: held.")
+
+
+def test_long_advice_says_that_it_is_cut_and_unschedulable_pods_do_not_fill_it(world):
+    create(world, *(make_pod(f"huge-{number}").asks(cpu="64") for number in range(SUGGESTIONS_MAX + 1)))
+    create(world, *(make_pod(f"small-{number}") for number in range(SUGGESTIONS_MAX + 1)))
+    assert len(actions_now(world, ROLE)) == SUGGESTIONS_MAX
+    assert advice_now(world, ROLE).note == "These are the first 20 steps. Ask again to see more."
