@@ -127,6 +127,7 @@ DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.comm
     "student_home": "core.teaching.classroom.student_views.home_url",
     "withheld_incidents": "core.teaching.labs.pages.withheld_incidents.withheld_incidents",
 }
+RUN_OFFERS_MANUAL_ROLES = "core.teaching.labs.runs.result.run_offers_manual_roles"  # faults import no labs
 LOGIN_URL = "login"
 # What needs a server. Pages offer only the features in this set. `clients` are programs such as your own kubectl.
 FEATURES = frozenset(["classes", "clients", "sharing", "uploads", "workers"])

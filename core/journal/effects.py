@@ -14,7 +14,7 @@ from core.journal.reading import Entry
 from core.lib.impairments import BY_VERB, ETCD, IMPAIRMENTS, NODES, PARTITION, BadArgument
 from core.lib.impairments.impairment import owner_of
 from core.lib.kube.node_pools import POOL_FAULTS
-from core.models import DROP, HOLD, LOAD, NO_PREVOTE, SHORTAGE, cut_among
+from core.models import DISABLED, DROP, HOLD, LOAD, NO_PREVOTE, SHORTAGE, TAKEN_OVER, cut_among
 
 Key = tuple[str, str, str]
 
@@ -32,6 +32,8 @@ ENDED_KINDS = {
     "unload": (LOAD,),
     "disarm": (NOSPACE,),
     "reclaim": (NOSPACE,),
+    "enable": (DISABLED,),
+    "hand-back": (TAKEN_OVER,),
     "prevote": (NO_PREVOTE,),
 }
 """For events without effects: the kinds of fault that each verb could end."""

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from core.lib.impairments import IMPAIRMENTS, PARTITION
 from core.lib.language import marked
+from core.models import DISABLED, TAKEN_OVER
 
 BREAKS, HEALS, CHANGES = "breaks", "heals", "changes"
 
@@ -109,6 +110,27 @@ FAULT_VERBS = {
         marked("switch {target}"),
         marked("{target} was switched to {peer}{by}"),
         samples=("userspace", "userspace", "iptables"),
+    ),
+    "disable": FaultVerb(
+        BREAKS,
+        marked("turned off"),
+        marked("disable {target}"),
+        marked("{target} was disabled{by}"),
+        starts=DISABLED,
+        undo="enable",
+        menu=marked("Restarts the controller manager without this controller."),
+    ),
+    "enable": FaultVerb(HEALS, marked("turned on"), marked("enable {target}"), marked("{target} was enabled{by}")),
+    "take-over": FaultVerb(
+        CHANGES,
+        marked("taken over"),
+        marked("take over {target}"),
+        marked("{target} was taken over{by}"),
+        starts=TAKEN_OVER,
+        undo="hand-back",
+    ),
+    "hand-back": FaultVerb(
+        HEALS, marked("handed back"), marked("hand back {target}"), marked("{target} was handed back{by}")
     ),
     "replicate": FaultVerb(
         HEALS,

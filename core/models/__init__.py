@@ -37,6 +37,7 @@ from core.models.etcd import ClusterObject, EtcdMember, Revision
 from core.models.failures import Failure
 from core.models.faults import (
     DELAY,
+    DISABLED,
     DRIFT,
     DROP,
     HOLD,
@@ -51,6 +52,7 @@ from core.models.faults import (
     RELIST,
     SHORTAGE,
     SLOW_DISK,
+    TAKEN_OVER,
     Component,
     Fault,
     api_state,
@@ -78,6 +80,7 @@ connection_created.connect(adapt_text)
 
 __all__ = [
     "DELAY",
+    "DISABLED",
     "DRIFT",
     "DROP",
     "HOLD",
@@ -94,6 +97,7 @@ __all__ = [
     "RELIST",
     "SHORTAGE",
     "SLOW_DISK",
+    "TAKEN_OVER",
     "ApiToken",
     "ArchivedRun",
     "Assignment",

@@ -87,6 +87,9 @@ DROP, DRIFT, RELIST = LAPSES = "drop", "drift", "relist"
 DELAY, JITTER, LOSS, ONE_WAY, SLOW_DISK, HOLD = "delay", "jitter", "loss", "one-way", "slow-disk", "hold"
 """The kinds of `core.lib.impairments` that etcd applies."""
 
+DISABLED, TAKEN_OVER = "disabled", "taken-over"
+"""Why a control loop is off: a fault, or a user who does its job by hand (`core.lib.kube.manual_roles`)."""
+
 NO_PREVOTE = "no-prevote"
 """The etcd members run with `--pre-vote=false`."""
 

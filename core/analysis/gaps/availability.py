@@ -14,20 +14,22 @@ from core.journal.terms import term
 from core.kubernetes.client.leaderelection import LEASE_SECONDS, NAMESPACE
 from core.kubernetes.controllers import REGISTRY
 from core.kubernetes.kubelet.heartbeat import NodeHeartbeat
-from core.lib.kube.controlplane import CONTROLLER_MANAGER, kind_of
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, SCHEDULER, kind_of
 from core.lib.kube.holders import leader_of
 from core.lib.kube.node_pools import NODE_POOLS
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import LEASES
 from core.lib.kube.times import is_timestamp, parse_timestamp
-from core.lib.language import capitalized, marked, tr, trc
+from core.lib.language import capitalized, marked, retold, tr, trc
 from core.lib.language.durations import span
 from core.models import wire_of
+from core.simulator.faults.manual_roles import NAMES as ROLE_NAMES
 from core.simulator.faults.target_kinds import ELECTING
 
 APISERVER = "apiserver"
 CUT, NO_QUORUM = "cut", "without quorum"  # states of a wire and of etcd, beside those of a process
 DISABLED = "disabled"  # the state of a loop that its process does not run
+TAKEN_OVER = "taken over"  # the state of a loop whose job a user does by hand
 NO_LEASE = "without its Lease"  # the state of a process that runs, but has lost the leader election
 LOSSES_MAX = 6  # one for each scheduler and controller manager of three control plane nodes
 NAMES = {
@@ -57,6 +59,7 @@ class FailurePoint(StrEnum):
     PROCESS = "process"
     LEASE = "lease"
     LOOP = "loop"
+    MANUAL_ROLE = "manual role"
     WIRE = "wire"
     APISERVER = "API server"
     STORE = "store"
@@ -81,6 +84,8 @@ class Unavailability:
 
     def __str__(self) -> str:
         """`the machine worker-1 has been stopped for 3 s`: a main clause, wherever it is put."""
+        if self.failure_point == FailurePoint.MANUAL_ROLE:
+            return tr("you have taken over {name}", name=self.name)
         others = {CUT: trc("state of a network link", "partitioned"), NO_QUORUM: tr("without quorum")}
         others[DISABLED] = trc("state of a controller", "disabled")
         others[NO_LEASE] = tr("without its Lease")
@@ -104,7 +109,9 @@ def unavailability_of(view: ClusterView, target: str) -> Unavailability | None:
     """The first thing that keeps `target` (`scheduler`, `kubelet/worker-1`) from being heard; None when it is heard, or when
     there is no such component."""
     part = view.parts.get(target)
-    return None if part is None else _nearest(view, active_instance(view, part)) or outage(view)
+    if part is None:
+        return None
+    return _taken_over(view, part, part.kind) or _nearest(view, active_instance(view, part)) or outage(view)
 
 
 def loop_unavailability(view: ClusterView, component: str, loop: str) -> Unavailability | None:
@@ -118,6 +125,8 @@ def loop_unavailability(view: ClusterView, component: str, loop: str) -> Unavail
     if part.kind == "kubelet" and loop != NodeHeartbeat.name:
         runtime = view.parts.get(f"runtime/{part.node}", part)
         return _nearest(view, part) or _nearest(view, runtime) or outage(view)
+    if taken := _taken_over(view, part, loop):
+        return taken
     return unavailability_of(view, component) or lease_unavailability(view, component) or _disabled(view, part, loop)
 
 
@@ -149,9 +158,28 @@ def expired_lease_age(objects: Objects, kind: str, now: float) -> float | None:
 
 def has_impaired_loops(view: ClusterView) -> bool:
     """Return whether any control loop may be unable to work. This is much cheaper than computing the gaps."""
-    if view.cuts or outage(view) or any(not part.runs or part.disabled_loops for part in view.parts.values()):
+    if view.manual_roles or view.cuts or outage(view):
+        return True
+    if any(not part.runs or part.disabled_loops for part in view.parts.values()):
         return True
     return any(lease_unavailability(view, kind) for kind in ELECTING)
+
+
+def _taken_over(view: ClusterView, part: Part, loop: str) -> Unavailability | None:
+    """The user does this work whatever the state of the process, but needs the API for it."""
+    if not view.manual_roles or part.kind not in (CONTROLLER_MANAGER, SCHEDULER):
+        return None
+    name = SCHEDULER if part.kind == SCHEDULER else _loop_name(loop)
+    role = next((each for each in view.manual_roles if each.value == name), None)
+    if role is None:
+        return None
+    return outage(view) or Unavailability(
+        FailurePoint.MANUAL_ROLE, retold(ROLE_NAMES[role]), TAKEN_OVER, None, role.target
+    )
+
+
+def _loop_name(loop: str) -> str:
+    return REGISTRY[loop].name if loop in REGISTRY else loop
 
 
 def _disabled(view: ClusterView, part: Part, loop: str) -> Unavailability | None:
@@ -160,7 +188,7 @@ def _disabled(view: ClusterView, part: Part, loop: str) -> Unavailability | None
         return None
     leader = view.parts.get(leader_of(part.kind, leader_lease(view.objects, part.kind)))
     acting = leader if leader is not None and leader.runs else active_instance(view, part)
-    name = REGISTRY[loop].name if loop in REGISTRY else loop
+    name = _loop_name(loop)
     if name not in acting.disabled_loops:
         return None
     controller = tr("the {loop} controller", loop=name)
@@ -226,4 +254,6 @@ def panel_of(target: str) -> str:
         return f"member/{target}"
     if not slash:
         return PANELS.get(kind_of(target), f"{kind_of(target)}/")
-    return {"node": target, "nodepool": f"object/{NODE_POOLS}/{name}"}.get(kind, f"component/{target}")
+    return {"node": target, "controller": target, "nodepool": f"object/{NODE_POOLS}/{name}"}.get(
+        kind, f"component/{target}"
+    )

@@ -11,12 +11,13 @@ from core.journal.terms import term
 from core.lib.impairments import IMPAIRMENTS
 from core.lib.impairments.impairment import owner_of
 from core.lib.language import marked, tr
-from core.models import DRIFT, DROP, PARTITION, SHORTAGE, State
+from core.models import DISABLED, DRIFT, DROP, PARTITION, SHORTAGE, State
 
 SYMPTOMS = {
     PARTITION: marked("partitioned from {peer}"),
     DROP: marked("will miss a watch event"),
     DRIFT: marked("missed a watch event; its cache is stale"),
+    DISABLED: marked("turned off"),
     "nospace": marked("NOSPACE alarm"),
     "no-prevote": marked("PreVote disabled"),
     "fail-create": marked("out of capacity"),
@@ -39,7 +40,9 @@ def active_faults(view: ClusterView) -> Iterator[ActiveFault]:
     off = {part.node for part in view.parts.values() if part.kind == "node" and part.state == State.STOPPED}
     for row in (*view.status["etcd"]["members"], *view.status["components"]):
         machine = row["node"] if row.get("kind") == "kube-proxy" else row.get("machine")
-        if row["state"] != State.RUNNING and machine not in off and not _is_being_replaced(view, row["name"]):
+        if row["state"] == State.RUNNING or view.is_taken_over(row["name"]):
+            continue
+        if machine not in off and not _is_being_replaced(view, row["name"]):
             state = State.PAUSED if row["state"] == State.PAUSED else State.STOPPED
             yield from _with_undo(term(row["state"]), Effect(state, row["name"]))
     for row in view.status["faults"]:

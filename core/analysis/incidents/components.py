@@ -77,7 +77,8 @@ def _silent_nodes(view: ClusterView, names: frozenset[str]) -> Iterator[Problem]
 
 
 def _processes(view: ClusterView, unheard: frozenset[str]) -> Iterator[Problem]:
-    stopped = [part for part in view.parts.values() if not part.runs and part.node not in unheard]
+    parts = (part for part in view.parts.values() if not view.is_taken_over(part.target))
+    stopped = [part for part in parts if not part.runs and part.node not in unheard]
     for part in sorted(stopped, key=lambda each: each.kind):
         is_essential = part.kind in CONTROL_PLANE and not active_instance(view, part).runs
         source = Source.CONTROL_PLANE if is_essential else Source.COMPONENT

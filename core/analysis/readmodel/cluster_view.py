@@ -39,9 +39,10 @@ from core.kubernetes.runtime.machine import counts_of
 from core.kubernetes.runtime.volumes import Volumes, volumes_of
 from core.lib.apimachinery.clienttime import to_client_time
 from core.lib.kube import unreadable
-from core.lib.kube.controlplane import DISABLED_LOOPS
+from core.lib.kube.controlplane import DISABLED_LOOPS, SCHEDULER, kind_of
 from core.lib.kube.events import about, happened_at
 from core.lib.kube.grouping import group_by
+from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import Key, Obj, controller_of
 from core.lib.kube.quantities import counts
 from core.lib.kube.registry import BUILT_IN, Registry
@@ -54,7 +55,7 @@ from core.models import PARTITION, Cluster, ProxyMode, Revision, RoleState, Stat
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.past import Then, cluster_then, position_at, revision_at, status_then
 from core.simulator.engine.lifecycle.servers import server_of
-from core.simulator.engine.lifecycle.status import Status, cluster_status
+from core.simulator.engine.lifecycle.status import MANUAL_ROLES, Status, cluster_status
 from core.simulator.engine.nodes.disks import (
     load_boot,
     load_container_rows,
@@ -320,6 +321,11 @@ class ClusterView:
         }
 
     @cached_property
+    def manual_roles(self) -> tuple[ManualRole, ...]:
+        """The control loops whose job a user has taken over."""
+        return tuple(map(ManualRole, self.status.get(MANUAL_ROLES, ())))
+
+    @cached_property
     def recent_traffic(self) -> RecentTraffic:
         """The requests of the last seconds, without an outage that has ended."""
         return recent_in(without_failures(self._recent_entries, self.recoveries.edges))
@@ -418,6 +424,10 @@ class ClusterView:
             for row in self.status["faults"]
             if row["kind"] == PARTITION
         }
+
+    def is_taken_over(self, target: str) -> bool:
+        """Return whether a process is stopped because a user does its job."""
+        return ManualRole.SCHEDULER in self.manual_roles and kind_of(target) == SCHEDULER
 
     def part(self, target: str) -> Part:
         """Return the process or machine with this target name. Raises NothingThere."""

@@ -20,6 +20,7 @@ API_ADDRESS = "172.19.0.10"  # of the load balancer in front of the API servers
 API_ENDPOINT = f"{API_ADDRESS}:6443"
 
 KUBE_PROXY = "kube-proxy"
+CONTROLLER_PREFIX = "controller/"  # of the fault target of one controller, such as `controller/job`
 RENEW_DEADLINE = 10.0  # seconds; --leader-elect-renew-deadline
 
 CONFIGURATION = "configuration"  # in the settings of an API server (`core.kubernetes.apiserver.configuration`)

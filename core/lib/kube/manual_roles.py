@@ -15,3 +15,8 @@ class ManualRole(StrEnum):
     def target(self) -> str:
         """The target of the verbs `take-over` and `hand-back`."""
         return self.value if self is ManualRole.SCHEDULER else f"controller/{self.value}"
+
+
+def role_at(target: str) -> ManualRole | None:
+    """Return the role that has this fault target, if there is one."""
+    return next((role for role in ManualRole if role.target == target), None)

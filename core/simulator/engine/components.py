@@ -123,8 +123,8 @@ def desired_units(
         )
         if is_kubeadm and row.kind in ELECTING:
             unit = _in_static_pod(unit, [other for other in rows if other.kind == row.kind])
-            if isinstance(disabled := row.settings.get(DISABLED_LOOPS), list):  # by `--controllers`
-                unit = replace(unit, loops=tuple(loop for loop in loops if loop.name not in disabled))
+        if isinstance(disabled := row.settings.get(DISABLED_LOOPS), list):  # by `--controllers`
+            unit = replace(unit, loops=tuple(loop for loop in loops if loop.name not in disabled))
         units.append(unit)
     return units
 

@@ -7,14 +7,16 @@ from core.journal.events import Effect
 from core.journal.fault_verbs import KILLED, NOSPACE, PAUSED, STOPPED, UNDO
 from core.kubernetes.etcd import Group, Transaction
 from core.lib.impairments import ETCD
-from core.lib.kube.controlplane import KUBE_PROXY, STATIC_PODS, is_control_plane, node_of, target_on
-from core.models import DRIFT, DROP, Cluster, Component, Fault, State
+from core.lib.kube.controlplane import KUBE_PROXY, STATIC_PODS, is_control_plane, kind_of, node_of, target_on
+from core.models import DRIFT, DROP, TAKEN_OVER, Cluster, Component, Fault, State
 from core.simulator.faults import static_pods
 
 
 def active_faults(transaction: Transaction) -> dict[Key, Effect]:
     """Return the faults that a verb can end."""
-    effects = [*_processes(transaction), *_rows(transaction)]
+    rows = list(_rows(transaction))
+    taken = {effect.target for effect in rows if effect.kind == TAKEN_OVER}  # a role stands for its stopped processes
+    effects = [*(each for each in _processes(transaction) if kind_of(each.target) not in taken), *rows]
     if transaction.cluster.etcd.get("alarms"):
         effects.append(Effect(NOSPACE, ETCD))
     return {key_of(effect): effect for effect in effects}

@@ -14,7 +14,7 @@ from core.kubernetes.etcd.members import MEMBERS_MAX
 from core.lib.kube.controlplane import is_control_plane, node_of, number_of
 from core.lib.kube.node_addresses import ordinal
 from core.models import NODE_DISK, NODES_MAX, Component, State
-from core.simulator.faults import wordings
+from core.simulator.faults import manual_roles, wordings
 from core.simulator.faults.acts import Act
 
 NODE = "node/"
@@ -92,6 +92,7 @@ def add_control_plane_node(act: Act, name: str) -> str:
     if number_of(name) > MEMBERS_MAX:
         raise act.refuse(wordings.ENOUGH_MEMBERS.format(most=MEMBERS_MAX))
     add_machine(act, name)
+    manual_roles.apply_to_new_machine(act.transaction, act.cluster.components.get(target=f"{NODE}{name}"))
     for row in Component.in_static_pods(act.cluster, name, act.now):
         if not act.cluster.components.filter(target=row.target).exists():
             row.state, row.starts = State.STOPPED, 0

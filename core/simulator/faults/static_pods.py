@@ -48,6 +48,18 @@ def mark_killed(transaction: Transaction, machine: Component, kind: str, *, is_k
     _update(transaction, machine, settings=machine.settings | {KILLED: [*others, kind] if is_killed else others})
 
 
+def machines_of(transaction: Transaction) -> list[Component]:
+    """Return the machines of the control plane nodes."""
+    return [row for row in transaction.cluster.components.filter(kind="node") if is_control_plane(row.node)]
+
+
+def can_start(transaction: Transaction, target: str) -> bool:
+    """Return whether no fault keeps a kubelet from starting the static Pod of `target`."""
+    rows = {row.kind: row for row in transaction.cluster.components.filter(node=node_of(target))}
+    is_up = all(kind in rows and rows[kind].state == State.RUNNING for kind in ("node", "kubelet", "runtime"))
+    return is_up and kind_of(target) not in killed_on(rows["node"])
+
+
 # -- Faults -----------------------------------------------------------------------------------------------------------
 
 

@@ -9,6 +9,7 @@ POD, SERVICE, POOL = "pod", "service", "nodepool"
 OBJECTS = {POD: "pods", SERVICE: "services"}  # targets that are objects, as `pod/NAMESPACE/NAME` → their resource
 ELECTED, ELECTING = "elected component", frozenset({"controller-manager", "scheduler"})
 """Of these there may be two, of which one leads."""
+CONTROLLER = "controller"  # one control loop of the controller manager
 OWN_VERBS = frozenset({"node", "kube-proxy"})  # components with more verbs than the others
 
 
@@ -37,6 +38,8 @@ def kind_of(cluster: Cluster, target: str) -> str:
     if cluster.members.filter(name=target).exists():
         return "member"
     kind, _, rest = target.partition("/")
+    if kind == CONTROLLER:
+        return kind
     if kind == POOL and (target in targets(cluster) or Fault.open(cluster.pk).filter(target=target).exists()):
         return kind
     if kind in OBJECTS:

@@ -33,10 +33,23 @@ from core.models import (
     State,
     VolumeContent,
 )
-from core.simulator.faults import burdens, impairing, joining, links, raft, space, stacked_etcd, static_pods, wordings
+from core.simulator.faults import (
+    burdens,
+    controllers,
+    impairing,
+    joining,
+    links,
+    manual_roles,
+    raft,
+    space,
+    stacked_etcd,
+    static_pods,
+    wordings,
+)
 from core.simulator.faults.active import active_faults, effects_of
 from core.simulator.faults.acts import Act, NothingToDo
-from core.simulator.faults.target_kinds import ELECTED, POD, POOL, SERVICE, kind_of
+from core.simulator.faults.controller_names import controller_target
+from core.simulator.faults.target_kinds import CONTROLLER, ELECTED, POD, POOL, SERVICE, kind_of
 from core.simulator.faults.watches import forget, list_anew, lose_event
 
 ADD, MACHINE = "add", "machine"  # a new one: the only target that must not be there yet
@@ -79,12 +92,18 @@ def act(
     if target == APISERVER and peer and verb not in API_SERVER_LINKS:
         other, *rest = peer.split()
         target, peer = other, " ".join((target, *rest))  # a fault on a node's link is kept with the node
+    if verb == "take-over" and not manual_roles.offers_manual_roles(cluster):
+        raise NothingToDo(manual_roles.NOT_OFFERED)
+    if verb in CONTROLLER_VERBS:
+        target = loop_target(verb, target, peer)
     with Group(cluster.pk, now).transaction() as transaction:
         kind = MACHINE if verb == ADD else kind_of(transaction.cluster, target)
         handler = TABLE[kind].get(verb) or (API_SERVER_LINKS.get(verb) if target == APISERVER else None)
         if handler is None:
             message = noted("{verb} does not apply to this {kind}; choose from: {verbs}")
             raise NothingToDo(message.format(kind=kind, verb=verb, verbs=", ".join(TABLE[kind])))
+        if verb not in ROLE_VERBS and manual_roles.is_taken(transaction, target):
+            raise NothingToDo(controllers.IS_TAKEN_OVER.format(target=controlplane.SCHEDULER))
         before, faults = rows_about(transaction.cluster, target), active_faults(transaction)
         try:
             with stacked_etcd.following_nodes(wanted := Act(transaction, verb, target, peer, by)):
@@ -100,6 +119,20 @@ def act(
     announce(transaction, topology=True)
     cluster.refresh_from_db()
     return Done(message)
+
+
+def loop_target(verb: str, target: str, argument: str) -> str:
+    """Return the name under which a verb for one control loop records its target. Raises NothingToDo."""
+    if argument:
+        raise NothingToDo(noted("{verb} takes only a target", verb=verb))
+    if target.startswith(controlplane.CONTROLLER_PREFIX):
+        return controller_target(target)
+    if verb not in ROLE_VERBS:
+        message = noted("{verb} applies to one controller; use a target such as controller/replicaset")
+        raise NothingToDo(message.format(verb=verb))
+    if controlplane.kind_of(target) != controlplane.SCHEDULER:
+        raise manual_roles.no_role(target)
+    return controlplane.SCHEDULER
 
 
 def rows_about(cluster: Cluster, target: str) -> Rows:
@@ -192,7 +225,7 @@ def add_standby(act: Act) -> str:
     name = f"{first.kind}-2"
     if Component.objects.filter(cluster=act.cluster, target=name).exists():
         raise act.refuse(wordings.HAS_STANDBY.format(kind=first.kind, name=name))
-    Component.objects.create(cluster=act.cluster, target=name, kind=first.kind, since=act.now)
+    Component.objects.create(cluster=act.cluster, target=name, kind=first.kind, since=act.now, settings=first.settings)
     return wordings.STANDS_BY.format(name=name, kind=first.kind)
 
 
@@ -247,6 +280,8 @@ Handler = Callable[[Act], str]
 
 TURNED: dict[str, Handler] = dict.fromkeys(TURNS, turn_component)
 WATCHES: dict[str, Handler] = {"drop": lose_event, "relist": list_anew}
+ROLE_VERBS: dict[str, Handler] = {"take-over": manual_roles.take_over, "hand-back": manual_roles.hand_back}
+CONTROLLER_VERBS: dict[str, Handler] = {"disable": controllers.disable, "enable": controllers.enable, **ROLE_VERBS}
 API_SERVER_LINKS: dict[str, Handler] = {"block": impairing.impair, "clear": impairing.clear}
 """The verbs for which it matters that `apiserver` is the target and the node is the peer."""
 
@@ -270,7 +305,8 @@ TABLE: dict[str, dict[str, Handler]] = {
     },
     "component": TURNED | WATCHES,
     "kube-proxy": TURNED | WATCHES | {"switch": switch_mode},
-    ELECTED: TURNED | WATCHES | {"replicate": add_standby},
+    ELECTED: TURNED | WATCHES | {"replicate": add_standby} | ROLE_VERBS,
+    CONTROLLER: CONTROLLER_VERBS,
     "node": TURNED
     | {
         "terminate": terminate_machine,

@@ -10,6 +10,7 @@ from core.journal.events import Intervened
 from core.journal.fault_verbs import FAULT_VERBS
 from core.journal.reading import of_kinds
 from core.lib.kube.cluster_options import ClusterOptions
+from core.lib.kube.manual_roles import ManualRole
 from core.models import JournalEntry
 from core.simulator.engine.lifecycle.status import cluster_status
 from core.simulator.faults import act
@@ -25,6 +26,7 @@ TARGETS = {
     "component": "kubelet/worker-1",
     "kube-proxy": "kube-proxy/worker-1",
     "elected component": "scheduler",
+    "controller": "controller/replicaset",
     "node": "node/worker-1",
     "machine": "node/worker-9",
     "pod": "pod/default/web",
@@ -40,6 +42,8 @@ ARGUMENTS = {
 }
 FIRST = {
     "restart": "kill",
+    "enable": "disable",
+    "hand-back": "take-over",
     "wipe": "kill",
     "resume": "pause",
     "relist": "drop",
@@ -59,14 +63,22 @@ def state(world):
     world.cluster.refresh_from_db()
     status = cluster_status(world.cluster)
     processes = [*status["components"], *status["etcd"]["members"]]
-    return {(row["state"], row["name"], "") for row in processes if row["state"] != "running"} | {
-        (
-            row["kind"],
-            *(sorted((row["target"], row["peer"])) if row["kind"] == "partition" else (row["target"], row["peer"])),
-        )
-        for row in status["faults"]
-        if row["kind"] not in ("kill", "relist")
+    roles = {ManualRole(name).target for name in status.get("manual_roles", ())}
+    halted = {
+        (row["state"], row["name"], "") for row in processes if row["state"] != "running" and row["name"] not in roles
     }
+    return (
+        halted
+        | {("taken-over", target, "") for target in roles}
+        | {
+            (
+                row["kind"],
+                *(sorted((row["target"], row["peer"])) if row["kind"] == "partition" else (row["target"], row["peer"])),
+            )
+            for row in status["faults"]
+            if row["kind"] not in ("kill", "relist")
+        }
+    )
 
 
 @pytest.mark.parametrize(("kind", "verb"), [(kind, verb) for kind, verbs in TABLE.items() for verb in verbs])

@@ -30,6 +30,8 @@ ARGUMENTS: dict[str, tuple[str, ...]] = {
 PREREQUISITES = {
     "restart": ("kill",),
     "resume": ("pause",),
+    "enable": ("disable",),
+    "hand-back": ("take-over",),
     "wipe": ("kill",),
     "promote": ("add",),
     "unload": ("load",),
@@ -81,6 +83,8 @@ def targets_of(cluster: Cluster, kind: str) -> list[str]:
             return [kind]
         case "nodepool":  # a cluster without pools must refuse it
             return ["nodepool/worker"]
+        case "controller":
+            return [f"controller/{loop}" for loop in ("deployment", "endpoint-slice", "node", "replicaset")]
         case "member":
             return list(cluster.members.values_list("name", flat=True))
         case "machine":

@@ -12,10 +12,11 @@ from django.db.models import QuerySet
 from core.kubernetes.etcd import group_status
 from core.lib.impairments import ETCD, IMPAIRMENTS
 from core.lib.kube.controlplane import DISABLED_LOOPS, node_of
+from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import is_true
 from core.lib.kube.times import timestamp
 from core.lib.language import marked, tr
-from core.models import Cluster, ClusterObject, Component, Failure, Fault, ProxyMode, State
+from core.models import TAKEN_OVER, Cluster, ClusterObject, Component, Failure, Fault, ProxyMode, State
 from core.models.prepared import prepared
 from core.simulator.engine import pacing
 from core.simulator.engine.clock import wall_time
@@ -23,6 +24,7 @@ from core.simulator.engine.clock import wall_time
 Status = dict[str, Any]
 
 NOSPACE = "nospace"
+MANUAL_ROLES = "manual_roles"
 FAILURE = ("component", "node", "loop", "key", "keys", "error", "since", "tries", "next_try")
 
 
@@ -81,7 +83,8 @@ def described(
     failures: Iterable[Failure],
 ) -> Status:
     """The status that these rows come to."""
-    return {
+    faults = list(faults)
+    return _manual_roles(faults) | {
         "name": cluster.name,
         "revision": cluster.revision,
         "profile": cluster.profile,
@@ -97,13 +100,18 @@ def described(
     }
 
 
+def _manual_roles(faults: list[Fault]) -> Status:
+    taken = {fault.target for fault in faults if fault.kind == TAKEN_OVER}
+    return {MANUAL_ROLES: [role.value for role in ManualRole if role.target in taken]} if taken else {}
+
+
 def faults_status(cluster: Cluster, faults: Iterable[Fault]) -> list[Status]:
     """Describe the active faults. An impairment also has its `amount`, and that amount as a user types it, `value`.
 
-    etcd's NOSPACE alarm is listed too, although it has no row and no start time.
+    etcd's NOSPACE alarm is listed too, although it has no row and no start time. A manual role is not.
     """
     alarm = [{"kind": NOSPACE, "target": ETCD, "peer": "", "since": None}] if cluster.etcd.get("alarms") else []
-    return [*map(_fault, faults), *alarm]
+    return [*(_fault(fault) for fault in faults if fault.kind != TAKEN_OVER), *alarm]
 
 
 def _fault(fault: Fault) -> Status:
@@ -176,6 +184,7 @@ def as_text(status: Status) -> str:
     for fault in status["faults"]:
         words = ("fault:", fault["kind"], fault["target"], fault["peer"], fault.get("value"))
         lines.append(" ".join(filter(None, words)))
+    lines += [f"taken over: {ManualRole(name).target}" for name in status.get(MANUAL_ROLES, ())]
     lines += [f"failed: {failure_text(failure)}" for failure in status["failures"]]
     return "\n".join(lines)
 

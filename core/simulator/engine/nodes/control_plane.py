@@ -34,8 +34,9 @@ from core.lib.kubeadm import paths
 from core.linux.kernel.processes import end_task
 from core.linux.kernel.task import Task
 from core.models import Cluster, Component, State
+from core.simulator.engine.nodes import manifest_faults
 from core.simulator.engine.nodes.disks import Disks
-from core.simulator.faults import static_pods
+from core.simulator.faults import controllers, static_pods
 
 FAILED = 1  # the exit code of a process that has lost its Lease or was removed from etcd
 NOT_HERE = "cluster-viz runs {name} only on the control plane nodes of a cluster with the kubeadm layout"
@@ -55,6 +56,7 @@ class ControlPlane:
         self.on_change: Callable[[], None] = lambda: None
         self._nodes: dict[str, tuple[str, ...]] = {}  # the kinds that can run on each
         self._serving: list[str] = []  # container IDs, as of the last `save`
+        self._edits_left: dict[str, dict[str, bool]] = {}  # by node, until `save` stores them
         self._is_stale = False
 
     def serve(
@@ -99,10 +101,11 @@ class ControlPlane:
         self._nodes = {
             row.node: (*STATIC_PODS, KUBE_PROXY) if is_control_plane(row.node) else (KUBE_PROXY,) for row in machines
         }
-        self._is_stale = True
+        self._is_stale, self._edits_left = True, {}
         for machine in machines:
             killed = static_pods.killed_on(machine)
             self._move_manifests(machine.node, killed)
+            self._edit_manifest(machine)
             for kind in self._nodes[machine.node]:
                 server = self.server(machine.node, kind)
                 state = states.get(target_on(kind, machine.node), State.STOPPED)
@@ -115,6 +118,9 @@ class ControlPlane:
             return
         components = transaction.cluster.components.filter(kind__in=("node", KUBE_PROXY, *STATIC_PODS))
         rows = {row.target: row for row in components}
+        while self._edits_left:
+            node, edits = self._edits_left.popitem()
+            controllers.set_edits(transaction, rows[f"node/{node}"], edits)
         changes = [self._save_one(transaction, rows, node, kind) for node, kind in self._slots()]
         servers = (self.server(node, kind) for node, kind in self._slots())
         self._serving, self._is_stale = [each.container for each in servers if each is not None], False
@@ -141,6 +147,8 @@ class ControlPlane:
             return static_pods.stop(transaction, target, rows.get(target)) or is_changed
         if server.is_started:
             return static_pods.configure(transaction, rows.get(target), server.settings)
+        if not manifest_faults.admit(transaction, self._files(node), machine, kind, server):
+            return False
         self._put(node, kind, replace(server, is_started=True))
         if kind in (moved := self._note(node).moved):  # a user has put the manifest back by hand
             static_pods.mark_killed(transaction, machine, kind, is_killed=False)
@@ -148,11 +156,18 @@ class ControlPlane:
         static_pods.start(transaction, target, rows.get(target), State(machine.state), server.settings)
         return True
 
+    def _edit_manifest(self, machine: Component) -> None:
+        if controllers.edits_on(machine):
+            self._edits_left[machine.node] = manifest_faults.make_edits(self._files(machine.node), machine, self.now())
+
+    def _files(self, node: str) -> NodeFiles:
+        return NodeFiles(self.tasks.volumes, node, self.tasks)
+
     def _move_manifests(self, node: str, killed: list[str]) -> None:
         note = self._note(node)
         if note.moved == killed:
             return
-        files = NodeFiles(self.tasks.volumes, node, self.tasks)
+        files = self._files(node)
         for kind, name in STATIC_PODS.items():
             active, aside = paths.manifest(name), static_pods.moved_manifest(kind)
             if kind in killed and kind not in note.moved:

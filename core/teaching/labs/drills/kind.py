@@ -82,6 +82,10 @@ class DrillRules(Result):
             internals = {INTERNALS: UNTIL_DEBRIEF}  # a button would earn the points of the repair
         return {} if result.has_debrief else {EXPLANATIONS: UNTIL_DEBRIEF} | internals
 
+    def offers_manual_roles(self, lab: Lab) -> bool:
+        """A drill is about the real components, also after its debrief."""
+        return False
+
     def stand_in(self, run: LabRun) -> Lab | None:
         """Return a lab that says that the drill is gone, because the learner still needs the page of the cluster."""
         if not is_drill(run):

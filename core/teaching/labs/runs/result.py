@@ -70,6 +70,10 @@ class Result:
             return hidden | dict.fromkeys(covered((*step.fog, *lab.fog, *step.targets), parts), WHY_HIDDEN)
         return hidden | dict.fromkeys(covered(step.fog, parts), WHY.format(title=step.title))
 
+    def offers_manual_roles(self, lab: Lab) -> bool:
+        """Return whether the learner can take over a component. A game day measures the real ones."""
+        return lab.experiment is None
+
     def stand_in(self, run: LabRun) -> Lab | None:
         """Return a lab to show for a run of this kind whose files are gone, or None."""
         return None
@@ -96,6 +100,15 @@ def is_finished(run: LabRun, lab: Lab) -> bool:
 def hidden_parts(run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
     """Return what a run hides, each with the reason, by the rules of the lab's kind."""
     return result_rules(lab).hidden_parts(run, lab, parts)
+
+
+def run_offers_manual_roles(run: LabRun) -> bool:
+    """Return whether the learner can take over a component now. No step that hides anything allows that."""
+    try:
+        lab = lab_named(run.lab, run.cluster.seed, run.edition)
+    except UnknownLab:
+        return False
+    return not run.fog and result_rules(lab).offers_manual_roles(lab)
 
 
 def lab_of(run: LabRun) -> Lab:

@@ -10,6 +10,7 @@ from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
 from core.simulator.faults import VERBS, NothingToDo, act, targets
 from core.simulator.faults.burdens import RESOURCES
+from core.simulator.faults.verbs import CONTROLLER_VERBS
 from tests.support.world import World
 
 MACHINES = ("add", "promote", "remove", "terminate")
@@ -39,7 +40,8 @@ def break_something(world: World, draw: random.Random) -> str:
         return do(world, "exhaust", draw.choice(names(world, "node/")), draw.choice(RESOURCES))
     if kind == "machine":
         return do(world, *come_or_go(world, draw))
-    target, verb = draw.choice(targets(world.cluster)), draw.choice([verb for verb in VERBS if verb not in MACHINES])
+    verbs = [verb for verb in VERBS if verb not in (*MACHINES, *CONTROLLER_VERBS)]
+    target, verb = draw.choice(targets(world.cluster)), draw.choice(verbs)
     peer = ""
     if verb in ("partition", "heal"):
         peer = "apiserver" if target.startswith("node/") else draw.choice(names(world, "etcd-"))

@@ -1,0 +1,93 @@
+"""Keeps the manifests of the `kubeadm` layout in step with the disabled controllers and the manual roles.
+
+A verb asks for an edit on each control plane machine, and `make_edits` makes it. In the other direction, a
+process that starts with a loop that should be off shows that a user has edited or moved a manifest back.
+That ends the fault or the role on all nodes.
+"""
+
+from collections.abc import Iterable
+from contextlib import suppress
+
+from core.journal.events import Intervened
+from core.journal.fault_verbs import UNDO
+from core.kubernetes.etcd import Transaction
+from core.kubernetes.runtime.node_files import NodeFiles
+from core.kubernetes.runtime.records import Server
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, DISABLED_LOOPS, SCHEDULER, STATIC_PODS
+from core.lib.kubeadm import paths
+from core.lib.language import noted
+from core.models import Component, Fault
+from core.simulator.engine.nodes import controllers_flag
+from core.simulator.faults import controllers, manual_roles, static_pods
+from core.simulator.faults.active import active_faults, effects_of
+from core.simulator.faults.controller_names import NAMES
+
+MANAGER_MANIFEST = paths.manifest(STATIC_PODS[CONTROLLER_MANAGER])
+RUNS_AGAIN = noted("{target} runs again, because its manifest on {node} was changed")
+
+
+def make_edits(files: NodeFiles, machine: Component, now: float) -> dict[str, bool]:
+    """Edit the manifest, also one that a fault has moved away. Return the edits that must wait for a valid one."""
+    edits = {loop: on for loop, on in controllers.edits_on(machine).items() if loop in NAMES}
+    for path in (MANAGER_MANIFEST, static_pods.moved_manifest(CONTROLLER_MANAGER)) if edits else ():
+        if (text := files.read(path)) is not None:
+            with suppress(ValueError, OSError):
+                _edit(files, path, text, edits, now)
+                return {}
+            break
+    return {loop: False for loop, is_enabled in edits.items() if not is_enabled}
+
+
+def admit(transaction: Transaction, files: NodeFiles, machine: Component, kind: str, server: Server) -> bool:
+    """Return whether a new process can start its loops, and end the faults and roles that this contradicts.
+
+    It cannot if it comes from an earlier manifest. The kubelet is then about to replace it.
+    """
+    if kind not in (CONTROLLER_MANAGER, SCHEDULER):
+        return True
+    machine.refresh_from_db(fields=["settings"])
+    if kind == CONTROLLER_MANAGER:  # a node that has just joined had no manifest to edit
+        controllers.set_edits(transaction, machine, make_edits(files, machine, transaction.now))
+    faults = list(_contradicted(controllers.open_faults(transaction), kind, server))
+    manifest = files.read(paths.manifest(STATIC_PODS[kind]))
+    if faults and manifest is None:
+        return False
+    if any(_still_holds(fault, manifest or "") for fault in faults):
+        return False
+    for fault in faults:
+        _end(transaction, fault, files.node)
+        machine.refresh_from_db(fields=["settings"])
+    return True
+
+
+def _edit(files: NodeFiles, path: str, text: str, edits: dict[str, bool], now: float) -> None:
+    edited = text
+    for loop, is_enabled in edits.items():
+        edited = controllers_flag.with_controller(edited, loop, is_enabled=is_enabled)
+    if edited != text:
+        files.write({path: edited}, now)
+
+
+def _contradicted(faults: Iterable[Fault], kind: str, server: Server) -> Iterable[Fault]:
+    if kind == SCHEDULER:
+        return (fault for fault in faults if fault.target == SCHEDULER)
+    disabled = (SCHEDULER, *server.settings.get(DISABLED_LOOPS, ()))
+    return (fault for fault in faults if controllers.loop_of(fault.target) not in disabled)
+
+
+def _still_holds(fault: Fault, manifest: str) -> bool:
+    loop = controllers.loop_of(fault.target)
+    return loop in NAMES and controllers_flag.disables(manifest, loop)
+
+
+def _end(transaction: Transaction, fault: Fault, node: str) -> None:
+    before = active_faults(transaction)
+    fault.healed = transaction.now
+    fault.save(update_fields=["healed"])
+    if fault.target == SCHEDULER:
+        manual_roles.mark_schedulers(transaction, is_killed=False)
+    else:
+        controllers.request_edit(transaction, controllers.loop_of(fault.target), is_enabled=True)
+    verb, message = UNDO[fault.kind].undo, RUNS_AGAIN.format(target=fault.target, node=node)
+    effects = effects_of(verb, fault.target, "", before, active_faults(transaction))
+    transaction.record(Intervened(verb, fault.target, "", f"root@{node}", message, effects))
