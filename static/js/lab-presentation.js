@@ -3,6 +3,7 @@ import { asked } from './address.js';
 import { setLevel } from './level.js';
 import { setParts } from './parts/open.js';
 import { present } from './presentation.js';
+import { setSceneReconciliation } from './reconciliations/scene.js';
 
 let current = null;
 
@@ -12,6 +13,7 @@ function presentStep() {
   if (!article || title === current) return;
   current = title;
   const { level, highlight = '', parts = '', focus = '', kind, defaultFocus } = article.dataset;
+  setSceneReconciliation(JSON.parse(article.dataset.reconciliation || 'null'));
   present({ level, parts: parts.split(' '), highlight: highlight.split(' ').filter(Boolean), focus: focus.split(' ').filter(Boolean),
     isDefaultFocus: !focus || defaultFocus === 'true', isPrediction: kind === 'predict' });
 }

@@ -17,10 +17,11 @@ from core.analysis.readmodel.history import name_of
 from core.analysis.readmodel.packets import read as send
 from core.journal.reading import after, of_kinds
 from core.kubernetes.runtime.records import Drained
+from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.resources import CHATTER
 from core.linux.kernel.inodes import Tree
 from core.linux.network.topology import WalkResult
-from core.models import KernelTable, Revision
+from core.models import TAKEN_OVER, KernelTable, Revision
 from core.models.prepared import prepared
 from core.teaching.labs.attribution import Attribution
 from core.teaching.labs.etcd_snapshots import snapshot_keys
@@ -180,6 +181,14 @@ class CelContext:
         """Return the state of each component and etcd member."""
         members = {member["name"]: member["state"] for member in self.view.status["etcd"]["members"]}
         return self.teacher.faults.states(members | {part.target: part.state for part in self.view.parts.values()})
+
+    def read_manual_roles(self) -> list[str]:
+        """Return the control loops that the student does by hand, or would without the instructor."""
+        taken = {role.target: role in self.view.manual_roles for role in ManualRole}
+        for (kind, target, _), override in self.teacher.faults.active.items():
+            if kind == TAKEN_OVER:
+                taken[target] = override.own is not None
+        return [role.value for role in ManualRole if taken[role.target]]
 
     def read_roles(self) -> dict[str, str]:
         """Return the role of each etcd member."""

@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from core.journal.events import Intervened
 from core.models import Cluster
 from core.models.homes import homes_with_id
 from core.models.prepared import prepared_cursor
@@ -16,7 +17,7 @@ LATER_WRITE = "SELECT MIN(revision) FROM core_revision WHERE cluster_id = %s AND
 LATER_ENTRY = "SELECT MIN(seq) FROM core_journalentry WHERE cluster_id = %s AND seq > %s AND kind = %s"
 TERMINAL = "terminal"
 """Tells the page to request the step after each command (static/js/asking.js)."""
-TRACKED = frozenset({"objects", "history", "journal", "began", "answers"})
+TRACKED = frozenset({"objects", "history", "journal", "began", "answers", "manual_roles"})
 """The variables that change only with a write, a journal entry, a reset or the lab run."""
 
 
@@ -57,6 +58,8 @@ class Inputs:
         """Record the variables of an expression that is evaluated."""
         self.is_volatile |= not expression.names <= TRACKED
         self.resources.update(map(stored_name, expression.resources))
+        if "manual_roles" in expression.names:
+            self.kinds.add(Intervened.kind)
         for variable, name, values in (("history", "resource", self.resources), ("journal", "kind", self.kinds)):
             if variable in expression.names:
                 wanted = only(expression.filters[variable], name)

@@ -43,6 +43,12 @@ VARIABLES = {
         "The state of each component and etcd member: `running`, `stopped` or `paused`",
         lambda context, _: context.read_parts(),
     ),
+    "manual_roles": Variable(
+        list_of(STRING),
+        "The control loops that the student [does by hand](#roles-done-by-hand): `replicaset`, `scheduler`, "
+        "`endpoint-slice` and `node`",
+        lambda context, _: context.read_manual_roles(),
+    ),
     "members": Variable(
         list_of(STRING), "The names of the etcd members, in order", lambda context, _: list(context.read_roles())
     ),

@@ -1,5 +1,5 @@
 // @ts-check
-// The reconciliation that a demo's scene draws. The scene's own caption describes it.
+// The reconciliation that a demo's scene or a lab's step draws. Their own text describes it.
 /** @import {Reconciliation} from './types.js' */
 import { level } from '../level.js';
 import { openControlParts, openDetail } from '../parts/open.js';

@@ -6,8 +6,8 @@ from functools import partial
 from core.analysis.readmodel.cluster_view import NothingThere
 from core.simulator.engine.clock import SPEEDS
 from core.simulator.engine.history.past import Forgotten
-from core.teaching.labs.demos.reconciliation import find_reconciliation
-from core.teaching.labs.parsing.presentation import LAYOUTS, LEVELS, subject_problem
+from core.teaching.labs.pages.reconciliation import find_reconciliation
+from core.teaching.labs.parsing.presentation import LAYOUTS, LEVELS, names_reconciliation, subject_problem
 from core.teaching.labs.runner.actions import NAME, WORDS, ActionContext, Do, Words, filled
 from core.teaching.labs.runner.cluster_driver import Declined, NeedsShell
 from core.terminal.workstation.shell_result import ShellResult
@@ -59,7 +59,7 @@ def _open(subject: str, given: str) -> Do:
 
 
 def _reconciliation(argument: str, given: str) -> Do:
-    if len(argument.split()) != 2 or "/" not in argument.split()[1]:
+    if not names_reconciliation(argument):
         raise ValueError(NO_LOOP)
 
     def do(context: ActionContext) -> str:

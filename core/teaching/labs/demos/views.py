@@ -21,7 +21,6 @@ from core.simulator.engine.lifecycle.shape import BadCluster
 from core.teaching.labs.course.topics import DEMO
 from core.teaching.labs.demos.live import LiveDriver, LivePlayback
 from core.teaching.labs.demos.playback import Playback
-from core.teaching.labs.demos.reconciliation import drawn_reconciliation
 from core.teaching.labs.demos.script import SEED, Script
 from core.teaching.labs.demos.script_registry import (
     UnknownScript,
@@ -34,6 +33,7 @@ from core.teaching.labs.demos.script_registry import (
 from core.teaching.labs.loading.private_uploads import visible
 from core.teaching.labs.pages.forms import SceneActionForm
 from core.teaching.labs.pages.next_item import NextItem
+from core.teaching.labs.pages.reconciliation import drawn_reconciliation
 from core.teaching.labs.parsing.text import displayed_text, html
 from core.teaching.labs.runner import jobs
 from core.teaching.labs.runner.actions import NAME

@@ -6,9 +6,10 @@ from core.teaching.labs.clauses import CommandGoal
 from core.teaching.labs.drills.access.comparison import ACCESS_KEYS, AccessGoal, read_access_goal
 from core.teaching.labs.drills.changes.entries import Entry, read_entries
 from core.teaching.labs.drills.guard_rails import NAMES
-from core.teaching.labs.drills.script import Script, read_script
+from core.teaching.labs.drills.script import Script
 from core.teaching.labs.expressions import Expression
 from core.teaching.labs.parsing.fields import Fields
+from core.teaching.labs.runner.manual_roles import read_script_without_roles
 
 SECONDS_MAX = 1800
 GOALS_MAX = 12
@@ -127,7 +128,8 @@ def _condition(fields: Fields) -> Goal:
     elif any(map(fields.has, ACCESS_KEYS)):
         goal = Goal(say, access=read_access_goal(fields))
     elif fields.has("script"):
-        goal = Goal(say, script=read_script(fields.place, fields.take("script", str), fields.line))
+        script = read_script_without_roles(fields.place, fields.take("script", str), fields.line)
+        goal = Goal(say, script=script)
     else:
         goal = Goal.read(say, fields)
     fields.end()

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from core.teaching.labs.parsing.problems import BadLab, Problems
+from core.teaching.labs.runner.manual_roles import read_script_without_roles
 from core.teaching.labs.runner.script import ACTIONS, NO_COMMAND, Script, as_shell_line, is_action, read_script
 
 __all__ = [
@@ -99,7 +100,7 @@ def _read_sections(text: str) -> dict[tuple[str, str], list[Script]]:
                 raise BadLab(SCRIPTS, start + 1, f"all causes share `== {kind}`; put it before the first one")
             if kind not in ("repair", "shortcut", "valid") and (cause, kind) in sections:
                 raise BadLab(SCRIPTS, start + 1, f"a drill can have only one `{lines[start]}`")
-            read = _read_reason if kind == "valid" else read_script
+            read = _read_reason if kind == "valid" else read_script_without_roles
             script = read(SCRIPTS, "\n".join(lines[start + 1 : end]), start + 2)
             commands = tuple(map(as_shell_line, script.commands))
             script = replace(script, commands=commands, line=start + 1, name=heading[3] or kind)

@@ -20,6 +20,7 @@ from core.teaching.labs.loading.loader import LESSON, read_lab
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.parsing.fields import BadLab, text_of
 from core.teaching.labs.runner.jobs import Note
+from core.teaching.labs.runner.manual_roles import read_script_without_roles
 from core.teaching.labs.runner.script import Script, read_script, written_for
 from core.teaching.labs.runner.virtual_cluster import START
 
@@ -60,7 +61,7 @@ def read_claims(text: str) -> list[Claim]:
     for start, end in pairwise([*starts, len(lines)]):
         if not (heading := HEADING.fullmatch(lines[start])):
             raise BadLab(DESIGNS, start + 1, BAD_HEADING)
-        script = read_script(DESIGNS, "\n".join(lines[start + 1 : end]), start + 2)
+        script = read_script_without_roles(DESIGNS, "\n".join(lines[start + 1 : end]), start + 2)
         spends = range(int(heading[2]), int(heading[3]) + 1) if heading[2] else ANY
         claims.append(Claim(script, f"the design “{heading[4]}”", heading[1] == "meets", spends))
     if not any(claim.is_met for claim in claims):

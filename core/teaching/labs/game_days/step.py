@@ -16,6 +16,7 @@ from core.teaching.labs.game_days import targets
 from core.teaching.labs.game_days.budget import Objective
 from core.teaching.labs.model.step import Step, StepResult, StepStatus
 from core.teaching.labs.parsing.fields import Fields
+from core.teaching.labs.runner.manual_roles import NO_ROLES, ROLE_COMMANDS
 
 RATE_MAX = rates.RATE_MAX
 SECONDS_MAX, MILLIS_MAX = 900, 999  # a client waits for one second
@@ -123,6 +124,8 @@ def _faults(fields: Fields, objective: Objective, *, has_zones: bool) -> str:
     except InvalidExperiment as error:
         fields.report(f"'faults': {error}", "faults")
         return faults
+    for verb in sorted(ROLE_COMMANDS.intersection(act.verb for act in plan.acts)):
+        fields.report(NO_ROLES.format(name=verb), "faults")
     if any(act.at[1] + (act.lasts or (0, 0))[1] > objective.seconds for act in plan.acts):
         fields.report("each line of 'faults' must end within 'seconds'", "faults")
     return faults

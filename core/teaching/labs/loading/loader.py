@@ -25,7 +25,7 @@ from core.teaching.labs import kinds
 from core.teaching.labs.loading.format import Format, formats, kind_of
 from core.teaching.labs.loading.goal_scopes import with_goal_scopes
 from core.teaching.labs.loading.images import read_descriptions
-from core.teaching.labs.loading.lab_only_fields import misplaced_fields
+from core.teaching.labs.loading.lab_only_fields import hidden_reconciliations, misplaced_fields, misplaced_roles
 from core.teaching.labs.loading.lesson import LESSON, STEPS_MAX, LessonReader
 from core.teaching.labs.loading.releases import read_release, with_leniencies, without_release
 from core.teaching.labs.loading.translatable import texts_of
@@ -144,6 +144,8 @@ def _read_files(
         outcomes=read_outcomes(card),
     )
     problems += misplaced_fields(card, lab)
+    problems += misplaced_roles(card, lab)
+    problems += hidden_reconciliations(lab)
     problems += _unknown_parts(card, lab)
     card.end()
     if not problems:

@@ -10,7 +10,9 @@ from core.teaching.labs.parsing.fields import Fields
 from core.teaching.labs.parsing.problems import BadLab, Problems
 from core.teaching.labs.runner.script import Script, read_script
 
-TARGET_KINDS = sorted({"etcd", "nodes", "pod", "service", *(part.partition("/")[0] for part in parts_of(1))})
+TARGET_KINDS = sorted(
+    {"controller", "etcd", "nodes", "pod", "service", *(part.partition("/")[0] for part in parts_of(1))}
+)
 TARGET_KINDS += ["cluster-autoscaler", "nodepool"]  # with `autoscale`
 OTHER_TARGET = re.compile(r"etcd-\d+|(scheduler|controller-manager)-2|.*\{\w+\}.*|\$\w+|[A-Z-]+")
 

@@ -6,6 +6,7 @@
     lab_list, next_item             the catalog's numbered labs, and where Continue leads
     lab_references                  the titles of the labs that a lesson refers to
     study, study_views              the lab steps to review after a failure
+    reconciliation                  the reconciliation that a step or a scene draws
     picture_views                   the pictures of a lesson
 
 Start with: `views.py`.

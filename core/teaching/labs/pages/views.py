@@ -10,6 +10,7 @@ from functools import cache, partial
 from hashlib import sha256
 from typing import Any, NamedTuple
 
+import orjson
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.cache import get_conditional_response
@@ -39,6 +40,7 @@ from core.teaching.labs.pages.lab_list import lab_list
 from core.teaching.labs.pages.lab_references import lesson_text
 from core.teaching.labs.pages.next_item import NextItem
 from core.teaching.labs.pages.page import page_of
+from core.teaching.labs.pages.reconciliation import drawn_reconciliation
 from core.teaching.labs.pages.sequence import diagnosed_subject, judged_position, with_explanation
 from core.teaching.labs.pages.step_state import StepState
 from core.teaching.labs.pages.study import study_links
@@ -66,6 +68,7 @@ from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard import gallery
 from core.web.dashboard.api.copies import PACKED
 from core.web.dashboard.feed.compact import COMPACT
+from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.views.dashboard import context_of
 
 ANY_CHANGE = "*"
@@ -195,6 +198,7 @@ def do(request: HtmxHttpRequest, name: str, deed: str) -> HttpResponse:
 def render_page(request: HttpRequest, session: LabSession, problem: str = "") -> HttpResponse:
     """Render the whole lab page."""
     context = context_of(request, session.run.cluster) | column_context(session) | _links(request, session)
+    context |= _reconciliation(request, session)
     context |= {"problem": problem, "column_template": page_of(session.lab).template}
     return render(request, "labs/desk.html", context, status=400 if problem else 200)
 
@@ -223,7 +227,16 @@ def column(
 ) -> HttpResponse:
     """Render the lab column. Pass `state` if the step has just been judged."""
     template = page_of(session.lab).template
-    return render(request, template, column_context(session, state) | _links(request, session) | {"problem": problem})
+    context = column_context(session, state) | _links(request, session) | _reconciliation(request, session)
+    return render(request, template, context | {"problem": problem})
+
+
+def _reconciliation(request: HttpRequest, session: LabSession) -> dict[str, str]:
+    """Describe the reconciliation that the step draws, without the values that the visitor may not read."""
+    if not (named := session.step.presentation.reconciliation):
+        return {}
+    view = as_seen(session.cluster_view, visitor_of(request).rights(session.run.cluster.name))
+    return {"reconciliation": orjson.dumps(drawn_reconciliation(view, named)).decode()}
 
 
 def _links(request: HttpRequest, session: LabSession) -> dict[str, Any]:

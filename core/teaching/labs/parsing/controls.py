@@ -5,7 +5,8 @@ import re
 from core.teaching.labs.parsing.fields import Fields
 
 FIELD = "controls"
-CONTROLS = ("clock", "health", "find", "levels", "timeline", "panes", "terminal", "power", "scale")
+BY_HAND = "by-hand"
+CONTROLS = ("clock", "health", "find", "levels", "timeline", "panes", "terminal", "power", "scale", BY_HAND)
 MENTIONS = {
     # group → how a lesson names one of its controls, in English or German
     "clock": r"[\d¼]×|\b(the speed|clock|Geschwindigkeit|Tempo|Uhr)\b|\*(Step|Schritt|Pause)\*",
@@ -18,6 +19,7 @@ MENTIONS = {
     r"|\b([Uu]pload (\w+ )?files?|hochladen)\b|\*Upload",
     "power": r"\*(Kill|Restart|Beenden|Neu starten)\*|\b([Kk]ill(?! [$%])|power button|Ein-/Aus-Taste)",
     "scale": r"\*Scale (up|down)\*|\*[+−]\* in (the|its|der|seiner) (row|Zeile)\b",
+    BY_HAND: r"\*(Take over|Übernehmen)\*",
 }
 
 

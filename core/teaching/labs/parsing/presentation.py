@@ -20,7 +20,7 @@ OMISSIONS = (
 SUBJECT_KINDS = (
     *("etcd", "member", "apiserver", "controllers", "controller", "scheduler", "node", "component"),
     *("pod", "container", "service", "claim", "volume", "object", "workloads", "services", "volumes"),
-    *("storageclass", "autoscaler"),
+    *("storageclass", "autoscaler", "by-hand"),
 )
 """The kinds of subject that the diagram draws at some level. `static/js/model/subjects.js` finds them there."""
 
@@ -37,6 +37,7 @@ class Presentation:
     editor: str = ""
     edit_at: str = ""
     omit: tuple[str, ...] = ()
+    reconciliation: str = ""
 
     @classmethod
     def read(cls, fields: Fields) -> Self:
@@ -50,6 +51,7 @@ class Presentation:
             _choice(fields, "editor", EDITORS),
             fields.take("edit_at", str, "").strip(),
             _omissions(fields),
+            _reconciliation(fields),
         )
 
     def with_defaults(self, lab: Self) -> Self:
@@ -63,6 +65,7 @@ class Presentation:
             self.editor or lab.editor,
             self.edit_at or lab.edit_at,
             self.omit or lab.omit,
+            self.reconciliation or lab.reconciliation,
         )
 
     @property
@@ -108,6 +111,20 @@ def _omissions(fields: Fields) -> tuple[str, ...]:
     if unknown and names != ("none",):
         fields.report(f"'omit' must be [none] or a list of {', '.join(OMISSIONS)}, not {unknown[0]!r}", "omit")
     return names
+
+
+def names_reconciliation(text: str) -> bool:
+    """Return whether a text names a loop and an object, as in `replicaset deployments/default/web`."""
+    words = text.split()
+    return len(words) == 2 and "/" in words[1]
+
+
+def _reconciliation(fields: Fields) -> str:
+    text = " ".join(fields.take("reconciliation", str, "").split())
+    if text and not names_reconciliation(text):
+        example = "replicaset deployments/default/web"
+        fields.report(f"'reconciliation' needs a loop and an object, as in {example!r}", "reconciliation")
+    return text
 
 
 def subject_problem(subject: str, *, is_focus: bool = False) -> str:

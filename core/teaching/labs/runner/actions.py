@@ -13,6 +13,7 @@ from string import Template
 from typing import Any
 
 from core.lib.kube.errors import ApiError
+from core.lib.kube.manual_roles import role_at
 from core.lib.language import noted
 from core.linux.programs.shell.flavors import BASH
 from core.linux.programs.shell.syntax.tree import ParseError
@@ -233,9 +234,18 @@ def _fault(verb: str, targets: str, given: str) -> Do:
     def do(context: ActionContext) -> str:
         if not targets:
             raise ActionFailed(NO_TARGET.format(verb=verb))
-        return context.driver.turn(verb, *context.expand(targets).split())
+        words = context.expand(targets).split()
+        return "" if _is_role_so_already(context, verb, words) else context.driver.turn(verb, *words)
 
     return do
+
+
+def _is_role_so_already(context: ActionContext, verb: str, words: list[str]) -> bool:
+    """A script cannot know which roles the learner has taken or handed back, so it may repeat either."""
+    if verb not in ("take-over", "hand-back") or (role := role_at(" ".join(words))) is None:
+        return False
+    is_taken = role in context.driver.look().manual_roles
+    return is_taken == (verb == "take-over")
 
 
 def _settle(rest: str, given: str) -> Do:

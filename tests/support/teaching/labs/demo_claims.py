@@ -14,9 +14,9 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.instance.paths import ROOT
 from core.lib.kube.pods import is_ready
 from core.teaching.labs.demos.playback import Playback
-from core.teaching.labs.demos.reconciliation import find_reconciliation
 from core.teaching.labs.demos.script_registry import SHIPPED
 from core.teaching.labs.demos.virtual import DemoCluster
+from core.teaching.labs.pages.reconciliation import find_reconciliation
 from core.teaching.labs.parsing.presentation import Presentation
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.model import Document

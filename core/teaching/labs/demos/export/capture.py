@@ -10,9 +10,9 @@ from django.utils import translation
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import speaking
 from core.models import Cluster
-from core.teaching.labs.demos.reconciliation import drawn_reconciliation
 from core.teaching.labs.demos.views import told
 from core.teaching.labs.demos.virtual import VirtualDemo
+from core.teaching.labs.pages.reconciliation import drawn_reconciliation
 from core.teaching.labs.parsing.presentation import Presentation
 from core.web.dashboard.recording.present import FeedCursor, as_exported, diagram_of, panel_html
 

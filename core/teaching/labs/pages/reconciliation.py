@@ -1,4 +1,4 @@
-"""Finds the reconciliation that a scene draws."""
+"""Finds the reconciliation that a scene or a lab step draws."""
 
 from contextlib import suppress
 from typing import Any
@@ -26,7 +26,7 @@ def find_reconciliation(view: ClusterView, argument: str) -> dict[str, Any]:
 
 
 def drawn_reconciliation(view: ClusterView, argument: str) -> dict[str, Any] | None:
-    """Return None if the scene names no reconciliation, or if it is no longer recorded."""
+    """Return None if `argument` is empty, or if the reconciliation has not run or is no longer recorded."""
     if argument:
         with suppress(NothingThere, Forgotten):
             return find_reconciliation(view, argument)
