@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from core.teaching.labs.course.topics import INTRODUCTION
 from core.teaching.labs.demos.script_registry import load_script
 from core.teaching.labs.loading.curriculum import HEADINGS, PARTS
 from core.teaching.labs.loading.demo_files import scripts_in
@@ -28,9 +29,13 @@ def read_offers(play: Mapping[str, bytes], own: Path | None = None) -> dict[str,
     reasons = offered.get("exercises", {})
     paths = {lab_name(path): path for path in [*folders(), *(list_exercises(own, "") if own else [])]}
     left = {name: (read_lab(paths[name], is_strict=False), reason) for name, reason in reasons.items()}
+    introduction = left.pop(INTRODUCTION, None)
     groups = [[left.pop(name) for name in names if name in left] for names in (outage_names(), *PARTS.values())]
+    if introduction:
+        groups[1].insert(0, introduction)
     live = [name for name, reason in offered.get("demos", {}).items() if not reason]
     return {
+        "introduction": INTRODUCTION if introduction and not reasons[INTRODUCTION] else "",
         "outages": groups[0],
         "parts": list(zip(map(HEADINGS.get, PARTS), PICTURES, groups[1:], strict=True)),
         "others": list(left.values()),

@@ -10,6 +10,8 @@ import yaml
 
 SOURCE = Path(__file__).with_name("topics.yaml")
 DEMO, LAB, TASK, DRILL, GAME_DAY = "demo", "lab", "task", "drill", "game-day"
+INTRODUCTION = "intro-how-kubernetes-works"
+"""The lab that a new learner starts with. It is in no core, so no topic or ready-made course requires it."""
 
 
 class Item(NamedTuple):

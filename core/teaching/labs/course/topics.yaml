@@ -17,7 +17,7 @@ pods:
   documentation: https://kubernetes.io/docs/concepts/workloads/pods/
   core: [basics-pods, basics-namespaces, save-container-logs]
   demos: [crash]
-  labs: [basics-pods, basics-namespaces]
+  labs: [intro-how-kubernetes-works, basics-pods, basics-namespaces]
   tasks:
     save-container-logs: [logs, queries]
     report-usage-and-errors: [usage, logs]

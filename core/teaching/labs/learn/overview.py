@@ -114,6 +114,12 @@ class Overview:
         return self.progress.next_item()
 
     @cached_property
+    def introduction(self) -> Row | None:
+        """The lab that comes before the topics, unless it is missing."""
+        item = self.progress.introduction
+        return Row(item) if item and item.exercise else None
+
+    @cached_property
     def next_topic(self) -> Topic | None:
         """The topic of the next item, unless that item is hidden."""
         return topic_of(self.next_item.name) if self.next_item and self.rows([self.next_item]) else None

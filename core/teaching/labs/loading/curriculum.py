@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from core.lib.language import marked, tr
+from core.teaching.labs.course.topics import INTRODUCTION
 
 BASICS = (
     "basics-pods",
@@ -67,14 +68,14 @@ PARTS = {
     "applications": APPLICATIONS,
     "administration": ADMINISTRATION,
 }
-ORDER = tuple(lab for labs in PARTS.values() for lab in labs)
-LISTED_AFTER = {"basics-namespaces": "basics-pods"}
-"""Labs that the catalog page lists after another lab. They keep their numbers, because lessons refer to those."""
+ORDER = (*(lab for labs in PARTS.values() for lab in labs), INTRODUCTION)
+LISTED_WITH = {"basics-namespaces": "basics-pods", INTRODUCTION: "basics-pods"}
+"""Labs that the catalog page lists beside another lab. They keep their numbers, because lessons refer to those."""
 
 HEADINGS = {
     "basics": (marked("Kubernetes basics"), marked("Run an application with kubectl. You need to know only Docker.")),
     "internals": (
-        marked("How Kubernetes works"),
+        marked("Inside the components"),
         marked("Look inside each component, break it, and see what happens."),
     ),
     "operations": (marked("Operating a cluster"), marked("Log in to the nodes, and run and repair the control plane.")),
@@ -100,8 +101,8 @@ def lab_parts(labs: Iterable[str]) -> list[Part]:
     """Number the lab names of the catalog and group them. A part without labs is left out."""
     parts = {name: Part(name, tr(title), tr(about), {}) for name, (title, about) in HEADINGS.items()}
     numbers = {lab: number for number, lab in enumerate(labs, 1)}
-    positions = {lab: numbers.get(LISTED_AFTER.get(lab, lab), 0) for lab in numbers}
-    for lab in sorted(numbers, key=lambda lab: positions[lab]):
-        part = next((name for name, names in PARTS.items() if LISTED_AFTER.get(lab, lab) in names), "added")
+    positions = {lab: numbers.get(LISTED_WITH.get(lab, lab), 0) for lab in numbers}
+    for lab in sorted(numbers, key=lambda lab: (lab != INTRODUCTION, positions[lab])):
+        part = next((name for name, names in PARTS.items() if LISTED_WITH.get(lab, lab) in names), "added")
         parts[part].labs[lab] = numbers[lab]
     return [part for part in parts.values() if part.labs]

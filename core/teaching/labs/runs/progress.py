@@ -16,7 +16,7 @@ from django.urls import reverse
 
 from core.lib.language import marked, tr
 from core.models.labs import DEMO_PREFIX
-from core.teaching.labs.course.topics import DEMO, DRILL, GAME_DAY, LAB, TASK, Topic, topics
+from core.teaching.labs.course.topics import DEMO, DRILL, GAME_DAY, INTRODUCTION, LAB, TASK, Topic, topic_of, topics
 from core.teaching.labs.kinds import part_of
 from core.teaching.labs.loading.registry import outage_names
 from core.teaching.labs.runs.attempts import Attempt, attempts_of, exam_results_of
@@ -250,8 +250,25 @@ class Progress:
         """Whether the visitor has opened anything."""
         return bool(self.seen)
 
+    @property
+    def introduction(self) -> Item | None:
+        """The lab that comes before the topics, unless this site leaves it out."""
+        return self.tally([(LAB, INTRODUCTION)]).find(INTRODUCTION)
+
+    @property
+    def _is_new(self) -> bool:
+        """Whether the visitor has opened no exercise of the path, apart from the introduction."""
+        return not any(topic_of(key) for key in self.seen - {INTRODUCTION})
+
     def next_item(self, after: str = "") -> Item | None:
-        """Like `Tally.next_item`, for the course. A demo or further practice leads to the core of its topic."""
+        """Like `Tally.next_item`, for the course. A demo or further practice leads to the core of its topic.
+
+        Only a new learner is led to the introduction. After it, everyone continues where they were.
+        """
+        if after == INTRODUCTION:
+            return self.course.next_item()
+        if not after and self._is_new and (first := self.tally([(LAB, INTRODUCTION)]).first_open()):
+            return first
         outages = self.tally((DRILL, name) for name in outage_names())
         if outages.find(after) and (next_outage := outages.next_item(after)):
             return next_outage
