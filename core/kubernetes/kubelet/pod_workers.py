@@ -25,8 +25,8 @@ from core.kubernetes.kubelet.admission import (
     Rejection,
     admit,
     pod_requests,
-    refuse_under_pressure,
 )
+from core.kubernetes.kubelet.admit_handlers import refuse_by_node_state
 from core.kubernetes.kubelet.eviction.manager import EvictionManager
 from core.kubernetes.kubelet.eviction.thresholds import MONITORING_INTERVAL, allocatable
 from core.kubernetes.kubelet.ipam import IPAllocator
@@ -37,7 +37,6 @@ from core.kubernetes.kubelet.node import (
     node_capacity,
     node_reference,
     pod_cidr_changed,
-    pressures_of,
 )
 from core.kubernetes.kubelet.pod.actions import Action, StartContainer, UpdateContainer, Wait, WriteVolume
 from core.kubernetes.kubelet.pod.allocation import as_allocated
@@ -52,7 +51,6 @@ from core.kubernetes.kubelet.resizes import ResizeManager
 from core.kubernetes.kubelet.starvation import STALLED, delay
 from core.kubernetes.kubelet.static.mirror import MirrorPods
 from core.kubernetes.kubelet.static.source import StaticPods
-from core.kubernetes.kubelet.sysctls import SYSCTLS_MAX, refuse_sysctls, sysctls_of
 from core.kubernetes.kubelet.volumemanager import VolumeManager
 from core.kubernetes.runtime import NodeContext
 from core.kubernetes.runtime.cri import Runtime
@@ -63,7 +61,7 @@ from core.kubernetes.runtime.systemd.records import KUBELET
 from core.kubernetes.runtime.volumes import Content
 from core.lib.kube import unreadable
 from core.lib.kube.errors import ApiError, Conflict, NotFound
-from core.lib.kube.leniencies import SYSCTLS, Leniency
+from core.lib.kube.leniencies import Leniency
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, is_mirror, is_updated, runtime_uid
 from core.lib.kube.requests import node_user
@@ -383,12 +381,9 @@ class PodWorkers(Reconciler):
         return unreadable.select(lambda pod: not is_finished(pod), (*bound, *self.static.running.values()))
 
     def _check_admission(self, pod: Obj, demand: PodRequests) -> Rejection | None:
-        forbidden = refuse_sysctls(pod, self.disk.settings.unsafe_sysctls)
-        if forbidden and (len(sysctls_of(pod)) > SYSCTLS_MAX or not self.disk.allows(SYSCTLS)):
-            return forbidden
-        under_pressure = refuse_under_pressure(pod, pressures_of(self.disk, self.now))
         node, allows = self.nodes.get("", self.node), partial(self._apply_leniency, pod)
-        return under_pressure or admit(pod, demand, node, self.allocatable, self.occupancy, allows)
+        rejection = refuse_by_node_state(pod, self.disk, self.now)
+        return rejection or admit(pod, demand, node, self.allocatable, self.occupancy, allows)
 
     def _apply_leniency(self, pod: Obj, leniency: Leniency) -> bool:
         if is_allowed := self.disk.allows(leniency):

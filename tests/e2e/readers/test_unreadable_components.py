@@ -162,7 +162,7 @@ def test_a_service_keeps_its_other_endpoints(plant, caplog):
 def test_the_other_pods_of_a_lost_node_become_unready(plant, caplog):
     world = World(workers=2)
     start(world, make_pod("odd").on("worker-1"), make_pod("z").on("worker-1"))
-    plant(nodelifecycle._unready)
+    plant(nodelifecycle.not_ready_request)
     inject(world, "kill node/worker-1")
     world.run(60)
     assert ready(world) == ["odd"]

@@ -45,6 +45,7 @@ ENDPOINTS_MAX = 100  # in one slice
 FAILED = "Error updating Endpoint Slices for Service {namespace}/{name}: {why}"
 
 Endpoint = dict[str, Any]
+Ports = tuple[EndpointPort, ...]
 
 
 class Plan(NamedTuple):
@@ -111,11 +112,10 @@ class EndpointSliceController(Reconciler):
         return Result(note=note) if requests else None
 
     def _requests(self, service: Obj, existing: list[Obj]) -> list[Request]:
-        labels = slice_labels(service)
-        by_ports: dict[tuple[EndpointPort, ...], list[Endpoint]] = {}
+        by_ports: dict[Ports, list[Endpoint]] = {}
         for pod in pods_behind(service, self.pods.by_index("namespace", service["metadata"]["namespace"])):
             try:
-                endpoint = self._endpoint(service, pod)
+                endpoint = endpoint_of(service, pod, self.nodes.get("", node_of(pod)))
                 by_ports.setdefault(ports_of(service, pod), []).append(endpoint)
             except Exception as error:
                 unreadable.report(error, culprit_of(service, pod))
@@ -124,69 +124,72 @@ class EndpointSliceController(Reconciler):
         ready, desired_ready = (sum(each["conditions"].get("ready", True) for each in of) for of in (current, desired))
         counted = (noted("endpoints"), len(current), len(desired)), (noted("ready endpoints"), ready, desired_ready)
         self.compare(str(key_of(service)), *counted)
-        slices = group_by(existing, ports_in)
-        if not by_ports:
-            by_ports[()] = []  # a Service without endpoints keeps an empty placeholder slice
-        requests = []
-        stamp = {TRIGGER_TIME: timestamp(self.now)}
-        for ports in sorted({*by_ports, *slices}):
-            plan = plan_slices(slices.get(ports, []), by_ports.get(ports, []))
-            keeps_empty = ports in by_ports and not by_ports[ports]
-            changed, new = list(plan.changed), list(plan.new)
-            changed += [(entry, entry["endpoints"] or []) for entry in plan.unchanged if labels_of(entry) != labels]
-            if keeps_empty:
-                if not slices.get(ports):
-                    new.append([])
-                else:
-                    changed = [
-                        pair for pair in changed if pair[0] is not slices[ports][0] or labels_of(pair[0]) != labels
-                    ]
-                    if slices[ports][0]["endpoints"]:
-                        changed.append((slices[ports][0], []))
-            for entry, endpoints in changed:
-                meta = entry["metadata"]
-                if not endpoints and not (keeps_empty and entry is slices[ports][0]):
-                    requests.append(delete_request(RESOURCE, meta["namespace"], meta["name"]))
-                    continue
-                metadata = meta | {"labels": labels, "annotations": annotations_of(entry) | stamp}
-                requests.append(update_request(RESOURCE, {**entry, "metadata": metadata, "endpoints": endpoints}))
-            requests += [
-                create_request(RESOURCE, self._new_slice(service, labels, ports, endpoints)) for endpoints in new
-            ]
-        return requests
+        return slice_requests(service, existing, by_ports, self.now)
 
-    def _new_slice(
-        self, service: Obj, labels: dict[str, str], ports: tuple[EndpointPort, ...], endpoints: list[Endpoint]
-    ) -> Obj:
-        name = service["metadata"]["name"]
-        return {
-            "apiVersion": "discovery.k8s.io/v1",
-            "kind": "EndpointSlice",
-            "metadata": {
-                "generateName": f"{name}-",
-                "namespace": service["metadata"]["namespace"],
-                "labels": labels,
-                "annotations": {TRIGGER_TIME: timestamp(self.now)},
-                "ownerReferences": [owner_reference(service)],
-            },
-            "addressType": "IPv4",
-            "endpoints": endpoints,
-            "ports": [port.to_json() for port in ports],
-        }
 
-    def _endpoint(self, service: Obj, pod: Obj) -> Endpoint:
-        endpoint: Endpoint = {"addresses": [pod["status"]["podIP"]], "conditions": conditions_of(service, pod)}
-        hostname = hostname_of(service, pod)
-        if hostname:
-            endpoint["hostname"] = hostname
-        endpoint["targetRef"] = target_reference(pod)
-        if node_of(pod):
-            endpoint["nodeName"] = node_of(pod)
-            node = self.nodes.get("", node_of(pod))
-            zone = labels_of(node).get(ZONE) if node else None
-            if zone:
-                endpoint["zone"] = zone
-        return endpoint
+def slice_requests(
+    service: Obj, existing: list[Obj], by_ports: dict[Ports, list[Endpoint]], now: float
+) -> list[Request]:
+    """Return the fewest writes after which a Service's EndpointSlices list exactly these endpoints."""
+    labels = slice_labels(service)
+    slices = group_by(existing, ports_in)
+    by_ports = by_ports or {(): []}  # a Service without endpoints keeps an empty placeholder slice
+    requests = []
+    stamp = {TRIGGER_TIME: timestamp(now)}
+    for ports in sorted({*by_ports, *slices}):
+        plan = plan_slices(slices.get(ports, []), by_ports.get(ports, []))
+        keeps_empty = ports in by_ports and not by_ports[ports]
+        changed, new = list(plan.changed), list(plan.new)
+        changed += [(entry, entry["endpoints"] or []) for entry in plan.unchanged if labels_of(entry) != labels]
+        if keeps_empty:
+            if not slices.get(ports):
+                new.append([])
+            else:
+                changed = [pair for pair in changed if pair[0] is not slices[ports][0] or labels_of(pair[0]) != labels]
+                if slices[ports][0]["endpoints"]:
+                    changed.append((slices[ports][0], []))
+        for entry, endpoints in changed:
+            meta = entry["metadata"]
+            if not endpoints and not (keeps_empty and entry is slices[ports][0]):
+                requests.append(delete_request(RESOURCE, meta["namespace"], meta["name"]))
+                continue
+            metadata = meta | {"labels": labels, "annotations": annotations_of(entry) | stamp}
+            requests.append(update_request(RESOURCE, {**entry, "metadata": metadata, "endpoints": endpoints}))
+        requests += [create_request(RESOURCE, _new_slice(service, ports, endpoints, now)) for endpoints in new]
+    return requests
+
+
+def _new_slice(service: Obj, ports: Ports, endpoints: list[Endpoint], now: float) -> Obj:
+    name = service["metadata"]["name"]
+    return {
+        "apiVersion": "discovery.k8s.io/v1",
+        "kind": "EndpointSlice",
+        "metadata": {
+            "generateName": f"{name}-",
+            "namespace": service["metadata"]["namespace"],
+            "labels": slice_labels(service),
+            "annotations": {TRIGGER_TIME: timestamp(now)},
+            "ownerReferences": [owner_reference(service)],
+        },
+        "addressType": "IPv4",
+        "endpoints": endpoints,
+        "ports": [port.to_json() for port in ports],
+    }
+
+
+def endpoint_of(service: Obj, pod: Obj, node: Obj | None) -> Endpoint:
+    """Build the endpoint of a Pod that has an IP address. Its `node` provides the zone."""
+    endpoint: Endpoint = {"addresses": [pod["status"]["podIP"]], "conditions": conditions_of(service, pod)}
+    hostname = hostname_of(service, pod)
+    if hostname:
+        endpoint["hostname"] = hostname
+    endpoint["targetRef"] = target_reference(pod)
+    if node_of(pod):
+        endpoint["nodeName"] = node_of(pod)
+        zone = labels_of(node).get(ZONE) if node else None
+        if zone:
+            endpoint["zone"] = zone
+    return endpoint
 
 
 def conditions_of(service: Obj, pod: Obj) -> dict[str, bool]:
@@ -198,7 +201,7 @@ def conditions_of(service: Obj, pod: Obj) -> dict[str, bool]:
 
 def plan_slices(existing: list[Obj], desired: list[Endpoint]) -> Plan:
     """Distribute the desired endpoints over EndpointSlices with the same ports, changing as few slices as possible."""
-    unplaced = {endpoint["targetRef"]["uid"]: endpoint for endpoint in desired}
+    unplaced = {_uid(endpoint): endpoint for endpoint in desired}
     changed: list[tuple[Obj, list[Endpoint]]] = []
     unchanged: list[Obj] = []
     for entry in existing:
@@ -251,4 +254,5 @@ def by_service(entry: Obj) -> list[str]:
 
 
 def _uid(endpoint: Endpoint) -> str:
-    return str((endpoint.get("targetRef") or {}).get("uid", ""))
+    """An endpoint that a user has written can lack a Pod. Its address then identifies it."""
+    return str((endpoint.get("targetRef") or {}).get("uid") or endpoint["addresses"][0])

@@ -15,6 +15,7 @@ Upstream: `pkg/controller/nodelifecycle`, which checks all nodes every 5 s. Here
 period ends.
 """
 
+from collections.abc import Iterable
 from enum import StrEnum
 from typing import NamedTuple
 
@@ -30,7 +31,7 @@ from core.lib.kube.errors import ApiError, Conflict, NotFound
 from core.lib.kube.nodes import readiness
 from core.lib.kube.objects import Obj, condition, is_true, labels_of
 from core.lib.kube.pods import is_finished
-from core.lib.kube.requests import Request, service_account
+from core.lib.kube.requests import PatchType, Request, service_account
 from core.lib.kube.resources import LEASES
 from core.lib.kube.taints import (
     DISK_PRESSURE,
@@ -82,6 +83,10 @@ class Taint(NamedTuple):
 
     key: str
     effect: str
+
+    def to_json(self, now: float) -> Obj:
+        """Return the entry of `spec.taints` for a taint that is added now."""
+        return {"key": self.key, "effect": self.effect, "timeAdded": timestamp(now)}
 
 
 class NodeLifecycleController(Reconciler):
@@ -208,17 +213,9 @@ class NodeLifecycleController(Reconciler):
                     desired.remove(no_execute)
         kept = [entry for entry in current if not is_managed(entry) or Taint(entry["key"], entry["effect"]) in desired]
         existing = {Taint(entry["key"], entry["effect"]) for entry in kept}
-        added = [
-            {"key": taint.key, "effect": taint.effect, "timeAdded": timestamp(self.now)}
-            for taint in desired
-            if taint not in existing
-        ]
+        added = [taint.to_json(self.now) for taint in desired if taint not in existing]
         if kept != current or added:
-            patch = {
-                "metadata": {"resourceVersion": node["metadata"]["resourceVersion"]},
-                "spec": {"taints": [*kept, *added] or None},
-            }
-            await self.client.patch("nodes", "", node["metadata"]["name"], patch)
+            await self.client.request(taints_patch(node, [*kept, *added]))
         return wait
 
     def _rate_limit(self, zone: str) -> float:
@@ -237,23 +234,30 @@ class NodeLifecycleController(Reconciler):
 
     async def _mark_pods_not_ready(self, node: Obj) -> None:
         """Set Ready to False on the Pods of an unhealthy node, except those that became ready after the node failed."""
-        found = condition(node, "Ready")
-        assert found is not None
-        requests: list[Request] = []
-        marked: list[Obj] = []
-        for pod in self.pods.by_index("assigned_node", node["metadata"]["name"]):
-            try:
-                if _was_ready_before(pod, found):
-                    requests.append(update_request("pods", _unready(pod, self.now), "status"))
-                    marked.append(pod)
-            except Exception as error:
-                unreadable.report(error, pod)
-        for pod, response in zip(marked, await self.client.batch(requests) if requests else (), strict=True):
+        pods = pods_to_mark(node, self.pods.by_index("assigned_node", node["metadata"]["name"]))
+        writes = list(unreadable.read_each(lambda pod: (pod, not_ready_request(pod, self.now)), pods))
+        responses = await self.client.batch([request for _, request in writes]) if writes else ()
+        for (pod, _), response in zip(writes, responses, strict=True):
             if isinstance(response, NotFound | Conflict):
                 continue
             if isinstance(response, ApiError):
                 raise response
             self.events.warning(pod, "NodeNotReady", POD_NOT_READY)
+
+
+def taints_patch(node: Obj, taints: list[Obj]) -> Request:
+    """Build the request that replaces a node's taints. It fails if the node has changed since it was read."""
+    meta = node["metadata"]
+    patch = {"metadata": {"resourceVersion": meta["resourceVersion"]}, "spec": {"taints": taints or None}}
+    return Request("patch", "nodes", "", meta["name"], body=patch, patch_type=PatchType.MERGE)
+
+
+def pods_to_mark(node: Obj, pods: Iterable[Obj]) -> list[Obj]:
+    """Return those Pods of a node that must be marked as not ready. A healthy node has none."""
+    found = condition(node, "Ready")
+    if found is None or found["status"] not in ("False", "Unknown"):
+        return []
+    return unreadable.select(lambda pod: _was_ready_before(pod, found), pods)
 
 
 def _was_ready_before(pod: Obj, node_condition: Obj) -> bool:
@@ -325,6 +329,8 @@ def _heartbeat(node: Obj) -> str:
     return str(found.get("lastHeartbeatTime", "")) if found else ""
 
 
-def _unready(pod: Obj, now: float) -> Obj:
+def not_ready_request(pod: Obj, now: float) -> Request:
+    """Build the status update that sets a Pod's Ready condition to False."""
     unready = (condition(pod, "Ready") or {}) | new_condition("Ready", "False", timestamp(now))
-    return {**pod, "status": pod["status"] | {"conditions": with_condition(pod["status"]["conditions"], unready)}}
+    status = pod["status"] | {"conditions": with_condition(pod["status"]["conditions"], unready)}
+    return update_request("pods", {**pod, "status": status}, "status")

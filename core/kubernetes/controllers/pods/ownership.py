@@ -56,12 +56,22 @@ async def adopt_and_release(
     """
     requests = []
     for child in claimed.adopt:
-        request = owners_patch(resource, child, [*_other_owners(child, owner), owner_reference(owner)])
+        request = adoption_request(resource, child, owner)
         if finalizer and finalizer not in finalizers_of(child):
             request.body["metadata"]["finalizers"] = [*finalizers_of(child), finalizer]
         requests.append(request)
-    requests += [owners_patch(resource, child, _other_owners(child, owner)) for child in claimed.release]
+    requests += [release_request(resource, child, owner) for child in claimed.release]
     await send_ignoring_not_found(client, requests)
+
+
+def adoption_request(resource: str, child: Obj, owner: Obj) -> Request:
+    """Build the request that makes `owner` the controller of `child`."""
+    return owners_patch(resource, child, [*_other_owners(child, owner), owner_reference(owner)])
+
+
+def release_request(resource: str, child: Obj, owner: Obj) -> Request:
+    """Build the request that removes `owner` from the owners of `child`."""
+    return owners_patch(resource, child, _other_owners(child, owner))
 
 
 def _other_owners(child: Obj, owner: Obj) -> list[Obj]:

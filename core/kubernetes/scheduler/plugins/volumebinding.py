@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from core.kubernetes.client import Client
+from core.kubernetes.client.calls import update_request
 from core.kubernetes.scheduler.events import NODE, VOLUME, Action, Interest
 from core.kubernetes.scheduler.framework import (
     SKIP,
@@ -31,6 +32,7 @@ from core.kubernetes.scheduler.podinfo import PodInfo
 from core.lib.kube.checks import Check
 from core.lib.kube.nodeselectors import node_check
 from core.lib.kube.objects import Obj, annotations_of, is_deleting
+from core.lib.kube.requests import PatchType, Request
 from core.lib.kube.storage import (
     CLAIMS,
     CLASSES,
@@ -77,6 +79,19 @@ class PodVolumes:
     waiting: list[Obj] = field(default_factory=list)
     is_missing: bool = False  # a claim's volume is gone
     found: dict[str, dict[str, Obj]] = field(default_factory=dict)
+
+    def requests(self, node: str) -> Iterator[Request]:
+        """Yield the writes that pre-bind a volume to each unbound claim, or request provisioning on `node`."""
+        for claim in self.waiting:
+            meta = claim["metadata"]
+            volume = self.found.get(node, {}).get(meta["name"])
+            if volume is not None:
+                reference = {"apiVersion": "v1", "kind": "PersistentVolumeClaim"}
+                reference |= {part: meta[part] for part in ("namespace", "name", "uid", "resourceVersion")}
+                yield update_request(VOLUMES, {**volume, "spec": {**volume["spec"], "claimRef": reference}})
+            elif SELECTED_NODE not in annotations_of(claim):
+                patch = {"metadata": {"annotations": {SELECTED_NODE: node}}}
+                yield Request("patch", CLAIMS, meta["namespace"], meta["name"], body=patch, patch_type=PatchType.MERGE)
 
 
 class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
@@ -167,16 +182,8 @@ class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
     async def pre_bind(self, client: Client, state: CycleState, pod: PodInfo, node: str) -> Status | None:
         """Pre-bind a volume to each unbound claim, or request provisioning on `node`. The Pod then waits for its claims."""
         needs: PodVolumes = state.data.get(self.name) or PodVolumes()
-        for claim in needs.waiting:
-            meta = claim["metadata"]
-            volume = needs.found.get(node, {}).get(meta["name"])
-            if volume is not None:
-                reference = {"apiVersion": "v1", "kind": "PersistentVolumeClaim"}
-                reference |= {part: meta[part] for part in ("namespace", "name", "uid", "resourceVersion")}
-                await client.update(VOLUMES, {**volume, "spec": {**volume["spec"], "claimRef": reference}})
-            elif SELECTED_NODE not in annotations_of(claim):
-                patch = {"metadata": {"annotations": {SELECTED_NODE: node}}}
-                await client.patch(CLAIMS, meta["namespace"], meta["name"], patch)
+        for request in needs.requests(node):
+            await client.request(request)
         return Status(Code.UNSCHEDULABLE, (BINDING,), self.name) if needs.waiting else None
 
     def _rejected(self, why: str) -> Status:
