@@ -36,6 +36,8 @@ class Reason(StrEnum):
     SETTINGS = "settings"  # the Pods are right, but a port or another setting of the Service is not
     HEARTBEAT = "heartbeat"  # a node's grace period has ended, but its condition is unchanged
     TAINTS = "taints"  # a node lacks the `missing` taints, or still has the `stale` ones
+    READY_PODS = "ready-pods"  # a node is not ready, but the `missing` Pods are not marked as not ready
+    UNSELECTED = "unselected"  # the count is right, but a workload still owns the `stale` Pods that it does not select
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

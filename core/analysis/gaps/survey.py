@@ -59,10 +59,11 @@ def replica_counts(view: ClusterView, workload: Obj) -> ReplicaCounts:
     original = view.unfiltered or view
     if original is not view:  # the filter can mask a part of the template
         workload = original.objects.get(WORKLOADS[workload["kind"]], *key_of(workload)) or workload
-    return compare(_inventory_of(original), workload, _memo_of(original)).counts
+    return compare(inventory_of(original), workload, _memo_of(original)).counts
 
 
-def _inventory_of(view: ClusterView) -> Inventory:
+def inventory_of(view: ClusterView) -> Inventory:
+    """Return the indexes of a view's objects, which all of its readers share."""
     inventory: Inventory = view.derived.setdefault(Inventory, Inventory(view.objects))
     return inventory
 
@@ -73,7 +74,7 @@ def _memo_of(view: ClusterView) -> Memo:
 
 @isolating
 def _survey(view: ClusterView) -> Survey:
-    inventory, memo = _inventory_of(view), _memo_of(view)
+    inventory, memo = inventory_of(view), _memo_of(view)
     compared = [(workload, compare(inventory, workload, memo)) for workload in inventory.workloads()]
     gaps = [comparison.gap for _, comparison in compared if comparison.gap]
     gaps += garbage_gaps(inventory)

@@ -37,6 +37,8 @@ def _pods(gap: Gap) -> str:
         return trn("{count} Pod has the old template", "{count} Pods have the old template", len(gap.stale))
     if gap.reason is Reason.SURPLUS:
         return trn("{count} Pod must be replaced", "{count} Pods must be replaced", len(gap.stale))
+    if gap.reason is Reason.UNSELECTED:
+        return trn("must release {count} Pod", "must release {count} Pods", len(gap.stale))
     if gap.reason is Reason.UNFINISHED:
         return tr("has ended, but is not marked as finished")
     if gap.resource == JOBS:
@@ -85,6 +87,8 @@ def _rules(gap: Gap) -> str:
 def _node_condition(gap: Gap) -> str:
     if gap.reason is Reason.HEARTBEAT:
         return tr("no heartbeat, but not marked as unreachable")
+    if gap.reason is Reason.READY_PODS:
+        return trn("{count} Pod is still marked as ready", "{count} Pods are still marked as ready", len(gap.missing))
     if gap.missing:
         return tr("lacks the taint {taint}", taint=_short(gap.missing[0]))
     return tr("still has the taint {taint}", taint=_short(gap.stale[0]))

@@ -108,14 +108,21 @@ def _paused_gap(deployment: Obj, sets: list[Obj]) -> Gap | None:
 
 def _replica_set(owner: Obj, owned: list[Obj], orphans: list[Obj]) -> Comparison:
     """A ReplicaSet or a ReplicationController. It never replaces a Pod because of its template."""
-    claimed = _claim(owner, owned, filter(is_active, orphans))
+    claimed = claim_replicas(owner, owned, orphans)
     desired, active = replicas_of(owner), list(filter(is_active, claimed.kept))
     counts = _counts(desired, active, updated=len(active))
     if len(active) != desired:
         return Comparison(counts, _gap(owner, desired, len(active)))
     if claimed.adopt:
         return Comparison(counts, _gap(owner, desired, len(active) + len(claimed.adopt)))
+    if claimed.release:
+        return Comparison(counts, _gap(owner, desired, len(active), Reason.UNSELECTED, stale=claimed.release))
     return Comparison(counts, None)
+
+
+def claim_replicas(owner: Obj, owned: list[Obj], orphans: list[Obj]) -> ClaimResult:
+    """Return the Pods that a ReplicaSet or a ReplicationController keeps, must adopt and must release."""
+    return _claim(owner, owned, filter(is_active, orphans))
 
 
 def _stateful_set(owner: Obj, owned: list[Obj], revisions: list[Obj]) -> Comparison:

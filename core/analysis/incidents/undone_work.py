@@ -102,7 +102,7 @@ def _of_workload(view: ClusterView, gap: Gap, name: str) -> str:
     """Compare the top-level workload with its Pods, whichever controller in between has stopped."""
     resource, key = owner_of(gap)
     workload = view.objects.get(resource, *key)
-    if workload is None or gap.reason is Reason.UNFINISHED:
+    if workload is None or gap.reason in (Reason.UNFINISHED, Reason.UNSELECTED):
         return ""
     if workload["kind"] == "Job":
         return trn(
