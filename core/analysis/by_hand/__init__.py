@@ -1,4 +1,14 @@
 """Lets a user do a control loop's job by hand: its open work, the requests that do it, and the real loop's advice.
 
+`roles.py` has the table of roles. Each role has one module, with a function `work` that turns the loop's gaps into items,
+and a table `PLANNERS` that turns each of its verbs into requests. `sending.py` previews and sends them.
+
 Start with: `model.py`.
 """
+
+from core.analysis.by_hand.model import BadAction
+from core.analysis.by_hand.parsing import parse_action
+from core.analysis.by_hand.roles import role_of, work_of
+from core.analysis.by_hand.sending import perform, preview
+
+__all__ = ["BadAction", "parse_action", "perform", "preview", "role_of", "work_of"]

@@ -6,6 +6,11 @@ from enum import StrEnum
 from core.analysis.gaps import Gap
 from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.requests import Request
+from core.lib.kube.unreadable import ControlFlow
+
+
+class BadAction(ControlFlow, ValueError):
+    """An action is malformed, or no request can do it. The translated message is shown to the user."""
 
 
 class Verb(StrEnum):
@@ -87,6 +92,16 @@ class Outlook(StrEnum):
     REFUSED = "refused"
 
 
+@dataclass(frozen=True, slots=True)
+class Gauge:
+    """A node's `cpu` in millicores, or its `memory` in bytes, if you bind a Pod that requests `added`."""
+
+    resource: str
+    requested: int
+    added: int
+    allocatable: int
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Preview:
     """An action before it is sent.
@@ -94,6 +109,8 @@ class Preview:
     lines         each request in short, such as `POST /api/v1/namespaces/default/pods/web-x2k9d/binding`
     change        the field that matters, such as `target: worker-2`
     consequence   one or two sentences
+    gauges        for a Binding, the node's CPU and memory
+    shortage      for a Binding that does not fit, a phrase such as "0.5 CPUs too few"
     """
 
     action: Action
@@ -102,6 +119,8 @@ class Preview:
     change: str
     outlook: Outlook
     consequence: str
+    gauges: tuple[Gauge, ...] = ()
+    shortage: str = ""
 
 
 @dataclass(frozen=True, slots=True)

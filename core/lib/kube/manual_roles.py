@@ -2,6 +2,9 @@
 
 from enum import StrEnum
 
+BY_HAND_AGENT = "by-hand"
+"""The user agent of a role's requests. The diagram starts them at the role's card."""
+
 
 class ManualRole(StrEnum):
     """A control loop that a user can take over. The value is the loop's name in the journal and in a gap."""

@@ -58,6 +58,7 @@ class Client:
     warnings: list[str] | None = None  # if set, collects the warnings of all responses
     is_exact: bool = False  # whether the command must print exactly what the real kubectl would
     owned_pods_only: bool = False  # whether `deploy/web` passes over the Pods that it selects but does not own
+    agent: str = AGENT
 
     @classmethod
     def of(cls, cluster: Cluster, login: str = "", *, is_insecure: bool = False) -> "Client":
@@ -99,7 +100,7 @@ class Client:
         user."""
         asked, authorizer = attributes_of(request), self.entry.server.authorizer
         request.user = impersonate(authorizer, self.user, asked, self.acting, self.groups)
-        request.user_agent, request.cause = AGENT, client_cause(request.user)
+        request.user_agent, request.cause = self.agent, client_cause(request.user)
         request.is_component = False
         if self.is_exact:  # the journal shows the request as it would show that of the real kubectl
             request.credential = Credential.TOKEN

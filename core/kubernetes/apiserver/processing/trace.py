@@ -10,6 +10,7 @@ from enum import StrEnum
 
 from core.journal.events import Line, RequestAnswered
 from core.lib.kube.errors import ApiError
+from core.lib.kube.manual_roles import BY_HAND_AGENT
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Credential, Request
 from core.lib.language import noted
@@ -115,6 +116,7 @@ class Trace:
     def journal_event(self) -> RequestAnswered:
         """Return the journal event that describes the request, its stages and its response."""
         request = self.request
+        has_client = request.credential is not Credential.IN_PROCESS or request.user_agent == BY_HAND_AGENT
         return RequestAnswered(
             actor=request.user.name,
             verb=request.verb,
@@ -129,7 +131,7 @@ class Trace:
             micros=sum(line.micros for line in self.lines),
             revision=self.revision,
             cause=request.cause,
-            client=None if request.credential is Credential.IN_PROCESS else request.user_agent.partition("/")[0],
+            client=request.user_agent.partition("/")[0] if has_client else None,
         )
 
 

@@ -1,0 +1,201 @@
+"""The scheduler's job by hand. Each predicted consequence of a Binding then really happens."""
+
+import pytest
+
+from core.analysis.by_hand.model import Outlook
+from core.lib.kube.manual_roles import ManualRole
+from core.lib.kube.objects import annotations_of, is_deleting
+from core.lib.kube.pods import is_ready
+from core.lib.kube.storage import NO_PROVISIONER, SELECTED_NODE, WAITS_FOR_CONSUMER
+from core.lib.kube.wellknown import ZONE
+from tests.support.analysis.by_hand import Player
+from tests.support.analysis.manual_roles import do
+from tests.support.builders import make_pod
+from tests.support.volumes import CLAIMS, CLASSES, VOLUMES, claiming, make_claim, make_class, make_volume
+
+pytestmark = pytest.mark.django_db
+
+BIND = "bind default/pod worker-1"
+HOSTNAME = "kubernetes.io/hostname"
+
+
+@pytest.fixture
+def player():
+    return Player(ManualRole.SCHEDULER)
+
+
+def create(player, pod):
+    player.world.create("pods", pod.obj())
+    player.world.run(2)
+
+
+def state_of(player):
+    if player.view().objects.get("pods", "default", "pod") is None:
+        return "Deleted"
+    status = player.pod("pod")["status"]
+    return "Ready" if is_ready(player.pod("pod")) else status.get("reason") or status["phase"]
+
+
+def node_spec(**spec):
+    return lambda player: player.world.patch("nodes", "", "worker-1", {"spec": spec})
+
+
+def tainted(effect):
+    return node_spec(taints=[{"key": "gpu", "effect": effect}])
+
+
+def fault(command):
+    return lambda player: do(player.world, command, wait=1)
+
+
+def neighbor(pod):
+    return lambda player: create(player, pod.on("worker-1"))
+
+
+def nothing(player):
+    pass
+
+
+def local_volume(player):
+    terms = [{"matchExpressions": [{"key": HOSTNAME, "operator": "In", "values": ["worker-2"]}]}]
+    affinity = {"required": {"nodeSelectorTerms": terms}}
+    player.world.create(CLASSES, make_class("local", WAITS_FOR_CONSUMER, NO_PROVISIONER))
+    player.world.create(VOLUMES, make_volume(storageClassName="local", nodeAffinity=affinity))
+    player.world.create(CLAIMS, make_claim(storageClassName="local"))
+
+
+def disk_in_other_zone(player):
+    for node, zone in (("worker-1", "zone-a"), ("worker-2", "zone-b")):
+        player.world.patch("nodes", "", node, {"metadata": {"labels": {ZONE: zone}}})
+    player.world.create(CLAIMS, make_claim())
+    create(player, claiming(make_pod("first")))
+    player.send("bind default/first worker-2", wait=10)
+    player.world.api("delete", "pods", "default", "first")
+    player.world.run(10)
+
+
+def with_sysctl(pod):
+    pod.spec["securityContext"] = {"sysctls": [{"name": "net.core.somaxconn", "value": "1024"}]}
+    return pod
+
+
+def spread(pod):
+    return pod.label("app", "web").spread(HOSTNAME, labelSelector={"matchLabels": {"app": "web"}})
+
+
+REJECTS, ADMITS = "The kubelet would reject the Pod: ", "would admit the Pod, but the scheduler would refuse: "
+NO_VOLUME = "would not start: its volume is not available on worker-1"
+CASES = {
+    # what is prepared, the Pod, a part of the prediction, and what becomes of the Pod
+    "CPU": (nothing, make_pod().asks(cpu="64"), "CPUs too few.", "OutOfcpu"),
+    "memory": (nothing, make_pod().asks(memory="1Ti"), f"{REJECTS}short by", "OutOfmemory"),
+    "selector": (nothing, make_pod().selects(disk="ssd"), f"{REJECTS}the node lacks the labels", "NodeAffinity"),
+    "host port": (neighbor(make_pod("old").host_port(81)), make_pod().host_port(81), "port is in use", "NodePorts"),
+    "NoExecute": (tainted("NoExecute"), make_pod(), f"{REJECTS}it does not tolerate", "Deleted"),
+    "sysctl": (nothing, with_sysctl(make_pod()), f"{REJECTS}forbidden sysctl", "SysctlForbidden"),
+    "NoSchedule": (tainted("NoSchedule"), make_pod(), f"{ADMITS}the Pod does not tolerate", "Ready"),
+    "cordon": (node_spec(unschedulable=True), make_pod(), f"{ADMITS}the node is cordoned", "Ready"),
+    "anti-affinity": (nothing, make_pod().apart(HOSTNAME, app="web"), f"{ADMITS}this breaks a Pod affinity", "Ready"),
+    "spread": (neighbor(make_pod("old").label("app", "web")), spread(make_pod()), "spread constraint", "Ready"),
+    "dead node": (fault("kill node/worker-1"), make_pod(), "would not start: the machine worker-1", "Pending"),
+    "dead runtime": (fault("kill runtime/worker-1"), make_pod(), "would not start: the container runtime", "Pending"),
+    "no claim": (nothing, claiming(make_pod()), NO_VOLUME, "Pending"),
+    "local volume": (local_volume, claiming(make_pod()), NO_VOLUME, "Pending"),
+}
+
+
+@pytest.mark.parametrize(("prepare", "pod", "predicted", "state"), CASES.values(), ids=CASES)
+def test_a_bad_binding_is_accepted_and_has_the_predicted_consequence(player, prepare, pod, predicted, state):
+    prepare(player)
+    create(player, pod)
+    shown = player.preview(BIND)
+    assert shown.outlook is Outlook.HARMFUL
+    assert shown.consequence.startswith("The API accepts this. ")
+    assert predicted in shown.consequence
+
+    assert predicted in player.send(BIND, wait=20)
+
+    assert state_of(player) == state
+
+
+def test_a_waiting_pod_has_its_needs_and_every_node(player):
+    disk_in_other_zone(player)
+    create(player, claiming(make_pod().asks(cpu="500m", memory="1Gi").selects(disk="ssd").host_port(81)))
+    detail = "0.5 CPUs, 1Gi of memory; needs a node with disk=ssd; needs host port 81; its volume is in zone-b"
+    assert player.items() == [("pod", detail, ["worker-1", "worker-2"])]
+
+
+def test_a_good_binding_starts_the_pod(player):
+    create(player, make_pod().asks(cpu="1"))
+    shown = player.preview(BIND)
+    assert (shown.outlook, shown.change) == (Outlook.FINE, "target: worker-1")
+    assert shown.lines == ("POST /api/v1/namespaces/default/pods/pod/binding",)
+
+    assert player.send(BIND) == "You bound pod to worker-1."
+
+    assert state_of(player) == "Ready"
+    assert player.work().items == ()
+
+
+@pytest.mark.parametrize(("excess", "shortage", "state"), [(0, "", "Ready"), (500, "0.5 CPUs too few", "OutOfcpu")])
+def test_the_gauge_has_the_kubelets_own_figures(player, excess, shortage, state):
+    create(player, make_pod("old").asks(cpu="1").on("worker-1"))
+    create(player, make_pod("probe"))
+    cpu, _ = player.preview("bind default/probe worker-1").gauges
+    free = cpu.allocatable - cpu.requested
+    create(player, make_pod().asks(cpu=f"{free + excess}m"))
+
+    shown = player.preview(BIND)
+    player.send(BIND)
+
+    assert (shown.gauges[0].added, shown.shortage, state_of(player)) == (free + excess, shortage, state)
+
+
+def test_a_pod_that_the_kubelet_has_yet_to_reject_takes_no_room(player):
+    create(player, make_pod().asks(cpu="1"))
+    player.world.create("pods", make_pod("huge").asks(cpu="64").on("worker-1").obj())
+    assert player.preview(BIND).outlook is Outlook.FINE
+    player.send(BIND)
+    assert state_of(player) == "Ready"
+
+
+def test_a_pod_is_evicted_when_its_toleration_ends(player):
+    tainted("NoExecute")(player)
+    pod = make_pod()
+    pod.spec["tolerations"] = [{"key": "gpu", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 20}]
+    pod.obj()["metadata"]["finalizers"] = ["example.com/keep"]
+    create(player, pod)
+    player.world.run(30)
+
+    assert "would be evicted in 20 s" in player.send(BIND, wait=18)
+
+    assert not is_deleting(player.pod("pod"))
+    player.world.run(3)
+    assert is_deleting(player.pod("pod"))
+
+
+def test_the_api_server_accepts_a_node_that_does_not_exist(player):
+    create(player, make_pod())
+    assert "no kubelet runs on a node named worker-9" in player.send("bind default/pod worker-9")
+    assert state_of(player) == "Pending"
+
+
+def test_a_binding_selects_the_node_of_a_claim_that_waits_for_its_first_consumer(player):
+    player.world.create(CLAIMS, make_claim())
+    create(player, claiming(make_pod()))
+    assert [line.split()[0] for line in player.preview(BIND).lines] == ["PATCH", "POST"]
+
+    assert "Warning" not in player.send(BIND, wait=15)
+
+    assert annotations_of(player.world.get(CLAIMS, "default", "data"))[SELECTED_NODE] == "worker-1"
+    assert state_of(player) == "Ready"
+
+
+def test_a_binding_also_binds_the_matching_local_volume(player):
+    local_volume(player)
+    create(player, claiming(make_pod()))
+
+    assert "Warning" not in player.send("bind default/pod worker-2", wait=15)
+
+    assert player.world.get(CLAIMS, "default", "data")["spec"]["volumeName"] == "disk"
+    assert state_of(player) == "Ready"
