@@ -106,8 +106,8 @@ def run_offers_manual_roles(run: LabRun) -> bool:
     """Return whether the learner can take over a component now. No step that hides anything allows that."""
     try:
         lab = lab_named(run.lab, run.cluster.seed, run.edition)
-    except UnknownLab:
-        return False
+    except UnknownLab:  # `lab check` plays a folder that is in no catalog
+        return not run.fog
     return not run.fog and result_rules(lab).offers_manual_roles(lab)
 
 
