@@ -11,6 +11,8 @@ from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
 from core.simulator.faults import NothingToDo
 from core.simulator.faults.experiments import SHIPPED, text_of
+from core.simulator.faults.experiments.parsing import InvalidExperiment
+from tests.support.kubernetes.controllers.stage import deployment
 from tests.support.world import World, played_once
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -119,3 +121,16 @@ def test_only_one_of_two_simultaneous_starts_succeeds(db, monkeypatch):
     monkeypatch.setattr(chaos, "steps_of_round", start_another)
     with pytest.raises(NothingToDo, match="still running"):
         chaos.start(world.cluster, text, now=world.clock.now)
+
+
+def test_scale_sets_the_replicas_of_a_deployment(world):
+    world.create("deployments.apps", deployment(replicas=1))
+    start(world, "title T\nat 2s scale deployment/default/web 3")
+    world.run(10)
+    assert len(world.all("pods", "default")) == 3
+
+
+@pytest.mark.parametrize("rest", ["deployment/default/web", "deployment/default/web x", "pod/a/b 2"])
+def test_scale_needs_a_deployment_and_a_number(world, rest):
+    with pytest.raises(InvalidExperiment, match="NAME REPLICAS"):
+        start(world, f"title T\nat 2s scale {rest}")

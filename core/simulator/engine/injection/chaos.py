@@ -208,13 +208,16 @@ def _apply_verb(cluster: Cluster, step: Step, target: str, by: str, now: Now) ->
 
 
 def _send_request(server: ApiServer, step: Step, target: str, by: str) -> None:
-    """Drain a node, or set the image of a Deployment's first container. A request that fails is not repeated."""
+    """Drain a node, or set a Deployment's replicas or first image. A request that fails is not repeated."""
     if step.verb == "drain":
         with suppress(ApiError):
             drain(server, target.removeprefix("node/"), by)
         return
     _, namespace, name = target.split("/")
-    patch = [{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": step.peer}]
+    if step.verb == "scale":
+        patch = [{"op": "replace", "path": "/spec/replicas", "value": int(step.peer)}]
+    else:
+        patch = [{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": step.peer}]
     request = Request("patch", "deployments.apps", namespace, name, body=patch, patch_type=PatchType.JSON, user=ADMIN)
     sent_by(by, server.execute)([request])
 

@@ -35,11 +35,16 @@ UNDO_VERBS = {
 }
 """The verbs that can have a duration, each with the verb that ends it."""
 SEVERAL_WORDS = frozenset({*BY_VERB, "split", "clear"})  # verbs whose argument can have several words
-API_VERBS = {"drain": marked("drain {target}"), "rollout": marked("roll out to {target}:")}
+API_VERBS = {
+    "drain": marked("drain {target}"),
+    "rollout": marked("roll out to {target}:"),
+    "scale": marked("set the replicas of {target} to"),
+}
 """The verbs that send requests to the API server, with the text of their upcoming step."""
 API_TARGETS = {
     "drain": re.compile(r"(node/[^/ ]+|@node|@next-node|@zone) "),
     "rollout": re.compile(r"deployment/[^/ ]+/[^/ ]+ \S+"),
+    "scale": re.compile(r"deployment/[^/ ]+/[^/ ]+ [0-9]{1,4}"),
 }
 TIME = re.compile(r"(?:(\d{1,3})h)?(?:(\d{1,4})m)?(?:(\d{1,5}(?:\.\d{1,2})?)s)?")
 NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9./:_=-]*")
@@ -189,6 +194,8 @@ def _action(plan: Plan, number: int, rest: list[str]) -> Plan:
     words = list(takewhile(lambda word: word not in MODIFIERS, more))[: None if verb in SEVERAL_WORDS else 1]
     action, more = replace(action, peer=_argument(verb, words)), more[len(words) :]
     if verb in API_TARGETS and not API_TARGETS[verb].fullmatch(f"{action.target} {action.peer}"):
+        if verb == "scale":
+            raise _LineError(noted("write `scale deployment/NAMESPACE/NAME REPLICAS`"))
         raise _LineError(noted("write `drain node/NAME` or `rollout deployment/NAMESPACE/NAME IMAGE`"))
     while more:
         if more[0] not in MODIFIERS or len(more) < 2:
