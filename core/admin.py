@@ -32,6 +32,7 @@ from core.models import (
     Assignment,
     AssignmentWork,
     AuditBatch,
+    ChallengeRun,
     ChaosExperiment,
     Cluster,
     ClusterObject,
@@ -470,6 +471,12 @@ class DemoRuns(LookOnly):
     written_by = "the controls of a demo"
     list_display = ("script", "cluster", "act", "problem")
     list_filter = ("script",)
+
+
+@admin.register(ChallengeRun)
+class ChallengeRuns(LookOnly):
+    written_by = "the page of a challenge"
+    list_display = ("challenge", "cluster", "seed")
 
 
 @admin.register(Course)

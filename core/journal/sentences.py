@@ -271,6 +271,7 @@ CONTINUED = {
     "setup": marked("the lab has set up the cluster for a step"),
     "drill": marked("the drill starts here"),
     "game-day": marked("the game day starts here"),
+    "challenge": marked("the challenge starts here"),
 }
 
 OLDER_DISKS = marked(

@@ -28,6 +28,7 @@ from core.lib.impairments import PARTITION, Link, Links
 from core.models.access import ApiToken, ViewLink, maker
 from core.models.audit import AuditBatch
 from core.models.campus import Identity, IdentityProvider, OutgoingScore, ResourceLink, VerifiedLogin
+from core.models.challenges import ChallengeRun
 from core.models.checkpoints import SavedCheckpoint
 from core.models.classroom import Assignment, AssignmentWork, Classroom, Course, Enrollment, OtherCluster, Student, Week
 from core.models.cluster import Cluster, RoleState
@@ -103,6 +104,7 @@ __all__ = [
     "Assignment",
     "AssignmentWork",
     "AuditBatch",
+    "ChallengeRun",
     "ChaosExperiment",
     "Classroom",
     "Cluster",

@@ -122,6 +122,7 @@ SOURCES = {
     "core/kubernetes/cloud/**/*.py": in_controller,
     "core/kubernetes/apiserver/admission/**/*.py": in_plugin,
     "core/simulator/faults/experiments/shipped/*.txt": in_experiment,
+    "core/teaching/catalog/challenges/*/experiment.txt": in_experiment,
     "core/lib/glossary/terms.yaml": in_glossary,
     "core/teaching/labs/course/topics.yaml": in_topics,
     "core/lib/language/retired.yaml": in_retired,

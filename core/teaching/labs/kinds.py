@@ -16,6 +16,7 @@ KINDS = (
     "core.teaching.labs.drills.KIND",
     "core.teaching.labs.exams.KIND",
     "core.teaching.labs.game_days.KIND",
+    "core.teaching.labs.challenges.KIND",
     "core.teaching.labs.demos.KIND",
     "core.teaching.labs.kinds.EMPTY_CLUSTER",
 )

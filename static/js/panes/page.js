@@ -22,7 +22,7 @@ const element = (name) => document.getElementById(IDS[name]);
 const available = PANES.filter(element);
 const narrow = matchMedia('(max-width: 899px)'); // as in panes.css
 const isFramed = page.matches('[data-beside], .embedded');
-const isRemembered = !isFramed && !page.matches('.showing');
+const isRemembered = !isFramed && !page.matches('.showing, .challenge');
 const openKey = `cluster-viz.panes.${element('lesson') ? 'lab' : 'dashboard'}`;
 const isDashboard = isRemembered && !element('lesson') && !page.matches('.recording');
 const defaults = element('lesson') ? ['diagram', 'lesson'] : ['inspector', 'diagram'];

@@ -67,6 +67,7 @@ WITHOUT_CLUSTER_STATE = {
     *("check", "kinds", "schema", "nowhere", "nothing-here", "api-docs", "api-openapi"),
     *("open-file", "begin-lab", "begin-script", "export-demo", "showing", "do-showing", "lab-picture"),
     "lab-commands",
+    *("challenge", "challenge-run", "challenge-panel", "do-challenge"),
     *("learn", "learn-topic", "learn-continue", "learn-step", "next-assignment"),
     *("open-assignment", "wait-for-cluster", "hand-in-assignment", "game-day-runs", "game-day-report", "ballot"),
 }
