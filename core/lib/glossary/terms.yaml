@@ -753,6 +753,10 @@ fault:
   definition: >-
     A failure that you cause on purpose, such as killing a component or partitioning a network link.
   simulator: true
+take over:
+  definition: >-
+    To stop the scheduler or a controller and do its job by hand, with ordinary API requests, until you hand it back.
+  simulator: true
 impact report:
   definition: >-
     A summary of what a fault disrupted and for how long, computed from the cluster's recorded history.

@@ -170,7 +170,7 @@ def test_labels_in_italics_are_in_the_user_interface():
     tasks = ("first-failure", "own-kubectl", "first-demo", "first-class")
     guide = ("classroom", "dashboard", "deployment", "faults", "grades", "time-travel", "troubleshooting", "why")
     reference = ("classes", "concepts", "dashboard", "differences", "faults", "performance", "time-travel")
-    for page in (*tasks, *guide, *(f"reference/{name}" for name in reference)):
+    for page in (*tasks, *guide, "by-hand", *(f"reference/{name}" for name in reference)):
         prose = CODE.sub("", (ROOT / "docs" / f"{page}.md").read_text())
         labels = {" ".join(label.split()) for label in re.findall(r"(?<!\*)\*(\w[^*]*)\*(?!\*)", prose)}
         assert labels

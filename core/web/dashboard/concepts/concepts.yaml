@@ -279,6 +279,11 @@
     fork: {manual: "time-travel/#fork-a-cluster"}
     timeline: {en: [time travel], manual: "time-travel/#view-the-past"}
     fault: {en: [fault injection], manual: "faults/#inject-a-fault"}
+    take over:
+      places: [by-hand/]
+      en: [by hand, be the control plane]
+      de: [übernehmen, von Hand]
+      manual: "by-hand/#take-over-a-role"
     impact report: {manual: "why/#measure-the-impact"}
     prediction: {manual: "faults/#predict-the-impact"}
     chaos experiment: {places: [chaos/], manual: "faults/#run-a-chaos-experiment"}
