@@ -29,6 +29,7 @@ POD = "{apiVersion: v1, kind: Pod, metadata: {name: tea}, spec: {containers: [{n
 NEEDS = b"needs an installation"
 NOW = "saves.Cluster.objects.get().virtual_time(saves.wall_time())"
 PANELS = ("terminal/", "moments/", "apply/", "chaos/", "etcd/", "node/worker-1", "follow/20", "sharing/", "workers/")
+PANELS += ("by-hand/",)
 
 
 def with_header(saved, **changes):
@@ -271,3 +272,18 @@ def test_a_recording_needs_no_file_of_the_site(open_tab):
     tab.post("/link/manifests", text=POD)
     tab.type("link", "kubectl wait --for=condition=Ready pod/tea", "condition met")
     assert not re.findall(rb'(?:src|href)="[^"]*/static/[^"]*', tab.get("/clusters/link/recording.html"))
+
+
+def test_you_can_be_the_scheduler(open_tab):
+    tab = open_tab()
+    base = f"/clusters/{tab.post('/', start='blank').split('/')[2]}"
+    assert tab.post(f"{base}/by-hand/", **{"take-over": "scheduler"}) == f"{base}/by-hand/"
+    tab.type(base.split("/")[2], "kubectl run tea --image nginx:1.27", "created")
+    card = tab.get(f"{base}/part?name=by-hand/scheduler").decode()
+    assert f'data-action-url="{ROOT}{base}/do/by-hand"' in card
+    assert 'data-action="bind default/tea worker-' in tab.get(f"{base}/by-hand/advice?role=scheduler").decode()
+    preview = json.loads(tab.get(f"{base}/by-hand/preview?action=bind+default/tea+worker-1"))
+    assert preview["outlook"] == "fine"
+    assert tab.post(f"{base}/do/by-hand", action=preview["action"]) == 204
+    assert b"Nothing to do." in tab.get(f"{base}/text/")
+    assert tab.evaluate("[name for name in sys.modules if name.startswith(SERVER_CODE)]") == []

@@ -9,6 +9,7 @@ from typing import Any
 
 from django import forms
 
+from core.lib.kube.manual_roles import ManualRole
 from core.lib.language import marked, tr
 from core.simulator.engine.injection.dispatch import VERBS
 from core.simulator.faults.experiments import SHIPPED
@@ -188,6 +189,18 @@ class ObjectActionForm(CommandForm):
     verb = Choice(ACTIONS, UNKNOWN_ACTION)
     target = Text()
     to = Text()
+
+
+class ByHandForm(CommandForm):
+    """The text of an action, such as `bind default/web-x2k9d worker-2`. `parse_action` checks it."""
+
+    action = Text()
+
+
+class ManualRoleForm(CommandForm):
+    """A role that you can do by hand."""
+
+    role = Choice(map(str, ManualRole), marked("unknown role {name!r}; choose from: {names}"))
 
 
 class ShareForm(CommandForm):

@@ -27,7 +27,7 @@ from core.web.common.policies import (
 from core.web.dashboard.api.copies import download
 from core.web.dashboard.api.urls import routes
 from core.web.dashboard.manual import views as manual
-from core.web.dashboard.views import commands, editor, fixes, history, recording, trials
+from core.web.dashboard.views import by_hand, by_hand_page, commands, editor, fixes, history, recording, trials
 from core.web.dashboard.views.application import application
 from core.web.dashboard.views.compare import compare
 from core.web.dashboard.views.dashboard import dashboard, replay, snapshot, timeline
@@ -46,6 +46,7 @@ from core.web.dashboard.views.text import text
 PANEL = replace(LOOK, closed_in_pause=True)
 BUTTON = replace(WORK, closed_in_exam=True)
 SEND_MANIFEST = replace(BUTTON, body_limit=MANIFEST)
+BY_HAND = replace(WORK_UNLESS_DRILL, closed_in_pause=True)
 
 urlpatterns = [
     route("", home, "home", replace(MAKE, open_during_exam=True), "first-failure/"),
@@ -69,6 +70,11 @@ urlpatterns = [
     route(f"{CLUSTER}/recording.html", recording.download, "recording", WORK_UNLESS_DRILL),
     route(f"{CLUSTER}/do/admission", commands.admission, "do-admission", WORK_UNLESS_DRILL),
     route(f"{CLUSTER}/do/deed", commands.deed, "do-deed", BUTTON),
+    route(f"{CLUSTER}/do/by-hand", by_hand.act, "do-by-hand", BY_HAND),
+    route(f"{CLUSTER}/do/hand-back", by_hand.hand_back, "do-hand-back", BY_HAND),
+    route(f"{CLUSTER}/by-hand/preview", by_hand.preview, "by-hand-preview", BY_HAND),
+    route(f"{CLUSTER}/by-hand/advice", by_hand.advice, "by-hand-advice", BY_HAND),
+    route(f"{CLUSTER}/by-hand/", by_hand_page.page, "by-hand", BY_HAND, "by-hand/"),
     route(f"{CLUSTER}/do/apply", editor.apply, "do-apply", SEND_MANIFEST),
     route(f"{CLUSTER}/do/save", editor.save, "do-save", SEND_MANIFEST),
     route(f"{CLUSTER}/editor/check", editor.checked, "cluster-check", WORK),

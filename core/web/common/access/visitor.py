@@ -103,6 +103,10 @@ class Visitor:
         work = self.reviewed(name)
         return work is not None and work.pk != self.editing
 
+    def may_change(self, name: str) -> bool:
+        """Return whether the visitor may change the cluster now."""
+        return Permission.WORK in self.rights(name) and not self.is_read_only(name)
+
     def offered(self, name: str) -> str:
         """Return the permissions for a page's `data-may`, which hides unavailable controls (static/css/side.css)."""
         withheld = {Permission.WORK} if self.is_read_only(name) else set()

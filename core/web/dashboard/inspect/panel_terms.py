@@ -13,6 +13,7 @@ PANEL_TERMS: dict[str, tuple[str, ...]] = {
     "controllers": ("controller manager", "controller", "control loop", "leader election"),
     "controller": ("controller", "reconcile", "desired state", "current state", "back-off"),
     "scheduler": ("scheduler", "filtering", "scoring", "binding", "Pending"),
+    "by-hand": ("control plane", "control loop", "scheduler", "controller", "binding"),
     "attempt": ("filtering", "scoring", "resource request", "taint", "affinity", "preemption"),
     "workers": ("control plane", "control loop", "cluster time"),
     "node": ("node", "kubelet", "condition", "Lease", "allocatable", "taint", "drain"),

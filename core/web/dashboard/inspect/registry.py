@@ -8,7 +8,7 @@ from core.analysis.readmodel.cluster_view import NO_PAST_PACKETS, ClusterView
 from core.lib.language import marked
 from core.web.dashboard.inspect.panel import Panel
 
-COMMANDS = ("apply", "edit", "delete", "terminal", "moments", "chaos", "predict", "impair", "sharing")
+COMMANDS = ("apply", "edit", "delete", "terminal", "moments", "chaos", "predict", "impair", "sharing", "by-hand")
 """Panels in which something is done."""
 
 FILES = ("files", "secret-file")
@@ -73,6 +73,7 @@ PANELS: dict[str, Callable[[ClusterView, str], Panel]] = {
     "predict": _lazy("core.web.dashboard.inspect.fault.panel.predict"),
     "fault": _lazy("core.web.dashboard.inspect.fault.panel.fault"),
     "chaos": _lazy("core.web.dashboard.inspect.chaos.panel.chaos"),
+    "by-hand": _lazy("core.web.dashboard.inspect.by_hand.by_hand"),
     "terminal": _lazy("core.web.dashboard.inspect.terminal.panel.terminal"),
     "sharing": _lazy("core.web.dashboard.inspect.sharing.panel.sharing"),
 }

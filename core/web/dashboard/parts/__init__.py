@@ -3,6 +3,7 @@
 names                       which parts exist, for links, lessons and demos
 model, node_model           the cards, gauges and charts of a part, and what only a node has
 workload, node, scheduler   read one kind of part from a `ClusterView`
+by_hand                     the card of the roles that a user has taken over
 load                        a workload's gauges and charts
 subjects                    the part that a panel offers to open
 rendering                   selects a part and renders it

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.resources import REGISTRY, WORKLOADS
 
 KINDS = {REGISTRY[resource].kind.lower(): resource for resource in WORKLOADS}
@@ -10,14 +11,20 @@ CONTROL_PARTS = ("etcd", "apiserver", "scheduler", "controllers")
 NAMESPACE = "[a-z0-9-]{1,63}"
 NAME = "[a-z0-9*][a-z0-9.*-]{0,252}"
 DETAIL = re.compile(f"(node|scheduler/{NAMESPACE}|workload/{NAMESPACE}(/({'|'.join(KINDS)}))?)/{NAME}")
+BY_HAND = "by-hand/"
+ROLE_PARTS = tuple(BY_HAND + role for role in ManualRole)
 NONE = "none"
-CHOICES = ", ".join([*CONTROL_PARTS, "workload/NAMESPACE/[KIND/]NAME", "node/NAME", "scheduler/NAMESPACE/POD"])
+DETAILS = ("workload/NAMESPACE/[KIND/]NAME", "node/NAME", "scheduler/NAMESPACE/POD")
+CHOICES = ", ".join([*CONTROL_PARTS, *DETAILS, *ROLE_PARTS])
 
 
 def parts_problem(names: Sequence[str]) -> str:
     """Return why the diagram cannot open these parts together, or an empty string if it can."""
     if list(names) == [NONE]:
         return ""
+    if sum(name in ROLE_PARTS for name in names) > 1:
+        return f"the card shows one role at a time, so name only one {BY_HAND}ROLE"
+    names = [name for name in names if name not in ROLE_PARTS]
     details = [name for name in names if name not in CONTROL_PARTS]
     for name in details:
         if not DETAIL.fullmatch(name):

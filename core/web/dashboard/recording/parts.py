@@ -8,7 +8,10 @@ from typing import Any
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.web.dashboard.lanes import Document, Period
+from core.web.dashboard.parts.by_hand.rendering import card_html
+from core.web.dashboard.parts.names import BY_HAND
 from core.web.dashboard.parts.rendering import detail_of, html_of, part_names
+from core.web.dashboard.recording.assets import with_inline_icons
 from core.web.dashboard.recording.explanations import turning_points
 from core.web.dashboard.recording.redacted_view import redacted_view
 
@@ -23,4 +26,5 @@ def parts_of(period: Period, history: Document) -> Iterator[dict[str, Any]]:
         view = redacted_view(ClusterView.at(period.cluster, max(period.start, period.cluster.started + at)))
         view = replace(view, usage=cache(view.usage))
         html = {name: html_of(detail_of(view, name)) for name in part_names(view, PARTS_MAX)}
+        html |= {BY_HAND + role: with_inline_icons(card_html(view, role)) for role in view.manual_roles}
         yield {"at": at, "html": html}

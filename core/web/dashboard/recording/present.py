@@ -26,7 +26,8 @@ from core.web.dashboard.inspect.selection import select_panel
 from core.web.dashboard.matrices.model import Filters
 from core.web.dashboard.matrices.selection import MATRICES, matrix_of
 from core.web.dashboard.outlook import report_of
-from core.web.dashboard.parts.names import DETAIL
+from core.web.dashboard.parts.by_hand.rendering import card_html
+from core.web.dashboard.parts.names import BY_HAND, DETAIL
 from core.web.dashboard.parts.node_model import Selection
 from core.web.dashboard.parts.rendering import detail_of, html_of
 from core.web.dashboard.recording.assets import with_inline_icons
@@ -67,6 +68,9 @@ def diagram_of(view: ClusterView, level: str, parts: Sequence[str], focus: Seque
     """Return the incident report, and the part, matrix or document that the scene shows, as JSON."""
     report = report_of(as_exported(view), may_work=False)
     diagram: dict[str, Any] = {"report": {name: report[name] for name in DRAWN_FIELDS if name in report}}
+    if view.manual_roles:
+        cards = {BY_HAND + role: card_html(as_exported(view), role) for role in view.manual_roles}
+        diagram["by_hand"] = {name: with_inline_icons(html) for name, html in cards.items()}
     if level in MATRICES:
         diagram["matrix"] = orjson.loads(orjson.dumps(matrix_of(view, level, Filters())))
     elif part := next(filter(DETAIL.fullmatch, parts), ""):

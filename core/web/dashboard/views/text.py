@@ -1,6 +1,6 @@
 """The text view: the dashboard as tables and an event log. htmx reloads it every two seconds."""
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -12,6 +12,7 @@ from core.lib.kube import unreadable
 from core.lib.language import retold
 from core.models import Cluster
 from core.simulator.engine.history.past import Forgotten
+from core.simulator.faults.manual_roles import offers_manual_roles
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
@@ -22,6 +23,9 @@ from core.web.dashboard.inspect.text_view import log
 from core.web.dashboard.parts.node_model import Selection
 from core.web.dashboard.views.inspector import requested_view
 from core.web.dashboard.views.reconciliation import requested_reconciliation
+
+if TYPE_CHECKING:
+    from core.web.dashboard.parts.by_hand.card import WorkCard
 
 PARTS_LISTED = 100  # of each kind
 ENDED_SECONDS = 900  # of cluster time, in which the page looks for incidents that have ended
@@ -40,6 +44,8 @@ def text(request: HtmxHttpRequest, name: str) -> HttpResponse:
     except Forgotten as gone:
         view = as_seen(ClusterView.at(cluster, gone.earliest), visitor_of(request).rights(name))
     context = told(request, cluster, view) | parts_in(request, view) | followed_in(request, view)
+    may_change = not view.is_past and visitor_of(request).may_change(name)
+    context["offers_roles"] = may_change and offers_manual_roles(cluster)
     return render(request, "dashboard/text.html", context)
 
 
@@ -101,5 +107,12 @@ def _context(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[
     found |= pane_context(view, current, may_work=Permission.WORK in visitor.rights(cluster.name), seen=seen)
     found["marks"] = mark_rows(view, problems, only)
     found["cluster"] = view.cluster
+    found["work_cards"] = _work_cards(request, view) if view.manual_roles else ()
     found["stepped"] = of_newest_step(view) if view.cluster.paused else None
     return {"results": results, "warnings": problems, "outlook": outlook_fields(view, current), **more, **found}
+
+
+def _work_cards(request: HttpRequest, view: ClusterView) -> "list[WorkCard]":
+    from core.web.dashboard.parts.by_hand.card import cards_of
+
+    return cards_of(view, may_act=visitor_of(request).may_change(view.cluster.name))

@@ -73,7 +73,7 @@ WITHOUT_CLUSTER_STATE = {
 }
 CLOSED_PANELS = {
     *("packet", "follow", "attempt", "controller", "container", "files", "secret-file", "keys", "values"),
-    *("versions", "predict", "fault", "chaos", "workers", "raft", "impair", "waterfall", "call"),
+    *("versions", "predict", "fault", "chaos", "workers", "raft", "impair", "waterfall", "call", "by-hand"),
 }
 COMPONENT_FAULTS = """== setup
 > kill kube-proxy/worker-1

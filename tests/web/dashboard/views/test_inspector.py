@@ -45,6 +45,7 @@ ASKS = {
     "moments": ("moments/", "Fork now"),
     "follow": ("follow/deployments/default/web", "Play on the diagram"),
     "chaos": ("chaos/", "Rolling member failure"),
+    "by-hand": ("by-hand/", "Take over"),
     "sharing": ("sharing/", "Create link"),
 }
 

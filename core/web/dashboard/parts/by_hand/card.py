@@ -1,0 +1,79 @@
+"""Builds the card of a role: its tabs, its open items and the other objects that you can change."""
+
+from collections.abc import Sequence
+from hashlib import blake2b
+from typing import NamedTuple
+
+from django.utils.translation import get_language
+
+from core.analysis.by_hand import work_of
+from core.analysis.by_hand.model import Work
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.isolation import isolating
+from core.lib.kube.manual_roles import ManualRole
+from core.lib.language import tr
+from core.web.dashboard.parts.by_hand.items import ItemList, page_of
+from core.web.dashboard.parts.by_hand.words import WORDS, RoleWords
+
+
+class Tab(NamedTuple):
+    """A role that a user has taken over, with the number of its open items."""
+
+    role: ManualRole
+    total: int
+
+    @property
+    def words(self) -> RoleWords:
+        """The role's words."""
+        return WORDS[self.role]
+
+
+class WorkCard(NamedTuple):
+    """All that the card shows. Unless the reader `may_act`, it has no choices and no `others`."""
+
+    role: ManualRole
+    tabs: Sequence[Tab]
+    open: ItemList
+    others: ItemList
+    may_act: bool
+
+    @property
+    def words(self) -> RoleWords:
+        """The role's words."""
+        return WORDS[self.role]
+
+    @property
+    def title(self) -> str:
+        """The heading, which addresses only a reader who can do the work."""
+        return tr(self.words.title) if self.may_act else tr("{role} by hand", role=tr(self.words.name))
+
+    @property
+    def version(self) -> str:
+        """A text that changes whenever the card does. The page advances the timers itself."""
+        return blake2b(repr((get_language(), self)).encode(), digest_size=8).hexdigest()
+
+
+@isolating
+def card_of(view: ClusterView, name: str, *, may_act: bool) -> WorkCard | None:
+    """Return the card of the role `name`, or else of the first role that is taken. None if no role is."""
+    works = [work_of(view, role) for role in view.manual_roles]
+    if not works:
+        return None
+    shown = next((work for work in works if work.role == name), works[0])
+    tabs = [Tab(work.role, len(work.items)) for work in works]
+    return _card(view, shown, tabs, may_act, page=1)
+
+
+@isolating
+def cards_of(view: ClusterView, *, may_act: bool, paged_role: str = "", page: int = 1) -> list[WorkCard]:
+    """Return a card without tabs for each role that is taken. `page` applies to that of `paged_role`."""
+    return [
+        _card(view, work_of(view, role), (), may_act, page if role == paged_role else 1) for role in view.manual_roles
+    ]
+
+
+def _card(view: ClusterView, work: Work, tabs: Sequence[Tab], may_act: bool, page: int) -> WorkCard:
+    may_act = may_act and not view.is_past
+    open_items = page_of(view, f"open-{work.role}", work.items, page, may_act=may_act)
+    others = page_of(view, f"others-{work.role}", work.others if may_act else (), page, may_act=may_act)
+    return WorkCard(work.role, tabs, open_items, others, may_act)
