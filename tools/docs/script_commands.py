@@ -13,6 +13,7 @@ DESCRIPTIONS = {
     "settle": ("", "Waits until the cluster has [settled](#waiting)"),
     "within": ("60s EXPRESSION", "Waits for an [expression](labs.md#expressions) to be true, or fails after this time"),
     "let": ("name = EXPRESSION", "Stores a value as `{name}`, and as `answers.name` for expressions"),
+    "by-hand": ("bind default/web-* worker-2", "Sends one [action of a role](#do-a-job-by-hand) that is taken over"),
     FAULT: ("etcd-0", "Injects a fault. Every other [fault verb](faults.md#targets-and-verbs) works too."),
     "begin": ("", "Prints the title of the current step"),
     "next": ("", "Continues to the next step. The current one must already be solved."),

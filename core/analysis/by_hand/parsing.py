@@ -8,6 +8,7 @@ from core.lib.language import tr
 
 TEXT_MAX = 700  # characters; enough for a verb and two objects with the longest names
 QUOTED_MAX = 40
+WILDCARD = "*"
 
 
 class Word(NamedTuple):
@@ -41,17 +42,25 @@ SYNTAX: dict[Verb, tuple[Word, ...]] = {
 }
 
 
-def parse_action(text: str) -> Action:
+def parse_verb(text: str) -> Verb:
+    """Return the verb with which the text of an action starts. Raises BadAction."""
+    first, *_ = text.split(maxsplit=1) or [""]
+    if first not in SYNTAX:
+        message = tr("Unknown action {name!r}. Choose from: {verbs}", name=first[:QUOTED_MAX], verbs=", ".join(Verb))
+        raise BadAction(message)
+    return Verb(first)
+
+
+def parse_action(text: str, *, allows_wildcards: bool = False) -> Action:
     """Return the action for a text such as `bind default/web-x2k9d worker-2`. Raises BadAction."""
     if len(text) > TEXT_MAX:
         raise BadAction(tr("An action can have at most {count} characters.", count=TEXT_MAX))
-    first, *words = text.split() or [""]
-    if first not in SYNTAX:
-        unknown = tr("Unknown action {name!r}. Choose from: {verbs}", name=first[:QUOTED_MAX], verbs=", ".join(Verb))
-        raise BadAction(unknown)
-    verb = Verb(first)
+    verb, words = parse_verb(text), text.split()[1:]
     expected = SYNTAX[verb]
-    matches = (re.fullmatch(each.pattern, word) for each, word in zip(expected, words, strict=True))
+    matches = (
+        re.fullmatch(each.pattern, word) or (allows_wildcards and WILDCARD in word)
+        for each, word in zip(expected, words, strict=True)
+    )
     if len(words) != len(expected) or not all(matches):
         usage = " ".join([verb, *(each.usage for each in expected)])
         raise BadAction(tr("Write this action as: {usage}", usage=usage))

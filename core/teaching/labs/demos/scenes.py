@@ -146,6 +146,10 @@ class ScenePlayer(RunState):
         if context.is_current and action.word in ("$", "file") and len(orjson.dumps(self.row.acts)) > RECORDS_MAX:
             raise ActionFailed(f"the scenes of a demo can keep at most {RECORDS_MAX >> 20} MiB of files and output")
         touched = record["touched"] = list(record.get("touched", ()))
+        if action.word in ("by-hand", "follow-advice"):
+            result = action.attempt(context)
+            touched += touched_by_line(self.driver.look(), context.since, "", ())
+            return result
         if action.word not in ("$", "file", "kubectl"):
             touched += touched_by_fault(context.expand(action.argument)) if action.turns else []
             return action.attempt(context)

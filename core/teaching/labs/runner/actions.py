@@ -41,6 +41,7 @@ NO_TIME = "{word!r} is not a duration; write it in seconds, as in 10s"
 NO_NAME = "expected `let name = EXPRESSION`, with a name of lowercase letters"
 NO_PATH = "`file` needs a relative path, as in `file web.yaml`"
 NO_LINE = "`$` needs a command, as in `$ ls`"
+NO_OPEN_ITEM = "an open item matches `{pattern}`"
 NO_TARGET = "`{verb}` needs a target, such as node/worker-1"
 
 
@@ -248,6 +249,21 @@ def _is_role_so_already(context: ActionContext, verb: str, words: list[str]) -> 
     return is_taken == (verb == "take-over")
 
 
+def _by_hand(text: str, given: str) -> Do:
+    from core.analysis.by_hand.parsing import parse_verb  # few scripts need it, and it would delay the start
+    from core.analysis.by_hand.patterns import matching_action
+
+    parse_verb(text)
+
+    def do(context: ActionContext) -> str:
+        line = context.expand(text)
+        if (action := matching_action(context.driver.look(), line)) is None:
+            raise context.patient(PATIENCE, NO_OPEN_ITEM.format(pattern=line))
+        return context.driver.do_by_hand(action)
+
+    return do
+
+
 def _settle(rest: str, given: str) -> Do:
     if rest:
         raise ValueError("`settle` takes no argument; to wait for a fixed time, use `run 10s`")
@@ -314,7 +330,7 @@ def _seconds(word: str) -> float:
     return float(found[1])
 
 
-TURNS = frozenset({"kubectl", "$", *VERBS})
+TURNS = frozenset({"kubectl", "$", "by-hand", *VERBS})
 WORDS: Words = {
     "$": _shell,
     "file": lambda path, given: _shell(file_command(path), given or "\n"),
@@ -322,5 +338,6 @@ WORDS: Words = {
     "settle": _settle,
     "within": _within,
     "let": _let,
+    "by-hand": _by_hand,
     **{verb: partial(_fault, verb) for verb in VERBS},
 }

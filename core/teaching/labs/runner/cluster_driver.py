@@ -1,6 +1,7 @@
 """Applies the commands of a script to its cluster: shell lines, faults and the clock."""
 
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.errors import ApiError
@@ -21,6 +22,9 @@ from core.terminal.kubectl.cli.invocation import Failed, told
 from core.terminal.kubectl.cli.line import NO_SHELL, Refused, read
 from core.terminal.kubectl.client import Client
 from core.terminal.workstation.script_shell import ScriptShell
+
+if TYPE_CHECKING:
+    from core.analysis.by_hand.model import Action
 
 DECLINES = ("Error", "error")
 """The prefixes of output that reports an error."""
@@ -78,6 +82,17 @@ class ClusterDriver:
         if printed.startswith(DECLINES):
             raise Declined(printed)
         return printed
+
+    def do_by_hand(self, action: "Action") -> str:
+        """Perform an action of a role that is taken over, and return its message. Raises Declined."""
+        from core.analysis.by_hand import BadAction, perform  # few scripts need it, and it would delay the start
+
+        try:
+            return perform(self.look(), action, self.client())
+        except ApiError as error:
+            raise Declined(told(error)) from None
+        except BadAction as error:
+            raise Declined(f"error: {error}") from None
 
     def workstation(self) -> ScriptShell:
         """Return the workstation of the script, which starts on first use."""
