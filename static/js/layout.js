@@ -22,7 +22,7 @@ import { layoutStrips, stripsOf } from './layout/strips.js';
 const BOTTOM = 3;
 const ROOMY = 420; // in a lower pane, the control plane and the strips take less height
 const OPEN_HEIGHT = 240; // what open parts add to that
-const PART = { least: 330, around: 210 }; // the heights of an open workload, node or Pod, and of the cards around it
+const PART = { least: 330, around: 210, aroundCard: 480 }; // the heights of an open workload, node or Pod, and of the cards around it
 const LOW = 340; // a lower pane leaves out the Services and volumes that a focus does not need
 const FLOWS = 26; // the height in which the requests spread from a Service to the nodes
 const PHONE = 480;
@@ -34,7 +34,8 @@ export const WHOLE = { x: 0.5, y: 0.5, zoom: 1, layers: { objects: true, compone
 
 const NO_CONTROL = { control: box(0, 0, 0, 0), etcd: null, apiserver: null, scheduler: null, controllers: null };
 
-function layoutControl(state, { level, open, omitted }, { w, height, isRoomy }) {
+function layoutControl(state, { level, open, omitted, part, byHand }, { w, height, isRoomy }) {
+  if (byHand) return byHand.layoutControl(state, { open, omitted, part }, { x: GAP, w, height });
   if (open.length) return layoutOpenParts(state.members, open, { x: GAP, w, height });
   if (level === 'internals') return NO_CONTROL;
   if (level === 'overview') return layoutControlPlane(state.members, GAP, w, omitted);
@@ -64,7 +65,8 @@ const heightOf = (bottom, pane) => Math.max(pane, Math.ceil(bottom + BOTTOM - 0.
 /** The plan for a pane of width × height. For `asked`, see View in layout/types.js. */
 export function layout(state, width, height, asked = WHOLE) {
   const tunnels = asked.reconciliation ? [] : asked.tunnels ?? [];
-  const view = { ...asked, ...contentsOf(asked), ...pinnedByTunnels(asked, tunnels), ...pinnedBy(asked), hasFocus: asked.hasFocus && height < LOW && !state.isDrill };
+  const contents = asked.byHand?.contentsOf(state, asked, height) ?? contentsOf(asked);
+  const view = { ...asked, ...contents, ...pinnedByTunnels(asked, tunnels), ...pinnedBy(asked), hasFocus: asked.hasFocus && height < LOW && !state.isDrill };
   const { level, layers, open, part } = view;
   const partSubjects = part ? subjectsOfPart(state, part) : new Set();
   const omitted = omittedOf(state, view);
@@ -75,7 +77,7 @@ export function layout(state, width, height, asked = WHOLE) {
   return {
     ...plan, sizes, rows: layoutRows(state, plan, sizes, view), level, open, layers, partSubjects, width, height: high, seen: seenOf(view, width, high),
     tour: [...parts, ...stops].map((rooms) => rooms.filter(Boolean)),
-    tunnels, omitted: plan.groups ? new Set() : omitted, selected: view.selected, isPinned: view.isPinned, reconciliation: view.reconciliation,
+    tunnels, omitted: plan.groups && !plan.card ? new Set() : omitted, selected: view.selected, isPinned: view.isPinned, reconciliation: view.reconciliation,
   };
 }
 
@@ -89,7 +91,7 @@ function layoutRows(state, { controllers: card, isControlFolded }, { head, pitch
 /** The cluster folds around its open parts if its cards do not fit. A phone, which scrolls either way, keeps the cards. */
 function choosePlan(state, width, height, view) {
   const { part, open, firstStep } = view;
-  const cards = part && height < PART.least + PART.around ? null : layoutCards(state, width, height, view);
+  const cards = part && height < PART.least + (view.byHand ? PART.aroundCard : PART.around) ? null : layoutCards(state, width, height, view);
   if (!part && !open.length) return cards;
   const isEtcdOnly = open.join() === 'etcd' && !nodeNames(state).length; // then it takes the height of the nodes
   if (cards?.fits && firstStep !== FOLDED_STEP && !isEtcdOnly) return cards;
@@ -108,7 +110,7 @@ function layoutCards(state, width, height, view) {
   const hasWaitingPods = control.scheduler && !open.includes('scheduler'); // they need no strip
   const contents = layers.objects ? stripsOf(state, view).filter(({ kind }) => kind !== 'Pod' || !hasWaitingPods) : [];
   const below = layoutStrips(contents, { x: GAP, y: 0, w: wide, isRoomy }, view);
-  const links = open.length ? LINKS[0] : Math.round(clamp((rest - 320) / 6, ...LINKS));
+  const links = open.length || view.byHand ? LINKS[0] : Math.round(clamp((rest - 320) / 6, ...LINKS));
   const top = control.control.y + control.control.h + (view.reconciliation ? NODE_LANES : links);
   const gap = isRoomy && view.traffic?.calls.length ? FLOWS : NODE_GAP;
   const free = box(GAP, top, wide, rest - top - gap - below.steadyHeight - BOTTOM);

@@ -53,6 +53,9 @@ export class Picture {
     this.size = null; // [width, height, pixels of the screen for each of the picture's]
     this.open = []; // the open parts of the control plane
     this.part = ''; // the open workload, node or Pod
+    this.card = null; // the card of your roles (by-hand/card.js), which loads with the first one
+    this.isLoadingCard = false;
+    this.byHand = undefined; // its layout, while the diagram has the card
     this.played = null; // the reconciliation of a step or a replay (reconciliations/player.js)
     this.past = null; // the state to draw with it, if that is not the page's
     this.view = WHOLE; // how one looks at it (see view.js)
@@ -77,7 +80,7 @@ export class Picture {
   /** Which messages the level draws (see director.js), or null for all of them. */
   get isDrawn() {
     if (this.part || this.reconciliation) return () => false; // they would delay the cards, which must agree with the part
-    return { overview: this.open.length ? null : leavesControlPlane, traffic: () => false, application: () => false }[level()] ?? null;
+    return { overview: this.open.length || this.byHand ? null : leavesControlPlane, traffic: () => false, application: () => false }[level()] ?? null;
   }
 
   get fitsReconciliation() {
@@ -106,6 +109,8 @@ export class Picture {
   /** `now` is {time, hops}: the cluster's time, and the director's. True if anything looks different. */
   draw(state, now) {
     if (PRINT.matches) return false; // on paper it stays as it is
+    if (this.isLoadingCard) return false; // without the card, the scheduler that you replace would look broken
+    this.byHand = this.card?.prepare(state);
     this.open = openControlParts();
     this.part = openDetail();
     this.fit(state);
@@ -125,11 +130,12 @@ export class Picture {
       const keptGrid = this.isKept ? this.stage.plan?.grid : undefined;
       const shown = { ...(past ?? withTones(state)), isSecret, heldParts: heldPartsIn(this.stage.svg), gaps: { ...(past ?? state).gaps, open } };
       const live = past ? {} : { heldRows: this.heldRows.view, traffic: this.traffic, tunnels: this.tunnels(state, now.time), problems: report()?.problems };
-      const view = { ...this.view, ...this.focus.view, ...live, level: level(), open: this.open, part: this.part, keptGrid, reconciliation };
+      const view = { ...this.view, ...this.focus.view, ...live, level: level(), open: this.open, part: this.part, keptGrid, reconciliation, byHand: this.byHand };
       this.stage.draw(shown, this.size, past ? { ...now, time: past.now } : now, regions, view);
       this.focus.keepStep(this.stage.plan.bestStep);
       this.heldRows.keepOrder();
       this.cover();
+      this.card?.place(this.stage.plan);
       rove(this.stage.svg);
       veil(state);
     }
@@ -189,11 +195,11 @@ export class Picture {
     this.grow = grow;
     const { offsetWidth: width, offsetHeight: height } = this.viewport; // a scroll bar lies in the drawing's margin
     this.isShown = width > 0 && height > 0; // not in a collapsed pane, nor at the level `objects`
-    const pane = String([width, height, pageWidth, pageHeight, isBig, level(), this.open, this.part, Boolean(this.reconciliation)]);
+    const pane = String([width, height, pageWidth, pageHeight, isBig, level(), this.open, this.part, Boolean(this.reconciliation), this.byHand && state.manualRoles]);
     this.isKept = pane === this.pane && aimsAtDiagram();
     if (this.isKept && !this.overflows) return;
     if (pane === this.pane && state.tables === this.drawn?.tables) return;
-    const best = this.isShown ? scale(state, width, height, typeFor(pageHeight, isBig), level(), this.open, this.part || Boolean(this.reconciliation)) : 1;
+    const best = this.isShown ? scale(state, width, height, typeFor(pageHeight, isBig), level(), this.open, this.part || Boolean(this.reconciliation || this.byHand)) : 1;
     if (pane === this.pane && best >= this.scale) return;
     this.pane = pane;
     this.focus.forgetStep();
@@ -216,16 +222,16 @@ export class Picture {
     this.viewport.style.setProperty('--drawn-width', this.overflows ? `${this.viewport.offsetWidth}px` : '100%');
     this.viewport.style.setProperty('--drawn-height', this.overflows ? `${Math.floor(height * this.scale)}px` : '100%');
     this.viewport.toggleAttribute('data-overflows', this.overflows);
-    if (partBox) this.placePart(partBox);
+    if (partBox) this.placeOver(document.getElementById('part'), partBox);
     for (const layer of this.layers) layer.style.transform = '';
     this.stage.svg.style.setProperty('--near', String(width / seen.w)); // the ring around what has the focus stays thin
     delete this.room.dataset.moving;
     this.overlay.resize(width, height, this.scale, seen); // last, because it makes the browser compute the styles
   }
 
-  /** Lay the part's HTML over the box that the plan keeps for it. */
-  placePart({ x, y, w, h }) {
-    Object.assign(document.getElementById('part').style, { zoom: this.scale, left: `${x}px`, top: `${y}px`, width: `${w}px`, height: `${h}px` });
+  /** Lay HTML over the box that the plan keeps for it. */
+  placeOver(element, { x, y, w, h }) {
+    Object.assign(element.style, { zoom: this.scale, left: `${x}px`, top: `${y}px`, width: `${w}px`, height: `${h}px` });
   }
 
   /** The page's colours are others: a canvas has to be told. */

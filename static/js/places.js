@@ -4,6 +4,9 @@
 // etcd by its name.
 import { tr } from './language.js';
 
+/** The card of your roles. The requests that you send from it have this name as their `client`. */
+export const BY_HAND = 'by-hand';
+
 const PROCESSES = { 'controller-manager': 'controllers', 'cloud-controller-manager': 'controllers', 'cluster-autoscaler': 'controllers', scheduler: 'scheduler', apiserver: 'apiserver' };
 
 /** The kind of a control plane process: `scheduler` for `scheduler-2`. */
@@ -19,7 +22,10 @@ export function placeOf(target) {
 export const leavesControlPlane = ({ from, to }) => [from, to].some((place) => place === 'client' || place === 'nodes' || place.startsWith('node/'));
 
 /** Where a request came from: what came in by the door is a client's, whoever it acts as. */
-export const placeOfAuthor = ({ actor, client }) => (client === undefined ? placeOfUser(actor) : 'client');
+export function placeOfAuthor({ actor, client }) {
+  if (client === undefined) return placeOfUser(actor);
+  return client === BY_HAND ? BY_HAND : 'client';
+}
 
 /** Where a watch told of a change, each place once, with what is said of it: [[place, words]]. */
 export function placesTold({ watchers, on_nodes: nodes = 0, clients = [] }) {

@@ -51,7 +51,7 @@ function moveSpotlight() {
  * the controller manager's card. With the field `replicas`, it has only the row.
  */
 export function elementsFor(patterns) {
-  const diagram = document.querySelector('#stage:is([data-detail], [data-reconciliation]) #drawing') ?? document.getElementById(ownView()?.root ?? 'picture');
+  const diagram = document.querySelector('#stage:is([data-detail], [data-reconciliation], [data-has-card]) #drawing') ?? document.getElementById(ownView()?.root ?? 'picture');
   if (!diagram || !shown || !patterns.length) return [];
   const drawn = new Map();
   const rows = new Map([...diagram.querySelectorAll('.workload-row[data-inspect^="object/"]')].map((row) => [row.dataset.inspect, row]));

@@ -33,9 +33,11 @@ const { snapshot, socket, panels, replay, timeline } = page.dataset;
 bindLevelSwitch();
 const inspector = new Inspector(document.getElementById('side'), panels);
 const picture = new Picture(page);
+let card = null;
 const isLive = () => page.dataset.link === 'live';
 const known = (wall) => feed.pulse.known(wall, isLive()); // while nothing is heard no time passes in the picture
 const told = () => {
+  if (play.state.manualRoles.length) card ??= loadCard();
   if (!past.isOn) inspector.refresh();
   document.dispatchEvent(new CustomEvent('told', { detail: play.seen }));
 };
@@ -73,6 +75,17 @@ export const past = new Past({ snapshot, replay }, {
   },
 });
 export const room = new TimeRoom(page, { past, play, inspector, isLive, say }, timeline);
+
+async function loadCard() {
+  picture.isLoadingCard = true;
+  try {
+    const { mountCard } = await import('./by-hand/page.js');
+    await mountCard(play, () => inspector.at);
+  } finally {
+    picture.isLoadingCard = false;
+    play.redraw();
+  }
+}
 
 function onNotice(parts) {
   page.toggleAttribute('data-notices', true);
@@ -133,7 +146,7 @@ const viewChooser = new ViewChooser();
 const reports = new ReportSource(incidents.root, () => {
   play.redraw('health', 'services', 'nodes');
   room.draw();
-  if (!past.isOn) viewChooser.update();
+  if (!past.isOn && !play.state?.manualRoles.length) viewChooser.update(); // it would take the card out of sight
   document.dispatchEvent(new Event('incidents'));
 });
 let application = null;

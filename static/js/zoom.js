@@ -75,7 +75,7 @@ export class Zoom {
   }
 
   get isFixed() {
-    return !this.picture.isShown || !this.picture.stage.plan || Boolean(this.picture.part);
+    return !this.picture.isShown || !this.picture.stage.plan || Boolean(this.picture.part || this.picture.byHand);
   }
 
   roll(event) {

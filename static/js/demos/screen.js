@@ -2,12 +2,13 @@
 // Hands recorded frames to the dashboard's views. It draws synchronously, because a browser does not wait before it prints.
 /** @import {Diagram, Frame, Scene} from './types.js' */
 import { ApplicationView } from '../application/view.js';
+import { Card } from '../by-hand/card.js';
 import { drawFigures } from '../incidents/figures.js';
 import { setReport } from '../incidents/report.js';
 import { level } from '../level.js';
 import { legendOf, tableOf } from '../matrix/table.js';
 import { showPart } from '../parts/marks.js';
-import { openDetail } from '../parts/open.js';
+import { chosenRole, openDetail } from '../parts/open.js';
 import { Picture } from '../picture.js';
 import { Play } from '../play.js';
 import { setSceneReconciliation } from '../reconciliations/scene.js';
@@ -21,6 +22,8 @@ export const scrollingPanes = () => ['.scene-commands', '#side'].map(element).fi
 
 Object.assign(document.body.dataset, { link: 'live', drawn: 'true' });
 const picture = new Picture(document.body);
+const card = new Card(picture);
+picture.card = card;
 const application = new ApplicationView({ at: null, subject: '', open() {} });
 export const play = new Play(picture, { isLive: () => true, known: Number }, () => {});
 play.director.playsToEnd = true;
@@ -77,10 +80,11 @@ export function showFrame(frame, speed = frame.speed, until = undefined) {
 }
 
 /** @param {Diagram} diagram */
-function drawViews({ application: content, part = '', matrix }) {
+function drawViews({ application: content, part = '', by_hand: cards = {}, matrix }) {
   application.content = content ?? null;
   application.fit();
   showPart(part);
+  card.show(cards[`by-hand/${chosenRole()}`] ?? Object.values(cards)[0] ?? '', play.state ?? {});
   element('#matrix-note').textContent = matrix?.note ?? '';
   element('#matrix-table').replaceChildren(...(matrix?.rows.length ? [tableOf(matrix, level())] : []));
   element('#matrix-details').replaceChildren(...(matrix?.rows.length ? legendOf(level()) : []));
@@ -97,7 +101,7 @@ export const updateColors = () => picture.recolour();
 element('#application-loading').remove();
 element('#picture').ariaLabel = element('#application-graph').ariaLabel = element('#diagram').ariaLabel;
 document.addEventListener('diagram:drawn', () => {
-  for (const control of document.querySelectorAll('#stage .hit, #part-content :is(a, button)')) {
+  for (const control of document.querySelectorAll('#stage .hit, :is(#part-content, #by-hand) :is(a, button)')) {
     control.removeAttribute('href');
     control.setAttribute('tabindex', '-1');
     control.setAttribute('role', 'group');

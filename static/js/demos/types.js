@@ -8,6 +8,7 @@
  * @property {import('../application/types.js').Document} [application]
  * @property {import('../matrix/table.js').Matrix} [matrix]
  * @property {string} [part] HTML
+ * @property {Record<string, string>} [by_hand] The HTML of each role's card, by the name of its part.
  *
  * @typedef {object} Frame It has either a snapshot or a batch of the feed.
  * @property {any} [snapshot]

@@ -24,7 +24,10 @@ export const PROCESSES = [
   { kind: 'controller-manager', place: 'controllers', name: tr('Controller manager'), short: tr('Controllers'), purpose: tr('runs the controllers') },
 ];
 
+const TAKEN_OVER = 'taken over';
+
 export function stateOf(state, kind) {
+  if (state.manualRoles.includes(kind)) return TAKEN_OVER;
   const acting = actingState(state, kind);
   return acting === STATES.RUNNING && kind !== 'apiserver' && failureOf(state, kind) ? 'failed' : acting;
 }
@@ -110,7 +113,7 @@ export function drawProcesses(pen, state, plan, now) {
   pen.rect('room', control.x, control.y, control.w, control.h, CORNER.card, 'room control-plane');
   pen.text('title', title.x, title.y + title.h / 2 + 4.5, TITLE, 'strong mute');
   if (client) (client.x < control.x ? drawClientCard : drawClientLabel)(pen, client);
-  const closed = PROCESSES.filter(({ place }) => !plan.open.includes(place) && !plan.omitted.has(place));
+  const closed = PROCESSES.filter(({ place }) => plan[place] && !plan.open.includes(place) && !plan.omitted.has(place));
   for (const process of closed) drawProcess(pen, state, process, plan, now.time);
   drawFoldedNodes(pen, state, plan);
 }
@@ -123,6 +126,7 @@ function drawClientLabel(pen, { x, y, w, h }) {
 /** What a process does, or what is wrong with it: {notes, tone}. */
 export function processStatus(state, { kind, purpose }) {
   const up = stateOf(state, kind);
+  if (up === TAKEN_OVER) return { notes: [tr('taken over')], tone: 'wait' };
   if (up !== STATES.RUNNING) return { notes: [worded(up)], tone: 'bad' };
   const blocked = writeProblem(state);
   if (blocked && kind === 'apiserver') return { notes: blocked, tone: 'bad' };
@@ -139,7 +143,7 @@ export function processStatus(state, { kind, purpose }) {
 
 /** A sign replaces the icon of a process that does not run. The timer around the icon is that of its Lease. */
 export function drawProcessIcon(pen, state, kind, { x, y, r = 11 }, time) {
-  if (stateOf(state, kind) !== STATES.RUNNING) return drawHalted(pen, stateOf(state, kind), { x, y, r });
+  if (![STATES.RUNNING, TAKEN_OVER].includes(stateOf(state, kind))) return drawHalted(pen, stateOf(state, kind), { x, y, r });
   const timer = leaseTimer(state, kind);
   const size = timer ? r + 1 : 18;
   if (timer) drawTimer(pen, timer, { x, y, r: r - (r < 11 ? 1 : 0.5) }, time);

@@ -106,7 +106,7 @@ export class Stage {
 }
 
 const signature = (plan) => JSON.stringify([
-  plan.level, [...plan.omitted], plan.podStyle, plan.folding, plan.machines, plan.seen, plan.mode, plan.detail, plan.open, plan.etcd, plan.apiserver, plan.area, plan.partBox, plan.nodes.length, (plan.members ?? plan.ring?.spots)?.length,
+  plan.level, [...plan.omitted], plan.podStyle, plan.folding, plan.machines, plan.seen, plan.mode, plan.detail, plan.open, plan.etcd, plan.apiserver, plan.area, plan.partBox, plan.card, plan.scheduler, plan.nodes.length, (plan.members ?? plan.ring?.spots)?.length,
 ]);
 
 function drawNodes(pen, state, plan, now) {

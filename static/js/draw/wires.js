@@ -5,6 +5,7 @@ import { GAP } from '../layout/rhythm.js';
 import { componentState, cutFrom } from '../model/components.js';
 import { wireClass } from '../model/links.js';
 import { related } from '../model/relations.js';
+import { BY_HAND } from '../places.js';
 import { pathData, route } from '../ways.js';
 
 export function drawWires(pen, state, plan) {
@@ -18,6 +19,7 @@ export function drawWires(pen, state, plan) {
   };
   if (!plan.isControlFolded || plan.ring) wire('etcd', 'etcd');
   if (!plan.isControlFolded) for (const place of ['controllers', 'scheduler', 'client']) wire(place, 'api');
+  if (plan.card) wire(BY_HAND, 'by-hand-link');
   if (plan.groups && plan.area.y < plan.control.y + plan.control.h + GAP) return; // no room for the bus
   if (!plan.isWired) {
     if (plan.nodes.length) drawBus(pen, plan);

@@ -27,10 +27,7 @@ const ROOMY = 390; // from this height, the nodes have a row of their own
  */
 export function layoutFolded(state, width, height, view) {
   const pane = { x: GAP, w: width - 2 * GAP, height };
-  const groups = clusterGroups(state, view);
-  const { open = [], part } = view;
-  let plan = part ? aroundDetail(state, groups, pane) : belowControlPlane(state, groups, pane, open);
-  if (plan.bottom + EDGE > height && open.join() === 'etcd') plan = aroundEtcd(state, groups, pane);
+  const plan = (view.byHand?.layoutFolded ?? aroundParts)(state, view, pane);
   const group = plan.groups.find((/** @type {GroupBox} */ { kind }) => kind === 'Node');
   const { chips = [], x, y, w, h } = group ?? plan.control;
   const nodes = /** @type {GroupBox['chips']} */ (chips)
@@ -38,6 +35,15 @@ export function layoutFolded(state, width, height, view) {
     .map((chip) => ({ ...chip, name: chip.subject.slice('node/'.length), pods: [] }));
   const area = box(x, y, w, h);
   return { ...plan, mode: 'folded', detail: 1, isWired: true, nodes, area, strips: [], stops: [[area]] };
+}
+
+/** @type {(state: State, view: View, pane: Pane) => import('../layout/types.js').Plan} */
+function aroundParts(state, view, pane) {
+  const groups = clusterGroups(state, view);
+  const { open = [], part } = view;
+  const plan = part ? aroundDetail(state, groups, pane) : belowControlPlane(state, groups, pane, open);
+  const isEtcdTooHigh = plan.bottom + EDGE > pane.height && open.join() === 'etcd';
+  return isEtcdTooHigh ? aroundEtcd(state, groups, pane) : plan;
 }
 
 /** @type {(groups: Group[], pane: Pane) => number} */

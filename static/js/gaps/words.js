@@ -25,8 +25,12 @@ export const controlPlaneGaps = (state) => [...gapsAt(state, 'controller-manager
 
 const SHARED_BY_ALL_LOOPS = ['apiserver/', 'etcd/']; // if one of them fails, the other components only wait
 
+/** @type {(gap: Gap) => boolean} Whether the user has taken over its loop. */
+export const isYours = ({ held_by }) => held_by?.state === 'taken over';
+
 /** @type {(gap: Gap) => boolean} */
-const isBroken = ({ held_by }) => Boolean(held_by) && !SHARED_BY_ALL_LOOPS.includes(held_by?.subject ?? '');
+const isBroken = (gap) =>
+  Boolean(gap.held_by) && !isYours(gap) && !SHARED_BY_ALL_LOOPS.includes(gap.held_by?.subject ?? '');
 
 /** @type {(gaps: Gap[]) => string} A gap is ordinary while its loop works, and a problem when its component fails. */
 export const gapTone = (gaps) => (gaps.some(isBroken) ? 'bad' : 'wait');

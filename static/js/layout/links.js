@@ -1,11 +1,12 @@
 // The links of the diagram, as curves (see ways.js). They run in the gaps between cards. Pure.
+import { BY_HAND } from '../places.js';
 import { NODE_GAP } from './node-grid.js';
 import { GAP } from './rhythm.js';
 
 const centreOf = ({ x, y, w, h }) => ({ x: x + w / 2, y: y + h / 2 });
 
 /** Straight lines through these [x, y], as a curve. */
-const polyline = (first, ...rest) => [...first, ...rest.flatMap((point, i) => [...(rest[i - 1] ?? first), ...point, ...point])];
+export const polyline = (first, ...rest) => [...first, ...rest.flatMap((point, i) => [...(rest[i - 1] ?? first), ...point, ...point])];
 const downwards = (a, b) => polyline([a.x, a.y], [a.x, (a.y + b.y) / 2], [b.x, (a.y + b.y) / 2], [b.x, b.y]);
 const sideways = (a, b) => polyline([a.x, a.y], [(a.x + b.x) / 2, a.y], [(a.x + b.x) / 2, b.y], [b.x, b.y]);
 
@@ -23,6 +24,8 @@ export const memberOf = (plan, place) => (plan.level !== 'overview' ? plan.membe
 
 /** The link from the API server to a place, or null. At Overview, the control plane stands for the API server. */
 export function linkTo(plan, place) {
+  if (plan.links && place in plan.links) return plan.links[place];
+  if (place === BY_HAND) return linkTo(plan, 'client'); // the diagram does not show the card
   const chip = plan.groups && chipOf(plan, place);
   if (chip) return chipLink(plan, chip);
   if (place === 'nodes' || place.startsWith('node/')) return nodeLink(plan, place);

@@ -204,7 +204,7 @@ export function stripsOf(state, view) {
       .filter(({ subject }) => !hidesApi || subject !== API_SERVICE)
       .map((card) => withProblem(card, problems, state.tones)),
   };
-  const others = [...(level === 'internals' ? [workloadStrip(state)] : []), volumes(state), waitingPods(state)];
+  const others = [...(level === 'internals' ? [workloadStrip(state)] : []), volumes(state), waitingPods(state, view)];
   const strips = [services, ...poolStrips(state), ...others.filter(({ cards }) => cards.length)];
   const isNeeded = (/** @type {Card} */ card) => isPinned?.(card.subject) || card.tone !== 'mute' || card.load;
   if (!hasFocus) return strips.filter(({ cards }) => cards.length || !hidesApi);
@@ -238,10 +238,10 @@ function volumes(state) {
   return { kind: 'PersistentVolumeClaim', subject: 'volumes/', label: tr('Volumes'), cards };
 }
 
-/** @param {State} state */
-function waitingPods(state) {
+/** @type {(state: State, view: import('./types.js').View) => Strip} */
+function waitingPods(state, { byHand }) {
   /** @type {string[]} */
-  const keys = unplaced(state);
+  const keys = unplaced(state).filter((/** @type {string} */ key) => !byHand?.isInCard(state, key));
   const cards = keys.map((key) => {
     const { word: note, tone } = state.tables.pods.get(key);
     return { subject: `pod/${key}`, name: shortPodName(state, key), note, tone, says: tr('Pod {pod}', { pod: key }) };

@@ -14,6 +14,7 @@
  * @property {string[]} [open] The open parts of the control plane (parts/names.js).
  * @property {string} [part] The open workload, node or scheduling of a Pod.
  * @property {import('../reconciliations/types.js').Reconciliation | null} [reconciliation] It replaces the level and the parts.
+ * @property {typeof import('../by-hand/layout.js')} [byHand] Set while you have a role.
  * @property {Set<string>} [partSubjects] What that part belongs to (parts/links.js).
  * @property {Record<string, boolean>} [layers]
  * @property {boolean} [hasParts] Whether a node shows its components.

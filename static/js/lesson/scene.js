@@ -67,7 +67,7 @@ export function measureScene(stage, subject) {
   const cells = [...boxesIn(stage, CELLS, diagram), ...contentOfPart(diagram)];
   if (content.length + cells.length > CONTENT_MAX) return null;
   const avoided = boxesIn(stage, '.app-line', diagram);
-  const rings = boxesIn(stage, '#highlights .highlight', diagram);
+  const rings = boxesIn(stage, '#highlights .highlight, #by-hand, #by-hand-line', diagram);
   const terminal = terminalBelow(diagram);
   if (!terminal) return { pane: diagram, subject, content, cells, avoided, reserved: rings };
 

@@ -5,7 +5,7 @@ import { isSecret } from './hidden.js';
 export const part = 'components';
 
 // By node, and nothing where nobody knows: the shares of its processors and memory that are used; for how many Services it has rules.
-export const begin = () => ({ uses: {}, proxies: {}, without: [] });
+export const begin = () => ({ uses: {}, proxies: {}, without: [], manualRoles: [] });
 
 export const status = {
   components: (list) => ({
@@ -14,6 +14,7 @@ export const status = {
   }),
   without: (without) => ({ without }),
   limits_addresses: (limitsAddresses) => ({ limitsAddresses }),
+  manual_roles: (manualRoles) => ({ manualRoles }),
   faults: (faults) => ({ faults }),
   failures: (failures) => ({ failures }),
   uses: (uses) => ({ uses }),

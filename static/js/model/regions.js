@@ -9,7 +9,7 @@ const SHOWN_IN = {
   components: ['apiserver', 'controllers', 'scheduler', 'nodes', 'top'], faults: ['etcd', 'nodes', 'top'], failures: ['controllers', 'scheduler', 'nodes', 'top'], uses: ['nodes'],
   requests: ['apiserver'], rate: ['apiserver'], stages: ['apiserver'],
   loops: ['controllers'], lastWrites: ['apiserver', 'controllers'], cloud: ['controllers'], decision: ['scheduler'], rests: ['scheduler'], proxies: ['nodes'],
-  gaps: GAP_REGIONS, portForward: ['nodes'],
+  gaps: GAP_REGIONS, manualRoles: GAP_REGIONS, portForward: ['nodes'],
   story: ['story'], programme: ['health'], isDrill: ['health', 'etcd', 'services'],
 };
 

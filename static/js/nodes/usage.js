@@ -23,15 +23,15 @@ const FULL = 0.9;
 const SEGMENTS_MAX = 16; // with more Pods, each workload has one segment
 
 /**
- * The feed has no usage for the past, or during a drill.
+ * Returns a gauge for each resource. The feed has no usage for the past, or during a drill.
  * @param {State} state
  * @param {string} name
  */
-export function scarcest({ uses, tables, placed, limitsAddresses }, name) {
+export function gaugesOf({ uses, tables, placed, limitsAddresses }, name) {
   /** @type {string[]} */
   const keys = placed.get(name) ?? [];
   const limited = RESOURCES.filter(({ field }) => field !== 'addresses' || limitsAddresses);
-  const gauges = limited.map(({ field, unit, size, counts }, index) => {
+  return limited.map(({ field, unit, size, counts }, index) => {
     const limit = tables.nodes.get(name)[field] / size;
     const parts = new Map();
     for (const key of keys) {
@@ -46,10 +46,13 @@ export function scarcest({ uses, tables, placed, limitsAddresses }, name) {
     const usage = uses[name]?.[index];
     const notable = [sum / limit, usage].filter((share) => share > NOTABLE);
     const share = Math.max(counts ? 0 : sum / limit || 0, ...notable);
-    return { unit, limit, segments, sum, share, used: usage === undefined ? null : usage * limit };
+    return { field, size, unit, limit, segments, sum, share, used: usage === undefined ? null : usage * limit };
   });
-  return gauges.reduce((most, gauge) => (gauge.share > most.share ? gauge : most));
 }
+
+/** @type {(state: State, name: string) => ReturnType<typeof gaugesOf>[number]} */
+export const scarcest = (state, name) =>
+  gaugesOf(state, name).reduce((most, gauge) => (gauge.share > most.share ? gauge : most));
 
 /**
  * Returns what Internals adds, in fewer and fewer words.

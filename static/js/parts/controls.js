@@ -6,7 +6,7 @@ import { tr } from '../language.js';
 import { nodeNames, unplaced } from '../model/objects.js';
 import { called } from '../words.js';
 import { PART_NAMES } from './buttons.js';
-import { isDetail, workloadParts } from './names.js';
+import { CONTROL_PARTS, isDetail, workloadParts } from './names.js';
 import { closePart, openDetail, openPart } from './open.js';
 import { trackSelection } from './selection.js';
 
@@ -53,10 +53,13 @@ export function closeDetail() {
   element('#diagram').focus();
 }
 
+const drawnOpenParts = () =>
+  CONTROL_PARTS.filter((part) => element(`#picture [data-open-part="${part}"][aria-expanded="true"]`));
+
 /** @param {Element} button */
 function toggle(button) {
   const part = button.getAttribute('data-open-part') ?? '';
-  if (button.getAttribute('aria-expanded') === 'true') closePart(part);
+  if (button.getAttribute('aria-expanded') === 'true') closePart(part, drawnOpenParts());
   else openPart(part);
   if (button.closest('#side, #menu'))
     document.dispatchEvent(new CustomEvent('pane:open', { detail: { name: 'diagram' } }));

@@ -18,13 +18,21 @@ const DETAIL =
 export const isDetail = (name) => DETAIL.test(name);
 
 /**
- * Drops unknown names, and every detail but the last.
+ * Whether a part is the tab of a role in your card.
+ *
+ * @param {string} name
+ */
+export const isRole = (name) => /^by-hand\/[a-z-]{1,30}$/.test(name);
+
+/**
+ * Drops unknown names, and every detail and role but the last.
  *
  * @param {string[]} names
  */
 export const validParts = (names) => [
   ...CONTROL_PARTS.filter((name) => names.includes(name)),
   ...names.filter(isDetail).slice(-1),
+  ...names.filter(isRole).slice(-1),
 ];
 
 /**

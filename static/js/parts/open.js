@@ -2,12 +2,18 @@
 // Which parts of the diagram are open. The address keeps them as `?parts=`, and the document gets `partschange`.
 import { asked, keepAsked } from '../address.js';
 import { level, setLevel } from '../level.js';
-import { CONTROL_PARTS, isDetail, validParts } from './names.js';
+import { CONTROL_PARTS, isDetail, isRole, validParts } from './names.js';
 
 let chosen = validParts((asked('parts') ?? '').split(','));
 
 /** The open workload, node or scheduling of a Pod, or ''. */
 export const openDetail = () => chosen.find(isDetail) ?? '';
+
+/** The role whose tab a link, a step or the user has selected, or ''. */
+export const chosenRole = () => chosen.find(isRole)?.split('/')[1] ?? '';
+
+/** @param {string} role */
+export const chooseRole = (role) => setParts([...chosen, `by-hand/${role}`]);
 
 /** @param {string[]} names */
 export function setParts(names) {
@@ -22,11 +28,11 @@ export function openPart(name) {
   setParts([...chosen.filter((other) => !isDetail(other)), name]);
 }
 
-/** @param {string} name */
-export function closePart(name) {
+/** @type {(name: string, drawnOpen?: string[]) => void} Internals opens fewer parts beside the card of a role. */
+export function closePart(name, drawnOpen = CONTROL_PARTS) {
   const leavesInternals = level() === 'internals' && !isDetail(name);
   if (leavesInternals) setLevel('components');
-  setParts((leavesInternals ? CONTROL_PARTS : chosen).filter((other) => other !== name));
+  setParts((leavesInternals ? drawnOpen : chosen).filter((other) => other !== name));
 }
 
-export const openControlParts = () => chosen.filter((name) => !isDetail(name));
+export const openControlParts = () => chosen.filter((name) => CONTROL_PARTS.includes(name));

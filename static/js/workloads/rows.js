@@ -11,6 +11,7 @@ import {
   gapName,
   gapTone,
   gapsAt,
+  isYours,
   openGaps,
 } from '../gaps/words.js';
 import { tr } from '../language.js';
@@ -107,7 +108,7 @@ function namesOf({ resource, key }, namesakes) {
  * @returns {Row[]}
  */
 export function workloadRows(state, isPinned = () => false) {
-  const own = bySubject(gapsAt(state, 'controller-manager'));
+  const own = bySubject(gapsAt(state, 'controller-manager').filter((gap) => !isYours(gap))); // your card has those
   const waiting = new Set(openGaps(state).map(subjectOf));
   /** @type {Map<string, Workload[]>} */
   const namesakes = new Map();

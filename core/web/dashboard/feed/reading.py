@@ -109,6 +109,7 @@ def parts_of(status: Status) -> Status:
     more = {"etcd": drawn(status["etcd"]), "programme": status.get("programme"), "clock": pace}
     more["components"] = [row | {"fog": retold(row["fog"])} if "fog" in row else row for row in status["components"]]
     more["is_drill"] = status.get("is_drill", False)
+    more["manual_roles"] = status.get("manual_roles", [])  # a batch cannot remove a part
     if options := status.get("options"):
         more["limits_addresses"] = parse_options(options).limits_addresses
     return {name: status[name] for name in PARTS} | more

@@ -1,0 +1,194 @@
+// @ts-check
+// What you are about to do: the selected item, the choice that you aim at, and its preview. Nothing is sent before its
+// preview is on the line. by-hand/input.js and by-hand/drag.js call this class.
+/** @import {Choice, Shown} from './marks.js' */
+/** @import {Preview} from './requests.js' */
+import { say } from '../commands.js';
+import { tr } from '../language.js';
+import { all } from './card.js';
+import { loadPreview, sendAction } from './requests.js';
+
+const PREFETCHED = 6; // previews for the targets of a selected item
+const GHOST_TIME = 4000; // milliseconds for which a sent Pod waits for the diagram, at most
+
+export class Acting {
+  selected = ''; // the id of an item
+  /** @type {Choice | null} The choice whose preview or response is on the line. */
+  offered = null;
+  /** Whether the diagram shows that choice too. */
+  isAimed = false;
+  isReported = false;
+  /** @type {Map<string, Promise<Preview>>} */
+  previews = new Map();
+  /** @type {Set<string>} The actions whose responses have not come yet. */
+  sending = new Set();
+  /** @type {Choice[]} */
+  sent = [];
+  /** @type {Shown['drag']} */
+  drag = null;
+
+  /**
+   * @param {import('./card.js').Card} card
+   * @param {import('./preview-line.js').PreviewLine} line
+   * @param {import('./marks.js').Marks} marks
+   * @param {(isOk: boolean) => void} onResponse
+   */
+  constructor(card, line, marks, onResponse) {
+    this.card = card;
+    this.line = line;
+    this.marks = marks;
+    this.onResponse = onResponse;
+  }
+
+  /** The card has no URLs in the past, or for a viewer. */
+  get urls() {
+    const isPresent = document.body.dataset.was !== 'true' && !this.card.box.hidden;
+    const { previewUrl, actionUrl } = this.card.section?.dataset ?? {};
+    return isPresent && previewUrl && actionUrl ? { previewUrl, actionUrl } : null;
+  }
+
+  /** @type {(button: HTMLElement) => Choice} A suggestion has the item and the target of the same choice. */
+  choiceOf(button) {
+    const action = button.dataset.action ?? '';
+    const own = this.buttonsOf(action).find((each) => each.closest('[data-work-item]')) ?? button;
+    const subject = own.closest('[data-work-item]')?.getAttribute('data-work-item') ?? '';
+    return { action, subject, target: own.dataset.target ?? '' };
+  }
+
+  /** @param {string} action */
+  buttonsOf = (action) => all(this.card.box, '[data-action]').filter((each) => each.dataset.action === action);
+
+  /** @returns {HTMLElement | undefined} */
+  get item() {
+    return all(this.card.box, '[data-work-item]').find(({ id }) => id === this.selected);
+  }
+
+  /** The choices of the selected item that have a target. */
+  get choices() {
+    const { item } = this;
+    const subject = item?.dataset.workItem ?? '';
+    const buttons = item ? all(item, '[data-action][data-target]') : [];
+    return buttons.map(({ dataset: { action = '', target = '' } }) => ({ action, subject, target }));
+  }
+
+  /** @param {string} id An empty one ends the selection. */
+  select(id) {
+    this.selected = this.urls ? id : '';
+    for (const { action } of this.choices.slice(0, PREFETCHED)) this.previewOf(action);
+    this.withdraw();
+  }
+
+  /** @param {string} action */
+  previewOf(action) {
+    const known = this.previews.get(action) ?? loadPreview(this.urls?.previewUrl ?? '', action);
+    this.previews.set(action, known);
+    return known;
+  }
+
+  /** Shows a choice on the line and in the diagram. @param {Choice} choice */
+  aim(choice) {
+    if (!this.urls || (this.isAimed && choice.action === this.offered?.action)) return;
+    Object.assign(this, { offered: choice, isAimed: true, isReported: false });
+    this.line.hint('');
+    this.showPreview(choice);
+    this.draw();
+  }
+
+  /** Resolves when the line has the preview, unless you aim elsewhere by then. @param {Choice} choice */
+  async showPreview({ action }) {
+    const preview = await this.previewOf(action);
+    if (preview.isMissing) this.previews.delete(action);
+    if (action !== this.offered?.action || this.isReported) return preview;
+    this.offered.preview = preview;
+    this.line.offer(action, preview);
+    this.draw();
+    return preview;
+  }
+
+  /** The line keeps the preview, so that you can reach its buttons. */
+  leave() {
+    this.isAimed = false;
+    this.draw();
+  }
+
+  withdraw() {
+    Object.assign(this, { offered: null, isAimed: false, isReported: false });
+    this.line.hint(this.hintText);
+    this.draw();
+  }
+
+  get hintText() {
+    if (!this.urls) return this.card.section ? tr('Return to the present to act.') : '';
+    if (this.choices.length) return tr('Choose a marked target. To cancel, press Esc.');
+    return tr('You see each request here before you send it.');
+  }
+
+  /** Sends a choice that is on the line. Any other one is only shown. @param {Choice} choice */
+  async confirm(choice) {
+    const { action } = choice;
+    const url = this.urls?.actionUrl;
+    if (action !== this.offered?.action) return this.aim(choice);
+    if (!url || this.sending.has(action)) return;
+    this.sending.add(action);
+    this.selected = '';
+    this.isReported = false;
+    const preview = await this.showPreview(choice);
+    const result = preview.isMissing ? null : await this.send(url, { ...choice, preview });
+    this.sending.delete(action);
+    if (result) this.report(choice, preview, result);
+    this.draw();
+  }
+
+  /** @type {(url: string, choice: Choice) => ReturnType<typeof sendAction>} */
+  async send(url, choice) {
+    const forget = () => {
+      this.sent = this.sent.filter((each) => each !== choice);
+      this.draw();
+    };
+    this.sent.push(choice);
+    const result = await sendAction(url, choice.action);
+    setTimeout(forget, result.isOk ? GHOST_TIME : 0);
+    return result;
+  }
+
+  /** @type {(choice: Choice, preview: Preview, result: import('./requests.js').Result) => void} */
+  report(choice, preview, result) {
+    const hasLine = !this.offered || this.offered.action === choice.action;
+    this.previews.clear();
+    if (hasLine) {
+      Object.assign(this, { offered: choice, isAimed: false, isReported: true });
+      this.line.report(preview, result);
+    }
+    say(result.text, result.isOk ? 'ok' : 'bad', result.isOk || hasLine);
+    this.onResponse(result.isOk);
+  }
+
+  /** Call this after the cluster or the card has changed, because a preview can then be wrong. */
+  update() {
+    const { offered, isReported } = this;
+    this.previews.clear();
+    if (!this.item || !this.urls) this.selected = '';
+    const isOffered = offered && (this.drag || this.buttonsOf(offered.action).length > 0);
+    if (!this.urls || !(isOffered || isReported || this.sending.size)) return this.withdraw();
+    if (offered && !isReported && !this.sending.size) this.showPreview(offered);
+    this.draw();
+  }
+
+  draw() {
+    const { box } = this.card;
+    const aimed = this.isAimed ? this.offered : null;
+    const { selected, sent, drag } = this;
+    for (const item of all(box, '[data-work-item]')) {
+      item.toggleAttribute('data-selected', item.id === selected);
+      item.toggleAttribute('data-dragging', item.id === selected && Boolean(drag));
+    }
+    for (const button of all(box, '[data-action]')) {
+      const { action = '' } = button.dataset;
+      button.toggleAttribute('data-selected', action === aimed?.action);
+      button.ariaBusy = this.sending.has(action) ? 'true' : null;
+    }
+    const suggested = all(box, 'output [data-action]').map((button) => this.choiceOf(button));
+    const targets = (selected ? this.choices : suggested).map(({ target }) => target);
+    this.marks.draw({ targets, aimed, sent, drag });
+  }
+}

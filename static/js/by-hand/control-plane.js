@@ -1,0 +1,170 @@
+// @ts-check
+// The control plane while you have a role. etcd and the loops that still run are on the left, and the API server is
+// beside or above your card. A phone has all of them above one another. Pure.
+/** @import {Box, State, View} from '../layout/types.js' */
+import {
+  ETCD_WIDTH,
+  cardSizes,
+  controllersHeight,
+  frameAround,
+  membersHeight,
+  membersIn,
+  schedulerHeight,
+} from '../layout/control-plane.js';
+import { polyline } from '../layout/links.js';
+import { box } from '../layout/rhythm.js';
+import { layoutRing, ringHeight } from '../layout/ring.js';
+import { layoutStages } from '../layout/stages.js';
+import { nodeNames } from '../model/objects.js';
+import { BY_HAND } from '../places.js';
+import { clamp } from '../words.js';
+
+/** @typedef {{ place: string, h: number }} Row */
+/** @typedef {{ apiserver: Box, card: Box, client?: Box }} Right */
+/** @typedef {{ open: string[], omitted: Set<string>, part?: string }} Contents */
+
+const TOP = 4;
+const HEAD = 23;
+const INSET = 7;
+const BETWEEN = 4; // two cards above one another
+const LINK = 16; // between two cards that are linked
+const LANE = 14; // for the links that run down from the API server
+const CLOSED = 42; // the height of a card with two lines
+const OPEN = { apiserver: 102, loops: 124, etcd: 180 }; // the least heights of open parts
+const WIDTHS = { title: 96, loops: 256, ring: 400, apiserver: [118, 216], pill: 132 };
+const CARD = { narrowest: 400, twoItems: 508, roomy: 660, phone: 240, heights: [170, 200] };
+const LOW = 440; // a lower pane has no height for the API server above the card
+
+/**
+ * Returns the cards of the left column, with their least heights.
+ * @type {(state: State, contents: Contents, w: number, height: number) => Row[]}
+ */
+function leftRows(state, { open, omitted }, w, height) {
+  const sizes = cardSizes(height, nodeNames(state).length);
+  const closedEtcd = omitted.has('etcd-members') ? CLOSED : membersHeight(state.members);
+  const rows = [
+    { place: 'etcd', h: open.includes('etcd') ? ringHeight(state.members, w, OPEN.etcd) : closedEtcd },
+    { place: 'controllers', h: open.includes('controllers') ? OPEN.loops : controllersHeight({ ...sizes, lines: 1 }) },
+    { place: 'scheduler', h: open.includes('scheduler') ? OPEN.loops : schedulerHeight(sizes) },
+  ];
+  const isYours = (/** @type {string} */ place) => place === 'scheduler' && state.manualRoles.includes(place);
+  return rows.filter(({ place }) => !omitted.has(place) && !isYours(place));
+}
+
+/** @type {(contents: Contents) => number} */
+function leftWidth({ open, omitted }) {
+  if (open.includes('etcd')) return WIDTHS.ring;
+  if (!omitted.has('etcd-members')) return ETCD_WIDTH;
+  return ['etcd', 'controllers', 'scheduler'].every((place) => omitted.has(place)) ? WIDTHS.title : WIDTHS.loops;
+}
+
+/** @type {(rows: Row[]) => number} */
+const heightOf = (rows) => rows.reduce((sum, { h }) => sum + h + BETWEEN, -BETWEEN);
+
+/**
+ * The controller manager gets the spare height, for more rows of workloads.
+ * @type {(rows: Row[], area: Box) => Record<string, Box>}
+ */
+function stack(rows, { x, y, w, h }) {
+  const spare = Math.max(0, h - heightOf(rows));
+  /** @type {Record<string, Box>} */
+  const boxes = {};
+  let top = y;
+  for (const row of rows) {
+    boxes[row.place] = box(x, top, w, row.h + (row.place === 'controllers' ? spare : 0));
+    top += boxes[row.place].h + BETWEEN;
+  }
+  return boxes;
+}
+
+/** @type {(area: Box, middle: number, high: number) => Right} The API server is level with etcd. */
+function besideCard({ x, y, w }, middle, high) {
+  const [least, most] = WIDTHS.apiserver;
+  const wide = clamp(least + (w - least - LINK - CARD.roomy) / 2, least, most);
+  const top = y - HEAD + INSET;
+  return {
+    apiserver: box(x, middle - CLOSED / 2, wide, CLOSED),
+    card: box(x + wide + LINK, top, w - wide - LINK, high),
+  };
+}
+
+/** @type {(area: Box, open: string[], high: number) => Right} Without an open part, the API server rises into the head. */
+function aboveCard({ x, y, w }, open, high) {
+  const isOpen = open.includes('apiserver');
+  const top = open.length ? y : y - HEAD + INSET;
+  const apiserver = isOpen ? box(x, top, w, OPEN.apiserver) : box(x, top, WIDTHS.apiserver[1], CLOSED);
+  const card = box(x + LANE, top + apiserver.h + 10, w - LANE, high);
+  const client = box(x + apiserver.w + 2 * LINK, top + CLOSED / 2 - 8.5, WIDTHS.pill, 17);
+  return { apiserver, card, ...(!open.length && { client }) };
+}
+
+/** @type {(state: State, contents: Contents, inner: Box, height: number) => Right & Record<string, Box>} */
+function inColumns(state, contents, inner, height) {
+  const { open, part } = contents;
+  const wide = leftWidth(contents);
+  const rows = leftRows(state, contents, wide, height);
+  const area = box(inner.x + wide + LINK, inner.y, inner.w - wide - LINK, 0);
+  const high = Math.round(clamp(0.4 * height, CARD.heights[0], CARD.heights[1]));
+  const needed = height < LOW || part ? CARD.narrowest : CARD.twoItems;
+  const isBeside = !open.includes('apiserver') && area.w - WIDTHS.apiserver[0] - LINK >= needed;
+  const middle = inner.y + (rows[0]?.place === 'etcd' ? Math.min(rows[0].h, 2 * CLOSED) : CLOSED) / 2;
+  const right = isBeside ? besideCard(area, middle, high) : aboveCard(area, open, high - 14);
+  const bottom = Math.max(right.card.y + right.card.h, inner.y + heightOf(rows));
+  const left = stack(rows, box(inner.x, inner.y, wide, bottom - inner.y));
+  return { ...left, ...right, card: { ...right.card, h: bottom - right.card.y } };
+}
+
+/** @type {(state: State, contents: Contents, inner: Box, height: number) => Right & Record<string, Box>} */
+function inOneColumn(state, contents, { x, y, w }, height) {
+  const rows = leftRows(state, contents, w, height);
+  const etcd = rows.find(({ place }) => place === 'etcd');
+  const high = contents.open.includes('apiserver') ? OPEN.apiserver : CLOSED;
+  const apiserver = box(x, y + (etcd ? etcd.h + 10 : 0), w, high);
+  const below = [...rows.filter((row) => row !== etcd), { place: 'card', h: CARD.phone }];
+  const { card, ...loops } = stack(below, box(x + LANE, apiserver.y + high + 2 * BETWEEN, w - LANE, 0));
+  return { ...loops, ...(etcd && { etcd: box(x, y, w, etcd.h) }), apiserver, card };
+}
+
+/**
+ * Returns the link from the API server to a card: straight across if they are level, and otherwise down the lane.
+ * @type {(apiserver: Box, lane: number, card: Box | null | undefined) => number[] | null}
+ */
+function linkTo(apiserver, lane, card) {
+  if (!card) return null;
+  const [middle, bottom] = [apiserver.y + apiserver.h / 2, apiserver.y + apiserver.h];
+  const isLeft = card.x < apiserver.x;
+  const edge = isLeft ? card.x + card.w : card.x;
+  if (card.y < middle && middle < card.y + card.h) {
+    return polyline([isLeft ? apiserver.x : apiserver.x + apiserver.w, middle], [edge, middle]);
+  }
+  const y = Math.max(card.y + 14, bottom + 6);
+  return polyline([lane, bottom], [lane, y], [edge, y]);
+}
+
+/**
+ * Returns what `layoutComponents` does, with null for each card that is left out, and the box of your card as `card`.
+ * @type {(state: State, contents: Contents, pane: { x: number, w: number, height: number }) => import('../layout/types.js').Plan}
+ */
+export function layoutControl(state, contents, { x, w, height }) {
+  const { open, omitted } = contents;
+  const inner = box(x + INSET, TOP + HEAD, w - 2 * INSET, 0);
+  const hasColumns = inner.w - leftWidth(contents) - LINK - LANE >= CARD.narrowest;
+  const boxes = (hasColumns ? inColumns : inOneColumn)(state, contents, inner, height);
+  const { apiserver, card, client, etcd = null, scheduler = null, controllers = null } = boxes;
+  const isBeside = card.x > apiserver.x + apiserver.w;
+  const trunk = apiserver.x + (isBeside ? apiserver.w / 2 : LANE / 2 - 1);
+  const control = box(x, TOP, w, card.y + card.h + INSET - TOP);
+  const frame = frameAround(control, HEAD, hasColumns ? apiserver : null);
+  const linked = { scheduler, controllers, [BY_HAND]: card, ...(client && { client }) };
+  const links = Object.entries(linked).map(([place, each]) => [place, linkTo(apiserver, trunk, each)]);
+  const hasRing = open.includes('etcd');
+  return {
+    ...frame,
+    ...(client && { client, fold: { ...frame.fold, w: apiserver.x - frame.fold.x - BETWEEN } }),
+    ...{ etcd, apiserver, scheduler, controllers, card, trunk },
+    links: Object.fromEntries(links),
+    members: etcd && !hasRing && !omitted.has('etcd-members') ? membersIn(state.members, etcd) : [],
+    ring: hasRing ? layoutRing(state.members, etcd) : undefined,
+    stages: open.includes('apiserver') ? layoutStages(apiserver) : undefined,
+  };
+}

@@ -1,0 +1,14 @@
+// @ts-check
+// Keeps the items of the card in their places while the pointer rests on one (decision 110). Pure.
+
+/**
+ * Returns the ids in the order in which to show them. The pointed item and those before it keep their places. If one
+ * of them is gone, its id stays for an empty place, which a new item takes unless the pointer is there.
+ * @type {(shown: string[], next: string[], pointed: number) => string[]}
+ */
+export function heldOrder(shown, next, pointed) {
+  const added = next.filter((id) => !shown.includes(id));
+  const isFree = (/** @type {string} */ id, /** @type {number} */ index) => index < pointed && !next.includes(id);
+  const held = shown.slice(0, pointed + 1).map((id, index) => (isFree(id, index) ? (added.shift() ?? id) : id));
+  return [...held, ...next.filter((id) => !held.includes(id))];
+}

@@ -1,0 +1,112 @@
+// @ts-check
+// Clicks, taps and keys: on the buttons of the card, on an item to select it, and then on its target in the diagram.
+// A mouse or the keyboard aims before it presses. A finger cannot, so its first tap only shows the preview.
+/** @import {Acting} from './acting.js' */
+import { nearest } from '../keys.js';
+import { all } from './card.js';
+import { targetAt } from './targets.js';
+
+/** @type {Record<string, number[]>} */
+const DIRECTIONS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
+
+/** @type {(event: Event, selector: string) => HTMLElement | null} */
+export const closest = ({ target }, selector) => (target instanceof Element ? target.closest(selector) : null);
+
+/** @param {MouseEvent} [event] */
+export const isSecondClick = (event) => Boolean(event?.detail) && Number(event?.detail) % 2 === 0;
+
+/** @type {(acting: Acting, place: MouseEvent) => import('./marks.js').Choice | undefined} */
+export function choiceAt({ choices, marks }, place) {
+  const { top, bottom } = marks.stage.svg.parentElement.getBoundingClientRect();
+  if (place.clientY < top || place.clientY > bottom) return undefined; // the diagram can scroll behind the line
+  const targets = choices.map(({ target }) => target);
+  const target = targetAt(marks.stage.plan, targets, marks.pointAt(place));
+  return choices.find((choice) => choice.target === target);
+}
+
+/** @param {HTMLElement} element */
+function centerOf(element) {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return { x: x + width / 2, y: y + height / 2, element };
+}
+
+/** @param {Acting} acting */
+function bindCard(acting) {
+  const { box } = acting.card;
+  box.addEventListener('pointermove', (event) => {
+    const button = closest(event, '[data-action]');
+    if (!button || event.pointerType === 'touch' || acting.drag) return;
+    const showsResponse = acting.isReported && acting.offered?.action === button.dataset.action;
+    if (!showsResponse) acting.aim(acting.choiceOf(button));
+  });
+  box.addEventListener('pointerout', (event) => {
+    if (closest(event, '[data-action]') && event.pointerType !== 'touch' && !acting.drag) acting.leave();
+  });
+  box.addEventListener('focusin', (event) => {
+    const button = closest(event, '[data-action]:focus-visible');
+    if (button) acting.aim(acting.choiceOf(button));
+  });
+  box.addEventListener('focusout', (event) => closest(event, '[data-action]') && !acting.drag && acting.leave());
+  box.addEventListener('click', (event) => {
+    const [button, item] = ['[data-action]', '[data-work-item]'].map((selector) => closest(event, selector));
+    if (isSecondClick(event)) return;
+    if (button) acting.confirm(acting.choiceOf(button));
+    else if (item?.querySelector('[data-target]') && !closest(event, 'summary'))
+      acting.select(item.id === acting.selected ? '' : item.id);
+  });
+  box.addEventListener('keydown', (event) => {
+    const button = closest(event, 'button, summary, a');
+    if (event.repeat && event.key === 'Enter') event.preventDefault(); // the focus moves on to the next item
+    if (!button || !DIRECTIONS[event.key]) return;
+    event.preventDefault();
+    event.stopPropagation(); // a demo would turn to the next scene
+    const others = all(box, 'button, summary, a').filter((each) => each.checkVisibility({ visibilityProperty: true }));
+    nearest(centerOf(button), others.map(centerOf), DIRECTIONS[event.key])?.element.focus();
+  });
+}
+
+/**
+ * While an item is selected, a press on one of its targets goes neither to the target's panel nor to a power button.
+ * @type {(acting: Acting, drawing: HTMLElement) => void}
+ */
+function bindTargets(acting, drawing) {
+  let wasTarget = false; // the selection has ended when the second click of a double one comes
+  const choiceOf = (/** @type {MouseEvent} */ event) =>
+    acting.selected && closest(event, '#picture') ? choiceAt(acting, event) : undefined;
+  const focusedChoice = (/** @type {Event} */ event) => {
+    const subject = closest(event, '#picture .hit')?.dataset.inspect;
+    return acting.choices.find(({ target }) => target === subject);
+  };
+  drawing.addEventListener('pointermove', (event) => {
+    if (!acting.selected || acting.drag || event.pointerType === 'touch' || !closest(event, '#picture')) return;
+    const choice = choiceOf(event);
+    if (choice) acting.aim(choice);
+    else if (acting.isAimed) acting.leave();
+  });
+  drawing.addEventListener('focusin', (event) => {
+    const choice = closest(event, ':focus-visible') && focusedChoice(event);
+    if (choice) acting.aim(choice);
+  });
+  const onClick = (/** @type {MouseEvent} */ event) => {
+    const choice = event.detail ? choiceOf(event) : undefined;
+    wasTarget = Boolean(choice) || (wasTarget && event.detail > 1);
+    if (wasTarget) event.stopPropagation();
+    else if (acting.selected && closest(event, '#picture')) acting.select('');
+    if (choice && !isSecondClick(event)) acting.confirm(choice);
+  };
+  const onKey = (/** @type {KeyboardEvent} */ event) => {
+    const choice = ['Enter', ' '].includes(event.key) && focusedChoice(event);
+    if (!choice) return;
+    event.preventDefault();
+    event.stopPropagation();
+    acting.confirm(choice);
+  };
+  drawing.addEventListener('click', onClick, true);
+  drawing.addEventListener('keydown', onKey, true);
+}
+
+/** @type {(acting: Acting, drawing: HTMLElement) => void} */
+export function bindInput(acting, drawing) {
+  bindCard(acting);
+  bindTargets(acting, drawing);
+}

@@ -1,0 +1,111 @@
+// @ts-check
+// Puts new HTML into the card without moving anything under the pointer, and keeps the keyboard's focus in it.
+/** @import {Card} from './card.js' */
+import { drawFigures } from '../incidents/figures.js';
+import { follow } from '../spotlight.js';
+import { all } from './card.js';
+import { heldOrder } from './held-order.js';
+
+/** @param {Element} item Returns a copy that only keeps its place. */
+function emptyPlace(item) {
+  const copy = /** @type {HTMLElement} */ (item.cloneNode(true));
+  for (const name of ['data-work-item', 'data-contains', 'data-selected', 'aria-busy']) copy.removeAttribute(name);
+  for (const part of all(copy, '.work-choices, .timer')) part.remove();
+  copy.toggleAttribute('data-done', true);
+  copy.ariaHidden = 'true';
+  return copy;
+}
+
+/**
+ * Arranges the items in `content` so that `pointed` stays where it is.
+ * @type {(content: DocumentFragment, pointed: Element) => void}
+ */
+function holdItems(content, pointed) {
+  const list = /** @type {HTMLElement} */ (pointed.parentElement);
+  const shown = [...list.children];
+  let next = content.getElementById(list.id);
+  if (!next) {
+    next = /** @type {HTMLElement} */ (list.cloneNode());
+    if (!list.closest('details')) content.getElementById('work-idle')?.replaceWith(next);
+  }
+  const items = new Map([...next.children].map((item) => [item.id, item]));
+  const ids = shown.map(({ id }) => id);
+  const order = heldOrder(ids, [...items.keys()], shown.indexOf(pointed));
+  next.replaceChildren(...order.map((id) => items.get(id) ?? emptyPlace(shown[ids.indexOf(id)])));
+  for (const item of all(next, ':scope > .work-item')) item.style.flex = `0 0 ${pointed.clientWidth + 2}px`;
+}
+
+export class Updates {
+  text = '';
+  /** @type {Element | null} The item under the mouse. */
+  pointed = null;
+  isFrozen = false;
+
+  /**
+   * @param {Card} card
+   * @param {() => import('../layout/types.js').State} state
+   * @param {() => void} onUpdate
+   */
+  constructor(card, state, onUpdate) {
+    this.card = card;
+    this.state = state;
+    this.onUpdate = onUpdate;
+    document.addEventListener('pointerover', (event) => this.point(event));
+    document.documentElement.addEventListener('pointerleave', (event) => this.point(event));
+  }
+
+  /** A finger does not rest, and its first tap sends nothing. @param {PointerEvent} event */
+  point({ target, pointerType }) {
+    const element = /** @type {Element} */ (target);
+    const isInList = pointerType !== 'touch' && element.closest('#by-hand .work-items');
+    const before = this.pointed;
+    this.pointed = isInList ? (element.closest('.work-item') ?? before) : null;
+    if (before && !this.pointed) this.apply();
+  }
+
+  /** @param {boolean} isFrozen The card does not change while you drag an item. */
+  freeze(isFrozen) {
+    this.isFrozen = isFrozen;
+    this.apply();
+  }
+
+  /** @param {string} text */
+  show(text) {
+    this.text = text;
+    this.apply();
+  }
+
+  apply() {
+    if (this.isFrozen) return;
+    const { card, pointed } = this;
+    const refocus = this.rememberFocus();
+    const role = card.section?.dataset.role;
+    card.show(this.text, this.state(), (content) => {
+      const isSameRole = content.querySelector(`.by-hand[data-role="${role}"]`);
+      if (pointed?.isConnected && isSameRole) holdItems(content, pointed);
+    });
+    /** @type {any} */ (globalThis).htmx?.process(card.box);
+    drawFigures();
+    this.onUpdate();
+    refocus();
+    follow();
+  }
+
+  /** Returns a function that moves the focus to the item that has taken the place of the focused one, if that is gone. */
+  rememberFocus() {
+    const { box } = this.card;
+    const focused = document.activeElement;
+    if (!focused || !box.contains(focused)) return () => {};
+    const item = focused.closest('.work-item');
+    const list = item?.parentElement?.id;
+    const items = () => all(box, `[id="${list}"] > [data-work-item]`);
+    const index = items().findIndex((each) => each === item);
+    const focusVisible = focused.matches(':focus-visible');
+    return () => {
+      if (box.contains(document.activeElement)) return;
+      const next = items().find(({ id }) => id === item?.id) ?? items()[index] ?? items().at(-1);
+      const button = focusVisible ? next?.querySelector('button') : null;
+      (button ?? box).focus({ preventScroll: !button });
+    };
+  }
+}

@@ -1,0 +1,61 @@
+"""Does a role's work in a browser, as a user would: on the card in the diagram."""
+
+from playwright.sync_api import Locator, Page, expect
+
+from core.analysis.by_hand import parse_action, role_of
+
+FIND_BUTTON = """(pattern) => {
+  const escape = (text) => text.replace(/[^\\w]/g, '\\\\$&');
+  const matcher = new RegExp(`^${pattern.split('*').map(escape).join('[^ ]*')}$`);
+  const buttons = [...document.querySelectorAll('#by-hand [data-work-item] [data-action]')];
+  const matches = buttons.filter(({ dataset }) => matcher.test(dataset.action));
+  const isOpenWork = (button) => !button.closest('.work-others');
+  return (pattern.includes('*') && matches.some(isOpenWork) ? matches.filter(isOpenWork) : matches)[0]?.id;
+}"""
+
+
+def preview_line(page: Page) -> Locator:
+    return page.locator(".by-hand-preview")
+
+
+def center_of(element: Locator) -> tuple[float, float]:
+    box = element.bounding_box()
+    assert box, f"{element} is not drawn"
+    return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
+
+
+def show_role(page: Page, role: str) -> None:
+    """Select a role's tab, unless the card shows that role."""
+    shown = page.locator(f'#by-hand .by-hand[data-role="{role}"]')
+    tab = page.locator(f'#by-hand [data-by-hand-tab="{role}"]')
+    expect(shown.or_(tab).first).to_be_visible()
+    if not shown.count():
+        tab.click()
+    expect(shown).to_be_visible()
+
+
+def button_of(page: Page, action: str) -> Locator:
+    """Wait for the card to offer an action, and unfold its button. A `*` in a name means the first item that matches."""
+    show_role(page, role_of(parse_action(action)))
+    page.mouse.move(0, 0)  # under the pointer, the card keeps the places of finished items
+    button = page.locator(f'[id="{page.wait_for_function(FIND_BUTTON, arg=action).json_value()}"]')
+    for summary in page.locator("#by-hand details:not([open])").filter(has=button).locator("> summary").all():
+        summary.click()
+    others = page.locator("#by-hand .work-others[open]").filter(has_not=button)
+    if others.count():
+        others.locator("> summary").click()
+    return button
+
+
+def perform(page: Page, action: str) -> str:
+    """Read the preview of an action, such as `bind default/web-* worker-2`, and press its button.
+
+    Returns the text of the preview line afterward, which has the API server's response if it refused the request.
+    """
+    button = button_of(page, action)
+    button.hover()
+    expect(preview_line(page)).to_have_attribute("data-previewed", button.get_attribute("data-action") or "")
+    button.click()
+    expect(page.locator('.by-hand-preview:is([data-phase="sent"], [data-phase="refused"])')).to_be_visible()
+    expect(page.locator('#by-hand[aria-busy="true"]')).to_have_count(0)
+    return preview_line(page).inner_text()
