@@ -14,7 +14,7 @@ from core.teaching.labs.loading.loader import lab_name, read_lab
 from core.teaching.labs.loading.registry import folders, list_exercises, outage_names
 from tools.site.folder import BuildError
 
-PICTURES = ("lab", "election", "quorum-lost", "tested-fix", "failed-node")  # in docs/pictures, for each of PARTS
+PICTURES = ("pods", "controllers", "control-plane", "storage", "rbac")  # a topic for each of PARTS
 
 
 def check_source(address: str) -> None:

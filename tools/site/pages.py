@@ -24,7 +24,7 @@ from core.web.dashboard.recording.assets import licenses
 from tools.site.search import search_data
 
 FEATURED = "node"  # the demo that the first page plays
-STYLES = ("css/tokens.css", "css/pages.css", "css/manual.css", "css/site.css")
+STYLES = ("css/tokens.css", "css/pages.css", "css/manual.css", "css/marks.css", "css/thumbnails.css", "css/site.css")
 ASSETS = (*STYLES, "js/site/search.js", "icon.svg", "vendor/inter.woff2", "vendor/jetbrains-mono.woff2")
 LINK_PATH = re.compile(r'\b(href|src|action)="(?!\w+:)([^"#?]+)')
 INSTANCE_LINK = re.compile(r'<a href="http://127\.0\.0\.1[^>]*>(.*?)</a>')
@@ -38,6 +38,8 @@ def language_folder(code: str) -> str:
 def first_pages(scripts: Sequence[Script], offers: dict[str, Any], source: str = "") -> dict[str, bytes]:
     """Return the first page in each language, by its path in the site. `source` is where to get the product."""
     files: dict[str, bytes] = {}
+    # Without a server, a browser loads no icon from another file.
+    offers = offers | {"inline_sprite": (STATIC / "vendor/icons.svg").read_text(encoding="utf-8")}
     for code in LANGUAGES:
         with speaking(code), translation.override(code):
             context = offers | {"topics": _demos_by_topic(scripts), "featured": FEATURED, "source": source}

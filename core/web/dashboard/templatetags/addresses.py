@@ -7,11 +7,13 @@ from django.conf import settings
 from django.http import HttpRequest
 from django.templatetags.static import static
 from django.utils.html import format_html
+from django.utils.safestring import SafeString
 
 from core.simulator.engine.lifecycle import kubeconfigs
 from core.web.common.access.visitor import STUDENT, visitor_of
 from core.web.common.origins import absolute_url, remote_host
 from core.web.common.static_versions import scan
+from core.web.dashboard import thumbnails
 from core.web.dashboard.time_links import time_link
 
 register = template.Library()
@@ -31,6 +33,13 @@ def icon(name: str) -> str:
     """Return a decorative icon that links to a symbol of the vendored sprite."""
     sprite = static("vendor/icons.svg")
     return format_html('<svg class="icon" aria-hidden="true"><use href="{}#{}"></use></svg>', sprite, name)
+
+
+@register.simple_tag(takes_context=True)
+def thumbnail_of(context: template.Context, group: str, name: str) -> str:
+    """Return the picture of a `topic`, a `demo` or a `page`. The static site has its icons inline."""
+    sprite = "" if "inline_sprite" in context else static("vendor/icons.svg")
+    return SafeString(thumbnails.thumbnail(group, name, sprite))
 
 
 @register.simple_tag
