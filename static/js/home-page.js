@@ -23,6 +23,10 @@ question.addEventListener('click', (event) => {
   if (event.target.closest('[data-keep]')) question.close();
 });
 
+// The browser cannot point at an invalid field while it is folded away.
+const expertSettings = document.getElementById('expert-settings');
+expertSettings.addEventListener('invalid', () => expertSettings.toggleAttribute('open', true), true);
+
 // Over the live cluster, the wheel scrolls the page. It zooms the diagram only with Ctrl.
 const keepScrolling = (event) => event.ctrlKey || event.stopPropagation();
 const releaseWheel = () => document.querySelector('#live iframe')?.contentWindow.addEventListener('wheel', keepScrolling, { capture: true, passive: true });

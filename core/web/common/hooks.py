@@ -32,7 +32,7 @@ def checkpoint_title(title: str, cluster: Cluster) -> str:
 
 
 def demo_scripts() -> Sequence[object]:
-    """Return the demo scripts that the home page offers."""
+    """Return the built-in demo scripts."""
     scripts: Sequence[object] = _hook("demo_scripts", tuple)()
     return scripts
 

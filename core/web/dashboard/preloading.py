@@ -13,7 +13,7 @@ TEMPLATES = ("dashboard/base.html", "dashboard/home.html")
 
 
 def preload() -> None:
-    """Fill the caches of the URL resolver, the template engine and the home page. This makes no query."""
+    """Fill the caches of the URL resolver, the template engine, the examples and the demos. This makes no query."""
     reverse("home")
     for name in TEMPLATES:
         get_template(name)

@@ -53,7 +53,6 @@ def test_home_leads_through_the_path_and_each_user_has_their_own(client: Client,
     assert "Teach a class" in home
     titles = re.findall(r"<(?:h3|b)>([^<]+)</", home)
     assert len(titles) == len(set(titles))
-    assert home.count('action="/scripts/') == 8
     assert 'href="/demos/"' in home
 
     page = client.post(f"/labs/{first.name}/").headers["Location"]

@@ -16,6 +16,7 @@ PATIENCE = 60_000  # milliseconds: the first act waits until three Pods run
 def test_story_goes_on_and_back_by_the_keys_of_a_remote(empty_machine: Machine, browser: Browser) -> None:
     page = browser.new_page(viewport={"width": 1280, "height": 800})
     page.goto(f"http://127.0.0.1:{empty_machine.port}/")
+    page.get_by_role("link", name="Choose a demo").click()
     page.get_by_role("button", name="Start demo: Quorum lost").click()
     caption = page.locator("#caption")
     expect(page.locator("body")).to_have_attribute("data-big", "true", timeout=PATIENCE)

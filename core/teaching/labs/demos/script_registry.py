@@ -22,7 +22,7 @@ from core.teaching.labs.parsing.translations import FILES, Text, read_translatio
 
 SHIPPED = CATALOG / "demos"
 ORDER = ("election", "quorum", "rollout", "node", "packet")
-"""The order on the home page. Other scripts follow alphabetically."""
+"""The first scripts of `demo_scripts`. Other scripts follow alphabetically."""
 NAME_TAKEN = phrase("{file}: a demo named {name!r} already exists; rename the file")
 IN_SUBFOLDER = phrase("{file}: demos in subfolders are not read; move the file up, beside the lab folders")
 

@@ -6,5 +6,4 @@ from core.web.common import hooks
 
 register = template.Library()
 register.filter("with_titles_of", hooks.checkpoint_title)
-register.simple_tag(hooks.demo_scripts, name="demo_scripts")
 register.filter("holds_download", hooks.holds_download)

@@ -31,6 +31,7 @@ from core.web.dashboard.views.live_cluster import live_cluster
 
 OWN_NAME = "lab"
 NAME_CHARS = 50  # taken from a file name; leaves space for a numeric suffix
+EXPERT_SETTINGS = [name for name in CLUSTER_DEFAULTS if name not in ("name", "workers")]
 
 
 @ensure_csrf_cookie
@@ -41,7 +42,12 @@ def home(request: HtmxHttpRequest) -> HttpResponse:
         return begin(request)
     if request.htmx:
         return cards(request)
-    return page(request, CLUSTER_DEFAULTS | {"workers": "", "name": gallery.free_name(OWN_NAME)})
+    return page(request, default_fields())
+
+
+def default_fields() -> dict[str, Any]:
+    """Return what the form for a new cluster shows at first."""
+    return CLUSTER_DEFAULTS | {"workers": "", "name": gallery.free_name(OWN_NAME)}
 
 
 def begin(request: HttpRequest) -> HttpResponse:
@@ -55,17 +61,14 @@ def begin(request: HttpRequest) -> HttpResponse:
         else:
             cluster = create_cluster({name: value for name, value in wish.items() if value or name != "workers"})
     except (gallery.UnknownStart, BadRequest, clusters.BadCluster) as error:
-        return page(request, wish, str(error))
+        return page(request, default_fields() if "start" in request.POST else wish, str(error))
     return redirect(f"{reverse('stage', args=[cluster.name])}?start={slug}")
 
 
 @require_POST
 def open_file(request: HttpRequest) -> HttpResponse:
     """A cluster from a file, under its name there or the next that is free."""
-    form, wish = (
-        ImportForm(files=request.FILES),
-        CLUSTER_DEFAULTS | {"workers": "", "name": gallery.free_name(OWN_NAME)},
-    )
+    form, wish = ImportForm(files=request.FILES), default_fields()
     if not form.is_valid():
         return page(request, wish, tr("choose a cluster file to import"))
     file = form.cleaned_data["file"]
@@ -86,6 +89,7 @@ def page(request: HttpRequest, wish: dict[str, Any], problem: str = "") -> HttpR
     context = {
         **shown(visitor_of(request)),
         "wish": {name: str(value) for name, value in wish.items()},
+        "has_expert_settings": any(str(wish[name]) != str(CLUSTER_DEFAULTS[name]) for name in EXPERT_SETTINGS),
         "problem": problem,
         "progress": hooks.lab_progress(request),
         "can_teach": Permission.TEACH in visitor_of(request).rights(),
