@@ -15,6 +15,7 @@ from core.simulator.engine.creation.clusters import BadCluster
 from core.teaching.labs.drills import jobs, practice
 from core.teaching.labs.drills.curricula import WEIGHTS
 from core.teaching.labs.drills.drill import DIFFICULTIES, DOMAINS
+from core.teaching.labs.drills.groups import UNFOLDED_MAX, drill_groups
 from core.teaching.labs.drills.post_mortem import post_mortem
 from core.teaching.labs.drills.session import DrillSession, lab_of
 from core.teaching.labs.drills.starting import SEED_MAX, drill_named, parse_seed, set_up_error, start_drill
@@ -39,9 +40,11 @@ def drill_list(request: HttpRequest) -> HttpResponse:
         "status": practice.STATUSES,
     }
     is_in_exam = practice.is_in_exam(request)
+    matching = practice.matching(drills, filters, uses_topics=not is_in_exam)
     context = {
-        "drills": practice.matching(drills, filters, uses_topics=not is_in_exam),
-        "is_in_exam": is_in_exam,
+        "drills": matching,
+        "groups": drill_groups(matching, uses_topics=not is_in_exam),
+        "is_unfolded": bool(filters.get("q", "").strip()) or len(matching) <= UNFOLDED_MAX,
         "total": len(drills),
         "solved": sum(domain.solved for domain in domains.values()),
         "next": practice.suggestion(drills),
