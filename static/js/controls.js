@@ -7,7 +7,7 @@ import { resizeInspector, togglePane } from './panes/page.js';
 import { closeDetail } from './parts/controls.js';
 import { openDetail } from './parts/open.js';
 
-const CLOSES_MENU = '[data-inspect], #reset, #find-button, #levels, #speeds, .item:not(summary, [data-copy], [data-theme-button])';
+const CLOSES_MENU = '[data-inspect], #find-button, #levels, #speeds, .item:not(summary, [data-copy], [data-theme-button])';
 const openMenus = () => [...document.querySelectorAll('.menu[open]')];
 
 function showHelp() {
@@ -49,6 +49,7 @@ export function bind(page, play, inspector, zoom, room) {
     ['[data-close]', (button) => inspector.close(button)],
     ['[data-close-tries]', closeSuggestions],
     ['[data-help]', showHelp],
+    ['#offer-reset', () => document.getElementById('reset-dialog').showModal()],
     ['[data-big-button]', big],
     ['[data-catch-up]', () => play.catchUp()],
     ['dialog [data-done]', (button) => button.closest('dialog').close()],
