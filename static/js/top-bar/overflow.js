@@ -2,6 +2,8 @@
 // Keeps the top bar on one row: items that do not fit move into the menu, in the order of their `data-overflow`.
 // An item also moves while the page holds back the group that its `data-controls` names.
 
+const UNFOLDED_MAX = 1; // buttons; with more, the menu would show over 15 entries
+
 export class Bar {
   /** @param {HTMLElement} bar */
   constructor(bar) {
@@ -14,12 +16,25 @@ export class Bar {
     document.addEventListener('levelchange', () => this.isTight && this.fit());
     document.addEventListener('pane:opened', () => this.isTight && this.fit()); // the diagram brings its controls
     document.addEventListener('controls:changed', () => this.fit());
+    bar.querySelector('#menu > summary')?.addEventListener('click', () => this.foldMenu());
     bar.dataset.fitted = 'true';
     this.fit();
   }
 
   get isTight() {
     return this.bar.scrollWidth > this.bar.clientWidth;
+  }
+
+  /** Closes the submenus, and folds the moved controls. Once you have opened those, they stay open. */
+  foldMenu() {
+    for (const submenu of this.bar.querySelectorAll('.submenu')) submenu.removeAttribute('open');
+    const controls = this.bar.querySelector('#menu-controls');
+    if (!controls) return;
+    const buttons = [...controls.querySelectorAll('button')];
+    const isUnfolded = buttons.filter((button) => isDisplayed(button, controls)).length <= UNFOLDED_MAX;
+    if (isUnfolded === controls.hasAttribute('data-unfolded')) return;
+    controls.toggleAttribute('data-unfolded', isUnfolded);
+    controls.toggleAttribute('open', isUnfolded);
   }
 
   /** Call this when the bar's width or its text has changed. */
@@ -37,4 +52,15 @@ export class Bar {
     delete this.bar.dataset.fitting;
     if (focused !== document.activeElement) focused?.focus();
   }
+}
+
+/**
+ * Returns whether the element would be visible if `folded` were open.
+ * @param {Element | null} element
+ * @param {Element} folded
+ * @returns {boolean}
+ */
+function isDisplayed(element, folded) {
+  if (!element || element === folded) return true;
+  return getComputedStyle(element).display !== 'none' && isDisplayed(element.parentElement, folded);
 }

@@ -61,6 +61,7 @@ def use_the_terminal_and_the_editor(visit: Visit) -> None:
     visit.expect("#shell .xterm-rows", "NotReady")
     visit.check("terminal")
     visit.click("#menu > summary")
+    visit.click("#menu-panes > summary")
     visit.click('#menu [data-pane-toggle="editor"]')
     visit.click("#editor [data-example]")
     visit.expect("#editor .cm-content", "apiVersion")

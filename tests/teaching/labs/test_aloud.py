@@ -7,6 +7,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.support.hostile.packs import packed
 from tests.support.machine import Machine
 from tests.support.teaching.labs.custom_lab import CARD, SVG
+from tests.support.web.dashboard.menus import from_menu
 
 pytestmark = pytest.mark.slow
 
@@ -69,8 +70,7 @@ def test_axe_finds_nothing_in_a_written_answer_or_in_save_as_drill(empty_machine
         page.get_by_role("button", name="Start lab: Mine").click(timeout=60_000)
         expect(page.get_by_label("Why?", exact=True)).to_be_visible()
         check(page)
-        page.locator("#menu > summary").click()
-        page.get_by_role("link", name="Save as drill").click()
+        from_menu(page, "Save as drill").click()
         expect(page.locator("#save-drill")).to_be_visible()
         check(page)
     finally:

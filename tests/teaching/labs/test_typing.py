@@ -7,6 +7,7 @@ from core.lib.glossary import find_term
 from tests.support.machine import Machine
 from tests.support.teaching.labs.column import go_on
 from tests.support.teaching.labs.worlds.reconcilers import GOOD, POD
+from tests.support.web.dashboard.menus import from_menu
 
 pytestmark = pytest.mark.slow
 
@@ -60,9 +61,8 @@ def test_program_is_typed_kept_and_run(machine: Machine, browser: Browser) -> No
     program.click()
     page.keyboard.press("Control+Enter")
     expect(page.locator(".findings .passed")).to_have_count(7)
-    page.locator("#menu > summary").click()
     with page.expect_download() as file:
-        page.get_by_role("link", name="Download your work").click()
+        from_menu(page, "Download your work").click()
     assert "passed" in machine.manage("lab", "grade", str(file.value.path()))
     assert not problems
     page.close()

@@ -10,6 +10,7 @@ from tests.support.axe import violations
 from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import cut_off_labels
+from tests.support.web.dashboard.menus import from_menu
 
 pytestmark = pytest.mark.slow
 
@@ -102,9 +103,8 @@ def test_a_learner_sees_a_stale_variable_beside_a_synced_file(
         expect(key).not_to_have_class(re.compile("is-selected"))
         page.locator("#editor [data-close-editor]:not([data-inspect])").click()
 
-        page.locator("#menu > summary").click()
         with page.expect_download() as download:
-            page.get_by_role("button", name="Save diagram as SVG").click()
+            from_menu(page, "Save diagram as SVG").click()
         assert "&lt;b&gt;bonjour" in download.value.path().read_text()
 
         locker = page.locator('#application [data-inspect="object/secrets/default/locker"]')

@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page, Request, expect
 
 from core.lib.instance.public import EMBED_ORIGINS
 from tests.support.machine import Machine
-from tests.support.web.dashboard.menus import choose_level
+from tests.support.web.dashboard.menus import choose_level, from_menu
 from tests.support.web.dashboard.recorded_site import web_server
 
 pytestmark = pytest.mark.slow
@@ -64,9 +64,8 @@ def test_allowed_site_shows_the_live_diagram_until_the_link_is_revoked(
 
 
 def saved(page: Page, extension: str, folder: Path) -> Path:
-    page.locator("#menu > summary").click()
     with page.expect_download() as download:
-        page.get_by_role("button", name=f"Save diagram as {extension.upper()}").click()
+        from_menu(page, f"Save diagram as {extension.upper()}").click()
     download.value.save_as(file := folder / download.value.suggested_filename)
     return file
 

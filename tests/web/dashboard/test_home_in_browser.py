@@ -43,6 +43,8 @@ def test_a_small_laptop_shows_start_and_every_topic_without_scrolling(machine: M
     page.set_viewport_size({"width": 1366, "height": 650})
     page.goto(f"http://127.0.0.1:{machine.port}/")
     expect(page.locator("form[action='/learn/continue/'] button")).to_be_in_viewport(ratio=1)
+    for way in ("Learn", "Break", "Teach"):
+        expect(page.get_by_role("region", name=way, exact=True)).to_be_in_viewport(ratio=1)
     expect(page.locator("#live")).to_be_in_viewport(ratio=0.95)
     page.evaluate("localStorage['cluster-viz.level'] = 'components'")
     page.reload()
@@ -52,8 +54,18 @@ def test_a_small_laptop_shows_start_and_every_topic_without_scrolling(machine: M
     expect(page.get_by_role("list", name="Topics")).to_be_in_viewport(ratio=1)
 
 
+def test_an_invalid_expert_setting_comes_into_view(machine: Machine, page: Page) -> None:
+    page.goto(f"http://127.0.0.1:{machine.port}/")
+    page.get_by_text("Expert settings").click()
+    page.get_by_label("Seed").fill("1.5")
+    page.get_by_text("Expert settings").click()
+    page.get_by_role("button", name="Create").click()
+    expect(page.get_by_label("Seed")).to_be_focused()
+
+
 def test_the_dashboard_leads_to_the_manual_and_its_search(page: Page) -> None:
     page.locator("#menu > summary").press("Enter")
+    page.locator("#menu-help > summary").press("Enter")
     page.get_by_role("link", name="Help for this page").press("Enter")
     expect(page.get_by_role("heading", level=1)).to_have_text("The dashboard")
     page.wait_for_load_state()

@@ -69,8 +69,7 @@ def test_panes_resize_and_collapse_and_are_remembered(page: Page) -> None:
     drag(page, separator, 300)
     revealed(page.locator("#menu [data-pane-toggle=diagram]")).click()
     expect_panes(page, "terminal")
-    page.locator("#menu > summary").click()
-    page.get_by_role("button", name="Restore the default layout").click()
+    from_menu(page, "Restore the default layout").click()
     expect_panes(page, "diagram", "inspector")
     assert width_of(side) == pytest.approx(default, abs=2)
 
@@ -152,9 +151,8 @@ def test_lab_fits_a_laptop_a_desktop_and_a_phone(machine: Machine, browser: Brow
     bar, steps = page.locator(".top").bounding_box(), page.locator("#step-bar").bounding_box()
     assert steps["y"] - bar["y"] < 60  # one row, and below it the lab's steps
     assert page.locator(".top").evaluate("(bar) => bar.scrollHeight < 90 && bar.scrollWidth <= bar.clientWidth")
-    page.locator("#menu > summary").click()
     speed = page.locator("#speeds").get_by_role("button", name="¼×", include_hidden=True)
-    speed.click()
+    revealed(speed).click()
     expect(speed).to_have_attribute("aria-pressed", "true")
 
     page.set_viewport_size(VIEWPORTS["laptop"])

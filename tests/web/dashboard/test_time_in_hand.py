@@ -179,7 +179,6 @@ def test_another_language_shows_the_same_moment_and_panel(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
     expect(page).to_have_url(re.compile(r"\?at=.*#scheduler/"))
     address = page.url
-    page.locator("#menu > summary").click()
-    page.locator("#menu").get_by_role("link", name="Deutsch").click()
+    from_menu(page, "Deutsch").click()
     expect(page.locator("#was")).to_contain_text("RÜCKBLICK")
     expect(page).to_have_url(address)

@@ -20,7 +20,7 @@ def action(panel: Locator, name: str) -> Locator:
 
 
 def from_menu(page: Page, name: str) -> Locator:
-    """Open the page's menu, and return its button or link with this text."""
+    """Open the page's menu and the submenu that is needed, and return the button or link with this text."""
     return revealed(page.locator("#menu").get_by_text(name, exact=True))
 
 

@@ -6,6 +6,7 @@ from playwright.sync_api import Browser, expect
 
 from core.lib.releases import CURRENT_RELEASE
 from tests.support.machine import Machine
+from tests.support.web.dashboard.menus import from_menu
 
 pytestmark = pytest.mark.slow
 
@@ -15,8 +16,7 @@ def test_menu_item_downloads_a_script(empty_machine: Machine, browser: Browser) 
     empty_machine.manage("fault", "talk", "kill", "scheduler")
     with browser.new_page(viewport={"width": 1280, "height": 800}) as page:
         page.goto(f"http://127.0.0.1:{empty_machine.port}/clusters/talk/")
-        page.locator("#menu > summary").click()
-        page.get_by_role("link", name="Save as demo").click()
+        from_menu(page, "Save as demo").click()
         with page.expect_download(timeout=120_000) as download:
             page.get_by_role("button", name="Download the script").click()
         script = download.value.path().read_text()

@@ -23,6 +23,7 @@ from core.web.dashboard.inspect.registry import PANELS
 from tests.support.axe import violations
 from tests.support.lib.language.english import english_in
 from tests.support.machine import ROOT, Machine, eventually
+from tests.support.web.dashboard.menus import revealed
 from tests.support.web.dashboard.pictures.states import Story, at_rest, eventful
 from tests.support.web.reports.samples import MANIFEST
 
@@ -294,6 +295,7 @@ def test_what_opens_over_the_stage(visit: Visit) -> None:
     ):
         one.press(opener, opened)
         one.judge(opener, opened)
+    revealed(one.page.locator("[data-help]"))
     one.press("[data-help]", "#help")
     one.judge("the shortcuts", "#help")
     one.page.keyboard.press("Escape")
