@@ -23,6 +23,7 @@ PANELS = (
     "node/worker-1",
     "service/default/web",
     "workers/",
+    "by-hand/",
 )
 
 
@@ -36,7 +37,9 @@ def used(page: str) -> set[str]:
     return {name for names in re.findall(r'class="([^"]*)"', page) for name in names.split()}
 
 
-@pytest.mark.parametrize("path", ["/", "/clusters/lab/", "/clusters/lab/text/", "/api/docs", "/clusters/none/"])
+@pytest.mark.parametrize(
+    "path", ["/", "/clusters/lab/", "/clusters/lab/text/", "/clusters/lab/by-hand/", "/api/docs", "/clusters/none/"]
+)
 def test_page_loads_the_styles_of_its_classes(client: Client, path: str) -> None:
     working_world("lab")
     page = client.get(path).content.decode()

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from core.analysis.by_hand.model import WorkItem
-from core.analysis.gaps import Gap
+from core.analysis.by_hand.plans import short_name
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.kube.pods import node_of, requests_of
@@ -25,11 +25,14 @@ class PodShape(NamedTuple):
 class Shape(NamedTuple):
     """A Pod's hexagon, or else an icon.
 
+    name     with `suffix`, the short name that the diagram gives it, such as `web` and `x2k9d`
     color    the CSS class of the workload's color
     percent  a waiting Pod's larger request, as a share of the largest node
     slots    for a ReplicaSet, `exists`, `missing` or `surplus` for each Pod
     """
 
+    name: str
+    suffix: str = ""
     color: str = "workload-none"
     pod: PodShape | None = None
     icon: str = ""
@@ -47,30 +50,35 @@ def shape_of(view: ClusterView, item: WorkItem, capacity: dict[str, int]) -> Sha
     """Return the shape of an item. `capacity` is the full length of a request's bar."""
     kind, _, key = item.subject.partition("/")
     namespace, _, name = key.partition("/")
-    if kind == "pod":
-        pod = view.objects.get("pods", namespace, name)
-        return _pod_shape(view, pod, capacity) if pod else Shape(pod=PodShape(name, "ended"))
+    if kind == "pod" and (pod := view.objects.get("pods", namespace, name)):
+        return _pod_shape(view, pod, capacity)
+    if kind == "pod":  # it is deleted, but an EndpointSlice still lists it
+        prefix, _, suffix = item.title.rpartition("-")
+        return Shape(prefix or suffix, suffix if prefix else "", pod=PodShape(name, "ended"))
     if kind == "object" and (replica_set := view.objects.get(*key.split("/"))):
-        return _replica_set_shape(replica_set, item.gap)
-    return Shape(icon=ICONS.get(kind, "box"))
+        return _replica_set_shape(replica_set, item)
+    return Shape(item.title, icon=ICONS.get(kind, "box"))
 
 
-def _replica_set_shape(replica_set: Obj, gap: Gap | None) -> Shape:
-    owner = controller_of(replica_set) or replica_set["metadata"]
-    slots = _slots(gap.desired, gap.actual) if gap else ()
-    return Shape(color_class(owner["name"]), icon=ICONS["object"], slots=slots)
+def _replica_set_shape(replica_set: Obj, item: WorkItem) -> Shape:
+    namespace, name = key_of(replica_set)
+    owner = (controller_of(replica_set) or {}).get("name", name)
+    workload = owner if name.startswith(f"{owner}-") else name
+    suffix = name.removeprefix(workload).removeprefix("-")
+    slots = _slots(item.gap.desired, item.gap.actual) if item.gap else ()
+    title = short_name(f"{namespace}/{workload}")
+    return Shape(title, suffix, color_class(owner), icon=ICONS["object"], slots=slots)
 
 
 def _pod_shape(view: ClusterView, pod: Obj, capacity: dict[str, int]) -> Shape:
-    workload, _ = name_of(pod)
+    workload, suffix = name_of(pod)
     requests = requests_of(pod)
-    cpu, memory = requests.get("cpu", 0), requests.get("memory", 0)
-    shape = PodShape(workload, replica_of(view, pod).state, cpu, memory)
-    if node_of(pod):
-        return Shape(color_class(workload), shape)
+    state = replica_of(view, pod).state
+    hexagon = PodShape(workload, state, requests.get("cpu", 0), requests.get("memory", 0))
     shares = [requests.get(name, 0) / most for name, most in capacity.items() if most]
-    percent = min(100, round(100 * max(shares, default=0)))
-    return Shape(color_class(workload), shape, percent=percent)
+    percent = None if node_of(pod) else min(100, round(100 * max(shares, default=0)))
+    title = short_name(f"{key_of(pod).namespace}/{workload}")
+    return Shape(title, suffix, color_class(workload), hexagon, percent=percent)
 
 
 def _slots(desired: int, actual: int) -> tuple[str, ...]:

@@ -9,58 +9,57 @@ from core.lib.language import marked
 class RoleWords(NamedTuple):
     """The words for one role.
 
-    tab          the shortest name
+    icon, tab    its icon in the sprite, and its shortest name
     title        for the user who has the role
     instruction  what that user must do
     job          what the real loop watches and writes
     idle         what the loop watches, and that it has no work
-    others       the heading of the objects that need nothing
     """
 
+    icon: str
     tab: str
     name: str
     title: str
     instruction: str
     job: str
     idle: str
-    others: str
 
 
 WORDS = {
     ManualRole.REPLICA_SET: RoleWords(
+        icon="copy",
         tab=marked("ReplicaSets"),
         name=marked("ReplicaSet controller"),
         title=marked("You are the ReplicaSet controller"),
         instruction=marked("Create or delete Pods until the number is right."),
         job=marked("Counts the Pods of each ReplicaSet, and creates or deletes Pods."),
         idle=marked("This controller watches ReplicaSets, and each has the right number of Pods."),
-        others=marked("Other objects"),
     ),
     ManualRole.SCHEDULER: RoleWords(
+        icon="crosshair",
         tab=marked("Scheduler"),
         name=marked("Scheduler"),
         title=marked("You are the scheduler"),
         instruction=marked("Give each waiting Pod a node."),
         job=marked("Watches for Pods without a node, and chooses a node for each."),
         idle=marked("The scheduler watches for Pods without a node, and there are none."),
-        others=marked("Other Pods"),
     ),
     ManualRole.ENDPOINT_SLICE: RoleWords(
+        icon="split",
         tab=marked("Endpoints"),
         name=marked("EndpointSlice controller"),
         title=marked("You are the EndpointSlice controller"),
         instruction=marked("Send traffic only to ready Pods."),
         job=marked("Watches the Pods of each Service, and lists the ready ones as its endpoints."),
         idle=marked("This controller watches each Service's Pods, and all endpoints are up to date."),
-        others=marked("Other endpoints"),
     ),
     ManualRole.NODE_LIFECYCLE: RoleWords(
+        icon="server",
         tab=marked("Nodes"),
         name=marked("Node lifecycle controller"),
         title=marked("You are the node lifecycle controller"),
         instruction=marked("Mark the nodes that stop reporting."),
         job=marked("Watches the nodes' heartbeats, and marks and taints a node that stops reporting."),
         idle=marked("This controller watches the nodes' heartbeats, and no node needs a change."),
-        others=marked("Other nodes"),
     ),
 }
