@@ -231,7 +231,7 @@ controllers:
   week: 4
   documentation: https://kubernetes.io/docs/concepts/architecture/controller/
   core: [who-talks-to-etcd, five-wanted, take-an-inventory]
-  demos: [apply]
+  demos: [apply, by-hand]
   labs: [who-talks-to-etcd, five-wanted, nobody-overwrites-me]
   tasks:
     take-an-inventory: [queries]

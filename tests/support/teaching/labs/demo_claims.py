@@ -25,7 +25,8 @@ from core.web.dashboard.inspect.raft import logs
 from core.web.dashboard.marks.words import caption_of, details_of
 from core.web.dashboard.matrices.model import Filters
 from core.web.dashboard.matrices.selection import MATRICES, matrix_of
-from core.web.dashboard.parts.names import DETAIL
+from core.web.dashboard.parts.by_hand.rendering import card_html
+from core.web.dashboard.parts.names import BY_HAND, DETAIL
 from core.web.dashboard.parts.rendering import detail_of, html_of
 from tests.support.teaching.labs.pictures import text_of
 
@@ -86,8 +87,14 @@ def mark_lines(document: Document, now: float) -> Iterator[str]:
         yield from (f"{row.key} {row.mark.text} {details_of(row.mark)}" for row in card.rows if row.mark)
 
 
+def part_html(view: ClusterView, name: str) -> str:
+    if name.startswith(BY_HAND):
+        return card_html(view, name.removeprefix(BY_HAND), may_act=True)
+    return html_of(detail_of(view, name))
+
+
 def picture_of(view: ClusterView, scene: Presentation) -> str:
-    texts = [html_of(detail_of(view, part)) for part in scene.parts]
+    texts = [part_html(view, part) for part in scene.parts]
     if "etcd" in scene.parts:
         texts += etcd_lines(view)
     if scene.level == "components":

@@ -1,0 +1,6 @@
+nothing to do: [You are the scheduler, "! data-work-item"]
+no Pod appears: [You are the ReplicaSet controller, create-pod default/web-]
+it waits for a node: [worker-1, worker-2, worker-3, 2 CPUs]
+filters out: [Insufficient cpu, selected]
+is silent: [sends no heartbeats, mark-node-unknown worker-3]
+still count as ready: [mark-pods-not-ready worker-3]
