@@ -21,7 +21,7 @@ ROLES = {
     ManualRole.REPLICA_SET: (marked("ReplicaSet controller"), marked("Create the Pods that are missing.")),
     ManualRole.SCHEDULER: (marked("Scheduler"), marked("Give each new Pod a node.")),
     ManualRole.ENDPOINT_SLICE: (marked("EndpointSlice controller"), marked("Send users only to ready Pods.")),
-    ManualRole.NODE_LIFECYCLE: (marked("Node lifecycle controller"), marked("Give up on a silent node.")),
+    ManualRole.NODE_LIFECYCLE: (marked("Node lifecycle controller"), marked("Mark and taint a silent node.")),
 }
 
 
