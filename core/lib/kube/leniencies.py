@@ -210,6 +210,15 @@ PROBE_BACKOFF = Leniency(
     is_default=False,
     is_inherited=True,
 )
+VOLUME_NODE_AFFINITY = Leniency(
+    "volume-node-affinity",
+    noted("the kubelet mounts a PersistentVolume whose node affinity excludes its node"),
+    # Only a Pod that bypasses the scheduler can get there.
+    only_if=r"\A(?=[\s\S]*^[ |]*nodeName: )[\s\S]*(?:persistentVolumeClaim:|volumeClaimTemplates:)",
+    release="0.5.0",
+    is_default=False,
+    is_inherited=True,
+)
 UPLOAD_CHECKS = Leniency(
     "upload-checks", noted("an upload only warns about a misspelled field or an impossible answer")
 )
@@ -270,7 +279,7 @@ LENIENCIES = (
     *(IMAGE_NAMES, IMAGE_CONTENTS, ENDLESS_JOBS, CAPACITY, CLOSED_PROBE_PORTS, GNU_OPTIONS),
     *(EVICTED_STATUS, UNUSED_VOLUMES, HEY_CONNECTIONS),
     *(FIELD_CHECKS, KUBELET_ADMISSION, CONTAINER_SETUP, PROXY_LATENCY, DATABASE_LOGINS),
-    PROBE_BACKOFF,
+    *(PROBE_BACKOFF, VOLUME_NODE_AFFINITY),
     *(UPLOAD_CHECKS, SOLUTION_OUTPUT, GAME_DAY_OBJECTIVES, SERVER_KUBECONFIGS),
     *(OWN_PROGRAMS, WORKAROUNDS, ACCESS_RAILS, *GUARD_RAILS.values()),
 )

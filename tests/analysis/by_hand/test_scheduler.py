@@ -101,6 +101,7 @@ CASES = {
     "dead runtime": (fault("kill runtime/worker-1"), make_pod(), "would not start: the container runtime", "Pending"),
     "no claim": (nothing, claiming(make_pod()), NO_VOLUME, "Pending"),
     "local volume": (local_volume, claiming(make_pod()), NO_VOLUME, "Pending"),
+    "other zone": (disk_in_other_zone, claiming(make_pod()), NO_VOLUME, "Pending"),
 }
 
 

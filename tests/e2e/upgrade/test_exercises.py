@@ -219,6 +219,8 @@ def test_an_unknown_release_is_refused(tmp_path, release):
         *((each, PROBE_LOOP, "probe-backoff", each != "0.6.0") for each in ("", "0.2.0", "0.3.0", "0.5.0", "0.6.0")),
         ("0.5.0", "Add a `livenessProbe`. Only later does the Pod show `CrashLoopBackOff`.", "probe-backoff", False),
         ("0.5.0", "Wait until `reason == 'CrashLoopBackOff'`.", "probe-backoff", False),
+        ("0.5.0", "```\nnodeName: a\npersistentVolumeClaim: {}\n```", "volume-node-affinity", True),
+        ("0.5.0", "```\npersistentVolumeClaim: {}\n```", "volume-node-affinity", False),
         ("0.2.0", "Add a probe.", "closed-probe-ports", False),
         ("", "Set `readinessProbe.httpGet.port` to 8081.", "closed-probe-ports", False),
         ("", "The probe uses the wrong port.", "closed-probe-ports", True),

@@ -55,6 +55,17 @@ def sysctl(name, value):
     return pod(spec={"securityContext": {"sysctls": [{"name": name, "value": value}]}})
 
 
+def volume_elsewhere():
+    common = {"accessModes": ["ReadWriteOnce"], "storageClassName": ""}
+    volume = {"capacity": {"storage": "1Gi"}, "hostPath": {"path": "/tmp/x"}, "nodeAffinity": {"required": ELSEWHERE}}
+    claimed = {"nodeName": "worker-1", "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "x"}}]}
+    return [
+        create("v1", "PersistentVolume", spec=common | volume),
+        create("v1", "PersistentVolumeClaim", spec=common | {"resources": {"requests": {"storage": "1Gi"}}}),
+        pod(spec=claimed, volumeMounts=[{"name": "data", "mountPath": "/data"}]),
+    ]
+
+
 class Case(NamedTuple):
     """After `setup`, `command` prints `lenient` with the leniency, and `strict` without it."""
 
@@ -158,6 +169,7 @@ CASES = [
     ),
     Case(leniencies.KUBELET_ADMISSION, [pod(spec={"os": {"name": "windows"}})], "PodOSNotSupported"),
     Case(leniencies.KUBELET_ADMISSION, [pod(spec={"nodeName": "worker-1", "affinity": AFFINITY})], "NodeAffinity"),
+    Case(leniencies.VOLUME_NODE_AFFINITY, volume_elsewhere(), "ContainerCreating"),
     Case(leniencies.CONTAINER_SETUP, [NESTED_MOUNTS], "0/1"),
     Case(leniencies.CONTAINER_SETUP, [pod(workingDir="app")], "error", "/app", "kubectl exec x -- pwd"),
     *(

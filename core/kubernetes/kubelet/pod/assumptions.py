@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from core.kubernetes.kubelet.pod.assumed_ports import undeclared_probe_ports
 from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext
+from core.kubernetes.kubelet.pod.mounts import unreachable_volumes
 from core.kubernetes.kubelet.pod.pull_secrets import logins_for
 from core.kubernetes.kubelet.pod.security import APPARMOR_ANNOTATION, lacks_runtime_handler
 from core.kubernetes.kubelet.sysctls import refuse_sysctls, value_error
@@ -19,6 +20,7 @@ from core.lib.kube.leniencies import (
     IMAGE_NAMES,
     RUNTIME_HANDLERS,
     SYSCTLS,
+    VOLUME_NODE_AFFINITY,
 )
 from core.lib.kube.objects import annotations_of
 
@@ -39,6 +41,7 @@ def assumptions(sync: SyncContext, info: ContainerInfo, config: Config) -> Itera
         CONTAINER_SETUP: config.cwd and not info.spec["workingDir"].startswith("/"),
         SYSCTLS: refuse_sysctls(sync.pod, sync.settings.unsafe_sysctls) or value_error(sync.pod),
         RUNTIME_HANDLERS: lacks_runtime_handler(sync),
+        VOLUME_NODE_AFFINITY: bool(unreachable_volumes(sync)),
         APPARMOR_ANNOTATIONS: profile.startswith("localhost/") and not (config.security or DEFAULT_SECURITY).apparmor,
         IMAGE_CONTENTS: not image.known
         and not all(may_have_command(each, image.program) for each in config.command[:1]),

@@ -32,9 +32,9 @@ from core.kubernetes.runtime.volume_mounts import (
     key_of,
 )
 from core.lib.kube.hostpaths import provisioned_directory
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Obj, labels_of
 from core.lib.kube.quantities import whole
-from core.lib.kube.storage import CLAIMS, DISK_DRIVER, VOLUMES, claims_of, driver_of
+from core.lib.kube.storage import CLAIMS, DISK_DRIVER, VOLUMES, claims_of, driver_of, is_reachable
 from core.linux.kernel.encoding import from_text
 from core.linux.kernel.inodes import DEVICE, DIRECTORY, FILE, Tree, parent_of
 
@@ -97,6 +97,15 @@ def why_unmountable(sync: SyncContext, volume: Obj) -> str:
     if source["csi"]["driver"] != DISK_DRIVER:
         return NO_DRIVER.format(driver=source["csi"]["driver"])
     return NOT_SIMULATED.format(kind="inline CSI") if source is volume else ""
+
+
+def unreachable_volumes(sync: SyncContext) -> list[str]:
+    """Return the names of the Pod's PersistentVolumes whose node affinity excludes this node."""
+    volumes = list(filter(None, (_bound(sync, {"name": name}) for name in claims_of(sync.pod))))
+    node = sync.find("nodes", sync.node) if volumes else None
+    if node is None:
+        return []
+    return [each["metadata"]["name"] for each in volumes if not is_reachable(each, sync.node, labels_of(node))]
 
 
 def is_in_memory(volume: Obj) -> bool:

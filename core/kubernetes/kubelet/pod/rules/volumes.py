@@ -15,7 +15,7 @@ from core.kubernetes.kubelet.environment import ConfigError, resource_value
 from core.kubernetes.kubelet.pod import sizes
 from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, Wait, WriteVolume
 from core.kubernetes.kubelet.pod.context import Find, Kind, SyncContext
-from core.kubernetes.kubelet.pod.mounts import NOT_SIMULATED, why_unmountable
+from core.kubernetes.kubelet.pod.mounts import NOT_SIMULATED, unreachable_volumes, why_unmountable
 from core.kubernetes.kubelet.pod.projected import (
     ON_DISK,
     RESOURCES,
@@ -40,13 +40,14 @@ from core.kubernetes.runtime.quota import size_of
 from core.kubernetes.runtime.records import State
 from core.kubernetes.runtime.volume_mounts import PROJECTIONS, VolumeMount, directory_of
 from core.lib.kube.backoff import backoff
-from core.lib.kube.leniencies import CONTAINER_SETUP, UNUSED_VOLUMES
+from core.lib.kube.leniencies import CONTAINER_SETUP, UNUSED_VOLUMES, VOLUME_NODE_AFFINITY
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.overlay import CLUSTER_IS_FULL
 
 FAILED_MOUNT = 'MountVolume.SetUp failed for volume "{volume}" : {why}'
+WRONG_NODE = 'MountVolume.NodeAffinity check failed for volume "{volume}" : no matching NodeSelectorTerms'
 NOT_FOUND = '{kind} "{name}" not found'
 NO_SPACE = "write /var/lib/kubelet/pods/{folder}/{path}: no space left on device"
 NO_KEY = {
@@ -64,6 +65,8 @@ def check_mounts(sync: SyncContext) -> Iterator[Action]:
         if errors and (needed := list(_missing_volumes(sync.pod, sync.find, _used_by(sync.pod)))) != errors:
             errors = [*errors, UNUSED_VOLUMES.notice] if sync.allows(UNUSED_VOLUMES) else needed
         errors += [*_unmountable(sync), *_over_memory_limit(sync)]
+        if (elsewhere := unreachable_volumes(sync)) and not sync.allows(VOLUME_NODE_AFFINITY):
+            errors += [WRONG_NODE.format(volume=name) for name in elsewhere]
         if errors:
             yield from _report(sync, *errors)
 
