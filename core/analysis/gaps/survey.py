@@ -1,5 +1,6 @@
 """Finds all gaps of a cluster in one pass, and what holds each of them up."""
 
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from functools import cache
 from weakref import WeakKeyDictionary
@@ -17,12 +18,13 @@ from core.analysis.gaps.workloads import compare
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.kubernetes.apiserver.store.watchcache import WatchCache
+from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import Obj, key_of
 from core.lib.language import language
 
 ORDER = {kind: index for index, kind in enumerate(GapKind)}
 COUNTED = frozenset({GapKind.REPLICA_SETS, GapKind.PODS, GapKind.BINDING, GapKind.START, GapKind.STOP})
-"""The kinds of gap that `kubectl get` shows as counts. An exercise that hides anything has only these."""
+"""The kinds of gap that `kubectl get` shows as counts. An exercise that hides anything has only these, and a role's."""
 
 _memos: WeakKeyDictionary[WatchCache, Entries] = WeakKeyDictionary()
 """The results of each cluster's last pass. They are freed with its watch cache."""
@@ -81,6 +83,7 @@ def _survey(view: ClusterView) -> Survey:
     gaps += (gap for gap in pod_gaps(inventory, memo) if not gap.node or gap.component in view.parts)
     if view.hidden:
         gaps = [gap for gap in gaps if gap.kind in COUNTED]
+        gaps += _own_work(view, inventory, memo)
     else:
         gaps += endpoint_gaps(inventory, memo)
         gaps += () if view.is_past else rule_gaps(view, inventory, memo)
@@ -90,6 +93,14 @@ def _survey(view: ClusterView) -> Survey:
         _memos[view.objects] = memo.entries
     gaps.sort(key=lambda gap: (ORDER[gap.kind], gap.key, gap.node))
     return Survey([(workload, each.counts) for workload, each in compared if is_top_level(workload)], gaps)
+
+
+def _own_work(view: ClusterView, inventory: Inventory, memo: Memo) -> Iterator[Gap]:
+    """Yield the gaps that are not counts, but that the user has to close. They point at no hidden component."""
+    if ManualRole.ENDPOINT_SLICE in view.manual_roles:
+        yield from endpoint_gaps(inventory, memo)
+    if ManualRole.NODE_LIFECYCLE in view.manual_roles:
+        yield from node_gaps(inventory, overdue_nodes(view), memo)
 
 
 def overdue_nodes(view: ClusterView) -> frozenset[str]:
