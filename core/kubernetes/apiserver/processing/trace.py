@@ -80,6 +80,8 @@ class Trace:
 
     def __post_init__(self) -> None:
         self._last = self.stopwatch()
+        if self.request.user_agent == BY_HAND_AGENT and self.request.is_dry_run:
+            self.is_recorded = False  # a preview would look like a request that the user has sent
 
     def note(self, stage: Stage, verdict: str, who: str = "") -> None:
         """Record that the request passed `stage` with `verdict`. `who` names the plugin, rule or user concerned."""
