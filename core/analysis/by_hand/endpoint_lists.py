@@ -18,12 +18,14 @@ from core.kubernetes.controllers.network.endpointslice import (
     ports_in,
     slice_requests,
 )
-from core.kubernetes.controllers.network.endpointutil import pods_behind, ports_of
+from core.kubernetes.controllers.network.endpointutil import culprit_of, pods_behind, ports_of
+from core.lib.kube import unreadable
 from core.lib.kube.grouping import group_by
-from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.objects import Key, Obj, is_deleting, key_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.requests import Request
-from core.lib.kube.services import selector_of
+from core.lib.kube.services import selector_of, selects
+from core.lib.language import tr
 
 
 class Entry(NamedTuple):
@@ -63,12 +65,32 @@ class EndpointList:
         self.slices = [each for each in slices if str(self.key) in by_service(each) and not is_deleting(each)]
         self.listed = group_by(_entries(self.slices), lambda entry: entry.name)
         candidates = inventory.pods_labeled(self.key.namespace, *next(iter(selector_of(service).items())))
-        self.desired = {entry.name: entry for entry in map(self.entry_of, pods_behind(service, candidates))}
+        self.desired: dict[str, Entry] = {}
+        self._unreadable: set[str] = set()
+        for pod in pods_behind(service, candidates):
+            try:
+                self.desired[str(key_of(pod))] = self.entry_of(pod)
+            except Exception as error:
+                unreadable.report(error, culprit_of(service, pod))
+                self._unreadable.add(str(key_of(pod)))
+
+    def names(self) -> list[str]:
+        """Return the names of the endpoints that are listed or desired, except those of unreadable Pods."""
+        return sorted({*self.listed, *self.desired} - self._unreadable)
 
     def entry_of(self, pod: Obj) -> Entry:
         """Return the entry for a Pod that has an IP address."""
         node = self.view.objects.get("nodes", "", node_of(pod))
         return Entry(str(key_of(pod)), ports_of(self.service, pod), endpoint_of(self.service, pod, node))
+
+    def unready_reason(self, name: str) -> str:
+        """Say in a word or two why the real controller would not list an endpoint as ready."""
+        pod = self.view.objects.get("pods", *Key.parse(name))
+        if pod is None:
+            return tr("deleted") if "/" in name else tr("not a Pod")
+        if is_deleting(pod):
+            return tr("terminating")
+        return tr("not ready") if selects(self.service, pod) else tr("not selected")
 
     def without(self, name: str) -> list[Entry]:
         """Return the listed entries, except those with this name."""

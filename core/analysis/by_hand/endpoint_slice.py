@@ -5,16 +5,17 @@ A difference that changes no traffic, such as an unlisted Pod that is not ready,
 
 from collections.abc import Iterator
 
+from core.analysis.by_hand import endpoint_consequences
 from core.analysis.by_hand.endpoint_lists import EndpointList, Entry
 from core.analysis.by_hand.model import Action, BadAction, Choice, Verb, Work, WorkItem
-from core.analysis.by_hand.plans import Consequence, Plan, Planner, find, fine, harmful, short_name
+from core.analysis.by_hand.plans import Plan, Planner, find, fine, short_name
 from core.analysis.gaps import Gap, Reason
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.manual_roles import ManualRole
-from core.lib.kube.objects import Key, is_deleting, key_of
+from core.lib.kube.objects import is_deleting, key_of
 from core.lib.kube.requests import Request
 from core.lib.kube.services import selector_of
-from core.lib.language import tr, trn
+from core.lib.language import tr
 
 
 def work(view: ClusterView, gaps: list[Gap]) -> Work:
@@ -30,12 +31,12 @@ def work(view: ClusterView, gaps: list[Gap]) -> Work:
 
 def _items(endpoints: EndpointList, gap: Gap | None) -> Iterator[WorkItem]:
     named = {*gap.missing, *gap.stale} if gap else set()
-    for name in sorted({*endpoints.listed, *endpoints.desired}):
+    for name in endpoints.names():
         yield WorkItem(
             subject=f"pod/{name}" if "/" in name else f"service/{endpoints.key}",
             title=short_name(name),
             detail=_detail(endpoints, name),
-            choices=tuple(_choices(endpoints, name, is_open=name in named)),
+            choices=tuple(_choices(endpoints, name)),
             gap=gap if name in named else None,
         )
     if not named and endpoints.requests(endpoints.refreshed()):
@@ -53,8 +54,8 @@ def _items(endpoints: EndpointList, gap: Gap | None) -> Iterator[WorkItem]:
 def _detail(endpoints: EndpointList, name: str) -> str:
     desired, listed, service = endpoints.desired.get(name), endpoints.listed.get(name), endpoints.key.name
     if desired is None:
-        return tr("{state}, but still listed in {service}", state=_why_not(endpoints, name), service=service)
-    state = tr("ready") if desired.is_ready else _why_not(endpoints, name)
+        return tr("{state}, but still listed in {service}", state=endpoints.unready_reason(name), service=service)
+    state = tr("ready") if desired.is_ready else endpoints.unready_reason(name)
     if listed is None:
         return tr("{state}; not listed in {service}", state=state, service=service)
     if not all(map(desired.has_same_target, listed)):
@@ -64,50 +65,30 @@ def _detail(endpoints: EndpointList, name: str) -> str:
     return tr("{state}; listed as not ready in {service}", state=state, service=service)
 
 
-def _why_not(endpoints: EndpointList, name: str) -> str:
-    """Say in a word or two why the real controller would not list this endpoint as ready."""
-    pod = endpoints.view.objects.get("pods", *Key.parse(name))
-    if pod is None:
-        return tr("deleted") if "/" in name else tr("not a Pod")
-    if is_deleting(pod):
-        return tr("terminating")
-    is_selected = selector_of(endpoints.service).items() <= (pod["metadata"].get("labels") or {}).items()
-    return tr("not ready") if is_selected and key_of(pod).namespace == endpoints.key.namespace else tr("not selected")
-
-
-def _choices(endpoints: EndpointList, name: str, *, is_open: bool) -> Iterator[Choice]:
-    """Yield every choice that changes the entry, with the real controller's first."""
-    service, desired, listed = str(endpoints.key), endpoints.desired.get(name), endpoints.listed.get(name, [])
-    for entry in [] if desired is None else [desired, desired.with_readiness(is_ready=not desired.is_ready)]:
-        is_offered = entry is desired or (entry.is_ready and not is_open)
-        if not is_offered or listed == [entry]:
-            continue
-        if entry.is_ready:
-            label = tr("Add to {service}", service=endpoints.key.name)
-            yield Choice(Action(Verb.ADD_ENDPOINT, service, name), label, f"service/{service}")
-        else:
+def _choices(endpoints: EndpointList, name: str) -> Iterator[Choice]:
+    """Yield the choices for one endpoint, with the real controller's first."""
+    service, short = str(endpoints.key), endpoints.key.name
+    desired, listed = endpoints.desired.get(name), endpoints.listed.get(name, [])
+    add = Choice(Action(Verb.ADD_ENDPOINT, service, name), tr("Add to {service}", service=short), f"service/{service}")
+    if desired is not None and desired.is_ready and listed != [desired]:
+        yield add
+    if desired is not None and not desired.is_ready:
+        if listed != [desired]:
             yield Choice(Action(Verb.MARK_ENDPOINT_NOT_READY, service, name), tr("List as not ready"))
+        if not any(entry.is_ready for entry in listed):
+            yield add
     if listed:
-        label = tr("Remove from {service}", service=endpoints.key.name)
-        yield Choice(Action(Verb.REMOVE_ENDPOINT, service, name), label)
+        yield Choice(Action(Verb.REMOVE_ENDPOINT, service, name), tr("Remove from {service}", service=short))
 
 
 def _add(view: ClusterView, action: Action) -> Plan:
     endpoints = _endpoints_of(view, action)
     entry = _entry_of(endpoints, action).with_readiness(is_ready=True)
-    desired, names = endpoints.desired.get(entry.name), _names(action)
-    if desired is None or not desired.is_ready:
-        state = _why_not(endpoints, entry.name)
-        consequence = harmful(tr("{service} would send requests to a Pod that is {state}.", state=state, **names))
-    elif not entry.ports and endpoints.service["spec"].get("ports"):
-        consequence = fine(tr("The Pod would get no requests, because it lacks the Service's named target port."))
-    else:
-        consequence = fine(tr("kube-proxy would then send requests for {service} to this Pod.", **names))
     return Plan(
         requests=_writes(endpoints, [*endpoints.without(entry.name), entry]),
         change=f"endpoints: {entry.endpoint['addresses'][0]}, ready: true",
-        consequence=consequence,
-        done=tr("You added {pod} to {service}.", **names),
+        consequence=endpoint_consequences.of_addition(endpoints, entry),
+        done=tr("You added {pod} to {service}.", **_names(action)),
     )
 
 
@@ -118,7 +99,7 @@ def _mark_not_ready(view: ClusterView, action: Action) -> Plan:
     return Plan(
         requests=_writes(endpoints, entries),
         change=f"endpoints: {entry.endpoint['addresses'][0]}, ready: false",
-        consequence=_withdrawn(endpoints, action, entries),
+        consequence=endpoint_consequences.of_withdrawal(endpoints, action.argument, entries),
         done=tr("You listed {pod} as not ready in {service}.", **_names(action)),
     )
 
@@ -131,7 +112,7 @@ def _remove(view: ClusterView, action: Action) -> Plan:
     return Plan(
         requests=_writes(endpoints, entries),
         change=f"endpoints: -{endpoints.listed[action.argument][0].endpoint['addresses'][0]}",
-        consequence=_withdrawn(endpoints, action, entries),
+        consequence=endpoint_consequences.of_withdrawal(endpoints, action.argument, entries),
         done=tr("You removed {pod} from {service}.", **_names(action)),
     )
 
@@ -167,20 +148,6 @@ def _writes(endpoints: EndpointList, entries: list[Entry]) -> list[Request]:
     if not requests:
         raise BadAction(tr("The EndpointSlices already have this change."))
     return requests
-
-
-def _withdrawn(endpoints: EndpointList, action: Action, remaining: list[Entry]) -> Consequence:
-    """Return the consequence if an endpoint is no longer ready, or no longer listed."""
-    desired, ready = endpoints.desired.get(action.argument), sum(entry.is_ready for entry in remaining)
-    left = trn(
-        "{service} would have {count} ready endpoint.",
-        "{service} would have {count} ready endpoints.",
-        ready,
-        **_names(action),
-    )
-    if desired is not None and desired.is_ready:
-        return harmful(tr("A ready Pod would get no requests. {consequence}", consequence=left))
-    return fine(left)
 
 
 def _names(action: Action) -> dict[str, str]:

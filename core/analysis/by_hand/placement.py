@@ -20,7 +20,7 @@ from core.kubernetes.kubelet.pod_workers import PodWorkers
 from core.kubernetes.runtime import Disk
 from core.kubernetes.scheduler.diagnosis import Diagnosis
 from core.kubernetes.scheduler.framework import SKIP, CycleState, Status
-from core.kubernetes.scheduler.plugins.volumebinding import UNBOUND_IMMEDIATE, PodVolumes, VolumeBinding
+from core.kubernetes.scheduler.plugins.volumebinding import UNBOUND_IMMEDIATE, PodVolumes, VolumeBinding, selected_nodes
 from core.kubernetes.scheduler.podinfo import pod_info
 from core.lib.kube.nodes import readiness
 from core.lib.kube.objects import Obj, is_deleting, revision_of
@@ -128,6 +128,8 @@ class Placement:
             return ""
         if UNBOUND_IMMEDIATE in rejection.reasons:
             return tr("The Pod would not start until its claim has a volume.")
+        if others := sorted(set(selected_nodes(self._diagnosis.handle, pod_info(self.pod)).values()) - {self.name, ""}):
+            return tr("The Pod might not start: its volume is being created for {node}.", node=others[0])
         return tr("The Pod would not start: its volume is not available on {node}.", node=self.name)
 
     def _evicted(self) -> str:

@@ -42,7 +42,7 @@ class Replicas(NamedTuple):
         """The ReplicaSet's `spec.replicas`."""
         return replicas_of(self.owner)
 
-    def count(self, change: int = 0) -> str:
+    def ratio(self, change: int = 0) -> str:
         """Return a phrase such as `2 of 3 Pods`, after a change in their number."""
         return trn(
             "{actual} of {count} Pod", "{actual} of {count} Pods", self.desired, actual=len(self.active) + change
@@ -64,7 +64,7 @@ def work(view: ClusterView, gaps: list[Gap]) -> Work:
 
 
 def _item(replicas: Replicas, gap: Gap | None) -> WorkItem:
-    key, details = key_of(replicas.owner), [replicas.count()]
+    key, details = key_of(replicas.owner), [replicas.ratio()]
     if orphans := replicas.claimed.adopt:
         details.append(trn("{count} matching Pod has no owner", "{count} matching Pods have no owner", len(orphans)))
     if unselected := replicas.claimed.release:
@@ -175,7 +175,7 @@ def _owns(owner: Obj, pod: Obj) -> bool:
 
 def _recounted(replicas: Replicas, change: int) -> Consequence:
     """A change is harmful if it leads away from the desired number."""
-    surplus, count = len(replicas.active) + change - replicas.desired, replicas.count(change)
+    surplus, count = len(replicas.active) + change - replicas.desired, replicas.ratio(change)
     if surplus > 0 and change > 0:
         return harmful(tr("The ReplicaSet would have too many: {pods}.", pods=count))
     if surplus < 0 and change < 0:

@@ -5,12 +5,14 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from core.analysis.by_hand import endpoint_slice, node_lifecycle, replica_set, scheduler
-from core.analysis.by_hand.model import Action, Verb, Work, WorkItem
+from core.analysis.by_hand.model import Action, BadAction, Verb, Work, WorkItem
 from core.analysis.by_hand.plans import Plan, Planner
 from core.analysis.gaps import Gap, gaps_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
+from core.lib.kube import unreadable
 from core.lib.kube.manual_roles import ManualRole
+from core.lib.language import tr
 
 
 class Job(NamedTuple):
@@ -41,9 +43,17 @@ def role_of(action: Action) -> ManualRole:
     return next(role for role, job in JOBS.items() if action.verb in job.planners)
 
 
-@isolating
 def plan_of(view: ClusterView, action: Action) -> Plan:
     """Return the requests of an action, and their consequence. Raises BadAction or ObjectMissing."""
+    try:
+        return _plan(view, action)
+    except Exception as error:
+        unreadable.report(error, action.subject)
+        raise BadAction(tr(unreadable.EXPLANATION)) from None
+
+
+@isolating
+def _plan(view: ClusterView, action: Action) -> Plan:
     return JOBS[role_of(action)].planners[action.verb](view, action)
 
 

@@ -10,7 +10,9 @@ from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import clone, labels_of
 from core.lib.kube.wellknown import SERVICE_NAME, ZONE
 from tests.support.analysis.by_hand import Player
+from tests.support.analysis.manual_roles import do
 from tests.support.kubernetes.controllers.stage import pod, service
+from tests.support.linux.programs.node.shell import on_node
 
 pytestmark = pytest.mark.django_db
 
@@ -33,6 +35,13 @@ def add_unready_pod(player):
     lone["spec"]["containers"][0]["readinessProbe"] = {"tcpSocket": {"port": 81}}
     player.world.create("pods", lone)
     player.world.run(5)
+
+
+def served_by(player):
+    """Return the Pods that the rules of a node lead to."""
+    rules, _ = on_node(player.world, "worker-1", "iptables-save")
+    addresses = {key: player.pod(key.partition("/")[2])["status"]["podIP"] for key in player.web_pods()}
+    return {key for key, address in addresses.items() if f"--to-destination {address}:80" in rules}
 
 
 def other(player, title):
@@ -103,7 +112,7 @@ def test_you_can_list_an_unready_pod_as_ready_and_then_must_correct_it(player):
     action = str(other(player, "lone").choices[1].action)
     assert player.preview(action).outlook is Outlook.HARMFUL
 
-    assert player.send(action).endswith("web would send requests to a Pod that is not ready.")
+    assert player.send(action).endswith("web would use a Pod that should get no requests (not ready).")
 
     assert player.items() == [("lone", "not ready; listed as ready in web", ["List as not ready", "Remove from web"])]
     assert player.finish_work() == ["mark-endpoint-not-ready"]
@@ -114,6 +123,26 @@ def test_removing_a_ready_pod_is_harmful(player):
     message = player.send(f"remove-endpoint default/web {player.web_pods()[0]}")
     assert message.endswith("A ready Pod would get no requests. web would have 1 ready endpoint.")
     assert len(endpoints_of(player)) == 1
+
+
+def test_requests_follow_the_endpoints_that_you_choose(player):
+    first, second = player.web_pods()
+    player.send(f"remove-endpoint default/web {first}")
+    assert served_by(player) == {second}
+
+    assert "web would send requests to this Pod" in player.preview(f"add-endpoint default/web {first}").consequence
+    player.send(f"add-endpoint default/web {first}")
+
+    assert served_by(player) == {first, second}
+
+
+def test_a_pod_on_a_stopped_node_is_a_bad_endpoint_although_it_is_marked_as_ready(player):
+    key = player.web_pods()[0]
+    node = player.pod(key.partition("/")[2])["spec"]["nodeName"]
+    do(player.world, f"kill node/{node}", wait=1)
+
+    assert "Warning" not in player.send(f"remove-endpoint default/web {key}")
+    assert player.send(f"add-endpoint default/web {key}").endswith(f"it is marked as ready, but {node} is down.")
 
 
 def test_an_endpoint_without_a_pod_stays_until_you_remove_it(player):

@@ -1,0 +1,46 @@
+"""Predicts where a Service's requests go after you change one of its endpoints."""
+
+from core.analysis.by_hand.endpoint_lists import EndpointList, Entry
+from core.analysis.by_hand.plans import Consequence, fine, harmful, short_name
+from core.kubernetes.controllers.network.endpointutil import is_headless
+from core.lib.language import tr, trn
+
+
+def of_addition(endpoints: EndpointList, entry: Entry) -> Consequence:
+    """Return the consequence of listing a Pod as ready."""
+    desired, service = endpoints.desired.get(entry.name), short_name(endpoints.key)
+    if desired is None or not desired.is_ready:
+        state = endpoints.unready_reason(entry.name)
+        return harmful(
+            tr("{service} would use a Pod that should get no requests ({state}).", service=service, state=state)
+        )
+    if node := _stopped_node(endpoints, entry):
+        return harmful(tr("Requests to this Pod would fail: it is marked as ready, but {node} is down.", node=node))
+    if is_headless(endpoints.service):
+        return fine(tr("DNS would return this Pod's address for {service}.", service=service))
+    if not entry.ports:
+        return fine(tr("The Pod would get no requests, because it lacks the Service's named target port."))
+    return fine(
+        tr("Once kube-proxy has updated its rules, {service} would send requests to this Pod.", service=service)
+    )
+
+
+def of_withdrawal(endpoints: EndpointList, name: str, remaining: list[Entry]) -> Consequence:
+    """Return the consequence if the endpoint `name` is no longer ready, or no longer listed."""
+    left = trn(
+        "{service} would have {count} ready endpoint.",
+        "{service} would have {count} ready endpoints.",
+        sum(entry.is_ready for entry in remaining),
+        service=short_name(endpoints.key),
+    )
+    desired = endpoints.desired.get(name)
+    is_working = desired is not None and desired.is_ready and not _stopped_node(endpoints, desired)
+    return (
+        harmful(tr("A ready Pod would get no requests. {consequence}", consequence=left)) if is_working else fine(left)
+    )
+
+
+def _stopped_node(endpoints: EndpointList, entry: Entry) -> str:
+    """Return the name of an endpoint's node if its machine does not run."""
+    machine = endpoints.view.parts.get(f"node/{entry.endpoint.get('nodeName', '')}")
+    return machine.node if machine is not None and not machine.runs else ""
