@@ -11,7 +11,7 @@ from tests.support.world import World, played_once
 
 @played_once
 def web_world(*faults: str) -> World:
-    """The ReplicaSet `web` has one Pod on each of three nodes, and a Service. Then the faults happen."""
+    """Inject faults into a cluster whose ReplicaSet `web` has one Pod on each of three nodes."""
     world = World()
     world.create("replicasets.apps", replica_set())
     world.create("services", service())

@@ -6,6 +6,7 @@ from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj
 from core.lib.language import marked, tr, trn
 
+WEIGHTED = 2  # the index among a plugin's scores for a node
 ADVANTAGES = {
     # scoring plugin → what its higher score says about a node
     "NodeResourcesFit": marked("More of its CPU and memory is free."),
@@ -22,8 +23,10 @@ def why_this_node(decision: Decided, pod: Obj) -> list[str]:
     """Return the sentences about a decision that has a winner."""
     fitting = [node for node in decision.nodes if not node.reason]
     rejected = group_by((node for node in decision.nodes if node.reason), lambda node: node.reason)
-    if len(fitting) > 1:
-        sentences = [_tie(decision, fitting)] if decision.equals else _best_score(decision, *fitting[:2])
+    if decision.equals:
+        sentences = [_tie(decision, fitting)]
+    elif len(fitting) > 1:
+        sentences = _best_score(decision, *fitting[:2])
     elif (pod.get("status") or {}).get("nominatedNodeName") == decision.winner:
         sentences = [tr("The Pod is already nominated for {node}.", node=decision.winner)]
     else:
@@ -34,7 +37,7 @@ def why_this_node(decision: Decided, pod: Obj) -> list[str]:
 def _tie(decision: Decided, fitting: list[Considered]) -> str:
     others = [node.name for node in fitting[1:] if node.total == fitting[0].total]
     if len(others) + 1 < decision.equals:  # a decision records only the best nodes
-        return tr("{count} nodes share the best score, so any of them would do.", count=decision.equals)
+        return tr("{count} nodes share the best score.", count=decision.equals)
     return trn(
         "{node} has the best score, and {others} would be just as good.",
         "{node} has the best score, and {others} would all be just as good.",
@@ -46,8 +49,8 @@ def _tie(decision: Decided, fitting: list[Considered]) -> str:
 
 def _best_score(decision: Decided, best: Considered, second: Considered) -> list[str]:
     """Name the plugin that gives the winner its largest lead."""
-    scores = decision.scores or {}
-    leads = {plugin: points[-1] - scores[second.name][plugin][-1] for plugin, points in scores[best.name].items()}
+    own, other = ((decision.scores or {})[node.name] for node in (best, second))
+    leads = {plugin: own[plugin][WEIGHTED] - other[plugin][WEIGHTED] for plugin in own}
     plugin = max(leads, key=leads.__getitem__)
     totals = {"node": best.name, "best": best.total, "other": second.name, "second": second.total}
     comparison = tr("{node} has the best score: {best}, against {second} for {other}.", **totals)

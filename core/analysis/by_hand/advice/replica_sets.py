@@ -9,8 +9,10 @@ from core.journal.events import Compared
 from core.kubernetes.controllers.workloads.replicaset import ReplicaSetController
 from core.lib.kube.objects import Key, Obj, controller_of, key_of
 from core.lib.kube.requests import Request
-from core.lib.language import tr, trn
+from core.lib.language import marked, tr, trn
 from core.simulator.engine.analysis.dry_run import DryRun, Reconciliation
+
+RANKING = marked("The controller first deletes Pods that are not ready, share a node or are new.")
 
 
 def advice(view: ClusterView) -> Iterator[Suggestion]:
@@ -35,7 +37,11 @@ def _suggestions(reconciliation: Reconciliation) -> Iterator[Suggestion]:
 def _creation(owner: Obj, pods: Compared, created: int) -> Suggestion:
     """The new Pods are all alike, so one suggestion stands for them."""
     key = key_of(owner)
-    how_many = trn("The controller would create {count} Pod.", "The controller would create {count} Pods.", created)
+    how_many = trn(
+        "The controller would create {count} Pod.",
+        "The controller would create {count} Pods.",
+        created,
+    )
     return Suggestion(
         tr("Create a Pod for {name}.", name=short_name(key)),
         Action(Verb.CREATE_POD, str(key)),
@@ -47,9 +53,9 @@ def _deletion(owner: Obj, pods: Compared, write: Request) -> Suggestion:
     pod = Key(write.namespace, write.name)
     reason = _compared(key_of(owner), pods)
     if pods.desired:
-        order = tr("The controller prefers to delete Pods that are not ready, that share a node, or that are new.")
-        reason = f"{reason} {order}"
-    return Suggestion(tr("Delete the Pod {pod}.", pod=short_name(pod)), Action(Verb.DELETE_POD, str(pod)), reason)
+        reason = f"{reason} {tr(RANKING)}"
+    text = tr("Delete the Pod {pod}.", pod=short_name(pod))
+    return Suggestion(text, Action(Verb.DELETE_POD, str(pod)), reason)
 
 
 def _compared(key: Key, pods: Compared) -> str:

@@ -9,9 +9,10 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.lib.kube import unreadable
 from core.lib.kube.manual_roles import ManualRole
-from core.lib.language import tr
+from core.lib.language import marked, tr
 
 SUGGESTIONS_MAX = 20
+OUTAGE = marked("{cause}, so Kubernetes could change nothing now, and neither can you.")
 
 Adviser = Callable[[ClusterView], Iterator[Suggestion | str]]
 """Yields suggestions, and sentences for the note. The loop runs only as far as you iterate."""
@@ -27,8 +28,7 @@ ADVISERS: dict[ManualRole, Adviser] = {
 def advise(view: ClusterView, role: ManualRole) -> Advice:
     """Return what the role's real loop would do now. The role does not have to be taken."""
     if cause := outage(view):
-        note = tr("{cause}, so Kubernetes could change nothing now, and neither can you.", cause=cause.sentence)
-        return Advice(role, (), note)
+        return Advice(role, (), tr(OUTAGE, cause=cause.sentence))
     with unreadable.collecting() as skipped:
         suggestions, notes = _collect(view.unfiltered or view, ADVISERS[role])
     if not (suggestions or notes or skipped):
@@ -47,6 +47,6 @@ def _collect(view: ClusterView, adviser: Adviser) -> tuple[list[Suggestion], lis
         elif len(suggestions) < SUGGESTIONS_MAX:
             suggestions.append(found)
         else:
-            notes.append(tr("These are the first {count} steps. Ask again to see more.", count=SUGGESTIONS_MAX))
+            notes.append(tr("These are only the first {count} steps.", count=SUGGESTIONS_MAX))
             break
     return suggestions, notes

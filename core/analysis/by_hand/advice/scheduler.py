@@ -1,6 +1,6 @@
-"""Translates the scheduler's writes. Each Pod is placed on the assumption that the earlier ones were."""
+"""Translates the scheduler's writes. Each Pod's node assumes that the earlier Pods are bound."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from core.analysis.by_hand.advice.names import short_name
 from core.analysis.by_hand.advice.node_choice import why_this_node
@@ -11,21 +11,22 @@ from core.journal.events import Decided
 from core.kubernetes.scheduler.queue import SubQueue
 from core.kubernetes.scheduler.scheduler import Scheduler
 from core.lib.kube.grouping import group_by
-from core.lib.language import tr
+from core.lib.language import marked, tr
 from core.simulator.engine.analysis.dry_run import DryRun, Reconciliation
+
+VOLUME_FIRST = marked("The scheduler would request the Pod's volume there, and wait for it.")
+PREEMPTION = marked("No node fits, so the scheduler would preempt Pods of lower priority.")
 
 
 def advice(view: ClusterView) -> Iterator[Suggestion | str]:
-    """Yield the Bindings and preemptions in the order of the queue, and then the Pods that must wait."""
+    """Yield the Bindings and preemptions in the order of the queue, then the Pods that wait."""
     run = DryRun(Scheduler, "pods", view.objects, view.now)
-    if gated := [key for key, queued in run.loop.queue.pods.items() if queued.where is SubQueue.GATED]:
-        yield tr("The scheduler ignores Pods with a scheduling gate: {pods}.", pods=_listed(gated))
+    queued = run.loop.queue.pods
+    if gated := _listed(key for key in queued if queued[key].where is SubQueue.GATED):
+        yield tr("The scheduler ignores Pods with a scheduling gate: {pods}.", pods=gated)
     unschedulable: list[Decided] = []
-    waiting_for_volumes: list[str] = []
-    for reconciliation in run.reconciliations():
-        decision = next((each for each in reconciliation.events if isinstance(each, Decided)), None)
-        if decision is None:
-            continue
+    without_volume: list[str] = []
+    for decision, reconciliation in _decisions(run):
         if decision.victims:
             yield _preemption(decision)
         elif not decision.winner:
@@ -33,32 +34,39 @@ def advice(view: ClusterView) -> Iterator[Suggestion | str]:
         elif any(write.subresource != "status" for write in reconciliation.writes):
             yield _binding(decision, reconciliation)
         else:
-            waiting_for_volumes.append(decision.pod)
+            without_volume.append(decision.pod)
     for message, decisions in group_by(unschedulable, lambda each: each.message).items():
-        text = tr("Leave {pods} waiting: no node fits.", pods=_listed([each.pod for each in decisions]))
+        pods = _listed(each.pod for each in decisions)
+        text = tr("Leave {pods} waiting: no node fits.", pods=pods)
         yield Suggestion(text, reason=quoted(message))
-    if waiting_for_volumes:
-        pods = _listed(waiting_for_volumes)
-        yield tr("The scheduler would not bind {pods} until the requested volumes exist.", pods=pods)
+    if pods := _listed(without_volume):
+        yield tr("The scheduler would not bind {pods} until the volumes exist.", pods=pods)
+
+
+def _decisions(run: DryRun[Scheduler]) -> Iterator[tuple[Decided, Reconciliation]]:
+    for reconciliation in run.reconciliations():
+        events = reconciliation.events
+        yield from ((event, reconciliation) for event in events if isinstance(event, Decided))
 
 
 def _binding(decision: Decided, reconciliation: Reconciliation) -> Suggestion:
-    names = {"pod": short_name(decision.pod), "node": decision.winner}
+    text = tr("Bind {pod} to {node}.", pod=short_name(decision.pod), node=decision.winner)
     reasons = why_this_node(decision, reconciliation.subject)
     if not any(write.subresource == "binding" for write in reconciliation.writes):
-        reasons.append(tr("The scheduler would first request the Pod's volume there, and bind the Pod once it exists."))
-    action = Action(Verb.BIND, decision.pod, decision.winner)
-    return Suggestion(tr("Bind {pod} to {node}.", **names), action, " ".join(reasons))
+        reasons.append(tr(VOLUME_FIRST))
+    return Suggestion(text, Action(Verb.BIND, decision.pod, decision.winner), " ".join(reasons))
 
 
 def _preemption(decision: Decided) -> Suggestion:
-    """A Binding alone would make the kubelet reject the Pod, so this has no action."""
-    names = {"pod": short_name(decision.pod), "node": decision.promised, "victims": _listed(list(decision.victims))}
-    return Suggestion(
-        tr("Delete {victims} to make room for {pod} on {node}.", **names),
-        reason=tr("No node fits, so the scheduler would delete Pods of lower priority. This is called preemption."),
+    """A Binding alone would overfill the node, so this has no action."""
+    text = tr(
+        "Delete {victims} to make room for {pod} on {node}.",
+        victims=_listed(decision.victims),
+        pod=short_name(decision.pod),
+        node=decision.promised,
     )
+    return Suggestion(text, reason=tr(PREEMPTION))
 
 
-def _listed(pods: list[str]) -> str:
+def _listed(pods: Iterable[str]) -> str:
     return short_list([short_name(pod) for pod in pods])

@@ -1,8 +1,8 @@
-"""Runs a real control loop on a fixed set of objects, and records its writes instead of sending them.
+"""Runs a real control loop on fixed objects, and records its writes instead of sending them.
 
-Every request succeeds, so admission and validation play no part. The loop's informers receive its own updates and
-patches, as they would from a watch: two ReplicaSets never adopt the same Pod. They receive no creations or deletions.
-Each key is reconciled once, and no time passes.
+Every request succeeds, so admission and validation play no part. The loop's informers receive its
+own updates and merge patches, so two ReplicaSets never adopt the same Pod. They receive no
+creations or deletions. Each key is reconciled once, and no time passes.
 """
 
 from collections.abc import Iterator
@@ -49,12 +49,13 @@ class DryRun(Generic[Loop]):
         self._events: list[JournalEvent] = []
         loop_id = LoopId(loop_class.name, "", loop_class.name)
         context = detached_context(Context, loop_id, Agenda(now), self._informers, seed="")
-        self.loop = loop_class(replace(context, record=self._events.append, is_watched=lambda: True))
+        recording = replace(context, record=self._events.append, is_watched=lambda: True)
+        self.loop = loop_class(recording)
         self.loop.start()
         self.loop.open()
 
     def reconciliations(self) -> Iterator[Reconciliation]:
-        """Reconcile the keys in the order of the loop's queue. Skip and report an unreadable object."""
+        """Reconcile the keys in the order of the loop's queue. Skip an unreadable object."""
         while (item := self.loop.queue.get()) is not None:
             key, _ = item  # without `done`, the queue never returns this key again
             subject = self._informers(self._resource).by_key(key)
@@ -76,7 +77,7 @@ class DryRun(Generic[Loop]):
             call = coroutine.send(None)
             while True:
                 writes += call.requests
-                call = coroutine.send([self._respond(request, changed) for request in call.requests])
+                call = coroutine.send([self._respond(each, changed) for each in call.requests])
         except StopIteration as stop:
             result = stop.value or DONE
         for (resource, _), obj in changed.items():
@@ -85,11 +86,12 @@ class DryRun(Generic[Loop]):
         return Reconciliation(subject, tuple(writes), result, counts, tuple(self._events))
 
     def _respond(self, request: Request, changed: dict[tuple[str, Key], Obj]) -> Obj:
-        """Return the object that the request would leave, and add it to `changed` if it differs."""
+        """Return the object after the request. Add it to `changed` if the request changes it."""
         if request.verb == "create":
             return {**request.body, "metadata": {"name": "", **request.body["metadata"]}}
         key = Key(request.namespace, request.name)
-        obj = changed.get((request.resource, key)) or self._informers(request.resource).objects[key]
+        stored = self._informers(request.resource).objects[key]
+        obj = changed.get((request.resource, key), stored)
         if request.verb == "update":
             obj = changed[request.resource, key] = obj | request.body
         elif request.patch_type is PatchType.MERGE:

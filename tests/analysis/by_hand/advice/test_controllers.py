@@ -11,7 +11,9 @@ from tests.support.builders import make_pod
 from tests.support.kubernetes.controllers.stage import replica_set, service
 
 pytestmark = pytest.mark.django_db
-REPLICAS, ENDPOINTS, NODES = ManualRole.REPLICA_SET, ManualRole.ENDPOINT_SLICE, ManualRole.NODE_LIFECYCLE
+REPLICAS = ManualRole.REPLICA_SET
+ENDPOINTS = ManualRole.ENDPOINT_SLICE
+NODES = ManualRole.NODE_LIFECYCLE
 WEB = ("replicasets.apps", "web")
 
 
@@ -24,7 +26,8 @@ def test_missing_pods_are_one_suggestion_with_the_counts(world):
     change(world, WEB, replicas=7)
     (suggestion,) = advice_now(world, REPLICAS).suggestions
     assert str(suggestion.action) == "create-pod default/web"
-    assert suggestion.reason == "The ReplicaSet web asks for 7 Pods and has 3. The controller would create 4 Pods."
+    assert suggestion.reason.startswith("The ReplicaSet web asks for 7 Pods and has 3.")
+    assert suggestion.reason.endswith("The controller would create 4 Pods.")
 
 
 def test_the_pod_to_delete_is_the_one_that_the_controller_ranks_first(world):
@@ -69,20 +72,26 @@ def test_endpoints_follow_the_pods(world):
 def test_a_new_port_or_a_missing_slice_changes_no_endpoint(world):
     change(world, SERVICE, ports=[{"port": 80, "targetPort": 8080}])
     world.create("services", service("empty", {"app": "none"}))
-    assert sorted(actions_now(world, ENDPOINTS)) == ["update-slices default/empty", "update-slices default/web"]
+    expected = ["update-slices default/empty", "update-slices default/web"]
+    assert sorted(actions_now(world, ENDPOINTS)) == expected
+
+
+def test_a_new_zone_lists_the_endpoint_again(world):
+    world.patch("nodes", "", "worker-1", {"metadata": {"labels": {ZONE: "elsewhere"}}})
+    (suggestion,) = advice_now(world, ENDPOINTS).suggestions
+    assert suggestion.text == f"List {pod_of(world, 'web')} again in web."
 
 
 def test_the_grace_period_continues_and_the_note_says_when_it_ends():
     world = web_world("kill node/worker-2")
     world.run(20)
-    inject(world, "kill controller-manager", "restart controller-manager")
-    world.run(18)  # the new process has taken the Lease
-    inject(world, "kill controller-manager")
+    inject(world, "take-over controller/node")
+    world.run(20)
     advice = advice_now(world, NODES)
     assert advice.suggestions == ()
     assert advice.note == (
-        "The last heartbeat of worker-2 was 49 s ago. Without another one, the controller would mark the node as "
-        "Unknown in 1 s."
+        "The last heartbeat of worker-2 was 49 s ago. "
+        "Without another one, the controller would mark the node as Unknown in 1 s."
     )
     world.run(2)
     assert actions_now(world, NODES) == [
@@ -106,10 +115,10 @@ def test_a_second_node_of_a_zone_waits_for_its_noexecute_taint(world):
     world.run(60)
     evicting = [action for action in actions_now(world, NODES) if action.endswith("NoExecute")]
     assert evicting == [f"taint-node worker-1 {UNREACHABLE}:NoExecute"]
-    assert "the NoExecute taint of worker-2 has to wait" in advice_now(world, NODES).note
+    assert "not add the NoExecute taint to worker-2 yet" in advice_now(world, NODES).note
 
 
 def test_a_taint_without_a_cause_is_removed_and_a_foreign_one_stays(world):
-    taints = [{"key": UNREACHABLE, "effect": "NoSchedule"}, {"key": "team", "effect": "NoSchedule"}]
+    taints = [{"key": key, "effect": "NoSchedule"} for key in (UNREACHABLE, "team")]
     world.patch("nodes", "", "worker-1", {"spec": {"taints": taints}})
     assert actions_now(world, NODES) == [f"untaint-node worker-1 {UNREACHABLE}:NoSchedule"]

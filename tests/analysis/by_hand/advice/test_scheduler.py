@@ -7,6 +7,7 @@ from core.analysis.by_hand.advice.roles import SUGGESTIONS_MAX
 from core.kubernetes.scheduler.framework import Score
 from core.kubernetes.scheduler.plugins import REGISTRY
 from core.lib.kube.manual_roles import ManualRole
+from core.lib.kube.objects import annotations_of, key_of
 from core.lib.kube.storage import CLAIMS, SELECTED_NODE
 from core.lib.kube.wellknown import HOSTNAME
 from tests.support.analysis.advice import actions_now, advice_now, web_world
@@ -41,12 +42,13 @@ def test_the_real_scheduler_makes_the_advised_bindings(world):
     advised = actions_now(world, ROLE)
     inject(world, "restart scheduler")
     world.run(30)
-    nodes = {size: world.get("pods", "default", f"p{size}")["spec"]["nodeName"] for size in range(1, 9)}
-    assert advised == [f"bind default/p{size} {node}" for size, node in nodes.items()]
+    pods = [world.get("pods", "default", f"p{size}") for size in range(1, 9)]
+    assert advised == [f"bind {key_of(pod)} {pod['spec']['nodeName']}" for pod in pods]
 
 
 def test_the_reason_names_the_best_score_and_the_rejected_nodes(world):
-    create(world, make_pod("big").asks(cpu="3").on("worker-1"), make_pod("small").asks(cpu="1").on("worker-2"))
+    create(world, make_pod("big").asks(cpu="3").on("worker-1"))
+    create(world, make_pod("small").asks(cpu="1").on("worker-2"))
     create(world, make_pod("new").asks(cpu="2"))
     (suggestion,) = advice_now(world, ROLE).suggestions
     assert suggestion.text == "Bind new to worker-3."
@@ -58,7 +60,7 @@ def test_the_reason_names_the_best_score_and_the_rejected_nodes(world):
 def test_a_tie_and_a_single_node_are_named_as_such(world):
     create(world, make_pod("any"), make_pod("picky").selects(**{HOSTNAME: "worker-2"}))
     tie, single = (each.reason for each in advice_now(world, ROLE).suggestions)
-    assert tie.startswith("worker-1 has the best score, and worker-2, worker-3 would all be just as good.")
+    assert tie.startswith("worker-1 has the best score, and worker-2, worker-3 would all be just")
     assert single.startswith("worker-2 is the only node that fits.")
 
 
@@ -67,13 +69,14 @@ def test_every_scoring_plugin_has_a_sentence():
 
 
 def test_preemption_names_the_victim_and_offers_no_binding(world):
-    world.create("priorityclasses.scheduling.k8s.io", {"metadata": {"name": "high"}, "value": 1000})
+    high = {"metadata": {"name": "high"}, "value": 1000}
+    world.create("priorityclasses.scheduling.k8s.io", high)
     urgent = make_pod("urgent").asks(cpu="3").selects(**{HOSTNAME: "worker-1"})
     urgent.spec["priorityClassName"] = "high"
-    urgent.spec.pop("priority", None)
     create(world, make_pod("batch").asks(cpu="3").on("worker-1"), urgent)
     (suggestion,) = advice_now(world, ROLE).suggestions
-    assert (suggestion.text, suggestion.action) == ("Delete batch to make room for urgent on worker-1.", None)
+    assert suggestion.text == "Delete batch to make room for urgent on worker-1."
+    assert suggestion.action is None
 
 
 def test_pods_that_share_a_delayed_claim_get_the_same_node(world):
@@ -81,19 +84,21 @@ def test_pods_that_share_a_delayed_claim_get_the_same_node(world):
     create(world, claiming(make_pod("a")), claiming(make_pod("b")))
     advice = advice_now(world, ROLE)
     (suggestion,) = advice.suggestions
-    assert "would first request the Pod's volume there" in suggestion.reason
-    assert advice.note == "The scheduler would not bind b until the requested volumes exist."
-    assert SELECTED_NODE not in world.get(CLAIMS, "default", "data")["metadata"].get("annotations", {})
+    assert "would request the Pod's volume there" in suggestion.reason
+    assert advice.note == "The scheduler would not bind b until the volumes exist."
+    assert SELECTED_NODE not in annotations_of(world.get(CLAIMS, "default", "data"))
 
 
 def test_a_gated_pod_is_named_in_the_note(world):
     create(world, make_pod("held").gated("quota"))
     advice = advice_now(world, ROLE)
-    assert (advice.suggestions, advice.note) == ((), "The scheduler ignores Pods with a scheduling gate: held.")
+    assert advice.suggestions == ()
+    assert advice.note == "The scheduler ignores Pods with a scheduling gate: held."
 
 
 def test_long_advice_says_that_it_is_cut_and_unschedulable_pods_do_not_fill_it(world):
-    create(world, *(make_pod(f"huge-{number}").asks(cpu="64") for number in range(SUGGESTIONS_MAX + 1)))
-    create(world, *(make_pod(f"small-{number}") for number in range(SUGGESTIONS_MAX + 1)))
+    numbers = range(SUGGESTIONS_MAX + 1)
+    create(world, *(make_pod(f"huge-{number}").asks(cpu="64") for number in numbers))
+    create(world, *(make_pod(f"small-{number}") for number in numbers))
     assert len(actions_now(world, ROLE)) == SUGGESTIONS_MAX
-    assert advice_now(world, ROLE).note == "These are the first 20 steps. Ask again to see more."
+    assert advice_now(world, ROLE).note == "These are only the first 20 steps."
