@@ -7,8 +7,8 @@ compares the endpoints of the slices before and after the writes.
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from core.analysis.by_hand.advice.names import short_name
 from core.analysis.by_hand.model import Action, Suggestion, Verb
+from core.analysis.by_hand.plans import short_name
 from core.analysis.gaps.endpoints import Backend, listed_backend
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.kubernetes.controllers.network.endpointslice import (

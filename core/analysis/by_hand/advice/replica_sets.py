@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
-from core.analysis.by_hand.advice.names import short_name
 from core.analysis.by_hand.model import Action, Suggestion, Verb
+from core.analysis.by_hand.plans import short_name
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.events import Compared
 from core.kubernetes.controllers.workloads.replicaset import ReplicaSetController

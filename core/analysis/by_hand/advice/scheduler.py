@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable, Iterator
 
-from core.analysis.by_hand.advice.names import short_name
 from core.analysis.by_hand.advice.node_choice import why_this_node
 from core.analysis.by_hand.model import Action, Suggestion, Verb
+from core.analysis.by_hand.plans import short_name
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.formatting import quoted, short_list
 from core.journal.events import Decided
