@@ -14,6 +14,7 @@ from core.lib.kube.grouping import group_by
 from core.lib.language import marked, tr
 from core.simulator.engine.analysis.dry_run import DryRun, Reconciliation
 
+PREEMPTIONS_MAX = 3  # each tries every node with and without each of its Pods
 VOLUME_FIRST = marked("The scheduler would request the Pod's volume there, and wait for it.")
 PREEMPTION = marked("No node fits, so the scheduler would preempt Pods of lower priority.")
 
@@ -26,7 +27,12 @@ def advice(view: ClusterView) -> Iterator[Suggestion | str]:
         yield tr("The scheduler ignores Pods with a scheduling gate: {pods}.", pods=gated)
     unschedulable: list[Decided] = []
     without_volume: list[str] = []
+    preemptions = 0
     for decision, reconciliation in _decisions(run):
+        preemptions += bool(decision.victims)
+        if preemptions > PREEMPTIONS_MAX:
+            yield tr("The advice ends after {count} preemptions.", count=PREEMPTIONS_MAX)
+            break
         if decision.victims:
             yield _preemption(decision)
         elif not decision.winner:

@@ -68,12 +68,26 @@ def test_every_scoring_plugin_has_a_sentence():
     assert ADVANTAGES.keys() == {plugin.name for plugin in REGISTRY if issubclass(plugin, Score)}
 
 
+def create_urgent(world, name, cpu):
+    priority = {"metadata": {"name": name}, "value": 1000}
+    world.create("priorityclasses.scheduling.k8s.io", priority)
+    pod = make_pod(name).asks(cpu=cpu).selects(**{HOSTNAME: "worker-1"})
+    pod.spec["priorityClassName"] = name
+    create(world, pod)
+
+
+def test_many_preemptions_end_the_advice_with_a_note(world):
+    create(world, make_pod("batch").asks(cpu="3700m").on("worker-1"))
+    for name in "abcd":
+        create_urgent(world, name, cpu="500m")
+    advice = advice_now(world, ROLE)
+    assert len(advice.suggestions) == 3
+    assert advice.note == "The advice ends after 3 preemptions."
+
+
 def test_preemption_names_the_victim_and_offers_no_binding(world):
-    high = {"metadata": {"name": "high"}, "value": 1000}
-    world.create("priorityclasses.scheduling.k8s.io", high)
-    urgent = make_pod("urgent").asks(cpu="3").selects(**{HOSTNAME: "worker-1"})
-    urgent.spec["priorityClassName"] = "high"
-    create(world, make_pod("batch").asks(cpu="3").on("worker-1"), urgent)
+    create(world, make_pod("batch").asks(cpu="3").on("worker-1"))
+    create_urgent(world, "urgent", cpu="3")
     (suggestion,) = advice_now(world, ROLE).suggestions
     assert suggestion.text == "Delete batch to make room for urgent on worker-1."
     assert suggestion.action is None
