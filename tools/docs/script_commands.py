@@ -14,6 +14,7 @@ DESCRIPTIONS = {
     "within": ("60s EXPRESSION", "Waits for an [expression](labs.md#expressions) to be true, or fails after this time"),
     "let": ("name = EXPRESSION", "Stores a value as `{name}`, and as `answers.name` for expressions"),
     "by-hand": ("bind default/web-* worker-2", "Sends one [action of a role](#do-a-job-by-hand) that is taken over"),
+    "follow-advice": ("scheduler", "Does [by hand](#do-a-job-by-hand) what the role's real loop would do now"),
     FAULT: ("etcd-0", "Injects a fault. Every other [fault verb](faults.md#targets-and-verbs) works too."),
     "begin": ("", "Prints the title of the current step"),
     "next": ("", "Continues to the next step. The current one must already be solved."),

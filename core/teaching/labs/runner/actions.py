@@ -264,6 +264,13 @@ def _by_hand(text: str, given: str) -> Do:
     return do
 
 
+def _follow_advice(text: str, given: str) -> Do:
+    from core.teaching.labs.runner import follow_advice  # it would delay the start
+
+    role = follow_advice.parse_role(text)
+    return lambda context: follow_advice.follow_advice(context.driver, role)
+
+
 def _settle(rest: str, given: str) -> Do:
     if rest:
         raise ValueError("`settle` takes no argument; to wait for a fixed time, use `run 10s`")
@@ -330,7 +337,7 @@ def _seconds(word: str) -> float:
     return float(found[1])
 
 
-TURNS = frozenset({"kubectl", "$", "by-hand", *VERBS})
+TURNS = frozenset({"kubectl", "$", "by-hand", "follow-advice", *VERBS})
 WORDS: Words = {
     "$": _shell,
     "file": lambda path, given: _shell(file_command(path), given or "\n"),
@@ -339,5 +346,6 @@ WORDS: Words = {
     "within": _within,
     "let": _let,
     "by-hand": _by_hand,
+    "follow-advice": _follow_advice,
     **{verb: partial(_fault, verb) for verb in VERBS},
 }
