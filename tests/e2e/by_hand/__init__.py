@@ -1,0 +1,1 @@
+"""Plays each manual role on generated clusters."""
