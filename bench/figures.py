@@ -84,6 +84,7 @@ RESILIENCE = {name for name in BUDGETS if name.startswith("resilience_")}
 # These modules need no instance.
 INLINE = {
     "bench.references": {"references_shop_ms"},
+    "bench.by_hand": {name for name in BUDGETS if name.startswith("by_hand_")},
     "bench.outages": {"outage_check_cpu_s"},
     "bench.incidents": INCIDENTS,
     "bench.autoscaling": {"autoscale_cpu_ratio"},
