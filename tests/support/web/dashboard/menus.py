@@ -9,8 +9,9 @@ def revealed(button: Locator, press: Callable[[Locator], object] = Locator.click
     """Open the menus that hold `button`, and return the button."""
     button.wait_for(state="attached")
     summary = button.locator("xpath=ancestor::details[not(@open)]/summary")
-    for _ in range(summary.count()):
-        press(summary.first)
+    for _ in range(button.locator("xpath=ancestor::details").count()):
+        if summary.count():  # opening a menu can close its submenus
+            press(summary.first)
     return button
 
 
