@@ -177,6 +177,14 @@ def test_a_reload_keeps_the_work_and_the_time(open_tab):
     reloaded.type("basics-pods", "echo $(cat order; kubectl get pod tea -o name)", "green pod/tea")
 
 
+def test_a_reload_keeps_a_role(open_tab):
+    tab = open_tab()
+    page = tab.post("/", start="node")
+    tab.post(f"{page}do/fault", verb="take-over", target="scheduler")
+    reloaded = open_tab(last_automatic_save(tab))
+    assert json.loads(reloaded.get(f"{page}snapshot.json"))["status"]["manual_roles"] == ["scheduler"]
+
+
 def test_an_action_is_announced_and_then_saved_even_if_saving_is_slow(open_tab):
     tab = open_tab()
     tab.expect(kind="save")

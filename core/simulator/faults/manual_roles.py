@@ -18,7 +18,7 @@ from core.simulator.faults.acts import Act, NothingToDo
 from core.simulator.faults.watches import forget
 
 NOT_OFFERED = noted("you cannot take over a component in a drill, task, exam or game day, or while a cause is hidden")
-NO_ROLE = noted("you cannot do the job of {target} by hand; choose from: {names}")
+NO_ROLE = noted("{verb} does not apply to this target; choose from: {names}")
 TAKEN_ALREADY = noted("you have already taken over {target}")
 NOT_TAKEN = noted("you have not taken over {target}")
 WAS_TAKEN = noted("you took over {name}")
@@ -49,7 +49,7 @@ def offers_manual_roles(cluster: Cluster) -> bool:
 
 def take_over(act: Act) -> str:
     """Turn the real loop off, and record the role. It replaces a fault that had turned the loop off."""
-    role = _role_of(act)
+    role = role_of(act.verb, act.target)
     faults = controllers.open_faults(act.transaction, role.target)
     if faults.filter(kind=TAKEN_OVER).exists():
         raise act.refuse(TAKEN_ALREADY)
@@ -64,7 +64,7 @@ def take_over(act: Act) -> str:
 
 def hand_back(act: Act) -> str:
     """End the role, and start the real loop."""
-    role = _role_of(act)
+    role = role_of(act.verb, act.target)
     if not controllers.open_faults(act.transaction, role.target).filter(kind=TAKEN_OVER).update(healed=act.now):
         raise act.refuse(NOT_TAKEN)
     if role is ManualRole.SCHEDULER:
@@ -93,14 +93,10 @@ def apply_to_new_machine(transaction: Transaction, machine: Component) -> None:
     controllers.set_edits(transaction, machine, {controllers.loop_of(each): False for each in targets})
 
 
-def no_role(target: str) -> NothingToDo:
-    """Return the error for a target whose job a user cannot do."""
-    return NothingToDo(NO_ROLE.format(target=target, names=", ".join(role.target for role in ManualRole)))
-
-
-def _role_of(act: Act) -> ManualRole:
-    if (role := role_at(act.target)) is None:
-        raise no_role(act.target)
+def role_of(verb: str, target: str) -> ManualRole:
+    """Return the role of a target. A standby has that of its leader. Raises NothingToDo."""
+    if (role := role_at(kind_of(target))) is None:
+        raise NothingToDo(NO_ROLE.format(verb=verb, names=", ".join(each.target for each in ManualRole)))
     return role
 
 

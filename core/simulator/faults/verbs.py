@@ -126,13 +126,13 @@ def loop_target(verb: str, target: str, argument: str) -> str:
     if argument:
         raise NothingToDo(noted("{verb} takes only a target", verb=verb))
     if target.startswith(controlplane.CONTROLLER_PREFIX):
-        return controller_target(target)
-    if verb not in ROLE_VERBS:
-        message = noted("{verb} applies to one controller; use a target such as controller/replicaset")
+        target = controller_target(target)
+    elif verb not in ROLE_VERBS:
+        message = noted("{verb} does not apply to this target; name one controller, such as controller/replicaset")
         raise NothingToDo(message.format(verb=verb))
-    if controlplane.kind_of(target) != controlplane.SCHEDULER:
-        raise manual_roles.no_role(target)
-    return controlplane.SCHEDULER
+    if verb in ROLE_VERBS:
+        return manual_roles.role_of(verb, target).target
+    return target
 
 
 def rows_about(cluster: Cluster, target: str) -> Rows:

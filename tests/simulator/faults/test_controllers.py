@@ -36,7 +36,7 @@ def test_a_target_accepts_the_names_of_the_flag(name):
         ("disable controller/ReplicaSets", "did you mean controller/replicaset"),
         ("disable controller/nope", "unknown controller 'nope'; choose from: attachdetach, "),
         ("disable controller/service-lb", "does not run service-lb"),
-        ("disable scheduler", "use a target such as controller/replicaset"),
+        ("disable scheduler", "name one controller, such as controller/replicaset"),
         ("disable controller/job now", "takes only a target"),
         ("enable controller/job", "is not disabled"),
         ("kill controller/job", "choose from: disable, enable"),

@@ -161,10 +161,10 @@ ON_OBJECTS = {"delay", "lose", "fail-dns", "fail-http", "heal", "clear"}
         ("node/worker-1", ON_NODES | ON_LINKS),
         ("apiserver", {"kill", "restart", "pause", "resume", "drop", "relist", "block", "clear"}),
         ("kubelet/worker-1", {"kill", "restart", "pause", "resume", "drop", "relist"}),
-        *(
-            (target, {"kill", "restart", "pause", "resume", "drop", "relist", "replicate"})
-            for target in ("scheduler", "controller-manager")
-        ),
+        ("scheduler", {"kill", "restart", "pause", "resume", "drop", "relist", "replicate", "take-over", "hand-back"}),
+        ("controller-manager", {"kill", "restart", "pause", "resume", "drop", "relist", "replicate"}),
+        ("controller/job", {"disable", "enable"}),
+        ("controller/node", {"disable", "enable", "take-over", "hand-back"}),
         ("kube-proxy/worker-1", {"kill", "restart", "pause", "resume", "drop", "relist", "switch"}),
         ("pod/default/web", {"kill"} | ON_OBJECTS | ON_PODS),
         ("service/default/web", {"load", "unload"} | ON_OBJECTS),

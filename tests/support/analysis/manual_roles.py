@@ -1,10 +1,10 @@
 """Turns controllers off and takes over roles in a cluster of either layout, and reads what really runs."""
 
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.manual_roles import ManualRole
 from core.simulator.faults import act
 from tests.support.kubernetes.controllers.stage import deployment, service
 from tests.support.linux.programs.node.shell import on_node
-from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World, played_once
 
 LAYOUTS = ("managed", "kubeadm")
@@ -13,13 +13,19 @@ RESTART_SECONDS = 25
 """For a new static Pod, and for its predecessor's Lease to expire."""
 
 
-@played_once
-def web_world(layout: str = "managed", members: int = 1) -> World:
+def web_world(layout: str = "managed", members: int = 1, profile: str = "instant") -> World:
     """Return a cluster with the Deployment and the Service `web`."""
-    world = World(layout=layout, members=members, workers=2)
+    world = _started(layout, members, profile)
+    world.run(0 if members == 1 else 3)  # the leader of a copy reads its Lease before it works
+    return world
+
+
+@played_once
+def _started(layout: str, members: int, profile: str) -> World:
+    world = World(layout=layout, members=members, workers=2, profile=profile)
     world.create("deployments.apps", deployment(replicas=2))
     world.create("services", service())
-    world.run(15 if members == 1 else 40)  # replicas elect a leader first
+    world.run(15 if profile == "instant" else 90)
     return world
 
 
@@ -37,14 +43,16 @@ def running_loops(world: World) -> set[str]:
     return {loop.name for loop in loops if loop.target.startswith(("scheduler", "controller-manager"))}
 
 
+def view_of(world: World) -> ClusterView:
+    return ClusterView.of(world.cluster, world.now)
+
+
 def roles_of(world: World) -> tuple[ManualRole, ...]:
-    world.cluster.reread()
-    return moment_of(world).manual_roles
+    return view_of(world).manual_roles
 
 
 def faults_of(world: World) -> list[str]:
-    world.cluster.reread()
-    return [f"{row['kind']} {row['target']}" for row in moment_of(world).status["faults"]]
+    return [f"{row['kind']} {row['target']}" for row in view_of(world).status["faults"]]
 
 
 def shell(world: World, command: str, number: int = 1) -> str:

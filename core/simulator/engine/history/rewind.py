@@ -6,6 +6,7 @@ history. They come from the last earlier checkpoint, and the kubelets repeat wha
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from math import inf
 from typing import Any
 
 import orjson
@@ -15,8 +16,11 @@ from core.kubernetes.etcd.members import COLUMNS, Member
 from core.kubernetes.etcd.status import members_at
 from core.kubernetes.runtime.records import Servers
 from core.kubernetes.runtime.volume_mounts import IN_MEMORY, NODE, OWN
+from core.lib.kube.controlplane import SCHEDULER, is_control_plane
 from core.models import (
+    DISABLED,
     NODE_DISK,
+    TAKEN_OVER,
     Cluster,
     ClusterObject,
     Component,
@@ -32,6 +36,7 @@ from core.models import (
 from core.simulator.engine.history.checkpoints import opened
 from core.simulator.engine.history.past import Then, cluster_then, faults_then, last_entry, position_at, rows_then
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Table, take
+from core.simulator.faults.controllers import EDITS, loop_of
 
 ON_DISKS: tuple[type[Model], ...] = (*NODE_DISK, VolumeContent)
 NOTHING = Table((), ())
@@ -64,9 +69,28 @@ def rewound(cluster: Cluster, time: float) -> Rewound:
         Component: table_of(map(row_of, rows_then(Component, cluster, then))),
         Fault: table_of(faults_of(present.parts[Fault], time)),
     }
+    if cluster.is_kubeadm:
+        edits = controller_edits(present.parts[Fault], time, kept.time if kept else present.time)
+        parts[Component] = table_of(with_edits(row, edits) for row in parts[Component])
     nodes = {row["node"] for row in parts[Component]}  # a machine may have been deleted since the disks were saved
     parts |= {model: table_of(row for row in parts[model] if row["node"] in nodes) for model in NODE_DISK}
     return Rewound(Checkpoint(time, own_then(present.cluster, cluster, then), parts), kept.time if kept else None)
+
+
+def controller_edits(faults: Table, time: float, saved_at: float) -> dict[str, bool]:
+    """Return the edits of `--controllers` that a manifest from the time `saved_at` may need to be that of `time`."""
+    rows = [row for row in faults if row["kind"] in (DISABLED, TAKEN_OVER) and row["target"] != SCHEDULER]
+    maybe_off = (row for row in rows if row["since"] - DUST <= saved_at <= (row["healed"] or inf) + DUST)
+    off = (row for row in rows if row["since"] <= time < (row["healed"] or inf))
+    return {loop_of(row["target"]): True for row in maybe_off} | {loop_of(row["target"]): False for row in off}
+
+
+def with_edits(component: dict[str, Any], edits: dict[str, bool]) -> dict[str, Any]:
+    """Return a row that asks for these edits, if it is the machine of a control plane node."""
+    if not edits or component["kind"] != "node" or not is_control_plane(component["node"]):
+        return component
+    settings = orjson.loads(component["settings"]) | {EDITS: edits}
+    return component | {"settings": orjson.dumps(settings).decode()}
 
 
 def images_of(present: Table, earlier: Table) -> Table:

@@ -16,6 +16,7 @@ from core.journal.events import ExperimentChanged
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.client import Agenda, Reconciler
 from core.kubernetes.etcd import Group, group_status
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, CONTROLLER_PREFIX
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import labels_of
 from core.lib.kube.requests import ADMIN, PatchType, Request
@@ -41,6 +42,7 @@ from core.simulator.faults.experiments.steps import (
     steps_of_round,
     targets,
 )
+from core.simulator.faults.manual_roles import NOT_OFFERED, offers_manual_roles
 
 ONE_AT_A_TIME = noted("the chaos experiment “{title}” is still running; stop it first")
 NONE_RUNS = noted("no chaos experiment is running in {cluster}")
@@ -62,6 +64,8 @@ def start(cluster: Cluster, text: str, *, by: str = "", now: Now | None = None) 
     text = normalize_text(text)
     plan = parse(text)
     cluster.refresh_from_db()
+    if any(action.verb == "take-over" for action in plan.acts) and (plan.is_blind or not offers_manual_roles(cluster)):
+        raise NothingToDo(NOT_OFFERED)
     now = now or WallClock().now
     at = now(cluster)
     steps, warnings = files.first_steps(cluster, plan, at) if plan.documents else (steps_of_round(plan, 0, at), [])
@@ -168,7 +172,7 @@ def _run_step(
     """Apply a step to each of its targets. Return the steps that end the new faults."""
     selected = targets(plan, step, candidates_of(cluster))
     if plan.is_blind and not step.ends:
-        row.hides += selected
+        row.hides += [*selected, *_restarted_by(cluster, selected)]
         _save(row, "hides")  # before the dashboard can show the fault
     by = "" if plan.is_blind else noted("“{title}”", title=row.title)
     if step.is_instructors:
@@ -182,6 +186,13 @@ def _run_step(
         elif _apply_verb(cluster, step, target, by, now) and (recovery := recovery_step(plan, step, target, step.at)):
             recoveries.append(recovery)
     return recoveries
+
+
+def _restarted_by(cluster: Cluster, targets: list[str]) -> list[str]:
+    """Return the processes whose restart would give away a fault on one of their controllers."""
+    if not any(target.startswith(CONTROLLER_PREFIX) for target in targets):
+        return []
+    return list(cluster.components.filter(kind=CONTROLLER_MANAGER).values_list("target", flat=True))
 
 
 def candidates_of(cluster: Cluster) -> Candidates:

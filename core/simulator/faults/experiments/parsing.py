@@ -20,9 +20,10 @@ from core.lib.chaos_mesh.experiment import Experiment
 from core.lib.impairments import BY_VERB, BadArgument
 from core.lib.kube.objects import Obj
 from core.lib.language import marked, noted
+from core.simulator.faults.acts import NothingToDo
 from core.simulator.faults.experiments import chaos_mesh
 from core.simulator.faults.experiments.selectors import SELECTOR_NAMES, SELECTORS
-from core.simulator.faults.verbs import VERBS
+from core.simulator.faults.verbs import CONTROLLER_VERBS, VERBS, loop_target
 
 TEXT_MAX, LINES_MAX, LINE_MAX = 16_384, 300, 300
 ACTIONS_MAX, ROUNDS_MAX = 100, 1000
@@ -190,7 +191,7 @@ def _action(plan: Plan, number: int, rest: list[str]) -> Plan:
     when, verb, target, *more = rest
     if verb not in (verbs := (*VERBS, *API_VERBS)):
         raise _LineError(noted("unknown verb {verb!r}; choose from: {names}", verb=verb, names=", ".join(verbs)))
-    action = ChaosStep(number, _range(when), verb, _target(target))
+    action = ChaosStep(number, _range(when), verb, _loop(verb, target) if verb in CONTROLLER_VERBS else _target(target))
     words = list(takewhile(lambda word: word not in MODIFIERS, more))[: None if verb in SEVERAL_WORDS else 1]
     action, more = replace(action, peer=_argument(verb, words)), more[len(words) :]
     if verb in API_TARGETS and not API_TARGETS[verb].fullmatch(f"{action.target} {action.peer}"):
@@ -226,6 +227,13 @@ def _target(word: str) -> str:
             raise _LineError(noted("unknown selector {word}; choose from: {names}", word=word, names=SELECTOR_NAMES))
         return word
     return _name(word)
+
+
+def _loop(verb: str, word: str) -> str:
+    try:
+        return loop_target(verb, word, "")
+    except NothingToDo as error:
+        raise _LineError(str(error)) from None
 
 
 def _name(word: str) -> str:

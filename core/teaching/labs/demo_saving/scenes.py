@@ -11,6 +11,7 @@ from core.journal.events import Continued, DrainChanged, Intervened
 from core.lib.language import tr
 from core.models import Cluster, JournalEntry, UserCommand
 from core.simulator.engine.history.past import earliest
+from core.simulator.faults.verbs import CONTROLLER_VERBS
 from core.teaching.labs.attribution import INSTANT
 from core.teaching.labs.demo_saving.draft import ASSIGNMENTS, Scene
 from core.teaching.labs.demo_saving.names import replace_names
@@ -75,6 +76,8 @@ def add_names_and_waits(cluster: Cluster, steps: list[Step]) -> dict[str, str]:
 
 def _fault(cluster: Cluster, entry: JournalEntry) -> str:
     if entry.kind == Intervened.kind:
+        if entry.data["verb"] in CONTROLLER_VERBS and entry.data.get("by", "").startswith("root@"):
+            return ""  # it only reports the edit of a manifest, which has its own scene
         return " ".join(entry.data.get(name, "") for name in ("verb", "target", "peer")).strip()
     name = entry.data["node"]
     if entry.data["how"] == "given up":  # `kubectl uncordon` also ends a drain

@@ -38,15 +38,17 @@ from core.lib.impairments.impairment import owner_of
 from core.lib.impairments.settings import INVALID_SETTINGS, are_valid
 from core.lib.kube.addons import ADDONS
 from core.lib.kube.cluster_options import BadCluster, parse_options
-from core.lib.kube.controlplane import kind_of, node_of
+from core.lib.kube.controlplane import CONTROLLER_PREFIX, DISABLED_LOOPS, kind_of, node_of
 from core.lib.kube.errors import BadRequest
 from core.lib.kube.leniencies import LENIENCIES
+from core.lib.kube.manual_roles import role_at
 from core.lib.kube.node_addresses import ordinal
 from core.lib.kube.node_pools import NODE_POOLS, POOL_FAULTS
 from core.lib.kube.rates import parse_rate
 from core.lib.kube.resources import ADMISSION, CRDS, REGISTRY, Resource, resource_of_key, stored_resource
 from core.lib.language import noted
 from core.models import (
+    DISABLED,
     KILL_POD,
     LAPSES,
     LOAD,
@@ -54,6 +56,7 @@ from core.models import (
     NODES_MAX,
     PARTITION,
     SHORTAGE,
+    TAKEN_OVER,
     ClusterObject,
     Component,
     Container,
@@ -88,6 +91,8 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.lifecycle.shape import WITH_AUTOSCALER, check_options
 from core.simulator.engine.nodes.disks import TABLES
 from core.simulator.faults.burdens import RESOURCES
+from core.simulator.faults.controller_names import NAMES
+from core.simulator.faults.controllers import loop_of
 from core.simulator.faults.joining import NEW_MEMBER
 
 Row = Mapping[str, Any]
@@ -239,7 +244,7 @@ def check_component(row: Row, known: _Known) -> None:
     """Check a component. A node's row must come before the rows of its components."""
     kind, node, target = row["kind"], row["node"], row["target"]
     settings = _parsed(row["settings"])
-    if not isinstance(settings, dict):
+    if not isinstance(settings, dict) or not fits(settings.get(DISABLED_LOOPS) or [], list[str]):
         raise _Nonsense(noted("the record is invalid"))
     if node:
         if kind not in ON_EACH_NODE or target != f"{kind}/{node}" or dns_label(node) is not None or not ordinal(node):
@@ -269,6 +274,8 @@ def check_fault(row: Row, known: _Known) -> None:
         SHORTAGE: target in known.targets and peer in RESOURCES,
         **dict.fromkeys(LAPSES, target in known.targets and (not peer or peer in REGISTRY)),
         NO_PREVOTE: target == ETCD,
+        DISABLED: target.startswith(CONTROLLER_PREFIX) and loop_of(target) in NAMES and not peer,
+        TAKEN_OVER: role_at(target) is not None and not peer,
         **dict.fromkeys(POOL_FAULTS, target.startswith("nodepool/")),
     }
     if impairment := IMPAIRMENTS.get(kind):

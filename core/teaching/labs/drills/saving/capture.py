@@ -21,7 +21,7 @@ from core.lib.kube.objects import Obj, controller_of, is_deleting
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.storage import PROVISIONED_BY
 from core.linux.network.objects import ListedObjects
-from core.models import LOAD, PARTITION, SHORTAGE, Fault, ProxyMode, State
+from core.models import DISABLED, LOAD, PARTITION, SHORTAGE, Fault, ProxyMode, State
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.lifecycle.shape import workers_with_range
 from core.simulator.faults.stacked_etcd import implied
@@ -245,6 +245,8 @@ def _add_faults(found: Capture, cluster: VirtualCluster, replacements: list[str]
             continue
         peer = "" if fault.kind == LOAD else f" {fault.peer}"
         faults.append((f"{fault.kind} {fault.target} {fault.peer}", f"{FAULTS[fault.kind]} {fault.target}{peer}"))
+    for fault in Fault.open(row.pk).filter(kind=DISABLED):
+        faults.append((f"disable {fault.target}", f"enable {fault.target}"))
     for fault in Fault.open(row.pk).filter(kind__in=IMPAIRMENTS, settings__isnull=True):  # no verb takes settings
         impairment = IMPAIRMENTS[fault.kind]
         argument = f"{fault.peer} {impairment.format(fault.amount)}".strip()

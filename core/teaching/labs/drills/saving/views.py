@@ -21,7 +21,7 @@ from django.views.decorators.http import require_http_methods
 
 from core.analysis.readmodel.hidden_components import hidden_in
 from core.lib.language import retold, tr
-from core.models import Cluster
+from core.models import TAKEN_OVER, Cluster, Fault
 from core.simulator.jobs.protocol import JobStalled
 from core.teaching.labs.authoring.ownership import install_as
 from core.teaching.labs.authoring.uploads import NOT_WRITTEN, BadPack, zipped
@@ -85,6 +85,8 @@ def _captured(request: HttpRequest, cluster: Cluster) -> Capture | str:
             return Capture(**signing.loads(request.POST.get("captured", ""), salt=SALT))
         if refusal := hidden_fault_refusal(cluster):
             return refusal
+        if Fault.active(cluster.pk, TAKEN_OVER):
+            return tr("A drill offers no role. Hand back what you have taken over, and then save the cluster.")
         found = jobs.call(capture, state_of(cluster))
     except signing.BadSignature:
         return tr("This form is no longer valid. Open it again from the cluster's menu.")
