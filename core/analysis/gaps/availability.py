@@ -14,7 +14,7 @@ from core.journal.terms import term
 from core.kubernetes.client.leaderelection import LEASE_SECONDS, NAMESPACE
 from core.kubernetes.controllers import REGISTRY
 from core.kubernetes.kubelet.heartbeat import NodeHeartbeat
-from core.lib.kube.controlplane import CONTROLLER_MANAGER, SCHEDULER, kind_of
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, CONTROLLER_PREFIX, SCHEDULER, kind_of
 from core.lib.kube.holders import leader_of
 from core.lib.kube.node_pools import NODE_POOLS
 from core.lib.kube.objects import Obj
@@ -22,13 +22,13 @@ from core.lib.kube.resources import LEASES
 from core.lib.kube.times import is_timestamp, parse_timestamp
 from core.lib.language import capitalized, marked, retold, tr, trc
 from core.lib.language.durations import span
-from core.models import wire_of
+from core.models import DISABLED, wire_of
+from core.simulator.faults.controllers import loop_of
 from core.simulator.faults.manual_roles import NAMES as ROLE_NAMES
 from core.simulator.faults.target_kinds import ELECTING
 
 APISERVER = "apiserver"
 CUT, NO_QUORUM = "cut", "without quorum"  # states of a wire and of etcd, beside those of a process
-DISABLED = "disabled"  # the state of a loop that its process does not run
 TAKEN_OVER = "taken over"  # the state of a loop whose job a user does by hand
 NO_LEASE = "without its Lease"  # the state of a process that runs, but has lost the leader election
 LOSSES_MAX = 6  # one for each scheduler and controller manager of three control plane nodes
@@ -73,7 +73,8 @@ OUTSIDE = frozenset({FailurePoint.WIRE, FailurePoint.APISERVER, FailurePoint.STO
 class Unavailability:
     """`name` has been `state` for `age` seconds, so a component cannot work. The age is None if it is unknown.
 
-    `target` is its fault target, which is empty for the etcd cluster as a whole.
+    `target` is its fault target, which is empty for the etcd cluster as a whole. A controller that a user has turned
+    off in a manifest has the target of its process. `is_in_manifest` says whether a manifest holds that flag.
     """
 
     failure_point: FailurePoint
@@ -81,6 +82,7 @@ class Unavailability:
     state: str
     age: float | None
     target: str = ""
+    is_in_manifest: bool = False
 
     def __str__(self) -> str:
         """`the machine worker-1 has been stopped for 3 s`: a main clause, wherever it is put."""
@@ -158,7 +160,7 @@ def expired_lease_age(objects: Objects, kind: str, now: float) -> float | None:
 
 def has_impaired_loops(view: ClusterView) -> bool:
     """Return whether any control loop may be unable to work. This is much cheaper than computing the gaps."""
-    if view.manual_roles or view.cuts or outage(view):
+    if view.manual_roles or view.cuts or outage(view) or disabled_by_faults(view):
         return True
     if any(not part.runs or part.disabled_loops for part in view.parts.values()):
         return True
@@ -186,13 +188,25 @@ def _disabled(view: ClusterView, part: Part, loop: str) -> Unavailability | None
     """Only the flags of the controller manager that holds the Lease count."""
     if part.kind != CONTROLLER_MANAGER:
         return None
+    name = _loop_name(loop)
+    if by_fault := disabled_by_faults(view).get(CONTROLLER_PREFIX + name):
+        return by_fault
     leader = view.parts.get(leader_of(part.kind, leader_lease(view.objects, part.kind)))
     acting = leader if leader is not None and leader.runs else active_instance(view, part)
-    name = _loop_name(loop)
     if name not in acting.disabled_loops:
         return None
-    controller = tr("the {loop} controller", loop=name)
-    return Unavailability(FailurePoint.LOOP, controller, DISABLED, acting.age, acting.target)
+    return _disabled_loop(view, name, acting.age, acting.target)
+
+
+def disabled_by_faults(view: ClusterView) -> dict[str, Unavailability]:
+    """Return the state of each controller that a fault has disabled, by its target."""
+    ages = {row["target"]: view.now - row["since"] for row in view.status["faults"] if row["kind"] == DISABLED}
+    return {target: _disabled_loop(view, loop_of(target), age, target) for target, age in ages.items()}
+
+
+def _disabled_loop(view: ClusterView, loop: str, age: float, target: str) -> Unavailability:
+    name, is_kubeadm = tr("the {loop} controller", loop=loop), view.status.get("layout") == "kubeadm"
+    return Unavailability(FailurePoint.LOOP, name, DISABLED, age, target, is_in_manifest=is_kubeadm)
 
 
 def leader_lease(objects: Objects, kind: str) -> Obj | None:

@@ -7,7 +7,7 @@ from math import inf
 from typing import Any, NamedTuple
 
 from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
-from core.analysis.incidents.inputs import ANY_NAMESPACE, Faults, Fields, Input, Weight
+from core.analysis.incidents.inputs import ANY_NAMESPACE, Faults, Fields, Input, Weight, Write
 from core.analysis.incidents.node_changes import behind_restore, file_changes, unit_stops
 from core.analysis.incidents.onsets import QUIET_SECONDS, Onset, was_rolled_out
 from core.journal.fault_verbs import KILLED, STOPPED
@@ -132,6 +132,9 @@ def _candidates(log: ChangeLog, source: Input, onset: Onset) -> Iterable[Candida
         return _writes(log, source, onset)
     if isinstance(source, Faults):
         return _faults(log, source)
+    if isinstance(source, Write):
+        writes = log.writes(source.resource, source.namespace)
+        return (Candidate(each, Weight.CITED) for each in writes if each.number == source.revision)
     return (Candidate(*each) for each in file_changes(log, source))
 
 

@@ -6,6 +6,7 @@ from functools import cached_property
 from math import inf
 from typing import NamedTuple
 
+from core.analysis.gaps.availability import disabled_by_faults
 from core.analysis.incidents import evidence, service_inputs
 from core.analysis.incidents.call_inputs import call_onset
 from core.analysis.incidents.candidates import Candidate, best, joined
@@ -18,6 +19,7 @@ from core.analysis.incidents.held_gaps import explains_failure
 from core.analysis.incidents.inputs import Faults, Weight, missing
 from core.analysis.incidents.objects import JOBS, object_problems, pod_warn_at, workload_of
 from core.analysis.incidents.onsets import IDLE_SECONDS, QUIET_SECONDS, Onset, Outages, is_healthy, outages
+from core.analysis.incidents.open_work import of_role, role_behind
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.reference_inputs import shared_defects
 from core.analysis.incidents.requests import SERVICE
@@ -190,6 +192,9 @@ class CauseFinder:
         return self._earlier.get(time)
 
     def _of_problem(self, problem: Problem) -> Finding:
+        if problem.source == Source.OBJECT and role_behind(self.view, problem.subject):
+            failing = (pod for pod in problem.affected if not role_behind(self.view, pod))
+            return self._of_subject(next(failing, problem.subject))  # the user's open work is not why a Pod fails
         finding = self._of_subject(problem.subject)
         if problem.target == ETCD and not self.view.status["etcd"]["quorum"]:
             candidate = finding.candidate or self._of_component(ETCD)
@@ -202,6 +207,11 @@ class CauseFinder:
         """Start at the root of the explanation, and go back toward the symptom until a change fits."""
         if holder := self._holder_of(subject):
             return self.find(holder)
+        for _, answer in self.steps(subject)[-1:]:
+            if answer.because in disabled_by_faults(self.view):
+                return Finding(answer.because, best(self.log, of_disabled_loops(self.view, answer.because), None))
+        if role := role_behind(self.view, subject):
+            return Finding(role.target, best(self.log, of_role(self.view, role, subject), None))
         findings = []
         for target, answer in reversed(self.steps(subject)):
             if target.address == subject or not self._is_bystander(target):

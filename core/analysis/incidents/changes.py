@@ -23,6 +23,7 @@ from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.kubernetes.runtime.node_edits import edits_on
 from core.kubernetes.runtime.records import FileEdit
 from core.lib.kube.objects import Key, Obj, is_deleting
+from core.lib.kube.pods import node_of
 from core.lib.kube.resources import CHATTER
 from core.lib.language import tr
 from core.models import LOAD, Revision
@@ -99,7 +100,15 @@ class Change:
         if self.action == Action.FILE:
             return tr("{actor} edited {path} on {node}", actor=actor, path=path, node=node)
         name = str(Key(self.namespace, self.name))
+        if self.is_binding:
+            return tr("{actor} bound Pod {name} to {node}", actor=actor, name=self.name, node=node_of(self.after))
         return sentence(self.event or Written(self.actor, VERBS[self.action], self.kind, self.resource, name))
+
+    @property
+    def is_binding(self) -> bool:
+        """Whether the write assigned a Pod to a node, which no later write can change."""
+        is_update = self.resource == "pods" and self.action == Action.UPDATE and not self.replaced
+        return is_update and bool(node_of(self.after)) and not node_of(self.before)
 
     @property
     def address(self) -> Address:

@@ -9,10 +9,11 @@ from core.analysis.why.static_pods import failing_api_servers, node_holding
 from core.journal.fault_verbs import KILLED, PAUSED, REMOVED, STOPPED, WIPED
 from core.kubernetes.runtime.nodefs import CONTAINERD_CONFIG
 from core.lib.impairments import ETCD, PARTITION
-from core.lib.kube.controlplane import APISERVER, STATIC_PODS, is_control_plane, kind_of, target_on
+from core.lib.kube.controlplane import APISERVER, CONTROLLER_PREFIX, STATIC_PODS, is_control_plane, kind_of, target_on
 from core.lib.kube.objects import Obj, condition, key_of
 from core.lib.kube.pods import node_of
 from core.lib.kubeadm import paths
+from core.models import DISABLED
 
 OUTAGES = (STOPPED, PAUSED, KILLED, REMOVED, WIPED)
 UNIT_DIRECTORIES = ("/etc/systemd/system", "/usr/lib/systemd/system", "/usr/bin")
@@ -78,8 +79,10 @@ def _process(view: ClusterView, target: str) -> Iterator[Input]:
 
 
 def of_disabled_loops(view: ClusterView, target: str) -> Iterator[Input]:
-    """Yield the flag with which a controller manager's manifest turns controllers off."""
-    if node := node_holding(view, target):
+    """Yield the fault that disables a controller, or the flag with which a controller manager's manifest does."""
+    if target.startswith(CONTROLLER_PREFIX):
+        yield Faults(target, (DISABLED,))
+    elif node := node_holding(view, target):
         yield Files(node, (paths.manifest(STATIC_PODS[kind_of(target)]),), target, disabled_loops.FLAG)
 
 

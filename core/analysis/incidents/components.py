@@ -20,7 +20,7 @@ from core.lib.impairments import ETCD, IMPAIRMENTS
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import is_finished, node_of
 from core.lib.language import retold, tr
-from core.models import DRIFT, DROP, LOAD, State, cut_among
+from core.models import DISABLED, DRIFT, DROP, LOAD, State, cut_among
 
 CONTROL_PLANE = (APISERVER, "controller-manager", "scheduler")
 
@@ -94,9 +94,9 @@ def _processes(view: ClusterView, unheard: frozenset[str]) -> Iterator[Problem]:
 
 
 def _fault(row: Mapping[str, Any]) -> Problem | None:
-    """Load is a problem only if requests suffer from it."""
+    """Load is a problem only if requests suffer from it. A disabled controller has a problem of its own."""
     kind, target, peer = DROP if row["kind"] == DRIFT else row["kind"], row["target"], row["peer"]
-    if kind == LOAD or kind not in UNDO:
+    if kind in (LOAD, DISABLED) or kind not in UNDO:
         return None
     if impairment := IMPAIRMENTS.get(kind):
         fault, place = impairment.describe(row["amount"]), impairment.place(target, peer)

@@ -7,6 +7,7 @@ from typing import cast
 from core.analysis.incidents.calls import call_problems
 from core.analysis.incidents.components import component_problems
 from core.analysis.incidents.objects import object_problems, stuck_objects
+from core.analysis.incidents.open_work import without_open_work
 from core.analysis.incidents.problem import Problem
 from core.analysis.incidents.requests import closed_ports, request_problems
 from core.analysis.readmodel.cluster_view import ClusterView, Journal
@@ -21,8 +22,7 @@ def detect(view: ClusterView) -> list[Problem]:
         return []
     found = [
         *component_problems(view),
-        *object_problems(view),
-        *stuck_objects(view),
+        *without_open_work(view, [*object_problems(view), *stuck_objects(view)]),
         *closed_ports(view),
         *request_problems(view),
         *call_problems(view),

@@ -23,7 +23,7 @@ from core.journal.events import Continued
 from core.kubernetes.runtime.node_edits import ROOT
 from core.lib.kube import unreadable
 from core.lib.kube.objects import controller_of
-from core.models import JournalEntry
+from core.models import TAKEN_OVER, JournalEntry
 from core.models.prepared import prepared
 from core.simulator.engine.history.past import earliest
 
@@ -194,6 +194,8 @@ def _cause_state(view: ClusterView, cause: Change | None, since: float | None) -
 
 def _is_set_up(view: ClusterView, change: Change) -> bool:
     """While the clock is paused, a learner's change has the time at which the set-up ended. So can a script's edit."""
+    if any(effect.kind == TAKEN_OVER for effect in change.effects):  # the page shows a role, so it is no puzzle
+        return False
     since = change.time + (-SLACK if change.actor == ROOT else SLACK)
     starts = [data.get("base", 0) for time, data in _setups(view.cluster.pk) if time >= since]
     return any(not (change.resource and 0 < change.number <= revision) for revision in starts)

@@ -67,7 +67,15 @@ class Files(NamedTuple):
     flag: str = ""
 
 
-Input = Fields | Faults | Files
+class Write(NamedTuple):
+    """The one write, at `revision`, that an explanation names."""
+
+    resource: str
+    namespace: str
+    revision: int
+
+
+Input = Fields | Faults | Files | Write
 
 
 def fields(resource: str, obj: Obj, pattern: str, weight: Weight = Weight.USED, direction: int = 0) -> Fields:

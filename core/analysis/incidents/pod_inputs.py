@@ -4,7 +4,18 @@ import re
 from collections.abc import Iterator
 
 from core.analysis.incidents.component_inputs import node_faults, of_static_pod
-from core.analysis.incidents.inputs import ANY_NAMESPACE, DATA, Faults, Fields, Input, Weight, fields, is_quoted, named
+from core.analysis.incidents.inputs import (
+    ANY_NAMESPACE,
+    DATA,
+    Faults,
+    Fields,
+    Input,
+    Weight,
+    Write,
+    fields,
+    is_quoted,
+    named,
+)
 from core.analysis.incidents.objects import JOBS, workload_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.hosts import settings_of
@@ -12,6 +23,7 @@ from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind
 from core.analysis.references.table import references_of
 from core.analysis.why.containers import reported
+from core.analysis.why.manual_writes import binding_by_hand, is_rejected
 from core.analysis.why.rollout import SETS
 from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BINDINGS
 from core.kubernetes.runtime.descriptions.parser import PREFIX
@@ -36,9 +48,11 @@ def source_of(view: ClusterView, pod: Obj) -> tuple[str, Obj]:
 
 
 def of_pod(view: ClusterView, pod: Obj) -> Iterator[Input]:
-    """Yield the faults and files that can keep a Pod from running."""
+    """Yield the faults, the files and the Binding by hand that can keep a Pod from running."""
     if is_mirror(pod):
         yield from of_static_pod(view, pod)
+    elif is_rejected(pod) and (binding := binding_by_hand(view, pod)):
+        yield Write("pods", key_of(pod).namespace, binding.revision)
     elif pod["status"].get("reason") or any(each.last_end.get("reason") == OOM_KILLED for each in reported(pod)):
         yield Faults(f"node/{node_of(pod)}", (SHORTAGE,))
     elif all(each.waiting and not each.last_end for each in reported(pod)):

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from core.analysis.gaps import Gap
 from core.analysis.gaps.availability import FailurePoint
 from core.analysis.incidents.deadlines import NOW
+from core.lib.kube.controlplane import CONTROLLER_PREFIX
 
 
 class Source(IntEnum):
@@ -47,8 +48,14 @@ class Problem(NamedTuple):
 
     @property
     def has_disabled_loops(self) -> bool:
-        """Whether the subject runs, but without the loops that would close its gaps."""
-        return any(gap.held_by and gap.held_by.failure_point == FailurePoint.LOOP for gap in self.gaps)
+        """Whether the subject is a disabled controller, or runs without the loops that would close its gaps."""
+        holders = (gap.held_by.failure_point for gap in self.gaps if gap.held_by)
+        return self.is_disabled_controller or FailurePoint.LOOP in holders
+
+    @property
+    def is_disabled_controller(self) -> bool:
+        """Whether the subject is one controller that a fault has disabled."""
+        return self.target.startswith(CONTROLLER_PREFIX)
 
     @property
     def text(self) -> str:

@@ -22,12 +22,13 @@ from core.journal.traffic import is_troubled
 from core.kubernetes.apiserver.admission import limitranger
 from core.lib.impairments import IMPAIRMENTS, PARTITION
 from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import Obj, annotations_of, controller_of, key_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.services import selects
 from core.lib.kube.users import USERS
-from core.models import DROP, LOAD
+from core.models import DISABLED, DROP, LOAD, TAKEN_OVER
 
 POD_LABELS = r"^(spec\.template\.)?metadata\.labels\."
 MAIN_SHARE = 0.2  # of the busiest caller's requests, below which another does not count as load
@@ -97,6 +98,8 @@ def _path(view: ClusterView, service: Subject, pods: list[Obj]) -> Iterator[Inpu
     is_stale = any(path.service == key and path.pod not in present for path in view.recent_traffic.paths)
     if any(part.kind == "kube-proxy" and not part.runs for part in view.parts.values()) and is_stale:
         yield from KUBE_PROXY
+    if is_stale:
+        yield Faults(ManualRole.ENDPOINT_SLICE.target, (DISABLED, TAKEN_OVER), Weight.USED)
     for part in view.parts.values() if is_stale else ():
         if part.kind in ("kube-proxy", "controller-manager"):
             yield Faults(part.target, (*OUTAGES, DROP), Weight.USED)

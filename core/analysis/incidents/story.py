@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 from core.analysis.incidents.changes import Change
 from core.analysis.incidents.commands import commands_for
+from core.analysis.incidents.disabled_loops import statement
 from core.analysis.incidents.grouping import CauseState, Incident
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.step_times import step_times
@@ -17,7 +18,7 @@ from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.why.answer import Chain, Clause, Evidence, Mismatch, Next, Verdict
 from core.analysis.why.containers import reported
-from core.analysis.why.formatting import short_list
+from core.analysis.why.formatting import capitalized, short_list
 from core.analysis.why.mismatches import field_text
 from core.analysis.why.subjects import ETCD, address_of
 from core.analysis.why.symptoms import NOT_RESPONDING
@@ -163,6 +164,8 @@ def _title(view: ClusterView, problem: Problem) -> str:
         if etcd.get("held") or etcd["leader"]:
             return tr("Writes to etcd are delayed")
         return tr("etcd is electing a leader")
+    if problem.is_disabled_controller:
+        return capitalized(statement(view, problem))
     if problem.source == Source.SILENT_NODE:
         return NOT_RESPONDING.statement_about(name)
     if problem.source == Source.OBJECT and _keeps_restarting(view, (*problem.affected, problem.subject)[0]):

@@ -9,8 +9,9 @@ from core.analysis.incidents.disabled_loops import flag_clause, remedy
 from core.analysis.incidents.explanations import Step, steps_of
 from core.analysis.incidents.grouping import Incident, Origin
 from core.analysis.incidents.held_gaps import explains_failure
+from core.analysis.incidents.open_work import role_behind
 from core.analysis.incidents.overload import overload_clauses
-from core.analysis.incidents.problem import Problem
+from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.requests import incoming
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, fails
@@ -54,15 +55,21 @@ def _is_held(view: ClusterView, problem: Problem, part: Problem) -> bool:
 
 def _explanation(view: ClusterView, problem: Problem) -> list[Step]:
     """Between two crashes a workload is complete, so only its Pod has an explanation."""
-    found = (steps_of(view, subject, is_named=True) for subject in (problem.subject, *problem.affected[:1]))
+    subjects = [problem.subject, *problem.affected[:1]]
+    if problem.source == Source.OBJECT and role_behind(view, problem.subject):  # which is not why a Pod fails
+        subjects[:0] = islice((pod for pod in problem.affected if not role_behind(view, pod)), 1)
+    found = (steps_of(view, subject, is_named=True) for subject in subjects)
     return next(filter(None, found), [])
 
 
 def sections_of(view: ClusterView, incident: Incident, explanations: list[list[Step]]) -> list[Section]:
     """Return the first explanation from its root on, with what the others add to it."""
     for problem in incident.problems:
-        if problem.has_disabled_loops:  # the undone work says what its explanations would
-            return [Section("", [flag_clause(view, problem)], (remedy(problem),), is_root=True)]
+        if problem.has_disabled_loops:
+            flag = Section("", [flag_clause(view, problem)], (remedy(view, problem),), is_root=True)
+            if problem.gaps:  # the undone work says what its explanations would
+                return [flag]
+            return [flag, *(_section(incident, *steps[-1]) for steps in explanations)]
     if found := _overload(view, incident, explanations):
         return found
     sections: dict[str, Section] = {}

@@ -25,6 +25,7 @@ from core.lib.kube.objects import Key, Obj, clone
 from core.lib.kube.rates import parse_rate, rate_at
 from core.lib.kube.requests import Request
 from core.lib.kube.wellknown import LAST_APPLIED
+from core.lib.language import tr
 from core.linux.kernel.encoding import to_text
 from core.models import LOAD
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
@@ -35,12 +36,20 @@ from core.simulator.jobs.runner import Runner
 KEPT_METADATA = ("name", "namespace", "labels", "annotations")
 
 
+def check_copies_work(view: ClusterView) -> None:
+    """Raise NothingToDo while a role is taken. With the role, no repair works on a copy; without it, any seems to."""
+    if view.manual_roles:
+        raise NothingToDo(tr("a copy of the cluster cannot do the job that you have taken over; hand it back first"))
+
+
 def can_undo(change: Change) -> bool:
     """Return whether the state before a change is known, and an action restores it."""
     if change.edit:
         return change.edit.has_content
     if change.action == Action.DELETE:
         return not change.after  # otherwise it waits for finalizers, or has taken other objects with it
+    if change.is_binding:
+        return False
     return bool(change.resource) or any(map(undo_of, change.effects))
 
 

@@ -10,6 +10,7 @@ from core.analysis.gaps.availability import (
     outage,
     unavailability_of,
 )
+from core.analysis.incidents.disabled_loops import disabled_loop
 from core.analysis.incidents.held_gaps import (
     OF_PODS,
     OF_WORKLOADS,
@@ -37,6 +38,11 @@ EFFECTS = {
     SCHEDULER: marked("Pods keep running, but new ones stay Pending."),
     "cloud-controller-manager": marked("A new Service of the type LoadBalancer gets no external IP address."),
     "cluster-autoscaler": marked("No node is added for Pods that do not fit, and no unneeded node is removed."),
+    "controller/deployment": marked("Pods keep running, but no Deployment is scaled or rolled out."),
+    "controller/replicaset": marked("Pods keep running, but no ReplicaSet creates or deletes any."),
+    "controller/endpoint-slice": marked("Services keep their endpoints, even if those Pods are gone."),
+    "controller/node": marked("A node that fails stays Ready, and its Pods are not evicted."),
+    "controller": marked("Its work is not done, while the other controllers keep running."),
     KUBE_PROXY: marked("The node's rules for Services are no longer updated."),
     "kubelet": NO_CONTAINER_CHANGES,
     "runtime": NO_CONTAINER_CHANGES,
@@ -220,7 +226,7 @@ def unavailability_behind(view: ClusterView, problem: Problem) -> Unavailability
     if not problem.is_about_part or problem.source == Source.MEMBER:
         return None
     if problem.has_disabled_loops:
-        return problem.gaps[0].held_by
+        return disabled_loop(view, problem)
     if problem.target == ETCD:
         return None if view.status["etcd"]["quorum"] else outage(view)
     if problem.source == Source.SILENT_NODE:
@@ -240,4 +246,6 @@ def effect_kind(unavailability: Unavailability) -> str:
     """Return the key in `EFFECTS`."""
     if unavailability.failure_point in EFFECTS:
         return unavailability.failure_point
+    if unavailability.target in EFFECTS:
+        return unavailability.target
     return kind_of(unavailability.target.partition("/")[0]) or ETCD

@@ -15,7 +15,7 @@ from django.db.models import FilteredRelation, Q, QuerySet
 from core.analysis.readmodel.secrecy import EXPLANATIONS, INTERNALS, hidden_etcd, is_disclosed, without_internals
 from core.journal.events import ComponentChanged, Intervened
 from core.journal.events.base import JournalEvent
-from core.lib.kube.controlplane import DISABLED_LOOPS
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, CONTROLLER_PREFIX, DISABLED_LOOPS, kind_of
 from core.models import Cluster, State
 from core.models.prepared import prepared
 from core.simulator.engine.lifecycle.status import Status, cluster_status, etcd_status
@@ -61,11 +61,17 @@ def as_shown(status: Status, hidden: Mapping[str, str]) -> Status:
     rows = [{name: value for name, value in row.items() if name != DISABLED_LOOPS} for row in status["components"]]
     rows = [row | runs | reasons.get(row["name"], {}) if row["name"] in hidden else row for row in rows]
     nodes = [row | {"state": State.RUNNING} if NODE + row["name"] in hidden else row for row in status["nodes"]]
-    faults = [row for row in status["faults"] if row["target"] not in hidden]
+    faults = [row for row in status["faults"] if not is_hidden(row["target"], hidden)]
     return status | {"components": rows, "nodes": nodes, "faults": faults}
+
+
+def is_hidden(target: str, hidden: Collection[str]) -> bool:
+    """Return whether a fault's target is hidden. A controller is hidden with its process."""
+    is_controller = target.startswith(CONTROLLER_PREFIX)
+    return target in hidden or (is_controller and CONTROLLER_MANAGER in map(kind_of, hidden))
 
 
 def is_told(event: JournalEvent, hidden: Collection[str]) -> bool:
     """Return whether the event can be shown without revealing a hidden component."""
-    is_about_hidden = isinstance(event, Intervened | ComponentChanged) and event.target in hidden
+    is_about_hidden = isinstance(event, Intervened | ComponentChanged) and is_hidden(event.target, hidden)
     return not is_about_hidden and is_disclosed(event, hidden)

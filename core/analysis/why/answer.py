@@ -10,6 +10,7 @@ from core.analysis.references.model import Address, Field, Path, Reference
 from core.analysis.why.formatting import sentence
 from core.analysis.why.symptoms import Symptom
 from core.lib.kube.failed_calls import FailedCall
+from core.lib.kube.manual_roles import ManualRole
 from core.lib.language import tr
 from core.lib.language.durations import span
 
@@ -80,6 +81,7 @@ class Clause(NamedTuple):
     is_notice  it is no reason for the symptom, but says that something which the user wrote has no effect
     advice    what to do if no clause blames a field, as when the mistake is in a typed command
     is_further  it is about a further failing container, and no reason for the clauses about the first
+    role      the job that the user has taken over, if the clause says that its work is not done yet
     """
 
     text: str
@@ -93,6 +95,7 @@ class Clause(NamedTuple):
     is_notice: bool = False
     advice: str = ""
     is_further: bool = False
+    role: ManualRole | None = None
 
 
 class Next(NamedTuple):

@@ -4,13 +4,15 @@ import re
 from dataclasses import replace
 from difflib import SequenceMatcher
 
+from core.analysis.gaps import GapKind
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, Mismatch, Next, answer, fails, waits
 from core.analysis.why.availability import explained_by
 from core.analysis.why.formatting import short_list
-from core.analysis.why.held_work import controller_unavailability
+from core.analysis.why.held_work import controller_unavailability, held_gaps
 from core.analysis.why.ingress import with_shadowed_rule
+from core.analysis.why.manual_writes import endpoint_clauses
 from core.analysis.why.mismatches import editable_field, reference_clause
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
@@ -61,7 +63,10 @@ def why(view: View, service: Subject) -> Answer | None:
         if found := closed_port(view, service, (each._replace(is_optional=False) for each in references)):
             return replace(found, symptom=NO_ENDPOINT)
     if unavailability := controller_unavailability(view, "endpoint-slice"):
-        return explained_by(unavailability, NO_ENDPOINT, marked("Its EndpointSlices are not being updated: {silence}"))
+        gaps = (gap for gap, _ in held_gaps(view, GapKind.ENDPOINTS) if gap.key == str(service.key))
+        writes = [clause for gap in gaps for clause in endpoint_clauses(view, gap)]
+        text = marked("Its EndpointSlices are not being updated: {silence}")
+        return explained_by(unavailability, NO_ENDPOINT, text, *writes)
     text = tr("Its Pods are ready, and the EndpointSlice controller is adding their endpoints")
     return answer(NO_ENDPOINT, waits(text, CONTROLLER, trc("a proof", "its recent activity")))
 

@@ -20,6 +20,7 @@ from core.analysis.why.dead_runtime import runtime_unavailability
 from core.analysis.why.formatting import ago
 from core.analysis.why.held_work import controller_unavailability, held_gaps
 from core.analysis.why.last_fault import last_fault
+from core.analysis.why.manual_writes import marked_by_hand
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import NOT_READY, NOT_RESPONDING, STALE_STATUS, Symptom
 from core.analysis.why.units import failing_unit, refused_kubelet
@@ -108,6 +109,9 @@ def not_reporting(view: View, node: Subject, unavailability: Unavailability) -> 
             idle = tr("The node controller cannot detect this: {silence}", silence=manager)
         clauses.append(fails(idle, manager.subject))
         return answer(NOT_READY if is_noticed else NOT_RESPONDING, *clauses, then=enabling(manager))
+    if is_noticed and (holder := _holder_of_taints(view, node)):
+        untainted = tr("Its taints are not being added, so its Pods are not evicted: {silence}", silence=holder)
+        return answer(NOT_READY, *clauses, fails(untainted, holder.subject), then=enabling(holder))
     if is_noticed:
         return answer(NOT_READY, *clauses, *marked_not_ready(view, node), then=next_eviction(view, node))
     beat, lease = heartbeat(view, node.key.name), f"object/{LEASES}/{NODE_LEASES}/{node.key.name}"
@@ -140,6 +144,8 @@ def grace_used(view: View, node: Subject, lease_age: float) -> float:
 def marked_not_ready(view: View, node: Subject) -> Iterator[Clause]:
     """The node controller has spoken, and some pods may be on their way."""
     said = tr("After {grace:g} s without a heartbeat, the node controller marked it as not ready", grace=GRACE)
+    if user := marked_by_hand(view, node.obj):
+        said = tr("{actor} marked it as not ready by hand", actor=user)
     yield holds(said, node.address, "status.conditions[Ready]")
     if leaving := sum(map(is_evicted, pods_on(view, node))):
         gone = trn(
@@ -179,6 +185,12 @@ def with_runtime(view: View, node: Subject, found: Answer | None) -> Answer | No
     if found is None or cause is None:
         return found
     return replace(found, clauses=(*cause.clauses, *found.clauses), next=(*found.next, *cause.next))
+
+
+def _holder_of_taints(view: View, node: Subject) -> Unavailability | None:
+    """Return what keeps the node controller from adding the taint that evicts a node's Pods."""
+    gaps = () if no_execute(node.obj) else held_gaps(view, GapKind.NODE_CONDITION)
+    return next((cause for gap, cause in gaps if gap.node == node.key.name and gap.missing), None)
 
 
 def outdated_taints(view: View, node: Subject) -> Answer | None:

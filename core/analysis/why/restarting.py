@@ -15,6 +15,7 @@ from core.analysis.why.formatting import capitalized, quoted
 from core.analysis.why.held_work import controller_unavailability
 from core.analysis.why.kubelets import after_wait, sync_context_of, wait_for
 from core.analysis.why.log_lines import EXEC_WRAPPING, last_line
+from core.analysis.why.manual_writes import binding_clauses
 from core.analysis.why.mismatches import CORRECT_COMMAND, with_field
 from core.analysis.why.saturation import probe_clauses
 from core.analysis.why.subjects import Subject
@@ -59,6 +60,7 @@ def why(view: View, pod: Subject) -> Answer | None:
         return answer(
             in_status(summary(pod.obj).word),
             _with_eviction_limit(view, pod, failed),
+            *binding_clauses(view, pod.obj),
             then=Next(later, None, pod.address),
         )
     containers = [each for each in reported(pod.obj) if _has_exit(view, pod.obj, each)]

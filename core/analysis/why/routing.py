@@ -9,6 +9,7 @@ from core.analysis.why.answer import Answer, Clause, answer, fails, waits
 from core.analysis.why.availability import FailurePoint, Unavailability, explained_by, panel_of, unavailability_of
 from core.analysis.why.formatting import short_list
 from core.analysis.why.held_work import held_gaps
+from core.analysis.why.manual_writes import endpoint_clauses
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
@@ -102,7 +103,7 @@ def differences(view: View, gap: Gap) -> list[Clause]:
     """Return a clause for each way in which the endpoints or the rules are wrong."""
     gap = replace(gap, stale=with_pod_names(view, gap.key, gap.stale))
     texts = _wrong_rules(gap) if gap.kind is GapKind.RULES else _wrong_endpoints(gap)
-    return [fails(text, *evidence_of(gap.key, gap.node)) for text in texts]
+    return [*(fails(text, *evidence_of(gap.key, gap.node)) for text in texts), *endpoint_clauses(view, gap)]
 
 
 def with_pod_names(view: View, service: str, endpoints: tuple[str, ...]) -> tuple[str, ...]:

@@ -32,6 +32,8 @@ def why(view: View, subject: Subject) -> Answer | None:
         is_static = row["state"] == State.STOPPED and node_holding(view, row["name"])
         return answer(NOT_RESPONDING, *found, then=remedy(view, row["name"]) if is_static else ()) if found else None
     part = part_at(view, subject.address)
+    if part and view.is_taken_over(part.target):
+        return None
     unavailability = outage(view) if subject.kind == APISERVER else part and unavailability_of(view, part.target)
     if not unavailability and subject.kind == APISERVER and (servers := failing_api_servers(view)):
         return answer(UNAVAILABLE, *causes(view, servers[0]), then=remedy(view, servers[0]))

@@ -312,7 +312,7 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
         "duration": "" if incident.since is None else span(max(0.0, view.now - incident.since)),
         "failing_since": failures and _on_clock(view, failures.start),
         "end_fault": _end_fault_label(view, incident.cause) if may_act else "",
-        "can_search": may_act and not hides_answers(view),
+        "can_search": may_act and not view.manual_roles and not hides_answers(view),
         "steps": [_step(clause, _on_clock(view, step.time)) for clause, step in zip(clauses, story.steps, strict=True)],
         "upcoming": [
             _step(reason) | {"due": step.time, "timer": tr("In {span}: {what}.", span="{time}", what=step.text)}
@@ -323,14 +323,16 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
 
 
 def _end_fault_label(view: ClusterView, cause: Change | None) -> str:
-    """Empty unless the cause is an injected fault that is still active."""
+    """Empty unless the cause is an injected fault or a manual role that is still active."""
     if cause is None or cause.action != Action.FAULT or not can_undo(cause):
         return ""
-    active = {fault.target for fault in active_faults(view)}
+    active = {fault.target for fault in active_faults(view)} | {role.target for role in view.manual_roles}
     actions = (action for change in (cause, *cause.related) for action in undo_actions(change))
     verbs = {verb for verb, *ends in actions if active.intersection(ends)}
     if verbs == {"restart"}:
         return trc("a button", "Restart")
+    if verbs == {"hand-back"}:
+        return tr("Hand it back")
     return tr("End the fault") if verbs else ""
 
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any
 
 from core.analysis.incidents.detection import detect, failing, with_cached_reads
-from core.analysis.incidents.disabled_loops import remedy
+from core.analysis.incidents.disabled_loops import remedy, statement
 from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.incidents.held_gaps import subjects_of
 from core.analysis.incidents.problem import Problem, Source
@@ -102,8 +102,9 @@ def _by_urgency(view: ClusterView, problems: Sequence[Problem]) -> Iterator[Outl
         elif problem.source == Source.FAULT:
             yield nodes or _of_fault(view, problem)
         elif problem.has_disabled_loops:
-            waiting = next(subjects_of(problem.gaps[0]))  # the process runs, so its own panel has nothing to explain
-            yield Outlook(waiting, sentence(problem.symptom), next=remedy(problem))
+            waiting = (subject for gap in problem.gaps for subject in subjects_of(gap))
+            headline = sentence(statement(view, problem))
+            yield Outlook(next(waiting, problem.subject), headline, next=remedy(view, problem))
         elif problem.target in view.parts:
             yield of_component(view, view.parts[problem.target]) or of_subject(view, problem.subject)
         else:

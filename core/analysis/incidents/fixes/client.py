@@ -21,7 +21,7 @@ from core.analysis.incidents.objects import workload_of
 from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.incidents.repairs import Protected, protected_objects
 from core.analysis.incidents.typed_call import CALL
-from core.analysis.incidents.undo import can_undo
+from core.analysis.incidents.undo import can_undo, check_copies_work
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
@@ -68,7 +68,7 @@ def find_fix_for_inline(view: ClusterView, address: str) -> SearchResult:
 @isolating
 def can_have_fix(view: ClusterView, address: str) -> bool:
     """Return whether an explanation offers a search: it belongs to an incident, or there is something to try."""
-    if view.is_past or not view.shows_commands:
+    if view.is_past or view.manual_roles or not view.shows_commands:
         return False
     question, problems = question_at(view, address), failing(view)
     troubled = {each for problem in problems for each in (problem.subject, *problem.affected)}
@@ -104,6 +104,7 @@ def _inputs_for(view: ClusterView, address: str, now: float | None = None) -> In
     """Return the result at once if there is nothing to try."""
     if view.hidden:
         raise NothingToDo(tr(CAUSE_HIDDEN))
+    check_copies_work(view)
     question = question_at(view, address)
     if incident := incident_of(view, address):
         return _incident_inputs(view, incident, now)._replace(needs_goal=address == CALL)
@@ -133,6 +134,7 @@ def _inputs_for(view: ClusterView, address: str, now: float | None = None) -> In
 def _incident_inputs(view: ClusterView, incident: Incident, now: float | None = None) -> Inputs:
     if view.hidden or incident.cause_state == CauseState.HIDDEN:
         raise NothingToDo(tr(CAUSE_HIDDEN))
+    check_copies_work(view)
     subjects, cause = [problem.subject for problem in incident.problems], incident.cause
     protected = protected_objects(view, subjects)
     calls = failed_calls(view, subjects)

@@ -4,6 +4,7 @@ from core.analysis.gaps import Gap, GapKind, Reason
 from core.analysis.gaps.endpoints import listed_backend
 from core.analysis.why import routing
 from core.analysis.why.answer import Answer, Clause, fails
+from core.analysis.why.manual_writes import endpoint_clauses
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.lib.kube.failed_calls import FailedCall
@@ -34,7 +35,7 @@ def _to_stale_endpoint(view: View, call: FailedCall, gaps: list[Gap], symptom: S
     for gap in gaps:
         if names & set(gap.stale):
             sent = _sent(view, call, gap.node, is_deleted=gap.reason is Reason.DELETED_POD)
-            return routing.with_cause(symptom, gap.node, gap.held_by, sent)
+            return routing.with_cause(symptom, gap.node, gap.held_by, sent, *endpoint_clauses(view, gap))
     return None
 
 

@@ -42,11 +42,13 @@ def outlook(request: HttpRequest, name: str) -> HttpResponse:
 @command
 def try_cause(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Undo the cause `target` on a copy, and return the result as text. With `?notify`, it is also a notification."""
+    from core.analysis.incidents.undo import check_copies_work
     from core.analysis.incidents.undo_client import request_test
     from core.web.dashboard.incident_reports import result_text, undoable_incident
 
     view = ClusterView.of(cluster_named(name))
     incident, _ = undoable_incident(view, request.POST.get("target", ""))
+    check_copies_work(view)
     text = result_text(request_test(view, incident, is_connected))
     response = HttpResponse(escape(text))
     return said(response, text) if "notify" in request.GET else response
