@@ -15,6 +15,7 @@ from core.journal.actors import author
 from core.journal.sentences import RUNS_AT, SKIPPING
 from core.kubernetes.apiserver.admission.switching import switch
 from core.lib.kube.cluster_options import OPTION_HELP, parse_options
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, CONTROLLER_PREFIX
 from core.lib.language import retold, tr
 from core.models import Cluster
 from core.simulator.engine.clock import WallClock
@@ -83,8 +84,9 @@ def fault_in(cluster: Cluster, body: Mapping[str, Any]) -> tuple[str, str, str]:
     if INTERNALS in hidden:
         raise NothingToDo(tr("the fault buttons are unavailable until you diagnose the fault"))
     for end in (target, *peer.split()):
-        if why := hidden.get(end):
-            raise NothingToDo(tr("{part} is {under_fog}", part=end, under_fog=retold(why)))
+        process = CONTROLLER_MANAGER if end.startswith(CONTROLLER_PREFIX) else end
+        if why := hidden.get(process):
+            raise NothingToDo(tr("{part} is {under_fog}", part=process, under_fog=retold(why)))
     return verb, target, peer
 
 

@@ -3,7 +3,7 @@ import { POWER, drawPowerButton } from '../cards/power.js';
 import { statusStyle } from '../cards/status.js';
 import { STATES } from '../events.gen.js';
 import { drawGapText } from '../gaps/draw.js';
-import { controlPlaneGaps, controllerName, gapLine, gapsAt, heldFirst, holdOf } from '../gaps/words.js';
+import { controlPlaneGaps, controllerName, disabledNotes, gapLine, gapsAt, heldFirst, holdOf } from '../gaps/words.js';
 import { tr, trn } from '../language.js';
 import { CORNER, box } from '../layout/rhythm.js';
 import { drawTimer } from '../marks/timer.js';
@@ -45,7 +45,7 @@ export function writeProblem(state) {
 export function summary(state) {
   const down = PROCESSES.find(({ kind }) => stateOf(state, kind) !== STATES.RUNNING);
   const stopped = down && [`${down.name}: ${worded(stateOf(state, down.kind))}`, worded(stateOf(state, down.kind))];
-  const problem = down?.kind === 'apiserver' ? stopped : writeProblem(state) ?? stopped;
+  const problem = down?.kind === 'apiserver' ? stopped : writeProblem(state) ?? stopped ?? disabledNotes(state);
   if (problem) return { notes: problem, tone: 'bad' };
   if (PROCESSES.some(({ kind }) => isHidden(state, kind))) return { notes: [tr('some components are hidden'), tr('partly hidden')], tone: 'mute' };
   return { notes: [tr('decides what runs on which node'), tr('manages the cluster')], tone: 'mute' };
@@ -131,8 +131,9 @@ export function processStatus(state, { kind, purpose }) {
   const blocked = writeProblem(state);
   if (blocked && kind === 'apiserver') return { notes: blocked, tone: 'bad' };
   if (!state.quorum || stateOf(state, 'apiserver') !== STATES.RUNNING) return { notes: [tr('cannot write'), tr('waiting')], tone: 'wait' };
+  const disabled = kind === 'controller-manager' && disabledNotes(state);
+  if (disabled) return { notes: disabled, tone: 'bad' };
   const held = gapsAt(state, kind).find(holdOf);
-  if (held?.held_by.state === 'disabled') return { notes: [`${controllerName(held)} ${holdOf(held)}`, tr('partly disabled'), tr('partly off')], tone: 'bad' };
   if (held) return { notes: [holdOf(held)], tone: 'bad' };
   if (leaseTimer(state, kind)?.tone) return { notes: [tr('standby waits for the Lease'), tr('no leader'), tr('waiting')], tone: 'wait' };
   const { length: total } = processes(state, kind);

@@ -81,6 +81,22 @@ const HOLDS = {
 /** @type {(gap: Gap) => string} */
 export const holdOf = ({ held_by }) => HOLDS[held_by?.state ?? ''] ?? '';
 
+/**
+ * Names the disabled controllers in fewer and fewer words, or returns null. A fault counts even without a gap.
+ * @type {(state: State) => string[] | null}
+ */
+export function disabledNotes(state) {
+  const faults = state.faults.filter((/** @type {{kind: string}} */ { kind }) => kind === 'disabled');
+  const held = gapsAt(state, 'controller-manager').filter(({ held_by }) => held_by?.state === 'disabled');
+  const byFaults = faults.map((/** @type {{target: string}} */ { target }) => target.replace('controller/', ''));
+  const loops = [...new Set([...held.map(({ loop }) => loop), ...byFaults])];
+  if (!loops.length) return null;
+  const gap = /** @type {Gap} */ ({ loop: loops[0] });
+  const more = loops.length > 1 ? ` (+${loops.length - 1})` : '';
+  const named = [controllerName(gap), briefControllerName(gap)].map((name) => `${name} ${HOLDS.disabled}${more}`);
+  return [...named, tr('partly disabled'), tr('partly off')];
+}
+
 /** @type {(gaps: Gap[]) => string[]} The number of gaps, or of the scheduler's Pods, in fewer and fewer words. */
 export function gapCount(gaps) {
   const sign = SIGNS[gapTone(gaps)];

@@ -2,7 +2,7 @@
 
 from django.http import HttpRequest, JsonResponse
 
-from core.analysis.readmodel.hidden_components import hidden_in, is_told
+from core.analysis.readmodel.hidden_components import hidden_in, is_hidden, is_told
 from core.analysis.readmodel.secrecy import INTERNALS
 from core.journal.events import Intervened
 from core.journal.reading import newest
@@ -21,8 +21,8 @@ DONE_MAX = 30  # deeds that are named, the newest first
 def every(request: HttpRequest, name: str) -> JsonResponse:
     """Return the active faults, the possible ones, and the recent ones with the numbers of their impact reports."""
     cluster = cluster_named(name)
-    broken = faults_status(cluster, Fault.open(cluster.pk))
     hidden = hidden_in(cluster.pk)
+    broken = [row for row in faults_status(cluster, Fault.open(cluster.pk)) if not is_hidden(row["target"], hidden)]
     done = [
         {"id": one.seq, "at": one.time, **one.event.to_wire()}
         for one in newest(cluster.pk, [Intervened], DONE_MAX)

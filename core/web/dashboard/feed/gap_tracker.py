@@ -21,7 +21,7 @@ from core.lib.kube.controlplane import CONTROLLER_MANAGER
 from core.lib.kube.holders import leader_of
 from core.lib.kube.resources import LEASES
 from core.models import Cluster, State
-from core.simulator.engine.lifecycle.status import Status
+from core.simulator.engine.lifecycle.status import MANUAL_ROLES, Status
 from core.simulator.engine.nodes.disks import load_proxy_notes
 from core.simulator.faults.target_kinds import ELECTING
 from core.web.dashboard.feed.gaps import GapsPart, feed_view, gaps_part
@@ -82,7 +82,8 @@ class GapTracker:
         """Return what decides whether a loop can work, and whether the page may show that."""
         leader = leader_of(CONTROLLER_MANAGER, leader_lease(self._objects, CONTROLLER_MANAGER))
         expired = [kind for kind in ELECTING if expired_lease_age(self._objects, kind, now)]
-        return status["components"], status["faults"], status["etcd"]["quorum"], leader, expired, hidden
+        faults = status["faults"], status.get(MANUAL_ROLES)
+        return status["components"], faults, status["etcd"]["quorum"], leader, expired, hidden
 
     def _interval(self) -> float:
         size = self._objects.count("pods") + self._objects.count("nodes")

@@ -12,12 +12,14 @@ from core.journal.effects import key_of
 from core.journal.events import ComponentChanged, Effect, Intervened, QuorumChanged, RoleChanged
 from core.journal.fault_verbs import PAUSED, REMOVED, STOPPED, UNDO
 from core.journal.reading import Entry
+from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import Key
 from core.lib.kube.resources import LEASES
 from core.lib.kube.wellknown import NODE_LEASES
 from core.lib.language import marked
-from core.models import DROP, LOAD, Revision, State
+from core.models import DROP, LOAD, TAKEN_OVER, Revision, State
 from core.simulator.engine.history.past import position_at, status_then
+from core.simulator.engine.lifecycle.status import MANUAL_ROLES
 from core.web.dashboard.lanes import Change, Label, Lane, Period
 
 ROLE = marked("{role}, term {term}")
@@ -68,6 +70,8 @@ class _LaneBuilder:
             self._component(row["name"])
         for row in status["faults"]:
             self._fault(Effect(row["kind"], row["target"], row["peer"]), "")
+        for name in status.get(MANUAL_ROLES, ()):
+            self._fault(Effect(TAKEN_OVER, ManualRole(name).target), "")
 
     def apply(self, at: float, event: Any) -> None:
         self.at, self.is_initial = at, False
@@ -115,7 +119,9 @@ class _LaneBuilder:
             if effect.target.startswith(("service/", "pod/")):
                 lane.owner = effect.target.partition("/")[2]
             if effect.is_active:
-                self._add(lane, (UNDO[effect.kind].now, {}), "done" if effect.kind == LOAD else "bad", actor)
+                self._add(
+                    lane, (UNDO[effect.kind].now, {}), "done" if effect.kind in (LOAD, TAKEN_OVER) else "bad", actor
+                )
             else:
                 self._add(lane, ENDED, "", actor)
 

@@ -8,7 +8,7 @@ from core.lib.language import marked, tr
 from core.simulator.engine.injection.dispatch import STOP
 from core.web.dashboard.inspect.panel import Act, Panel
 
-MAIN_VERBS = frozenset({"kill", "restart", "resume", "load", "add"})
+MAIN_VERBS = frozenset({"kill", "restart", "resume", "load", "add", "disable", "enable"})
 """A panel's first action is its main one if it has one of these verbs."""
 
 BREAK = {

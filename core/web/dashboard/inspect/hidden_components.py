@@ -3,6 +3,7 @@
 from collections.abc import Callable
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, CONTROLLER_PREFIX
 from core.web.dashboard.inspect.controller.facts import MANAGERS
 
 ABOUT: dict[str, Callable[[str], str]] = {
@@ -21,5 +22,6 @@ ABOUT: dict[str, Callable[[str], str]] = {
 
 def hidden_reason(view: ClusterView, kind: str, subject: str) -> str:
     """Return why the component that this panel is about is hidden, or an empty string if it is visible."""
-    part = view.parts.get(ABOUT[kind](subject)) if kind in ABOUT else None
+    target = ABOUT[kind](subject) if kind in ABOUT else ""
+    part = view.parts.get(CONTROLLER_MANAGER if target.startswith(CONTROLLER_PREFIX) else target)
     return part.hidden_reason if part else ""

@@ -13,7 +13,7 @@ from core.lib.language import marked, tr
 from core.models import State
 from core.web.dashboard.inspect.hands import Hands
 
-STRENGTHENS = ("promote", "replicate")  # they heal, though nothing was broken
+STRENGTHENS = ("promote", "replicate", "hand-back")  # they heal, though nothing was broken
 LABELS = {
     # verb → what its button says
     "kill": marked("Kill"),

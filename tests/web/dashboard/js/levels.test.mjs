@@ -187,3 +187,9 @@ test('the level objects shows highlighted components in the Cluster view', () =>
   assert.equal(levelFor('objects', ['pod/default/web']), 'objects');
   assert.equal(levelFor('application', ['node/*']), 'application');
 });
+
+test('the control plane names a disabled controller even while it has no work', () => {
+  const faults = ['replicaset', 'job'].map((loop) => ({ kind: 'disabled', target: `controller/${loop}`, peer: '' }));
+  const { notes, tone } = summary({ ...cluster(), faults });
+  assert.deepEqual([notes[0], tone], ['ReplicaSet controller disabled (+1)', 'bad']);
+});

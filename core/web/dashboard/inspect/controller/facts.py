@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from itertools import groupby
 from sys import modules
 
+from core.analysis.gaps import loop_unavailability
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere, Past
 from core.journal.events import Reconciled
 from core.kubernetes.cloud import REGISTRY as CLOUD
@@ -95,7 +96,9 @@ def read(view: ClusterView, name: str) -> Controller:
     deeds = deeds_of(view, home, LOOKED_AT, loop=name)
     failures, queue = failures_of(view, home, loop=name), queue_of(noted(view, home), name)
     cause = woken(view, deeds[0].event.cause) if deeds else None
-    return Controller(name, home, unavailability_of(view, home), failures, runs(deeds, LOOKED_AT)[:SHOWN], queue, cause)
+    return Controller(
+        name, home, loop_unavailability(view, home, name), failures, runs(deeds, LOOKED_AT)[:SHOWN], queue, cause
+    )
 
 
 def manager(view: ClusterView, name: str) -> Manager:

@@ -2,9 +2,10 @@
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.terms import term
+from core.lib.kube.controlplane import CONTROLLER_MANAGER
 from core.lib.language import tr
 from core.web.dashboard.inspect import last_work
-from core.web.dashboard.inspect.controller import facts, queue, words
+from core.web.dashboard.inspect.controller import facts, queue, switches, words
 from core.web.dashboard.inspect.panel import Panel
 from core.web.dashboard.inspect.watching import acts
 
@@ -20,6 +21,7 @@ def controller(view: ClusterView, name: str) -> Panel:
         tone="ctl",
         why=words.why(found),
         figures=((tr("process"), found.manager),),
+        acts=switches.switch_acts(view, name),
         commands=("kubectl get events -A --sort-by=.metadata.creationTimestamp",),
         facts=found,
         rows={
@@ -41,6 +43,8 @@ def controllers(view: ClusterView, subject: str) -> Panel:
     found = facts.manager(view, subject or "controller-manager")
     about = words.about_manager(view, found.name)
     (other,) = facts.MANAGERS.keys() - {found.name}
+    is_own = found.name == CONTROLLER_MANAGER
+    off = switches.off_states(view) if is_own else {}
     return Panel(
         kick=tr("controller manager"),
         title=about.title,
@@ -53,14 +57,15 @@ def controllers(view: ClusterView, subject: str) -> Panel:
             *found.replicas.figures,
         ),
         notes=found.replicas.notes,
-        acts=found.replicas.acts + acts(found.watcher),
+        acts=found.replicas.acts + acts(found.watcher) + (switches.repair_acts(view) if is_own else ()),
         commands=about.commands,
         facts=found,
         rows={
             "manager": words.manager_link(view, other),
             "duties": about.duties,
             "loops": [
-                (loop, words.did(loop.last) if loop.last else "", words.depth(loop.queue)) for loop in found.loops
+                (loop, words.did(loop.last) if loop.last else "", words.depth(loop.queue), off.get(loop.name, ""))
+                for loop in found.loops
             ],
         },
     )

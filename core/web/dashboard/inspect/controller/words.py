@@ -123,6 +123,8 @@ def manager_link(view: ClusterView, name: str) -> ManagerLink | None:
 def why(controller: Controller) -> Why:
     """The sentence on top of one loop's panel."""
     about = retold(purpose(controller.name))
+    if controller.silence and controller.silence.failure_point == FailurePoint.MANUAL_ROLE:
+        return well(tr("Who does its work? {silence}. {purpose}", silence=controller.silence.sentence, purpose=about))
     if controller.silence:
         return wrong(
             tr("Why is it not reconciling? {silence}. {purpose}", silence=controller.silence.sentence, purpose=about)

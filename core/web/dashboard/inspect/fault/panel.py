@@ -7,9 +7,11 @@ from core.analysis.incidents.impact.summary import ASPECTS, Aspect, percent
 from core.analysis.incidents.predictions.forecast import AHEAD, AHEAD_MAX
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.impairments import BY_VERB
+from core.lib.kube.controlplane import CONTROLLER_PREFIX
 from core.lib.language import tr, trc, trn
 from core.lib.language.durations import duration
 from core.models import State
+from core.web.dashboard.inspect.controller.switches import repair_acts
 from core.web.dashboard.inspect.fault import facts, words
 from core.web.dashboard.inspect.fault.availability import history_rows
 from core.web.dashboard.inspect.fault.facts import Case
@@ -44,7 +46,7 @@ def panel(view: ClusterView, found: Case) -> Panel:
         facts=found,
         rows={
             **history_rows(shown, found.started if found.happened else None, share),
-            "remarks": words.remarks(found),
+            "remarks": (*words.remarks(found), *_about_roles(view, found)),
             "aspects": [row(found, aspect) for aspect in ASPECTS],
             "strips": [(answers(one, shown["until"]), source(one)) for one in shown["services"]] if shown else [],
             "span": duration(shown["until"]) if shown else "",
@@ -54,11 +56,21 @@ def panel(view: ClusterView, found: Case) -> Panel:
     )
 
 
+def _about_roles(view: ClusterView, found: Case) -> tuple[str, ...]:
+    if not view.manual_roles or found.happened:
+        return ()
+    return (tr("The prediction assumes that you do none of the work that you have taken over."),)
+
+
 def heals(view: ClusterView, found: Case) -> tuple[Act, ...]:
     """What mends it, while it is broken."""
     target, peer = found.wish.target, found.wish.peer
     members = {member["name"]: member["state"] for member in view.status["etcd"]["members"]}
     state = view.parts[target].state if target in view.parts else members.get(target, State.RUNNING)
+    if target.startswith(CONTROLLER_PREFIX):
+        return tuple(act for act in repair_acts(view) if act.target == target)
+    if view.is_taken_over(target):
+        return ()
     if frozenset((target, peer)) in view.cuts:
         return (Act("heal", target, peer, tr("Reconnect to {peer}", peer=peer)),)
     if impairment := BY_VERB.get(found.wish.verb):

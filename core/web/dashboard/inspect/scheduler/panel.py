@@ -16,18 +16,19 @@ def scheduler(view: ClusterView, subject: str) -> Panel:
     """`subject` is empty: of two schedulers only one works."""
     found = facts.read(view)
     last = found.decisions[0] if found.decisions else None
+    is_taken = view.is_taken_over(facts.SCHEDULER)
     return Panel(
         kick=tr("scheduler"),
         title="kube-scheduler",
         tone="sch",
         why=words.why(found),
         figures=(
-            (tr("state"), term(found.state)),
+            (tr("state"), tr("taken over") if is_taken else term(found.state)),
             (tr("unscheduled Pods"), len(found.waiting)),
             *found.replicas.figures,
         ),
-        notes=found.replicas.notes,
-        acts=found.replicas.acts + acts(found.watcher),
+        notes=() if is_taken else found.replicas.notes,
+        acts=() if is_taken else found.replicas.acts + acts(found.watcher),
         commands=(
             "kubectl get pods -A --field-selector spec.nodeName=",
             "kubectl get events -A --field-selector reason=FailedScheduling",

@@ -57,6 +57,8 @@ def waits(one: Waiting) -> tuple[str, str, float]:
 
 def why(scheduler: Scheduler) -> Why:
     """The sentence on top."""
+    if scheduler.silence and scheduler.silence.failure_point == FailurePoint.MANUAL_ROLE:
+        return well(tr("Who chooses the nodes? You do. The real scheduler is stopped until you hand it back."))
     if scheduler.silence and scheduler.silence.failure_point == FailurePoint.PROCESS:
         return wrong(
             tr(
