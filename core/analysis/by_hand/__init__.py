@@ -1,7 +1,7 @@
-"""Lets a user do a control loop's job by hand: its open work, the requests that do it, and the real loop's advice.
+"""Lets a user do a control loop's job by hand: its open work, its requests, and its advice.
 
-`roles.py` has the table of roles. Each role has one module, with a function `work` that turns the loop's gaps into items,
-and a table `PLANNERS` that turns each of its verbs into requests. `sending.py` previews and sends them.
+`roles.py` has the table of roles. Each role has one module, in which `work` turns the loop's gaps
+into items, and `PLANNERS` turns each verb into requests. `sending.py` previews and sends them.
 
 Start with: `model.py`.
 """

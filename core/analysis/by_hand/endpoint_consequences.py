@@ -12,16 +12,30 @@ def of_addition(endpoints: EndpointList, entry: Entry) -> Consequence:
     if desired is None or not desired.is_ready:
         state = endpoints.unready_reason(entry.name)
         return harmful(
-            tr("{service} would use a Pod that should get no requests ({state}).", service=service, state=state)
+            tr(
+                "{service} would use a Pod that should get no requests ({state}).",
+                service=service,
+                state=state,
+            ),
         )
     if node := _stopped_node(endpoints, entry):
-        return harmful(tr("Requests to this Pod would fail: it is marked as ready, but {node} is down.", node=node))
+        return harmful(
+            tr(
+                "Requests to this Pod would fail: it is marked as ready, but {node} is down.",
+                node=node,
+            ),
+        )
     if is_headless(endpoints.service):
         return fine(tr("DNS would return this Pod's address for {service}.", service=service))
     if not entry.ports:
-        return fine(tr("The Pod would get no requests, because it lacks the Service's named target port."))
+        return fine(
+            tr("The Pod would get no requests, because it lacks the Service's named target port."),
+        )
     return fine(
-        tr("Once kube-proxy has updated its rules, {service} would send requests to this Pod.", service=service)
+        tr(
+            "Once kube-proxy has updated its rules, {service} would send requests to this Pod.",
+            service=service,
+        ),
     )
 
 
@@ -35,9 +49,9 @@ def of_withdrawal(endpoints: EndpointList, name: str, remaining: list[Entry]) ->
     )
     desired = endpoints.desired.get(name)
     is_working = desired is not None and desired.is_ready and not _stopped_node(endpoints, desired)
-    return (
-        harmful(tr("A ready Pod would get no requests. {consequence}", consequence=left)) if is_working else fine(left)
-    )
+    if is_working:
+        return harmful(tr("A ready Pod would get no requests. {consequence}", consequence=left))
+    return fine(left)
 
 
 def _stopped_node(endpoints: EndpointList, entry: Entry) -> str:

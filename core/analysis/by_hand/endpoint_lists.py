@@ -1,6 +1,6 @@
 """Reads the endpoints of one Service, and builds the writes that change one of them.
 
-The EndpointSlice controller's own functions build each endpoint, and distribute the endpoints over the slices.
+The controller's own functions build each endpoint, and distribute the endpoints over the slices.
 """
 
 from collections.abc import Iterable, Sequence
@@ -29,7 +29,7 @@ from core.lib.language import tr
 
 
 class Entry(NamedTuple):
-    """An endpoint with the ports of its slice. `name` is the key of its Pod, or else its address."""
+    """An endpoint with the ports of its slice. `name` is its Pod's key, or else its address."""
 
     name: str
     ports: Ports
@@ -48,23 +48,30 @@ class Entry(NamedTuple):
         """Return the entry as ready or as not ready, whatever the state of its Pod."""
         if is_ready == self.is_ready:
             return self
-        return self.with_conditions(self.endpoint["conditions"] | {"ready": is_ready, "serving": is_ready})
+        return self.with_conditions(
+            self.endpoint["conditions"] | {"ready": is_ready, "serving": is_ready},
+        )
 
     def has_same_target(self, other: "Entry") -> bool:
         """Return whether both point at the same Pod, with the same address."""
-        return all(self.endpoint.get(field) == other.endpoint.get(field) for field in ("targetRef", "addresses"))
+        fields = ("targetRef", "addresses")
+        return all(self.endpoint.get(field) == other.endpoint.get(field) for field in fields)
 
 
 class EndpointList:
-    """What a Service's EndpointSlices have `listed`, and what the real controller would list, by name."""
+    """The endpoints that a Service has `listed`, and those that are `desired`, by name."""
 
     def __init__(self, view: ClusterView, service: Obj) -> None:
         self.view, self.service, self.key = view, service, key_of(service)
         inventory = inventory_of(view)
         slices = view.objects.all(SLICES, self.key.namespace)
-        self.slices = [each for each in slices if str(self.key) in by_service(each) and not is_deleting(each)]
+        own = (each for each in slices if str(self.key) in by_service(each))
+        self.slices = [each for each in own if not is_deleting(each)]
         self.listed = group_by(_entries(self.slices), lambda entry: entry.name)
-        candidates = inventory.pods_labeled(self.key.namespace, *next(iter(selector_of(service).items())))
+        candidates = inventory.pods_labeled(
+            self.key.namespace,
+            *next(iter(selector_of(service).items())),
+        )
         self.desired: dict[str, Entry] = {}
         self._unreadable: set[str] = set()
         for pod in pods_behind(service, candidates):
@@ -75,13 +82,17 @@ class EndpointList:
                 self._unreadable.add(str(key_of(pod)))
 
     def names(self) -> list[str]:
-        """Return the names of the endpoints that are listed or desired, except those of unreadable Pods."""
+        """Return the names of the listed and desired endpoints, except for unreadable Pods."""
         return sorted({*self.listed, *self.desired} - self._unreadable)
 
     def entry_of(self, pod: Obj) -> Entry:
         """Return the entry for a Pod that has an IP address."""
         node = self.view.objects.get("nodes", "", node_of(pod))
-        return Entry(str(key_of(pod)), ports_of(self.service, pod), endpoint_of(self.service, pod, node))
+        return Entry(
+            str(key_of(pod)),
+            ports_of(self.service, pod),
+            endpoint_of(self.service, pod, node),
+        )
 
     def unready_reason(self, name: str) -> str:
         """Say in a word or two why the real controller would not list an endpoint as ready."""
@@ -94,11 +105,11 @@ class EndpointList:
 
     def without(self, name: str) -> list[Entry]:
         """Return the listed entries, except those with this name."""
-        return [entry for entries in self.listed.values() for entry in entries if entry.name != name]
+        return [entry for entry in _entries(self.slices) if entry.name != name]
 
     def refreshed(self) -> list[Entry]:
-        """Return the listed entries with their current ports, zones and host names. Their conditions stay."""
-        return [self._refreshed(entry) for entries in self.listed.values() for entry in entries]
+        """Return the listed entries with their current ports, zones and host names."""
+        return [self._refreshed(entry) for entry in _entries(self.slices)]
 
     def _refreshed(self, entry: Entry) -> Entry:
         desired = self.desired.get(entry.name)
@@ -107,7 +118,7 @@ class EndpointList:
         return desired.with_conditions(entry.endpoint.get("conditions") or {})
 
     def requests(self, entries: Sequence[Entry]) -> list[Request]:
-        """Return the writes after which the slices list `entries`. Each fails if its slice has changed meanwhile."""
+        """Return the writes that list `entries`. Each fails if its slice has changed meanwhile."""
         grouped = group_by(entries, lambda entry: entry.ports)
         by_ports = {ports: [entry.endpoint for entry in group] for ports, group in grouped.items()}
         requests = slice_requests(self.service, self.slices, by_ports, self.view.now)

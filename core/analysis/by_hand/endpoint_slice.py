@@ -1,6 +1,7 @@
-"""The EndpointSlice controller's job by hand: list each ready Pod behind its Service, and remove what is stale.
+"""The EndpointSlice controller's job by hand: list ready Pods, and remove stale endpoints.
 
-A difference that changes no traffic, such as an unlisted Pod that is not ready, is no gap. It is among the `others`.
+A difference that changes no traffic, such as an unlisted Pod that is not ready, is no gap. It is
+among the `others`.
 """
 
 from collections.abc import Iterator
@@ -9,7 +10,7 @@ from core.analysis.by_hand import endpoint_consequences
 from core.analysis.by_hand.endpoint_lists import EndpointList, Entry
 from core.analysis.by_hand.model import Action, BadAction, Choice, Verb, Work, WorkItem
 from core.analysis.by_hand.plans import Plan, Planner, find, fine, short_name
-from core.analysis.gaps import Gap, Reason
+from core.analysis.gaps import Gap
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import is_deleting, key_of
@@ -19,7 +20,7 @@ from core.lib.language import tr
 
 
 def work(view: ClusterView, gaps: list[Gap]) -> Work:
-    """Return an item for each Pod that a gap names, and for each Service whose slices are absent or have old ports."""
+    """Return an item for each Pod that a gap names, and for absent or outdated slices."""
     gap_of = {gap.key: gap for gap in gaps}
     found: list[WorkItem] = []
     for service in view.objects.all("services"):
@@ -40,21 +41,31 @@ def _items(endpoints: EndpointList, gap: Gap | None) -> Iterator[WorkItem]:
             gap=gap if name in named else None,
         )
     if not named and endpoints.requests(endpoints.refreshed()):
-        is_absent = not endpoints.slices or (gap is not None and gap.reason is Reason.ABSENT)
-        label = tr("Create an EndpointSlice") if is_absent else tr("Update the EndpointSlices")
+        if not endpoints.slices:
+            detail, label = tr("has no EndpointSlice yet"), tr("Create an EndpointSlice")
+        else:
+            detail, label = tr("its EndpointSlices are out of date"), tr("Update them")
         yield WorkItem(
             subject=f"service/{endpoints.key}",
             title=short_name(endpoints.key),
-            detail=tr("has no EndpointSlice yet") if is_absent else tr("its EndpointSlices are out of date"),
+            detail=detail,
             choices=(Choice(Action(Verb.UPDATE_SLICES, str(endpoints.key)), label),),
             gap=gap,
         )
 
 
 def _detail(endpoints: EndpointList, name: str) -> str:
-    desired, listed, service = endpoints.desired.get(name), endpoints.listed.get(name), endpoints.key.name
+    desired, listed, service = (
+        endpoints.desired.get(name),
+        endpoints.listed.get(name),
+        endpoints.key.name,
+    )
     if desired is None:
-        return tr("{state}, but still listed in {service}", state=endpoints.unready_reason(name), service=service)
+        return tr(
+            "{state}, but still listed in {service}",
+            state=endpoints.unready_reason(name),
+            service=service,
+        )
     state = tr("ready") if desired.is_ready else endpoints.unready_reason(name)
     if listed is None:
         return tr("{state}; not listed in {service}", state=state, service=service)
@@ -69,16 +80,26 @@ def _choices(endpoints: EndpointList, name: str) -> Iterator[Choice]:
     """Yield the choices for one endpoint, with the real controller's first."""
     service, short = str(endpoints.key), endpoints.key.name
     desired, listed = endpoints.desired.get(name), endpoints.listed.get(name, [])
-    add = Choice(Action(Verb.ADD_ENDPOINT, service, name), tr("Add to {service}", service=short), f"service/{service}")
+    add = Choice(
+        Action(Verb.ADD_ENDPOINT, service, name),
+        tr("Add to {service}", service=short),
+        f"service/{service}",
+    )
     if desired is not None and desired.is_ready and listed != [desired]:
         yield add
     if desired is not None and not desired.is_ready:
         if listed != [desired]:
-            yield Choice(Action(Verb.MARK_ENDPOINT_NOT_READY, service, name), tr("List as not ready"))
+            yield Choice(
+                Action(Verb.MARK_ENDPOINT_NOT_READY, service, name),
+                tr("List as not ready"),
+            )
         if not any(entry.is_ready for entry in listed):
             yield add
     if listed:
-        yield Choice(Action(Verb.REMOVE_ENDPOINT, service, name), tr("Remove from {service}", service=short))
+        yield Choice(
+            Action(Verb.REMOVE_ENDPOINT, service, name),
+            tr("Remove from {service}", service=short),
+        )
 
 
 def _add(view: ClusterView, action: Action) -> Plan:
@@ -132,7 +153,12 @@ def _update(view: ClusterView, action: Action) -> Plan:
 def _endpoints_of(view: ClusterView, action: Action) -> EndpointList:
     service = find(view, "services", action.subject)
     if not selector_of(service):
-        raise BadAction(tr("{service} has no selector, so this controller does not manage it.", **_names(action)))
+        raise BadAction(
+            tr(
+                "{service} has no selector, so this controller does not manage it.",
+                **_names(action),
+            ),
+        )
     return EndpointList(view, service)
 
 

@@ -1,6 +1,6 @@
-"""Predicts what follows when you mark or taint a node, from its heartbeats and the tolerations of its Pods."""
+"""Predicts what follows when you mark or taint a node, from heartbeats and tolerations."""
 
-from core.analysis.by_hand.plans import Consequence, fine, harmful, refused
+from core.analysis.by_hand.plans import Consequence, fine, harmful, pods_on, refused
 from core.analysis.gaps.availability import outage, unreachable_nodes
 from core.analysis.gaps.nodes import last_heartbeat, managed_taints, newest_heartbeat
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -10,7 +10,6 @@ from core.kubernetes.controllers.pods.podstate import is_active
 from core.kubernetes.kubelet.heartbeat import LEASE_EVERY
 from core.lib.kube.nodes import readiness
 from core.lib.kube.objects import Obj, key_of
-from core.lib.kube.pods import node_of
 from core.lib.kube.taints import NO_EXECUTE, PREFER_NO_SCHEDULE, taints_of
 from core.lib.language import tr, trn
 from core.lib.language.durations import span
@@ -19,23 +18,22 @@ SILENT_AFTER = LEASE_EVERY + 2  # seconds; one heartbeat is then missing, and no
 
 
 def is_silent(view: ClusterView, node: Obj) -> bool:
-    """Return whether a node has missed a heartbeat. As for a gap, that means nothing while no node can send one."""
+    """Return whether a node has missed a heartbeat, while other nodes could send theirs."""
     expected = last_heartbeat(view.objects, node) + SILENT_AFTER
     if view.now <= expected or outage(view):
         return False
     return key_of(node).name in unreachable_nodes(view) or newest_heartbeat(view.objects) > expected
 
 
-def pods_on(view: ClusterView, name: str) -> list[Obj]:
-    """Return the Pods that are bound to a node."""
-    return [pod for pod in view.objects.all("pods") if node_of(pod) == name]
-
-
 def of_unknown(view: ClusterView, node: Obj) -> Consequence:
     """Return the consequence of marking a node as Unknown."""
     if _is_lost(view, node):
-        return fine(tr("The node would count as not ready. Its Pods stay ready until you mark them."))
-    return harmful(tr("The node has not missed a heartbeat. A running kubelet would report its status again."))
+        return fine(
+            tr("The node would count as not ready. Its Pods stay ready until you mark them."),
+        )
+    return harmful(
+        tr("The node has not missed a heartbeat. A running kubelet would report its status again."),
+    )
 
 
 def of_unready_pods(view: ClusterView, node: Obj) -> Consequence:
@@ -51,10 +49,13 @@ def of_taint(view: ClusterView, node: Obj, taint: Taint) -> Consequence:
     taints = managed_taints(view.objects.all("nodes"))[key_of(node).name]
     if taint in taints.actual:
         return refused(tr("The node already has this taint."))
-    text = _evictions(view, node, taint) if taint.effect == NO_EXECUTE else tr("The scheduler would avoid this node.")
+    evicts = taint.effect == NO_EXECUTE
+    text = _evictions(view, node, taint) if evicts else tr("The scheduler would avoid this node.")
     if taint in taints.desired or _is_lost(view, node):
         return fine(text)
-    return harmful(tr("The node's conditions do not call for this taint. {consequence}", consequence=text))
+    return harmful(
+        tr("The node's conditions do not call for this taint. {consequence}", consequence=text),
+    )
 
 
 def of_removal(view: ClusterView, node: Obj, taint: Taint, kept: list[Obj]) -> Consequence:
@@ -66,7 +67,9 @@ def of_removal(view: ClusterView, node: Obj, taint: Taint, kept: list[Obj]) -> C
     else:
         text = tr("No taint would keep new Pods away.")
     if taint in managed_taints(view.objects.all("nodes"))[key_of(node).name].desired:
-        return harmful(tr("The node's conditions still call for this taint. {consequence}", consequence=text))
+        return harmful(
+            tr("The node's conditions still call for this taint. {consequence}", consequence=text),
+        )
     return fine(text)
 
 
@@ -78,14 +81,25 @@ def _is_lost(view: ClusterView, node: Obj) -> bool:
 def _evictions(view: ClusterView, node: Obj, taint: Taint) -> str:
     """Say when the first Pods go. Times in the API are whole seconds."""
     now = int(view.now)
-    taints = [taint.to_json(now), *(each for each in taints_of(node) if each["effect"] == NO_EXECUTE)]
-    waits = [seconds_until_eviction(pod, taints, now) for pod in filter(is_active, pods_on(view, key_of(node).name))]
+    taints = [
+        taint.to_json(now),
+        *(each for each in taints_of(node) if each["effect"] == NO_EXECUTE),
+    ]
+    pods = filter(is_active, pods_on(view, key_of(node).name))
+    waits = [seconds_until_eviction(pod, taints, now) for pod in pods]
     first = min((wait for wait in waits if wait is not None), default=None)
     if first is None:
         return tr("No Pod would be evicted.")
     count = waits.count(first)
     if not first:
-        return trn("{count} Pod would be evicted at once.", "{count} Pods would be evicted at once.", count)
+        return trn(
+            "{count} Pod would be evicted at once.",
+            "{count} Pods would be evicted at once.",
+            count,
+        )
     return trn(
-        "{count} Pod would be evicted in {span}.", "{count} Pods would be evicted in {span}.", count, span=span(first)
+        "{count} Pod would be evicted in {span}.",
+        "{count} Pods would be evicted in {span}.",
+        count,
+        span=span(first),
     )

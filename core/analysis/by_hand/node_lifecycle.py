@@ -1,14 +1,15 @@
-"""The node lifecycle controller's job by hand: mark a silent node and its Pods, and keep its taints up to date.
+"""The node lifecycle controller's job by hand: mark a silent node and its Pods, and taint it.
 
-A node that has missed a heartbeat is an item before it is a gap, because you can act before its grace period ends.
+A node that has missed a heartbeat is an item before it is a gap, because you can act before its
+grace period ends.
 """
 
 from collections.abc import Iterable, Iterator
 
 from core.analysis.by_hand import node_consequences
 from core.analysis.by_hand.model import Action, BadAction, Choice, Verb, Work, WorkItem
-from core.analysis.by_hand.node_consequences import is_silent, pods_on
-from core.analysis.by_hand.plans import Plan, Planner, find
+from core.analysis.by_hand.node_consequences import is_silent
+from core.analysis.by_hand.plans import Plan, Planner, find, pods_on
 from core.analysis.gaps import Gap, Reason
 from core.analysis.gaps.nodes import Taints, grace_end, last_heartbeat, managed_taints
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -19,13 +20,17 @@ from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.nodes import readiness
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.taints import NO_EXECUTE, NO_SCHEDULE, UNREACHABLE, taints_of
-from core.lib.language import tr, trn
+from core.lib.language import marked, tr, trn
 
 UNREACHABLE_TAINTS = (Taint(UNREACHABLE, NO_SCHEDULE), Taint(UNREACHABLE, NO_EXECUTE))
+TAINT_LABELS = {
+    Verb.TAINT_NODE: marked("Add taint {taint}"),
+    Verb.UNTAINT_NODE: marked("Remove taint {taint}"),
+}
 
 
 def work(view: ClusterView, gaps: list[Gap]) -> Work:
-    """Return an item for each node that has a gap or is silent. The others are the remaining nodes."""
+    """Return an item for each node that has a gap or is silent."""
     nodes, gap_of = view.objects.all("nodes"), {gap.node: gap for gap in gaps}
     taints = managed_taints(nodes)
     items: list[WorkItem] = []
@@ -65,7 +70,13 @@ def _outdated_item(view: ClusterView, node: Obj, taints: Taints, gap: Gap) -> Wo
         choices.insert(0, Choice(Action(Verb.MARK_PODS_NOT_READY, name), label))
     is_back = readiness(node) == "True" and not missing
     detail = tr("ready, but still tainted") if is_back else _state(node)
-    return WorkItem(subject=f"node/{name}", title=name, detail=detail, choices=tuple(choices), gap=gap)
+    return WorkItem(
+        subject=f"node/{name}",
+        title=name,
+        detail=detail,
+        choices=tuple(choices),
+        gap=gap,
+    )
 
 
 def _settled_item(node: Obj, taints: Taints) -> WorkItem:
@@ -89,12 +100,11 @@ def _mark_unknown_choice(name: str) -> Choice:
 
 
 def _taint_choices(name: str, added: Iterable[Taint], removed: Iterable[Taint]) -> Iterator[Choice]:
-    """NoSchedule comes before NoExecute. The label omits the key `unreachable`, which is the usual one."""
+    """NoSchedule comes before NoExecute. The label omits the usual key, `unreachable`."""
     for verb, taints in ((Verb.TAINT_NODE, added), (Verb.UNTAINT_NODE, removed)):
         for key, effect in sorted(taints, reverse=True):
             short = effect if key == UNREACHABLE else f"{key.rpartition('/')[2]}:{effect}"
-            is_added = verb is Verb.TAINT_NODE
-            label = tr("Add taint {taint}", taint=short) if is_added else tr("Remove taint {taint}", taint=short)
+            label = tr(TAINT_LABELS[verb], taint=short)
             yield Choice(Action(verb, name, f"{key}:{effect}"), label)
 
 
@@ -102,8 +112,9 @@ def _mark_unknown(view: ClusterView, action: Action) -> Plan:
     node = find(view, "nodes", action.subject)
     if readiness(node) == "Unknown":
         raise BadAction(tr("{node} is already marked as Unknown.", node=action.subject))
+    unknown = nodelifecycle.with_unknown_conditions(node, view.now)
     return Plan(
-        requests=[update_request("nodes", nodelifecycle.with_unknown_conditions(node, view.now), "status")],
+        requests=[update_request("nodes", unknown, "status")],
         change="Ready: Unknown",
         consequence=node_consequences.of_unknown(view, node),
         done=tr("You marked {node} as Unknown.", node=action.subject),
@@ -111,9 +122,10 @@ def _mark_unknown(view: ClusterView, action: Action) -> Plan:
 
 
 def _mark_pods(view: ClusterView, action: Action) -> Plan:
-    """On a node that is still ready, this marks the Pods that the real controller would if the node failed now."""
+    """On a node that is still ready, this marks the Pods as if the node had failed now."""
     node = find(view, "nodes", action.subject)
-    failed = nodelifecycle.with_unknown_conditions(node, view.now) if readiness(node) == "True" else node
+    is_ready = readiness(node) == "True"
+    failed = nodelifecycle.with_unknown_conditions(node, view.now) if is_ready else node
     pods = nodelifecycle.pods_to_mark(failed, pods_on(view, action.subject))
     if not pods:
         raise BadAction(tr("{node} has no ready Pod to mark.", node=action.subject))
@@ -121,7 +133,11 @@ def _mark_pods(view: ClusterView, action: Action) -> Plan:
         requests=[nodelifecycle.not_ready_request(pod, view.now) for pod in pods],
         change="Ready: False",
         consequence=node_consequences.of_unready_pods(view, node),
-        done=trn("You marked {count} Pod as not ready.", "You marked {count} Pods as not ready.", len(pods)),
+        done=trn(
+            "You marked {count} Pod as not ready.",
+            "You marked {count} Pods as not ready.",
+            len(pods),
+        ),
     )
 
 
@@ -152,7 +168,9 @@ def _taint_of(action: Action) -> Taint:
     key, _, effect = action.argument.partition(":")
     if not nodelifecycle.is_managed({"key": key, "effect": effect}):
         example = ":".join(UNREACHABLE_TAINTS[0])
-        raise BadAction(tr("This controller manages only built-in taints, such as {taint}.", taint=example))
+        raise BadAction(
+            tr("This controller manages only built-in taints, such as {taint}.", taint=example),
+        )
     return Taint(key, effect)
 
 

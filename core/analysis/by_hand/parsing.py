@@ -20,7 +20,9 @@ class Word(NamedTuple):
 
 _NAME = r"[a-z0-9][a-z0-9.-]{0,252}"
 _KEY = rf"[a-z0-9][a-z0-9-]{{0,62}}/{_NAME}"
-POD, REPLICA_SET, SERVICE = (Word(f"NAMESPACE/{kind}", _KEY) for kind in ("POD", "REPLICASET", "SERVICE"))
+POD = Word("NAMESPACE/POD", _KEY)
+REPLICA_SET = Word("NAMESPACE/REPLICASET", _KEY)
+SERVICE = Word("NAMESPACE/SERVICE", _KEY)
 NODE = Word("NODE", _NAME)
 ENDPOINT = Word(POD.usage, rf"{_KEY}|[0-9a-f.:]{{2,45}}")
 TAINT = Word("KEY:EFFECT", r"[A-Za-z0-9._/-]+:[A-Za-z]+")
@@ -46,7 +48,11 @@ def parse_verb(text: str) -> Verb:
     """Return the verb with which the text of an action starts. Raises BadAction."""
     first, *_ = text.split(maxsplit=1) or [""]
     if first not in SYNTAX:
-        message = tr("Unknown action {name!r}. Choose from: {verbs}", name=first[:QUOTED_MAX], verbs=", ".join(Verb))
+        message = tr(
+            "Unknown action {name!r}. Choose from: {verbs}",
+            name=first[:QUOTED_MAX],
+            verbs=", ".join(Verb),
+        )
         raise BadAction(message)
     return Verb(first)
 

@@ -9,14 +9,15 @@ from core.analysis.readmodel.cluster_view import ClusterView
 
 
 def matching_action(view: ClusterView, text: str) -> Action | None:
-    """Return the first choice of an open item that matches, or None. Text without a wildcard is an action itself.
+    """Return the first choice of an open item that matches, or None.
 
-    Raises BadAction.
+    Text without a wildcard is an action itself. Raises BadAction.
     """
     pattern = parse_action(text, allows_wildcards=True)
     if WILDCARD not in text:
         return pattern
-    actions = (choice.action for item in work_of(view, role_of(pattern)).items for choice in item.choices)
+    items = work_of(view, role_of(pattern)).items
+    actions = (choice.action for item in items for choice in item.choices)
     return next((action for action in actions if _matches(action, pattern)), None)
 
 

@@ -1,4 +1,4 @@
-"""Defines what a role's module returns for an action, and the look-ups and names that all roles share."""
+"""Defines what a role's module returns for an action, and the look-ups that all roles share."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -7,6 +7,7 @@ from typing import NamedTuple
 from core.analysis.by_hand.model import Action, Gauge, Outlook
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.objects import Key, Obj
+from core.lib.kube.pods import node_of
 from core.lib.kube.requests import Request
 from core.lib.kube.unreadable import ControlFlow
 
@@ -20,7 +21,7 @@ class Consequence(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """The requests of an action. `done` is the message after they succeed. `Preview` describes the other fields."""
+    """The requests of an action, with the fields of its `Preview` and its message when `done`."""
 
     requests: Sequence[Request]
     change: str
@@ -34,7 +35,7 @@ Planner = Callable[[ClusterView, Action], Plan]
 
 
 class ObjectMissing(ControlFlow):
-    """An action names an object that the view lacks. `request` gets the API server's own response."""
+    """An action names an object that the view lacks. `request` asks the API server for it."""
 
     def __init__(self, request: Request) -> None:
         super().__init__(request.name)
@@ -57,12 +58,17 @@ def refused(text: str) -> Consequence:
 
 
 def find(view: ClusterView, resource: str, key: str) -> Obj:
-    """Return the object `NAMESPACE/NAME`, or `NAME` if it has no namespace. Raises ObjectMissing."""
+    """Return the object `NAMESPACE/NAME`, or the cluster-scoped `NAME`. Raises ObjectMissing."""
     namespace, _, name = key.rpartition("/")
     obj = view.objects.get(resource, namespace, name)
     if obj is None:
         raise ObjectMissing(Request("get", resource, namespace, name))
     return obj
+
+
+def pods_on(view: ClusterView, name: str) -> list[Obj]:
+    """Return the Pods that are bound to a node."""
+    return [pod for pod in view.objects.all("pods") if node_of(pod) == name]
 
 
 def short_name(key: Key | str) -> str:

@@ -1,10 +1,19 @@
-"""The ReplicaSet controller's job by hand: create, delete, adopt and release Pods until each count is right."""
+"""The ReplicaSet controller's job by hand: create, delete, adopt and release Pods."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
 
 from core.analysis.by_hand.model import Action, BadAction, Choice, Verb, Work, WorkItem
-from core.analysis.by_hand.plans import Consequence, Plan, Planner, find, fine, harmful, refused, short_name
+from core.analysis.by_hand.plans import (
+    Consequence,
+    Plan,
+    Planner,
+    find,
+    fine,
+    harmful,
+    refused,
+    short_name,
+)
 from core.analysis.gaps import Gap
 from core.analysis.gaps.inventory import REPLICA_SETS, controller_resource
 from core.analysis.gaps.survey import inventory_of
@@ -12,7 +21,11 @@ from core.analysis.gaps.workloads import claim_replicas
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.subjects import address_of
 from core.kubernetes.client.calls import create_request
-from core.kubernetes.controllers.pods.ownership import ClaimResult, adoption_request, release_request
+from core.kubernetes.controllers.pods.ownership import (
+    ClaimResult,
+    adoption_request,
+    release_request,
+)
 from core.kubernetes.controllers.pods.poddeletion import pod_deletion
 from core.kubernetes.controllers.pods.podstate import is_active
 from core.kubernetes.controllers.workloads.replicas import replicas_of
@@ -20,7 +33,7 @@ from core.kubernetes.controllers.workloads.replication import pod_from_template
 from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of
 from core.lib.kube.pods import is_ready
-from core.lib.language import tr, trn
+from core.lib.language import marked, tr, trn
 
 
 class Replicas(NamedTuple):
@@ -45,12 +58,15 @@ class Replicas(NamedTuple):
     def ratio(self, change: int = 0) -> str:
         """Return a phrase such as `2 of 3 Pods`, after a change in their number."""
         return trn(
-            "{actual} of {count} Pod", "{actual} of {count} Pods", self.desired, actual=len(self.active) + change
+            "{actual} of {count} Pod",
+            "{actual} of {count} Pods",
+            self.desired,
+            actual=len(self.active) + change,
         )
 
 
 def work(view: ClusterView, gaps: list[Gap]) -> Work:
-    """Return an item for each ReplicaSet with a gap. The others are those that have the right number of Pods."""
+    """Return an item for each ReplicaSet with a gap. The others have the right number of Pods."""
     gap_of = {gap.key: gap for gap in gaps}
     items: list[WorkItem] = []
     others: list[WorkItem] = []
@@ -65,10 +81,20 @@ def work(view: ClusterView, gaps: list[Gap]) -> Work:
 
 def _item(replicas: Replicas, gap: Gap | None) -> WorkItem:
     key, details = key_of(replicas.owner), [replicas.ratio()]
+    if (surplus := len(replicas.active) - replicas.desired) > 0:
+        details.append(tr("{count} too many", count=surplus))
     if orphans := replicas.claimed.adopt:
-        details.append(trn("{count} matching Pod has no owner", "{count} matching Pods have no owner", len(orphans)))
+        details.append(
+            trn(
+                "{count} matching Pod has no owner",
+                "{count} matching Pods have no owner",
+                len(orphans),
+            ),
+        )
     if unselected := replicas.claimed.release:
-        details.append(trn("{count} Pod no longer matches", "{count} Pods no longer match", len(unselected)))
+        details.append(
+            trn("{count} Pod no longer matches", "{count} Pods no longer match", len(unselected)),
+        )
     return WorkItem(
         subject=address_of(REPLICA_SETS, key),
         title=short_name(key),
@@ -81,7 +107,11 @@ def _item(replicas: Replicas, gap: Gap | None) -> WorkItem:
 def _choices(replicas: Replicas, *, is_settled: bool) -> Iterator[Choice]:
     key, prefix = str(key_of(replicas.owner)), f"{key_of(replicas.owner).name}-"
     for pod in map(key_of, replicas.claimed.adopt):
-        yield Choice(Action(Verb.ADOPT_POD, key, str(pod)), tr("Adopt {pod}", pod=pod.name), f"pod/{pod}")
+        yield Choice(
+            Action(Verb.ADOPT_POD, key, str(pod)),
+            tr("Adopt {pod}", pod=pod.name),
+            f"pod/{pod}",
+        )
     for pod in map(key_of, replicas.claimed.release):
         label = tr("Release {pod}", pod=pod.name.removeprefix(prefix))
         yield Choice(Action(Verb.RELEASE_POD, key, str(pod)), label, f"pod/{pod}")
@@ -91,7 +121,8 @@ def _choices(replicas: Replicas, *, is_settled: bool) -> Iterator[Choice]:
         for each in replicas.active:
             pod = key_of(each)
             name = pod.name.removeprefix(prefix)
-            label = tr("Delete {pod}", pod=name) if is_ready(each) else tr("Delete {pod} (not ready)", pod=name)
+            text = marked("Delete {pod}") if is_ready(each) else marked("Delete {pod} (not ready)")
+            label = tr(text, pod=name)
             yield Choice(Action(Verb.DELETE_POD, str(pod)), label, f"pod/{pod}")
 
 
@@ -118,7 +149,9 @@ def _delete(view: ClusterView, action: Action) -> Plan:
     consequence = _recounted(replicas, -(pod in replicas.active))
     is_last_ready = list(filter(is_ready, replicas.active)) == [pod]
     if is_last_ready and replicas.desired:
-        consequence = harmful(tr("{consequence} None would be ready.", consequence=consequence.text))
+        consequence = harmful(
+            tr("{consequence} None would be ready.", consequence=consequence.text),
+        )
     return Plan(
         requests=[pod_deletion(pod)],
         change="",
@@ -134,9 +167,13 @@ def _adopt(view: ClusterView, action: Action) -> Plan:
     if controller_of(pod):
         consequence = refused(tr("The Pod already has a controller."))
     elif pod in replicas.claimed.adopt:
-        consequence = fine(_recounted(replicas, +1).text)  # the real controller also adopts a surplus Pod
+        consequence = fine(
+            _recounted(replicas, +1).text,
+        )  # the real controller also adopts a surplus Pod
     else:
-        consequence = harmful(tr("The Pod would not count: it is not an active Pod with matching labels."))
+        consequence = harmful(
+            tr("The Pod would not count: it is not an active Pod with matching labels."),
+        )
     return Plan(
         requests=[adoption_request("pods", pod, replicas.owner)],
         change=f"ownerReferences: {key_of(replicas.owner).name}",

@@ -32,7 +32,7 @@ JOBS = {
 
 @isolating
 def work_of(view: ClusterView, role: ManualRole) -> Work:
-    """Return a role's work, whether or not a user has taken it over. The objects of system namespaces come last."""
+    """Return a role's work, even if it is not taken over. System namespaces come last."""
     work = JOBS[role].work(view, [gap for gap in gaps_of(view) if gap.loop == role])
     items, others = (tuple(sorted(each, key=_is_system_item)) for each in (work.items, work.others))
     return replace(work, items=items, others=others)
@@ -44,7 +44,7 @@ def role_of(action: Action) -> ManualRole:
 
 
 def plan_of(view: ClusterView, action: Action) -> Plan:
-    """Return the requests of an action, and their consequence. Raises BadAction or ObjectMissing."""
+    """Return an action's requests and consequence. Raises BadAction or ObjectMissing."""
     try:
         return _plan(view, action)
     except Exception as error:

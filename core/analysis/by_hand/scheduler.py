@@ -5,8 +5,9 @@ Every node is a choice. `placement.py` predicts what happens to the Pod there.
 
 from collections.abc import Iterator
 
+from core.analysis.by_hand.admission import cpus
 from core.analysis.by_hand.model import Action, Choice, Verb, Work, WorkItem
-from core.analysis.by_hand.placement import Placement, cpus
+from core.analysis.by_hand.placement import Placement
 from core.analysis.by_hand.plans import Plan, Planner, find, short_name
 from core.analysis.gaps import Gap
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -28,26 +29,32 @@ def work(view: ClusterView, gaps: list[Gap]) -> Work:
     nodes = view.objects.all("nodes")
     pods = ((view.objects.get("pods", *Key.parse(key)), gap) for gap in gaps for key in gap.missing)
     items = [_item(view, pod, nodes, gap) for pod, gap in pods if pod is not None]
-    return Work(ManualRole.SCHEDULER, tuple(sorted(items, key=lambda item: (item.since, item.subject))))
+    return Work(
+        ManualRole.SCHEDULER,
+        tuple(sorted(items, key=lambda item: (item.since, item.subject))),
+    )
 
 
 def _item(view: ClusterView, pod: Obj, nodes: list[Obj], gap: Gap) -> WorkItem:
     info = pod_info(pod)
-    names = (node["metadata"]["name"] for node in nodes)
     return WorkItem(
         subject=f"pod/{info.key}",
         title=short_name(info.key),
         detail="; ".join([_requests(info), *_constraints(info), *_volumes(view, info, nodes)]),
-        choices=tuple(Choice(Action(Verb.BIND, info.key, name), name, f"node/{name}") for name in names),
+        choices=tuple(_choice(info.key, key_of(node).name) for node in nodes),
         gap=gap,
         since=parse_timestamp(pod["metadata"]["creationTimestamp"]),
     )
 
 
+def _choice(pod: str, node: str) -> Choice:
+    return Choice(Action(Verb.BIND, pod, node), label=node, target=f"node/{node}")
+
+
 def _requests(pod: PodInfo) -> str:
     requests = sorted((name, number) for name, number in pod.demand.amounts.items() if number)
     phrases = [cpus(number) if name == "cpu" else amount(name, number) for name, number in requests]
-    return ", ".join(phrases) or tr("no requests")
+    return ", ".join(phrases) or tr("no resource requests")
 
 
 def _constraints(pod: PodInfo) -> Iterator[str]:
@@ -58,15 +65,22 @@ def _constraints(pod: PodInfo) -> Iterator[str]:
     if pod.node_required is not None:
         yield tr("has a node affinity")
     if pod.host_ports:
-        yield tr("needs host port {ports}", ports=short_list([str(port) for *_, port in pod.host_ports]))
+        yield tr(
+            "needs host port {ports}",
+            ports=short_list([str(port) for *_, port in pod.host_ports]),
+        )
     affinity = pod.spec.get("affinity") or {}
     if (affinity.get("podAffinity") or {}).get(REQUIRED):
         yield tr("must be near certain Pods")
     if (affinity.get("podAntiAffinity") or {}).get(REQUIRED):
         yield tr("must avoid certain Pods")
     spread = pod.spec.get("topologySpreadConstraints") or ()
-    if keys := [each["topologyKey"] for each in spread if each["whenUnsatisfiable"] == "DoNotSchedule"]:
-        yield tr("must be spread by {keys}", keys=short_list([key.rpartition("/")[2] for key in keys]))
+    required = (each for each in spread if each["whenUnsatisfiable"] == "DoNotSchedule")
+    if keys := [each["topologyKey"] for each in required]:
+        yield tr(
+            "must be spread by {keys}",
+            keys=short_list([key.rpartition("/")[2] for key in keys]),
+        )
 
 
 def _volumes(view: ClusterView, pod: PodInfo, nodes: list[Obj]) -> Iterator[str]:
@@ -95,7 +109,7 @@ def _place_of(volume: Obj, nodes: list[Obj]) -> str:
 
 
 def _bind(view: ClusterView, action: Action) -> Plan:
-    """The real scheduler waits for a new volume before it binds the Pod. Here, the kubelet waits for it."""
+    """The real scheduler waits for a new volume before it binds. Here, the kubelet waits."""
     pod, node = find(view, "pods", action.subject), action.argument
     placement = Placement(view, pod, node)
     return Plan(

@@ -1,6 +1,6 @@
 """Previews an action, and sends its requests as the user.
 
-The API server decides: a bad decision is sent like a good one, and a refusal is the API server's own response.
+A bad decision is sent like a good one, and a refusal is the API server's own response.
 """
 
 from collections.abc import Sequence
@@ -24,7 +24,10 @@ METHODS = {"get": "GET", "create": "POST", "update": "PUT", "patch": "PATCH", "d
 
 
 def preview(view: ClusterView, action: Action, client: Client | None = None) -> Preview:
-    """Return what an action would send, and what would follow. A `client` adds a dry run. Raises BadAction."""
+    """Return what an action would send, and what would follow. Raises BadAction.
+
+    With a `client`, a dry run finds the API server's refusal.
+    """
     _require_present(view)
     try:
         plan = plan_of(view, action)
@@ -47,7 +50,7 @@ def preview(view: ClusterView, action: Action, client: Client | None = None) -> 
 def perform(view: ClusterView, action: Action, client: Client) -> str:
     """Send the requests of an action, and return a message. Raises BadAction or ApiError.
 
-    The API has no transactions, so several requests are first sent as dry runs. None is sent if one of those fails.
+    The API has no transactions, so several requests must first pass as dry runs.
     """
     _require_present(view)
     if (role := role_of(action)) not in view.manual_roles:
@@ -56,12 +59,18 @@ def perform(view: ClusterView, action: Action, client: Client) -> str:
         plan = plan_of(view.unfiltered or view, action)
     except ObjectMissing as missing:
         _send(client, [missing.request])
-        raise BadAction(tr("{name} has just been created. Try again.", name=missing.request.name)) from None
+        raise BadAction(
+            tr("{name} has just been created. Try again.", name=missing.request.name),
+        ) from None
     if len(plan.requests) > 1:
         _send(client, plan.requests, is_dry_run=True)
     _send(client, plan.requests)
     if plan.consequence.outlook is Outlook.HARMFUL:
-        return tr("{done} Warning: {consequence}", done=plan.done, consequence=plan.consequence.text)
+        return tr(
+            "{done} Warning: {consequence}",
+            done=plan.done,
+            consequence=plan.consequence.text,
+        )
     return plan.done
 
 
@@ -69,7 +78,14 @@ def request_line(request: Request) -> str:
     """Return the HTTP method and the path of a request to a built-in resource."""
     row = REGISTRY[request.resource]
     scope = f"namespaces/{request.namespace}" if request.namespace else ""
-    parts = ("apis" if row.group else "api", row.api_version, scope, row.plural, request.name, request.subresource)
+    parts = (
+        "apis" if row.group else "api",
+        row.api_version,
+        scope,
+        row.plural,
+        request.name,
+        request.subresource,
+    )
     return f"{METHODS[request.verb]} /{'/'.join(filter(None, parts))}"
 
 
@@ -99,7 +115,7 @@ def _refusal(error: ApiError) -> Consequence:
 
 
 def _send(client: Client, requests: Sequence[Request], *, is_dry_run: bool = False) -> None:
-    """Send copies, because the API server changes a request, and a body shares its parts with the watch cache."""
+    """Send copies, because the API server changes a request, whose body is shared."""
     in_cluster_time = replace(client, offset=0, agent=BY_HAND_AGENT)
     for request in map(deepcopy, requests):
         if is_dry_run and not request.is_read:

@@ -1,4 +1,4 @@
-"""The checks of kubelet admission that read the node's own settings and state. They run before those of `admission.py`.
+"""The checks of kubelet admission that read the node's disk. They precede `admission.py`.
 
 Upstream: the `PodAdmitHandler`s of `pkg/kubelet/sysctl` and `pkg/kubelet/eviction`.
 """

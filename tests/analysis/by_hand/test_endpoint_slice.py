@@ -7,7 +7,7 @@ from core.analysis.by_hand.model import Outlook
 from core.analysis.gaps.inventory import SLICES
 from core.kubernetes.controllers.network import endpointslice
 from core.lib.kube.manual_roles import ManualRole
-from core.lib.kube.objects import clone, labels_of
+from core.lib.kube.objects import clone, key_of, labels_of
 from core.lib.kube.wellknown import SERVICE_NAME, ZONE
 from tests.support.analysis.by_hand import Player
 from tests.support.analysis.manual_roles import do
@@ -23,7 +23,8 @@ def player():
 
 
 def slices_of(player, name="web"):
-    return [each for each in player.world.all(SLICES, "default") if labels_of(each)[SERVICE_NAME] == name]
+    slices = player.world.all(SLICES, "default")
+    return [each for each in slices if labels_of(each)[SERVICE_NAME] == name]
 
 
 def endpoints_of(player, name="web"):
@@ -40,7 +41,8 @@ def add_unready_pod(player):
 def served_by(player):
     """Return the Pods that the rules of a node lead to."""
     rules, _ = on_node(player.world, "worker-1", "iptables-save")
-    addresses = {key: player.pod(key.partition("/")[2])["status"]["podIP"] for key in player.web_pods()}
+    pods = player.world.all("pods", "default")
+    addresses = {str(key_of(each)): each["status"]["podIP"] for each in pods}
     return {key for key, address in addresses.items() if f"--to-destination {address}:80" in rules}
 
 
@@ -63,7 +65,9 @@ def test_a_ready_pod_is_added_as_the_real_controller_would_add_it(player):
 def test_the_endpoints_of_deleted_pods_are_removed_and_a_placeholder_remains(player):
     player.scale(0)
     player.world.run(10)
-    assert [each[1:] for each in player.items()] == [("deleted, but still listed in web", ["Remove from web"])] * 2
+    assert [each[1:] for each in player.items()] == [
+        ("deleted, but still listed in web", ["Remove from web"]),
+    ] * 2
 
     assert player.finish_work() == ["remove-endpoint"] * 2
 
@@ -89,7 +93,12 @@ def test_a_service_without_pods_needs_an_empty_slice(player):
 
 
 def test_a_changed_port_is_work(player):
-    player.world.patch("services", "default", "web", {"spec": {"ports": [{"port": 80, "targetPort": 81}]}})
+    player.world.patch(
+        "services",
+        "default",
+        "web",
+        {"spec": {"ports": [{"port": 80, "targetPort": 81}]}},
+    )
     assert player.finish_work() == ["update-slices"]
     assert [each["ports"][0]["port"] for each in slices_of(player)] == [81]
     assert player.hand_back(SLICES) == []
@@ -112,9 +121,13 @@ def test_you_can_list_an_unready_pod_as_ready_and_then_must_correct_it(player):
     action = str(other(player, "lone").choices[1].action)
     assert player.preview(action).outlook is Outlook.HARMFUL
 
-    assert player.send(action).endswith("web would use a Pod that should get no requests (not ready).")
+    assert player.send(action).endswith(
+        "web would use a Pod that should get no requests (not ready).",
+    )
 
-    assert player.items() == [("lone", "not ready; listed as ready in web", ["List as not ready", "Remove from web"])]
+    assert player.items() == [
+        ("lone", "not ready; listed as ready in web", ["List as not ready", "Remove from web"]),
+    ]
     assert player.finish_work() == ["mark-endpoint-not-ready"]
     assert player.hand_back(SLICES) == []
 
@@ -130,7 +143,8 @@ def test_requests_follow_the_endpoints_that_you_choose(player):
     player.send(f"remove-endpoint default/web {first}")
     assert served_by(player) == {second}
 
-    assert "web would send requests to this Pod" in player.preview(f"add-endpoint default/web {first}").consequence
+    shown = player.preview(f"add-endpoint default/web {first}")
+    assert "web would send requests to this Pod" in shown.consequence
     player.send(f"add-endpoint default/web {first}")
 
     assert served_by(player) == {first, second}
@@ -142,7 +156,9 @@ def test_a_pod_on_a_stopped_node_is_a_bad_endpoint_although_it_is_marked_as_read
     do(player.world, f"kill node/{node}", wait=1)
 
     assert "Warning" not in player.send(f"remove-endpoint default/web {key}")
-    assert player.send(f"add-endpoint default/web {key}").endswith(f"it is marked as ready, but {node} is down.")
+    assert player.send(f"add-endpoint default/web {key}").endswith(
+        f"it is marked as ready, but {node} is down.",
+    )
 
 
 def test_an_endpoint_without_a_pod_stays_until_you_remove_it(player):
@@ -150,7 +166,11 @@ def test_an_endpoint_without_a_pod_stays_until_you_remove_it(player):
     edited["endpoints"].append({"addresses": ["10.9.9.9"]})
     player.world.api("update", SLICES, "default", edited["metadata"]["name"], edited)
     player.send(f"remove-endpoint default/web {player.web_pods()[0]}")
-    assert player.items()[0] == ("10.9.9.9", "not a Pod, but still listed in web", ["Remove from web"])
+    assert player.items()[0] == (
+        "10.9.9.9",
+        "not a Pod, but still listed in web",
+        ["Remove from web"],
+    )
 
     assert player.finish_work() == ["remove-endpoint", "add-endpoint"]
     assert player.hand_back(SLICES) == []

@@ -57,7 +57,12 @@ def test_no_node_is_silent_while_the_api_server_is_down(player):
 def test_a_lost_node_is_marked_and_tainted_as_the_real_controller_would(player):
     do(player.world, "kill node/worker-1", wait=13)
 
-    assert player.finish_work() == ["mark-node-unknown", "mark-pods-not-ready", "taint-node", "taint-node"]
+    assert player.finish_work() == [
+        "mark-node-unknown",
+        "mark-pods-not-ready",
+        "taint-node",
+        "taint-node",
+    ]
 
     assert not is_ready(web_pod(player))
     assert player.hand_back("nodes", "pods") == []
@@ -65,7 +70,11 @@ def test_a_lost_node_is_marked_and_tainted_as_the_real_controller_would(player):
 
 def test_a_tainted_node_is_still_work_while_its_pods_are_ready(player):
     do(player.world, "kill node/worker-1", wait=13)
-    for action in ("mark-node-unknown worker-1", EVICTING, f"taint-node worker-1 {UNREACHABLE}:NoSchedule"):
+    for action in (
+        "mark-node-unknown worker-1",
+        EVICTING,
+        f"taint-node worker-1 {UNREACHABLE}:NoSchedule",
+    ):
         assert "Warning" not in player.send(action)
 
     assert is_ready(web_pod(player))
@@ -96,7 +105,9 @@ def test_no_execute_taints_must_go_when_no_node_is_ready(player):
 
 def test_a_cordoned_node_needs_its_taint(player):
     player.world.patch("nodes", "", "worker-1", {"spec": {"unschedulable": True}})
-    assert player.items() == [("worker-1", "ready, but unschedulable", ["Add taint unschedulable:NoSchedule"])]
+    assert player.items() == [
+        ("worker-1", "ready, but unschedulable", ["Add taint unschedulable:NoSchedule"]),
+    ]
     player.finish_work()
     assert player.hand_back("nodes") == []
 

@@ -28,7 +28,8 @@ def test_a_missing_pod_is_created_from_the_template_and_the_real_controller_keep
     assert player.items() == [(name_in(key), "2 of 3 Pods", ["Create a Pod"])]
     shown = player.preview(f"create-pod {key}")
     assert shown.lines == ("POST /api/v1/namespaces/default/pods",)
-    assert shown.consequence == "The ReplicaSet would have 3 of 3 Pods. The new Pod would still need a node."
+    expected = "The ReplicaSet would have 3 of 3 Pods. The new Pod would still need a node."
+    assert shown.consequence == expected
 
     assert player.finish_work() == ["create-pod"]
 
@@ -40,7 +41,7 @@ def test_you_choose_which_surplus_pod_to_delete(player):
     player.scale(1)
     first, second = player.web_pods()
     (item,) = player.work().items
-    assert item.detail == "2 of 1 Pod"
+    assert item.detail == "2 of 1 Pod; 1 too many"
     assert [choice.target for choice in item.choices] == [f"pod/{first}", f"pod/{second}"]
 
     player.send(str(item.choices[1].action), wait=10)
@@ -78,7 +79,7 @@ def test_nothing_keeps_you_from_creating_a_surplus_pod(player):
 
     assert "Warning: The ReplicaSet would have too many: 3 of 2 Pods." in player.send(str(action))
 
-    assert player.work().items[0].detail == "3 of 2 Pods"
+    assert player.work().items[0].detail == "3 of 2 Pods; 1 too many"
 
 
 def test_deleting_the_last_ready_pod_is_harmful_even_if_it_is_surplus(player):
@@ -89,11 +90,18 @@ def test_deleting_the_last_ready_pod_is_harmful_even_if_it_is_surplus(player):
     new = next(each for each in player.web_pods() if each != second)
     unready = {"status": {"conditions": [{"type": "Ready", "status": "False"}]}}
     player.world.api(
-        "update", "pods", "default", name_in(new), player.pod(name_in(new)) | unready, subresource="status"
+        "update",
+        "pods",
+        "default",
+        name_in(new),
+        player.pod(name_in(new)) | unready,
+        subresource="status",
     )
 
     assert player.preview(f"delete-pod {new}").outlook is Outlook.FINE
-    assert player.preview(f"delete-pod {second}").consequence.endswith("1 of 1 Pod. None would be ready.")
+    assert player.preview(f"delete-pod {second}").consequence.endswith(
+        "1 of 1 Pod. None would be ready.",
+    )
 
 
 def test_the_role_deletes_only_pods_of_a_replica_set(player):

@@ -11,7 +11,15 @@ from core.lib.kube.wellknown import ZONE
 from tests.support.analysis.by_hand import Player
 from tests.support.analysis.manual_roles import do
 from tests.support.builders import make_pod
-from tests.support.volumes import CLAIMS, CLASSES, VOLUMES, claiming, make_claim, make_class, make_volume
+from tests.support.volumes import (
+    CLAIMS,
+    CLASSES,
+    VOLUMES,
+    claiming,
+    make_claim,
+    make_class,
+    make_volume,
+)
 
 pytestmark = pytest.mark.django_db
 
@@ -64,12 +72,16 @@ def local_volume(player):
     player.world.create(CLAIMS, make_claim(storageClassName="local"))
 
 
-def disk_in_other_zone(player):
-    for node, zone in (("worker-1", "zone-a"), ("worker-2", "zone-b")):
+def disk_in_use(player, zones=("zone-a", "zone-a")):
+    for node, zone in zip(("worker-1", "worker-2"), zones, strict=True):
         player.world.patch("nodes", "", node, {"metadata": {"labels": {ZONE: zone}}})
     player.world.create(CLAIMS, make_claim())
     create(player, claiming(make_pod("first")))
     player.send("bind default/first worker-2", wait=10)
+
+
+def disk_in_other_zone(player):
+    disk_in_use(player, zones=("zone-a", "zone-b"))
     player.world.api("delete", "pods", "default", "first")
     player.world.run(10)
 
@@ -83,30 +95,75 @@ def spread(pod):
     return pod.label("app", "web").spread(HOSTNAME, labelSelector={"matchLabels": {"app": "web"}})
 
 
-REJECTS, ADMITS = "The kubelet would reject the Pod: ", "would admit the Pod, but the scheduler would refuse: "
+REJECTS, ADMITS = (
+    "The kubelet would reject the Pod: ",
+    "would admit the Pod, but the scheduler would refuse: ",
+)
 NO_VOLUME = "would not start: its volume is not available on worker-1"
 CASES = {
     # what is prepared, the Pod, a part of the prediction, and what becomes of the Pod
     "CPU": (nothing, make_pod().asks(cpu="64"), "CPUs too few.", "OutOfcpu"),
     "memory": (nothing, make_pod().asks(memory="1Ti"), f"{REJECTS}short by", "OutOfmemory"),
-    "selector": (nothing, make_pod().selects(disk="ssd"), f"{REJECTS}the node lacks the labels", "NodeAffinity"),
-    "host port": (neighbor(make_pod("old").host_port(81)), make_pod().host_port(81), "port is in use", "NodePorts"),
+    "selector": (
+        nothing,
+        make_pod().selects(disk="ssd"),
+        f"{REJECTS}the node lacks the labels",
+        "NodeAffinity",
+    ),
+    "host port": (
+        neighbor(make_pod("old").host_port(81)),
+        make_pod().host_port(81),
+        "port is in use",
+        "NodePorts",
+    ),
     "NoExecute": (tainted("NoExecute"), make_pod(), f"{REJECTS}it does not tolerate", "Deleted"),
     "sysctl": (nothing, with_sysctl(make_pod()), f"{REJECTS}forbidden sysctl", "SysctlForbidden"),
-    "NoSchedule": (tainted("NoSchedule"), make_pod(), f"{ADMITS}the Pod does not tolerate", "Ready"),
+    "NoSchedule": (
+        tainted("NoSchedule"),
+        make_pod(),
+        f"{ADMITS}the Pod does not tolerate",
+        "Ready",
+    ),
     "cordon": (node_spec(unschedulable=True), make_pod(), f"{ADMITS}the node is cordoned", "Ready"),
-    "anti-affinity": (nothing, make_pod().apart(HOSTNAME, app="web"), f"{ADMITS}this breaks a Pod affinity", "Ready"),
-    "spread": (neighbor(make_pod("old").label("app", "web")), spread(make_pod()), "spread constraint", "Ready"),
-    "dead node": (fault("kill node/worker-1"), make_pod(), "would not start: the machine worker-1", "Pending"),
-    "dead runtime": (fault("kill runtime/worker-1"), make_pod(), "would not start: the container runtime", "Pending"),
+    "anti-affinity": (
+        nothing,
+        make_pod().apart(HOSTNAME, app="web"),
+        f"{ADMITS}this breaks a Pod affinity",
+        "Ready",
+    ),
+    "spread": (
+        neighbor(make_pod("old").label("app", "web")),
+        spread(make_pod()),
+        "spread constraint",
+        "Ready",
+    ),
+    "dead node": (
+        fault("kill node/worker-1"),
+        make_pod(),
+        "would not start: the machine worker-1",
+        "Pending",
+    ),
+    "dead runtime": (
+        fault("kill runtime/worker-1"),
+        make_pod(),
+        "would not start: the container runtime",
+        "Pending",
+    ),
     "no claim": (nothing, claiming(make_pod()), NO_VOLUME, "Pending"),
     "local volume": (local_volume, claiming(make_pod()), NO_VOLUME, "Pending"),
+    "disk in use": (disk_in_use, claiming(make_pod()), "while worker-2 uses its volume", "Pending"),
     "other zone": (disk_in_other_zone, claiming(make_pod()), NO_VOLUME, "Pending"),
 }
 
 
 @pytest.mark.parametrize(("prepare", "pod", "predicted", "state"), CASES.values(), ids=CASES)
-def test_a_bad_binding_is_accepted_and_has_the_predicted_consequence(player, prepare, pod, predicted, state):
+def test_a_bad_binding_is_accepted_and_has_the_predicted_consequence(
+    player,
+    prepare,
+    pod,
+    predicted,
+    state,
+):
     prepare(player)
     create(player, pod)
     shown = player.preview(BIND)
@@ -121,8 +178,12 @@ def test_a_bad_binding_is_accepted_and_has_the_predicted_consequence(player, pre
 
 def test_a_waiting_pod_has_its_needs_and_every_node(player):
     disk_in_other_zone(player)
-    create(player, claiming(make_pod().asks(cpu="500m", memory="1Gi").selects(disk="ssd").host_port(81)))
-    detail = "0.5 CPUs, 1Gi of memory; needs a node with disk=ssd; needs host port 81; its volume is in zone-b"
+    create(
+        player,
+        claiming(make_pod().asks(cpu="500m", memory="1Gi").selects(disk="ssd").host_port(81)),
+    )
+    needs = "needs a node with disk=ssd; needs host port 81; its volume is in zone-b"
+    detail = f"0.5 CPUs, 1Gi of memory; {needs}"
     assert player.items() == [("pod", detail, ["worker-1", "worker-2"])]
 
 
@@ -138,7 +199,10 @@ def test_a_good_binding_starts_the_pod(player):
     assert player.work().items == ()
 
 
-@pytest.mark.parametrize(("excess", "shortage", "state"), [(0, "", "Ready"), (500, "0.5 CPUs too few", "OutOfcpu")])
+@pytest.mark.parametrize(
+    ("excess", "shortage", "state"),
+    [(0, "", "Ready"), (500, "0.5 CPUs too few", "OutOfcpu")],
+)
 def test_the_gauge_has_the_kubelets_own_figures(player, excess, shortage, state):
     create(player, make_pod("old").asks(cpu="1").on("worker-1"))
     create(player, make_pod("probe"))
@@ -149,7 +213,11 @@ def test_the_gauge_has_the_kubelets_own_figures(player, excess, shortage, state)
     shown = player.preview(BIND)
     player.send(BIND)
 
-    assert (shown.gauges[0].added, shown.shortage, state_of(player)) == (free + excess, shortage, state)
+    assert (shown.gauges[0].added, shown.shortage, state_of(player)) == (
+        free + excess,
+        shortage,
+        state,
+    )
 
 
 def test_a_pod_that_the_kubelet_has_yet_to_reject_takes_no_room(player):
@@ -163,7 +231,9 @@ def test_a_pod_that_the_kubelet_has_yet_to_reject_takes_no_room(player):
 def test_a_pod_is_evicted_when_its_toleration_ends(player):
     tainted("NoExecute")(player)
     pod = make_pod()
-    pod.spec["tolerations"] = [{"key": "gpu", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 20}]
+    pod.spec["tolerations"] = [
+        {"key": "gpu", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 20},
+    ]
     pod.obj()["metadata"]["finalizers"] = ["example.com/keep"]
     create(player, pod)
     player.world.run(30)

@@ -1,4 +1,4 @@
-"""An action is an ordinary request of the user. A refusal is the API server's own, and changes nothing."""
+"""An action is an ordinary request. A refusal is the API server's own, and changes nothing."""
 
 from dataclasses import replace
 
@@ -38,7 +38,10 @@ def player():
 
 def frozen_view(player):
     """Return a view that does not see later changes, like one that a slow request has read."""
-    return replace(player.view(), objects=RetainedObjects(player.world.host.server.cache, player.last_revision()))
+    return replace(
+        player.view(),
+        objects=RetainedObjects(player.world.host.server.cache, player.last_revision()),
+    )
 
 
 def assert_refused(player, text, error, match, *, view=None, client=None):
@@ -84,7 +87,9 @@ def test_bad_text_gets_a_clear_error(text, message):
 def test_each_write_is_recorded_with_its_user(player, login):
     before = player.last_revision()
     perform(player.view(), parse_action(BIND), Client.of(player.world.cluster, login))
-    written = Revision.objects.filter(cluster=player.world.cluster, revision__gt=before).order_by("revision")
+    written = Revision.objects.filter(cluster=player.world.cluster, revision__gt=before).order_by(
+        "revision",
+    )
     assert [(row.resource, row.actor) for row in written] == [(CLAIMS, login), ("pods", login)]
 
 
@@ -96,7 +101,10 @@ def test_the_journal_has_the_requests_but_no_preview(player, monkeypatch):
     player.send(BIND, wait=0)
 
     events = [past.event for past in player.view().journal(RequestAnswered, most=9, actor=USER)]
-    assert [(each.resource, each.client) for each in events] == [("pods", "by-hand"), (CLAIMS, "by-hand")]
+    assert [(each.resource, each.client) for each in events] == [
+        ("pods", "by-hand"),
+        (CLAIMS, "by-hand"),
+    ]
 
 
 def test_a_pod_that_is_already_bound_is_a_conflict_and_its_claim_stays_unchanged(player):
@@ -104,10 +112,17 @@ def test_a_pod_that_is_already_bound_is_a_conflict_and_its_claim_stays_unchanged
     binding = {"metadata": {"name": "pod"}, "target": {"name": "worker-2"}}
     player.world.api("create", "pods", "default", "pod", binding, subresource="binding")
 
-    shown, message = assert_refused(player, BIND, Conflict, 'already assigned to node "worker-2"', view=view)
+    shown, message = assert_refused(
+        player,
+        BIND,
+        Conflict,
+        'already assigned to node "worker-2"',
+        view=view,
+    )
 
     assert shown == f"The API refuses this: {message}"
-    assert preview(player.view(), parse_action(BIND)).consequence == "The Pod is already bound to worker-2."
+    without_dry_run = preview(player.view(), parse_action(BIND))
+    assert without_dry_run.consequence == "The Pod is already bound to worker-2."
 
 
 @pytest.mark.parametrize("is_view_outdated", [False, True])
@@ -119,7 +134,12 @@ def test_a_deleted_pod_is_not_found(player, is_view_outdated):
 
 
 def test_a_deleted_replica_set_is_not_found(player):
-    shown, message = assert_refused(player, "create-pod default/gone", NotFound, 'replicasets.apps "gone" not found')
+    shown, message = assert_refused(
+        player,
+        "create-pod default/gone",
+        NotFound,
+        'replicasets.apps "gone" not found',
+    )
     assert shown.endswith(message)
 
 
@@ -129,9 +149,16 @@ def test_a_slice_that_has_changed_meanwhile_is_a_conflict(player, removed):
     for key in [first][:removed]:
         player.send(f"remove-endpoint default/web {key}")
     view = frozen_view(player)
-    (name,) = (key_of(each).name for each in player.world.all(SLICES, "default") if by_service(each))
+    slices = player.world.all(SLICES, "default")
+    (name,) = (key_of(each).name for each in slices if by_service(each))
     player.world.patch(SLICES, "default", name, {"metadata": {"annotations": {"note": "changed"}}})
-    assert_refused(player, f"remove-endpoint default/web {second}", Conflict, "cannot be fulfilled", view=view)
+    assert_refused(
+        player,
+        f"remove-endpoint default/web {second}",
+        Conflict,
+        "cannot be fulfilled",
+        view=view,
+    )
 
 
 def test_a_quota_applies(player):
@@ -142,7 +169,13 @@ def test_a_quota_applies(player):
 
 
 def test_rbac_applies(player):
-    assert_refused(player, BIND, Forbidden, 'User "guest" cannot patch', client=player.client(acting="guest"))
+    assert_refused(
+        player,
+        BIND,
+        Forbidden,
+        'User "guest" cannot patch',
+        client=player.client(acting="guest"),
+    )
 
 
 def test_nothing_is_written_without_a_quorum(player):
@@ -154,7 +187,10 @@ def test_nothing_is_written_without_a_quorum(player):
 def test_nothing_is_sent_while_the_api_server_is_down(player):
     do(player.world, "kill apiserver", wait=3)
     shown = preview(player.view(), parse_action(BIND))
-    assert (shown.outlook, "the API server has been stopped" in shown.consequence) == (Outlook.REFUSED, True)
+    assert (shown.outlook, "the API server has been stopped" in shown.consequence) == (
+        Outlook.REFUSED,
+        True,
+    )
     with pytest.raises(Unavailable):
         player.send(BIND)
 

@@ -1,4 +1,4 @@
-"""What holds for the work of every role: it is the gaps of its loop, and it reveals nothing hidden."""
+"""The work of every role is the gaps of its loop, and reveals nothing hidden."""
 
 from dataclasses import replace
 
@@ -29,7 +29,7 @@ every_role = pytest.mark.parametrize("role", ManualRole)
 
 @pytest.fixture
 def player():
-    """Every role has work: Pods are missing, unbound and unlisted, and the grace period of worker-1 has ended."""
+    """Pods are missing, unbound and unlisted, and the grace period of worker-1 has ended."""
     player = Player(*ManualRole)
     player.scale(3)
     player.world.create("services", service("second"))
@@ -54,7 +54,8 @@ def test_the_items_are_the_gaps_of_the_loop_until_the_work_is_done(player, role)
     while True:
         view = player.view()
         work = work_of(view, role)
-        assert {item.gap for item in work.items} == {gap for gap in gaps_of(view) if gap.loop == role}
+        gaps = {gap for gap in gaps_of(view) if gap.loop == role}
+        assert {item.gap for item in work.items} == gaps
         assert not any(item.gap for item in work.others)
         if not work.items:
             break
@@ -67,7 +68,8 @@ def test_the_items_are_the_gaps_of_the_loop_until_the_work_is_done(player, role)
 @every_role
 def test_the_api_server_accepts_every_choice(player, role):
     work = work_of(player.view(), role)
-    actions = [str(choice.action) for item in (*work.items, *work.others) for choice in item.choices]
+    items = (*work.items, *work.others)
+    actions = [str(choice.action) for item in items for choice in item.choices]
     assert actions
     assert [each for each in actions if player.preview(each).outlook is Outlook.REFUSED] == []
 
@@ -93,7 +95,8 @@ def test_a_preview_is_the_same_for_a_hidden_kubelet_whether_or_not_it_runs():
 def test_a_read_only_view_masks_secret_values_in_the_work_and_in_a_preview():
     player, value = Player(ManualRole.SCHEDULER), "correct-horse-battery"
     player.world.create(
-        "secrets", {"metadata": {"name": "db", "namespace": "default"}, "stringData": {"password": value}}
+        "secrets",
+        {"metadata": {"name": "db", "namespace": "default"}, "stringData": {"password": value}},
     )
     leaking = replica_set("leak", 1, labels={"app": "leak"})
     leaking["spec"]["template"]["spec"]["nodeSelector"] = {"token": value}
@@ -101,7 +104,10 @@ def test_a_read_only_view_masks_secret_values_in_the_work_and_in_a_preview():
     player.world.run(2)
 
     def shown(view):
-        return [repr(work_of(view, ManualRole.SCHEDULER)), repr(preview(view, parse_action("create-pod default/leak")))]
+        return [
+            repr(work_of(view, ManualRole.SCHEDULER)),
+            repr(preview(view, parse_action("create-pod default/leak"))),
+        ]
 
     assert all(value in text for text in shown(player.view()))
     assert not any(value in text for text in shown(read_only_view(player.view())))
@@ -110,7 +116,11 @@ def test_a_read_only_view_masks_secret_values_in_the_work_and_in_a_preview():
 UNREADABLE = {
     # the reader that fails, and the object on which it fails
     ManualRole.SCHEDULER: (pod_info, "pods", make_pod("odd").obj()),
-    ManualRole.REPLICA_SET: (replicas_of, "replicasets.apps", replica_set("odd", labels={"app": "odd"})),
+    ManualRole.REPLICA_SET: (
+        replicas_of,
+        "replicasets.apps",
+        replica_set("odd", labels={"app": "odd"}),
+    ),
     ManualRole.ENDPOINT_SLICE: (endpoint_of, "pods", pod("odd", nodeName="worker-2")),
     ManualRole.NODE_LIFECYCLE: (desired_taints, "nodes", make_node("odd").obj()),
 }

@@ -27,14 +27,14 @@ def _with_roles(*roles: str) -> World:
 
 
 class Player:
-    """The user `ann`, who has taken over roles in a cluster with two nodes and the Deployment and Service `web`."""
+    """The user `ann`, who has taken over roles in the cluster of `web_world`."""
 
     def __init__(self, *roles: ManualRole) -> None:
         self.world, self.roles = _with_roles(*map(str, roles)), roles
         self._wall_time = stop_wall_clock().time
 
     def view(self) -> ClusterView:
-        """Also move the cluster's own clock to the world's time, because the API server reads it."""
+        """Also move the cluster's clock to the world's time, because the API server reads it."""
         cluster = self.world.cluster
         cluster.reread()
         cluster.anchor(self._wall_time, now=self.world.now)
@@ -49,7 +49,8 @@ class Player:
 
     def items(self) -> list[tuple[str, str, list[str]]]:
         """Return the title, the detail and the labels of each open item."""
-        return [(item.title, item.detail, [choice.label for choice in item.choices]) for item in self.work().items]
+        items = self.work().items
+        return [(each.title, each.detail, [one.label for one in each.choices]) for each in items]
 
     def preview(self, text: str) -> Preview:
         return preview(self.view(), parse_action(text), self.client())
@@ -69,10 +70,14 @@ class Player:
         return verbs
 
     def hand_back(self, *resources: str) -> list[str]:
-        """Hand back the first role, and return the keys in these resources that a component then writes."""
+        """Hand back the first role, and return the keys of these resources that it then writes."""
         before = self.last_revision()
         do(self.world, f"hand-back {self.roles[0].target}", wait=8)
-        written = Revision.objects.filter(cluster=self.world.cluster, revision__gt=before, resource__in=resources)
+        written = Revision.objects.filter(
+            cluster=self.world.cluster,
+            revision__gt=before,
+            resource__in=resources,
+        )
         return [row.key for row in written if not is_person(row.actor)]
 
     def last_revision(self) -> int:
@@ -84,7 +89,8 @@ class Player:
 
     def web_pods(self) -> list[str]:
         """Return the keys of the Pods of `web`."""
-        return [str(key_of(pod)) for pod in self.world.all("pods", "default") if labels_of(pod).get("app") == "web"]
+        pods = self.world.all("pods", "default")
+        return [str(key_of(pod)) for pod in pods if labels_of(pod).get("app") == "web"]
 
     def web_replica_set(self) -> str:
         return str(key_of(self.world.all("replicasets.apps", "default")[0]))

@@ -45,17 +45,22 @@ def test_a_pattern_waits_for_the_first_open_item_that_matches():
 
 
 def test_a_script_can_expect_a_refusal():
-    play(
-        f"{WAITING}> by-hand bind default/one worker-1\n> by-hand bind default/one worker-2\nError from server (Conflict)"
-    )
+    twice = "> by-hand bind default/one worker-1\n" * 2
+    play(f"{WAITING}{twice}Error from server (Conflict)")
 
 
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        (f"{WAITING}> by-hand bind default/two-* worker-1", "within 10 s: an open item matches `bind default/two-"),
+        (
+            f"{WAITING}> by-hand bind default/two-* worker-1",
+            "within 10 s: an open item matches `bind default/two-",
+        ),
         (f"{WAITING}> by-hand bind default/one", "Write this action as: bind NAMESPACE/POD NODE"),
-        ("> by-hand mark-node-unknown worker-1", "Take over the node lifecycle controller before you do its job"),
+        (
+            "> by-hand mark-node-unknown worker-1",
+            "Take over the node lifecycle controller before you do its job",
+        ),
     ],
     ids=["no item", "malformed", "role not taken"],
 )
@@ -70,9 +75,14 @@ def test_an_unknown_verb_is_found_when_the_script_is_read():
 
 
 def test_a_demo_shows_the_action_and_what_it_wrote():
-    text = demo_text(WAITING.strip(), "> by-hand bind default/o* worker-1", options="--release 0.6.0")
+    text = demo_text(
+        WAITING.strip(),
+        "> by-hand bind default/o* worker-1",
+        options="--release 0.6.0",
+    )
     with VirtualDemo(parse_script(Path("a.txt"), text)) as demo:
-        scenes = [(demo.playback.commands, demo.playback.record()) for _ in filter(None, demo.steps())]
+        steps = filter(None, demo.steps())
+        scenes = [(demo.playback.commands, demo.playback.record()) for _ in steps]
     commands, record = scenes[-1]
     assert commands == [("by-hand bind default/o* worker-1", "You bound one to worker-1.", False)]
     assert record["touched"] == ["object/pods/default/one"]
