@@ -1,6 +1,9 @@
 """The panel *Be the control plane*, and the button with which a component's panel offers its role."""
 
+from typing import Any
+
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.controlplane import CONTROLLER_MANAGER
 from core.lib.kube.manual_roles import ManualRole, role_at
 from core.lib.language import tr
 from core.simulator.faults.manual_roles import offers_manual_roles
@@ -35,12 +38,14 @@ def free_roles(view: ClusterView) -> list[ManualRole]:
     return [role for role in ManualRole if is_offered and role not in view.manual_roles]
 
 
-def role_act(view: ClusterView, kind: str, subject: str) -> Act | None:
-    """Return *Take over* or *Hand it back* for the panel of the scheduler or of a controller that is a role."""
+def role_offer(view: ClusterView, kind: str, subject: str) -> dict[str, Any]:
+    """Return the template variables for a panel's role button. The controller manager's leads to the list of roles."""
+    if kind == "controllers" and subject in ("", CONTROLLER_MANAGER):
+        return {"offers_roles": bool(free_roles(view))}
     role = role_at(kind if kind == ManualRole.SCHEDULER else f"{kind}/{subject}")
     if role is None or not (role in view.manual_roles or role in free_roles(view)):
-        return None
-    return _act(view, role)
+        return {}
+    return {"role_act": _act(view, role)}
 
 
 def _act(view: ClusterView, role: ManualRole) -> Act:

@@ -38,7 +38,7 @@ def inspect(request: HtmxHttpRequest, name: str, kind: str, subject: str = "") -
 
 def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) -> HttpResponse:
     """The panel about one thing, also when there is none: an address typed by hand goes into the panel like all others."""
-    from core.web.dashboard.inspect.by_hand import role_act  # on first use, like the panels
+    from core.web.dashboard.inspect.by_hand import role_offer  # on first use, like the panels
     from core.web.dashboard.inspect.selection import select_panel
     from core.web.dashboard.parts.subjects import part_about
 
@@ -61,7 +61,7 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
     context = {"panel": panel, "cluster": cluster, "was": was, "facts": panel.facts, **panel.rows}
     context |= {"glossary_terms": PANEL_TERMS.get(kind, ()), "may_work": Permission.WORK in rights}
     context["buttons"] = action_bar(panel)
-    context["role_act"] = role_act(view, kind, subject)
+    context |= role_offer(view, kind, subject)
     context["part"] = part_about(view, kind, subject)
     context["is_drill"] = EXPLANATIONS in view.hidden
     context["fix_offer"] = _fix_offer(view, f"{kind}/{subject}", panel)

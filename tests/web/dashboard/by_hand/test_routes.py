@@ -165,12 +165,14 @@ def test_panels_offer_the_role_and_then_to_hand_it_back(client: Client, role: Ma
         assert compact(taken.text).count(f'data-verb="hand-back" data-target="{role.target}"') == 1
         send(client, "do/fault", verb="hand-back", target=role.target)
     assert "take-over" not in client.get(f"{BASE}inspect/controller/deployment").text
+    assert 'data-inspect="by-hand/"' in client.get(f"{BASE}inspect/controllers/").text
 
 
 @pytest.mark.parametrize("hidden", ["causes", EXPLANATIONS])
 def test_no_page_offers_a_role_while_a_cause_is_hidden(client: Client, hidden: str) -> None:
     world = world_with()
     LabRun.objects.create(cluster=world.cluster, lab="why-three", fog={hidden: "hidden"})
+    assert "by-hand/" not in client.get(f"{BASE}inspect/controllers/").text
     for path in ("inspect/scheduler/", "inspect/controller/node", "inspect/by-hand/", "by-hand/", "text/"):
         page = client.get(BASE + path).text
         assert "take-over" not in page, path
