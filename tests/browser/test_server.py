@@ -284,14 +284,15 @@ def test_a_recording_needs_no_file_of_the_site(open_tab):
 
 def test_you_can_be_the_scheduler(open_tab):
     tab = open_tab()
-    base = f"/clusters/{tab.post('/', start='blank').split('/')[2]}"
+    name = tab.post("/", start="blank").split("/")[2]
+    base = f"/clusters/{name}"
     assert tab.post(f"{base}/by-hand/", **{"take-over": "scheduler"}) == f"{base}/by-hand/"
-    tab.type(base.split("/")[2], "kubectl run tea --image nginx:1.27", "created")
+    tab.type(name, "kubectl run tea --image nginx:1.27", "created")
+    eventually(lambda: b'data-action="bind default/tea ' in tab.get(f"{base}/by-hand/advice?role=scheduler"))
     card = tab.get(f"{base}/part?name=by-hand/scheduler").decode()
     assert f'data-action-url="{ROOT}{base}/do/by-hand"' in card
-    assert 'data-action="bind default/tea worker-' in tab.get(f"{base}/by-hand/advice?role=scheduler").decode()
     preview = json.loads(tab.get(f"{base}/by-hand/preview?action=bind+default/tea+worker-1"))
-    assert preview["outlook"] == "fine"
+    assert preview["lines"] == ["POST /api/v1/namespaces/default/pods/tea/binding"]
     assert tab.post(f"{base}/do/by-hand", action=preview["action"]) == 204
     assert b"Nothing to do." in tab.get(f"{base}/text/")
     assert tab.evaluate("[name for name in sys.modules if name.startswith(SERVER_CODE)]") == []
