@@ -7,8 +7,11 @@ from django.test import Client
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.manual_roles import ManualRole
+from core.web.dashboard.history.document import standalone
+from core.web.dashboard.lanes import Period
 from core.web.dashboard.parts.by_hand import items
 from core.web.dashboard.parts.names import parts_problem
+from core.web.dashboard.recording.parts import parts_of
 from core.web.dashboard.recording.present import diagram_of
 from tests.support.analysis.manual_roles import do
 from tests.support.kubernetes.controllers.stage import pod
@@ -31,7 +34,7 @@ def test_scheduler_offers_each_node_for_each_waiting_pod(client: Client) -> None
     assert f'data-action="{BIND}" data-target="node/worker-2"' in compact(html)
     assert len(values_of("data-action", html)) == 9
     assert re.search(r">waiting (9|10) s<", html)
-    assert "data-by-hand-tab" not in html
+    assert ("3 to do" in html, "data-by-hand-tab" in html) == (True, False)
     assert len(set(values_of("id", html))) == len(values_of("id", html))
 
 
@@ -50,7 +53,7 @@ def test_tabs_count_the_open_items_of_each_role(client: Client) -> None:
     html = card(client, REPLICA_SET)
     assert values_of("data-by-hand-tab", html) == ["replicaset", "scheduler"]
     assert values_of("data-count", html) == ["1", "2"]
-    assert values_of("data-slot", html) == ["exists"] * 4 + ["missing"] * 2
+    assert values_of("data-slot", html) == ["ready"] * 4 + ["missing"] * 2
     assert "Hand back all" in html
 
 
@@ -113,6 +116,16 @@ def test_exported_demo_has_the_work_without_actions() -> None:
     do(world, "hand-back scheduler", wait=None)
     world.cluster.reread()
     assert "by_hand" not in diagram_of(ClusterView.of(world.cluster), "overview", (), ())
+
+
+def test_recording_stores_the_card_without_actions() -> None:
+    world = world_with(SCHEDULER, waiting=1)
+    run(world, 5)
+    period = Period(world.cluster, world.cluster.started, world.now)
+    *_, last = parts_of(period, standalone(period))
+    html = last["html"]["by-hand/scheduler"]
+    assert values_of("data-work-item", html) == ["pod/default/tea-0"]
+    assert not CONTROLS.search(html)
 
 
 def test_lesson_can_select_one_role_beside_any_other_part() -> None:

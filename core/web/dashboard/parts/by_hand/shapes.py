@@ -4,13 +4,16 @@ from typing import NamedTuple
 
 from core.analysis.by_hand.model import WorkItem
 from core.analysis.by_hand.plans import short_name
+from core.analysis.gaps import Gap
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.kubernetes.controllers.pods.podstate import is_active
 from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.kube.pods import node_of, requests_of
-from core.web.dashboard.marks.pods import color_class, name_of, replica_of
+from core.web.dashboard.marks.pods import color_class, name_of, pods_of, replica_of
 
 ICONS = {"node": "server", "service": "split", "object": "copy"}
 SLOTS_MAX = 10
+MISSING = "missing"
 
 
 class PodShape(NamedTuple):
@@ -28,7 +31,7 @@ class Shape(NamedTuple):
     name     with `suffix`, the short name that the diagram gives it, such as `web` and `x2k9d`
     color    the CSS class of the workload's color
     percent  a waiting Pod's larger request, as a share of the largest node
-    slots    for a ReplicaSet, `exists`, `missing` or `surplus` for each Pod
+    slots    for a ReplicaSet, the state of each Pod, and `missing` for each one that it lacks
     """
 
     name: str
@@ -56,16 +59,16 @@ def shape_of(view: ClusterView, item: WorkItem, capacity: dict[str, int]) -> Sha
         prefix, _, suffix = item.title.rpartition("-")
         return Shape(prefix or suffix, suffix if prefix else "", pod=PodShape(name, "ended"))
     if kind == "object" and (replica_set := view.objects.get(*key.split("/"))):
-        return _replica_set_shape(replica_set, item)
+        return _replica_set_shape(view, replica_set, item)
     return Shape(item.title, icon=ICONS.get(kind, "box"))
 
 
-def _replica_set_shape(replica_set: Obj, item: WorkItem) -> Shape:
+def _replica_set_shape(view: ClusterView, replica_set: Obj, item: WorkItem) -> Shape:
     namespace, name = key_of(replica_set)
     owner = (controller_of(replica_set) or {}).get("name", name)
     workload = owner if name.startswith(f"{owner}-") else name
     suffix = name.removeprefix(workload).removeprefix("-")
-    slots = _slots(item.gap.desired, item.gap.actual) if item.gap else ()
+    slots = _slots(view, replica_set, item.gap) if item.gap else ()
     title = short_name(f"{namespace}/{workload}")
     return Shape(title, suffix, color_class(owner), icon=ICONS["object"], slots=slots)
 
@@ -81,8 +84,9 @@ def _pod_shape(view: ClusterView, pod: Obj, capacity: dict[str, int]) -> Shape:
     return Shape(title, suffix, color_class(workload), hexagon, percent=percent)
 
 
-def _slots(desired: int, actual: int) -> tuple[str, ...]:
-    if max(desired, actual) > SLOTS_MAX:
+def _slots(view: ClusterView, replica_set: Obj, gap: Gap) -> tuple[str, ...]:
+    if max(gap.desired, gap.actual) > SLOTS_MAX:
         return ()
-    existing = ("exists",) * min(desired, actual)
-    return existing + ("missing",) * (desired - actual) + ("surplus",) * (actual - desired)
+    pods = list(filter(is_active, pods_of(view, replica_set)))[: gap.actual]
+    states = sorted((replica_of(view, pod).state for pod in pods), key=lambda state: state != "ready")
+    return (*states, *[MISSING] * (gap.desired - gap.actual))

@@ -1,0 +1,63 @@
+"""In a browser, the card keeps its controls in sight in every box that the diagram gives it."""
+
+from collections.abc import Iterator
+from urllib.parse import urlsplit
+
+import pytest
+from django.test import Client
+from playwright.sync_api import Route
+
+from core.lib.instance.paths import STATIC
+from core.lib.kube.manual_roles import ManualRole
+from tests.support.analysis.manual_roles import do
+from tests.support.chromium import chromium
+from tests.support.web.dashboard.by_hand import BASE, run, world_with
+from tests.support.web.dashboard.hand import kubectl
+
+pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
+
+BOXES = ((330, 230), (480, 170), (580, 156), (700, 156), (830, 200))
+SHEETS = "".join(f'<link rel="stylesheet" href="/static/css/{name}.css">' for name in ("tokens", "marks", "by-hand"))
+CUT_OFF = """() => [...document.querySelectorAll('.by-hand')].flatMap((card) => {
+  const first = card.querySelector('.by-hand-body .work-item');
+  const pairs = [
+    ...[...card.querySelectorAll(':scope > header > *, :scope > footer > *')].map((each) => [each, card]),
+    ...[...first.querySelectorAll('.work-choices > button, .work-name, .timer')].map((each) => [each, first]),
+    [first, card],
+  ];
+  const isInside = (inner, outer) =>
+    inner.left >= outer.left && inner.right <= outer.right && inner.top >= outer.top && inner.bottom <= outer.bottom;
+  return pairs
+    .filter((pair) => !isInside(...pair.map((each) => each.getBoundingClientRect())))
+    .map(([each]) => `${card.offsetWidth} px, ${card.dataset.role}: ${each.textContent.trim().slice(0, 40)}`);
+})"""
+
+
+def cards(client: Client) -> Iterator[str]:
+    world = world_with(*ManualRole)
+    kubectl(world, f"run {'long-name-' * 6}x --image nginx:1.27")
+    kubectl(world, "run tea --image nginx:1.27")
+    kubectl(world, f"delete pod {world.all('pods')[-1]['metadata']['name']} --wait=false")
+    kubectl(world, "scale deployment web --replicas 6")
+    do(world, "kill node/worker-2", wait=None)
+    run(world, 25)
+    for language in ("en", "de"):
+        for role in ManualRole:
+            yield client.get(f"{BASE}part?name=by-hand/{role}", headers={"Accept-Language": language}).text
+
+
+def serve_static_file(route: Route) -> None:
+    *_, folder, name = urlsplit(route.request.url).path.split("/")
+    route.fulfill(path=STATIC / folder / name)
+
+
+def test_no_control_is_cut_off(client: Client) -> None:
+    boxes = [f'<div style="width: {w}px; height: {h}px">{card}</div>' for card in cards(client) for w, h in BOXES]
+    html = f'<!DOCTYPE html><meta charset="utf-8">{SHEETS}{"".join(boxes)}'
+    with chromium() as browser, browser.new_page() as page:
+        page.route("**/page", lambda route: route.fulfill(body=html, content_type="text/html"))
+        page.route("**/static/**", serve_static_file)
+        page.goto("http://127.0.0.1/page")
+        page.evaluate("document.fonts.ready")
+        assert page.locator(".by-hand").count() == len(boxes)
+        assert page.evaluate(CUT_OFF) == []
