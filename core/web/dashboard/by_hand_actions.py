@@ -1,6 +1,6 @@
-"""What the card and the text view do for a role: preview an action, perform it, ask for advice, and hand back.
+"""The previews, actions and advice of a role, for the card and the text view.
 
-Each function raises one of `errors.REFUSALS`. `by` is the visitor's name, which decides their Kubernetes user.
+Each function raises one of `errors.REFUSALS`. `by` is the name of the visitor's Kubernetes user.
 """
 
 from collections.abc import Iterator, Mapping
@@ -33,12 +33,13 @@ def preview_fields(cluster: Cluster, data: Mapping[str, Any], *, by: str) -> dic
     with _as_bad_request():
         action = _action_in(view, data)
         found = by_hand.preview(view, action, _client_or_none(cluster, by))
-    bodies = [orjson.dumps(each.body, option=orjson.OPT_INDENT_2).decode() for each in found.requests if each.body]
+    bodies = [each.body for each in found.requests if each.body]
+    texts = [orjson.dumps(body, option=orjson.OPT_INDENT_2).decode() for body in bodies]
     return {
         "action": str(found.action),
         "lines": found.lines,
         "change": found.change,
-        "body": "\n".join(bodies),
+        "body": "\n".join(texts),
         "outlook": str(found.outlook),
         "consequence": found.consequence,
         "gauges": [asdict(gauge) for gauge in found.gauges],
@@ -60,7 +61,8 @@ def advice_context(cluster: Cluster, data: Mapping[str, Any]) -> dict[str, Any]:
     _require_role(view, role)
     advice = advise(view, role)
     shown = advice.suggestions[:SUGGESTIONS_MAX]
-    return {"advice": advice, "suggestions": shown, "left_out": len(advice.suggestions) - len(shown)}
+    left_out = len(advice.suggestions) - len(shown)
+    return {"advice": advice, "suggestions": shown, "left_out": left_out}
 
 
 def hand_back_all(cluster: Cluster, *, by: str) -> str:

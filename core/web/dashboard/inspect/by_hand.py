@@ -1,4 +1,4 @@
-"""The panel *Be the control plane*, and the button with which a component's panel offers its role."""
+"""The panel *Be the control plane*, and the role button in a component's panel."""
 
 from typing import Any
 
@@ -8,7 +8,7 @@ from core.lib.kube.manual_roles import ManualRole, role_at
 from core.lib.language import tr
 from core.simulator.faults.manual_roles import offers_manual_roles
 from core.web.dashboard.inspect.panel import Act, Panel, well
-from core.web.dashboard.parts.by_hand.words import WORDS
+from core.web.dashboard.inspect.role_words import WORDS
 
 
 def by_hand(view: ClusterView, subject: str) -> Panel:
@@ -39,7 +39,7 @@ def free_roles(view: ClusterView) -> list[ManualRole]:
 
 
 def role_offer(view: ClusterView, kind: str, subject: str) -> dict[str, Any]:
-    """Return the template variables for a panel's role button. The controller manager's leads to the list of roles."""
+    """Return the variables for a panel's role button. The controller manager's lists the roles."""
     if kind == "controllers" and subject in ("", CONTROLLER_MANAGER):
         return {"offers_roles": bool(free_roles(view))}
     role = role_at(kind if kind == ManualRole.SCHEDULER else f"{kind}/{subject}")

@@ -1,4 +1,4 @@
-"""The routes of a role's card: the preview of an action, the action itself, the advice and *Hand back all*."""
+"""The routes of a role's card: preview, action, advice and *Hand back all*."""
 
 from collections.abc import Callable
 from functools import wraps
@@ -18,7 +18,7 @@ from core.web.dashboard.views.commands import changed, command
 
 
 def _query(view: Callable[[HttpRequest, Cluster], HttpResponse]) -> ViewFunction:
-    """Decorate a view that changes nothing: require GET, and respond to an error with its message as plain text."""
+    """Decorate a view that changes nothing: require GET, and send an error as plain text."""
 
     @require_GET
     @never_cache

@@ -25,7 +25,8 @@ ALL = "all"
 def page(request: HttpRequest, name: str) -> HttpResponse:
     """Show the work of each role, with the preview of `?action=`, or with `?advice` for `?role=`.
 
-    `?page=` selects more items of `?role=`. A POST has `action`, or a role in `take-over` or `hand-back`.
+    `?page=` selects more items of `?role=`.
+    A POST has `action`, or a role in `take-over` or `hand-back`.
     """
     cluster = cluster_named(name)
     try:
@@ -36,11 +37,12 @@ def page(request: HttpRequest, name: str) -> HttpResponse:
     except REFUSALS as error:
         problem, status, _ = refusal(error)
         context = {"problem": problem}
-    return render(request, "dashboard/by_hand/page.html", context | _roles(request, cluster), status=status)
+    context |= _roles(request, cluster)
+    return render(request, "dashboard/by_hand/page.html", context, status=status)
 
 
 def _perform(request: HttpRequest, cluster: Cluster) -> str:
-    from core.web.dashboard.by_hand_actions import hand_back_all, perform_action, role_in  # on first use
+    from core.web.dashboard.by_hand_actions import hand_back_all, perform_action, role_in
 
     by = person(request)
     if request.POST.get("hand-back") == ALL:
@@ -62,15 +64,16 @@ def _requested(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
 
 def _roles(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
     from core.web.dashboard.inspect.by_hand import free_roles
+    from core.web.dashboard.inspect.role_words import WORDS
     from core.web.dashboard.parts.by_hand.card import cards_of
-    from core.web.dashboard.parts.by_hand.words import WORDS
 
     view = ClusterView.of(cluster)
     may_act = visitor_of(request).may_change(cluster.name)
+    paged_role = request.GET.get("role", "")
     number = request.GET.get("page", "")[:9]
     page = int(number) if number.isdecimal() else 1
     return {
         "cluster": cluster,
-        "work_cards": cards_of(view, may_act=may_act, paged_role=request.GET.get("role", ""), page=page),
+        "work_cards": cards_of(view, may_act=may_act, paged_role=paged_role, page=page),
         "offers": [(role, WORDS[role]) for role in free_roles(view) if may_act],
     }

@@ -1,6 +1,5 @@
-"""The card of the roles that a user does by hand. `core.analysis.by_hand` computes the work that it shows.
+"""The card of the roles that a user does by hand. `core.analysis.by_hand` computes its work.
 
-words       each role's title and instruction
 card        the card of a role, with its tabs and its version
 items       selects the items that fit on it
 shapes      an item's shape, and the bar of a Pod's request

@@ -12,8 +12,8 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.lib.kube.manual_roles import ManualRole
 from core.lib.language import tr
+from core.web.dashboard.inspect.role_words import WORDS, RoleWords
 from core.web.dashboard.parts.by_hand.items import ItemList, page_of
-from core.web.dashboard.parts.by_hand.words import WORDS, RoleWords
 
 
 class Tab(NamedTuple):
@@ -45,7 +45,9 @@ class WorkCard(NamedTuple):
     @property
     def title(self) -> str:
         """The heading, which addresses only a reader who can do the work."""
-        return tr(self.words.title) if self.may_act else tr("{role} by hand", role=tr(self.words.name))
+        if self.may_act:
+            return tr(self.words.title)
+        return tr("{role} by hand", role=tr(self.words.name))
 
     @property
     def version(self) -> str:
@@ -55,7 +57,7 @@ class WorkCard(NamedTuple):
 
 @isolating
 def card_of(view: ClusterView, name: str, *, may_act: bool) -> WorkCard | None:
-    """Return the card of the role `name`, or else of the first role that is taken. None if no role is."""
+    """Return the card of the role `name`, or else of the first one that is taken, if any."""
     works = [work_of(view, role) for role in view.manual_roles]
     if not works:
         return None
@@ -65,15 +67,21 @@ def card_of(view: ClusterView, name: str, *, may_act: bool) -> WorkCard | None:
 
 
 @isolating
-def cards_of(view: ClusterView, *, may_act: bool, paged_role: str = "", page: int = 1) -> list[WorkCard]:
-    """Return a card without tabs for each role that is taken. `page` applies to that of `paged_role`."""
-    return [
-        _card(view, work_of(view, role), (), may_act, page if role == paged_role else 1) for role in view.manual_roles
-    ]
+def cards_of(
+    view: ClusterView,
+    *,
+    may_act: bool,
+    paged_role: str = "",
+    page: int = 1,
+) -> list[WorkCard]:
+    """Return a card without tabs for each role. `page` applies to that of `paged_role`."""
+    pages = {role: page if role == paged_role else 1 for role in view.manual_roles}
+    return [_card(view, work_of(view, role), (), may_act, pages[role]) for role in pages]
 
 
 def _card(view: ClusterView, work: Work, tabs: Sequence[Tab], may_act: bool, page: int) -> WorkCard:
     may_act = may_act and not view.is_past
     open_items = page_of(view, f"open-{work.role}", work.items, page, may_act=may_act)
-    others = page_of(view, f"others-{work.role}", work.others if may_act else (), page, may_act=may_act)
+    changeable = work.others if may_act else ()
+    others = page_of(view, f"others-{work.role}", changeable, page, may_act=may_act)
     return WorkCard(work.role, tabs, open_items, others, may_act)

@@ -18,7 +18,7 @@ TIME = "{time}"  # the page's script replaces it
 
 
 class Button(NamedTuple):
-    """A choice. Its `id` names its action, so that an update never changes what a focused button does."""
+    """A choice. Its `id` names its action, so an update never changes what a button does."""
 
     id: str
     action: str
@@ -28,7 +28,7 @@ class Button(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Item:
-    """A work item. `timer` is the text of its timer with a placeholder, and `timer_now` has the time filled in."""
+    """A work item. `timer` has a placeholder for the time, and `timer_now` has the time."""
 
     id: str
     subject: str
@@ -67,7 +67,14 @@ class ItemList(NamedTuple):
         return self.total - len(self.items)
 
 
-def page_of(view: ClusterView, list_id: str, items: Sequence[WorkItem], page: int, *, may_act: bool) -> ItemList:
+def page_of(
+    view: ClusterView,
+    list_id: str,
+    items: Sequence[WorkItem],
+    page: int,
+    *,
+    may_act: bool,
+) -> ItemList:
     """Return a page of the items, or their last page if they have fewer."""
     if not items:
         return ItemList(list_id)
@@ -85,7 +92,13 @@ def page_of(view: ClusterView, list_id: str, items: Sequence[WorkItem], page: in
     return ItemList(list_id, shown, len(items), page, pages)
 
 
-def _item(item_id: str, item: WorkItem, shape: Shape, choices: Sequence[Choice], now: float) -> Item:
+def _item(
+    item_id: str,
+    item: WorkItem,
+    shape: Shape,
+    choices: Sequence[Choice],
+    now: float,
+) -> Item:
     due = item.due if item.due is not None and item.due > now else None
     timer, seconds = "", 0.0
     if due is not None:

@@ -6,8 +6,14 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.web.dashboard.parts.by_hand.card import card_of
 
 
-def card_html(view: ClusterView, role: str, *, may_act: bool = False, known_version: str = "") -> str:
-    """Render a role's card. Return an empty string if it has not changed since the browser got `known_version`."""
+def card_html(
+    view: ClusterView,
+    role: str,
+    *,
+    may_act: bool = False,
+    known_version: str = "",
+) -> str:
+    """Render a role's card. Return an empty string if it still has the `known_version`."""
     card = card_of(view, role, may_act=may_act)
     if card is None:
         return render_to_string("dashboard/by_hand/no_role.html")

@@ -1,4 +1,4 @@
-"""What the card and the panels say about each role. Templates translate these messages with the filter `tr`."""
+"""What the card and the panels say about each role. Templates translate it with `tr`."""
 
 from typing import NamedTuple
 
