@@ -21,6 +21,7 @@ from core.kubernetes.scheduler.framework import SKIP, CycleState, Status
 from core.kubernetes.scheduler.plugins import volumebinding
 from core.kubernetes.scheduler.plugins.volumebinding import PodVolumes, VolumeBinding
 from core.kubernetes.scheduler.podinfo import pod_info
+from core.lib.kube.conditions import new_condition
 from core.lib.kube.nodes import readiness
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import node_of
@@ -55,8 +56,9 @@ class Placement:
         if self._admission is None:
             text = marked("The Pod would not start: no kubelet runs on a node named {node}.")
             return harmful(tr(text, node=self.name))
+        if stopped := self._stopped_kubelet():
+            return harmful(self._missing_volume() or stopped)  # a restart would not fix the volume
         for check in (
-            self._stopped_kubelet,
             self._admission.problem,
             self._missing_volume,
             self._busy_volume,
@@ -129,7 +131,7 @@ class Placement:
     def _eviction(self) -> str:
         """A toleration counts from when the Pod is bound."""
         now = int(self.view.now)
-        scheduled = {"type": "PodScheduled", "lastTransitionTime": timestamp(now)}
+        scheduled = new_condition("PodScheduled", "True", timestamp(now))
         bound = self.pod | {"status": {"conditions": [scheduled]}}
         seconds = seconds_until_eviction(bound, no_execute(self.node or {}), now)
         if seconds is None:

@@ -245,6 +245,19 @@ def test_a_pod_is_evicted_when_its_toleration_ends(player):
     assert is_deleting(player.pod("pod"))
 
 
+def test_a_stopped_node_does_not_hide_a_problem_that_outlasts_its_restart(player):
+    disk_in_other_zone(player)
+    create(player, claiming(make_pod()))
+    do(player.world, "kill node/worker-1", wait=1)
+
+    assert NO_VOLUME in player.send(BIND)
+
+    do(player.world, "restart node/worker-1", wait=30)
+    assert state_of(player) == "Pending"
+    messages = [event["message"] for event in player.world.all("events", "default")]
+    assert any("MountVolume.NodeAffinity check failed" in each for each in messages)
+
+
 def test_the_api_server_accepts_a_node_that_does_not_exist(player):
     create(player, make_pod())
     assert "no kubelet runs on a node named worker-9" in player.send("bind default/pod worker-9")
