@@ -47,7 +47,7 @@ THINGS = (
     *("waterfall/default/hello", "call/"),
     *("claim/default/notes", "volumes/", "workloads/", "services/", "workers/", "moments/", "apply/", "chaos/"),
     *("files/default/writer/writer", "secret-file/default/writer/writer/etc/passwd"),
-    *("raft/", "impair/etcd-0", "impair/node/worker-1"),
+    *("raft/", "by-hand/", "impair/etcd-0", "impair/node/worker-1"),
     *("terminal/", "sharing/", "predict/kill/node/worker-1", "predict/partition/etcd-0,etcd-1", "fault/scheduler"),
 )
 STORAGE = {
