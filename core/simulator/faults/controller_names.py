@@ -10,7 +10,7 @@ from core.simulator.faults.acts import NothingToDo
 NAMES = {loop: name for name, (_, loop) in CONTROLLERS.items() if loop}
 """Each control loop's name in Kubernetes, without `-controller`."""
 
-UNKNOWN = noted("unknown controller {name!r}; choose from: {names}")
+UNKNOWN = noted("unknown controller {name!r}; choose from: {known}")
 MISSPELLED = noted("unknown controller {name!r}; did you mean {target}?")
 NOT_IN_MANAGER = noted("the simulated kube-controller-manager does not run {name}; choose from: {names}")
 
@@ -24,7 +24,7 @@ def controller_target(text: str) -> str:
         similar = get_close_matches(given.lower().removesuffix("-controller"), NAMES, 1, 0.8)
         if similar:
             raise NothingToDo(MISSPELLED.format(name=given, target=CONTROLLER_PREFIX + similar[0]))
-        raise NothingToDo(UNKNOWN.format(name=given, names=choices))
+        raise NothingToDo(UNKNOWN.format(name=given, known=choices))
     _, loop = CONTROLLERS[name]
     if not loop:
         raise NothingToDo(NOT_IN_MANAGER.format(name=given, names=choices))

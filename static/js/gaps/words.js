@@ -81,15 +81,17 @@ const HOLDS = {
 /** @type {(gap: Gap) => string} */
 export const holdOf = ({ held_by }) => HOLDS[held_by?.state ?? ''] ?? '';
 
-/**
- * Names the disabled controllers in fewer and fewer words, or returns null. A fault counts even without a gap.
- * @type {(state: State) => string[] | null}
- */
-export function disabledNotes(state) {
+/** @type {(state: State) => string[]} The controllers that a fault has disabled, or that hold a gap open that way. */
+export function disabledLoops(state) {
   const faults = state.faults.filter((/** @type {{kind: string}} */ { kind }) => kind === 'disabled');
   const held = gapsAt(state, 'controller-manager').filter(({ held_by }) => held_by?.state === 'disabled');
   const byFaults = faults.map((/** @type {{target: string}} */ { target }) => target.replace('controller/', ''));
-  const loops = [...new Set([...held.map(({ loop }) => loop), ...byFaults])];
+  return [...new Set([...held.map(({ loop }) => loop), ...byFaults])];
+}
+
+/** @type {(state: State) => string[] | null} Names the disabled controllers in fewer and fewer words. */
+export function disabledNotes(state) {
+  const loops = disabledLoops(state);
   if (!loops.length) return null;
   const gap = /** @type {Gap} */ ({ loop: loops[0] });
   const more = loops.length > 1 ? ` (+${loops.length - 1})` : '';

@@ -6,7 +6,7 @@ export const GAP_REGIONS = ['workloads', 'controllers', 'scheduler', 'nodes', 's
 const SHOWN_IN = {
   speed: ['top', 'apiserver'], paused: ['top', 'apiserver'],
   members: ['etcd', 'apiserver', 'top'], election: ['etcd'], leader: ['etcd', 'apiserver', 'top'], quorum: ['etcd', 'apiserver', 'top'], verdict: ['etcd', 'top'], revision: ['etcd'],
-  components: ['apiserver', 'controllers', 'scheduler', 'nodes', 'top'], faults: ['etcd', 'nodes', 'top'], failures: ['controllers', 'scheduler', 'nodes', 'top'], uses: ['nodes'],
+  components: ['apiserver', 'controllers', 'scheduler', 'nodes', 'top'], faults: ['etcd', 'controllers', 'nodes', 'top'], failures: ['controllers', 'scheduler', 'nodes', 'top'], uses: ['nodes'],
   requests: ['apiserver'], rate: ['apiserver'], stages: ['apiserver'],
   loops: ['controllers'], lastWrites: ['apiserver', 'controllers'], cloud: ['controllers'], decision: ['scheduler'], rests: ['scheduler'], proxies: ['nodes'],
   gaps: GAP_REGIONS, manualRoles: GAP_REGIONS, portForward: ['nodes'],

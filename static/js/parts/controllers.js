@@ -4,8 +4,8 @@
 /** @import {Box, Pen, Plan, State} from '../layout/types.js' */
 import { fit, width } from '../draw/letters.js';
 import { STATES } from '../events.gen.js';
-import { gapTone, gapsAt } from '../gaps/words.js';
-import { tr } from '../language.js';
+import { disabledLoops, gapTone, gapsAt } from '../gaps/words.js';
+import { tr, trc } from '../language.js';
 import { CORNER, inLines } from '../layout/rhythm.js';
 import { actingState, failureOf } from '../model/components.js';
 import { ageOf, lastWorkOf, recentWork } from '../model/last-work.js';
@@ -15,27 +15,32 @@ const LINE = 17; // of the last work
 const ONE_LINE_MIN = 620; // the width from which a name, an action and an age fit on one line
 
 /**
- * Returns those that fail first, then the pinned ones, those with a gap, and then those that worked last.
+ * Returns those that fail or are disabled first, then the pinned ones, those with a gap, and then those that worked last.
  * @type {(state: State, plan: Plan, room: number) => any[]}
  */
 function rankedLoops(state, { isPinned }, room) {
   const open = gapsAt(state, 'controller-manager');
+  const disabled = disabledLoops(state);
   const loops = [...state.loops].map(([name, loop], index) => {
     const failure = failureOf(state, 'controller-manager', '', name);
     const gaps = open.filter((gap) => gap.loop === name);
-    const rank =
-      4 * Number(Boolean(failure)) + 2 * Number(Boolean(isPinned?.(`controller/${name}`))) + Math.sign(gaps.length);
-    const label = fit(failure ? [tr('{loop} failed', { loop: name }), name] : name, room, 'small');
+    const isDisabled = disabled.includes(name);
+    const isBroken = isDisabled || Boolean(failure);
+    const rank = 4 * Number(isBroken) + 2 * Number(Boolean(isPinned?.(`controller/${name}`))) + Math.sign(gaps.length);
+    const problem = isDisabled ? tr('{loop} disabled', { loop: name }) : tr('{loop} failed', { loop: name });
+    const label = fit(isBroken ? [problem, name] : name, room, 'small');
     const work = lastWorkOf(state, name);
     const isWorkload = loop.family === 'workloads';
     const time = loop.at || (isWorkload ? (work?.at ?? 1) : 0);
-    return { ...loop, work, name, index, failure, gaps, rank, time, label, w: INDENT + width(label, 'small') + GAP };
+    const w = INDENT + width(label, 'small') + GAP;
+    return { ...loop, work, name, index, failure, isDisabled, isBroken, gaps, rank, time, label, w };
   });
   return loops.sort((a, b) => b.rank - a.rank || b.time - a.time);
 }
 
 /** @type {(loop: any, time: number) => string} */
-function actionOf({ failure, gaps, work }, time) {
+function actionOf({ failure, isDisabled, gaps, work }, time) {
+  if (isDisabled) return trc('state of a controller', 'disabled');
   if (failure) return tr('failed: {error}', { error: failure.error });
   if (gaps.length) return gaps[0].text;
   if (!work) return tr('idle');
@@ -84,15 +89,15 @@ export function drawLoops(pen, state, area, plan, { time, isLit }) {
   const places = arrange().map((/** @type {any} */ { x, line }) => [area.x + x, area.y + (line + 0.5) * pitch]);
   const down = actingState(state, 'controller-manager') === STATES.RUNNING ? '' : ' down';
   for (const [i, loop] of ordered().entries()) {
-    const { name, failure, gaps } = loop;
+    const { name, isBroken, gaps } = loop;
     const working = gaps.length ? `small tone-${gapTone(gaps)}` : 'small';
     const [x, y] = places[i];
     const says = tr('{name} controller, {action}', { name, action: actionOf(loop, time) });
-    const classes = `loop${isLit(loop) ? ' lit' : ''}${failure ? ' failed' : ''}${down}`;
+    const classes = `loop${isLit(loop) ? ' lit' : ''}${isBroken ? ' failed' : ''}${down}`;
     pen.button(`loop-${name}`, `controller/${name}`, says, classes, (/** @type {Pen} */ inside) => {
       inside.rect('area', x, y - pitch / 2, loop.w, pitch, CORNER.chip, 'area');
       inside.circle('dot', x + INDENT / 2, y, 3.6, 'dot');
-      inside.text('name', x + INDENT, y + 4, loop.label, failure ? 'small tone-bad' : working);
+      inside.text('name', x + INDENT, y + 4, loop.label, isBroken ? 'small tone-bad' : working);
     });
   }
   const [x, y] = places[kept.length];

@@ -15,7 +15,7 @@ from core.web.dashboard.inspect.controller.queue import Queue, noted, queue_of
 from core.web.dashboard.inspect.failing import Failure, failures_of
 from core.web.dashboard.inspect.last_work import LastWork, of_controller
 from core.web.dashboard.inspect.replicas import ALONE, Replicas, replicas
-from core.web.dashboard.inspect.silence import Unavailability, active_instance, unavailability_of
+from core.web.dashboard.inspect.silence import FailurePoint, Unavailability, active_instance, unavailability_of
 from core.web.dashboard.inspect.watching import Watcher, Woken, watcher, woken
 
 MANAGERS = {
@@ -95,10 +95,11 @@ def read(view: ClusterView, name: str) -> Controller:
     home = next(manager for manager, loops in MANAGERS.items() if name in loops)
     deeds = deeds_of(view, home, LOOKED_AT, loop=name)
     failures, queue = failures_of(view, home, loop=name), queue_of(noted(view, home), name)
+    silence = loop_unavailability(view, home, name)
+    if silence and silence.failure_point in (FailurePoint.LOOP, FailurePoint.MANUAL_ROLE):
+        queue = None  # it ended with the process that had it
     cause = woken(view, deeds[0].event.cause) if deeds else None
-    return Controller(
-        name, home, loop_unavailability(view, home, name), failures, runs(deeds, LOOKED_AT)[:SHOWN], queue, cause
-    )
+    return Controller(name, home, silence, failures, runs(deeds, LOOKED_AT)[:SHOWN], queue, cause)
 
 
 def manager(view: ClusterView, name: str) -> Manager:

@@ -22,8 +22,8 @@ def switch_acts(view: ClusterView, loop: str) -> tuple[Act, ...]:
     if loop not in NAMES or loop in view.manual_roles:
         return ()
     if loop in off_states(view):
-        return (Act("enable", CONTROLLER_PREFIX + loop, label=trc("a button", "Enable")),)
-    return (Act("disable", CONTROLLER_PREFIX + loop, label=trc("a button", "Disable")),)
+        return (Act("enable", CONTROLLER_PREFIX + loop, label=tr("Enable")),)
+    return (Act("disable", CONTROLLER_PREFIX + loop, label=tr("Disable")),)
 
 
 def repair_acts(view: ClusterView) -> tuple[Act, ...]:
