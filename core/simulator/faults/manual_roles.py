@@ -21,8 +21,8 @@ NOT_OFFERED = noted("you cannot take over a component in a drill, task, exam or 
 NO_ROLE = noted("{verb} does not apply to this target; choose from: {names}")
 TAKEN_ALREADY = noted("you have already taken over {target}")
 NOT_TAKEN = noted("you have not taken over {target}")
-WAS_TAKEN = noted("you took over {name}")
-WAS_HANDED_BACK = noted("you handed back {name}")
+WAS_TAKEN = noted("you took over {name}: {result}")
+WAS_HANDED_BACK = noted("you handed back {name}: {result}")
 NAMES = {
     ManualRole.REPLICA_SET: noted("the ReplicaSet controller"),
     ManualRole.SCHEDULER: noted("the scheduler"),
@@ -59,7 +59,7 @@ def take_over(act: Act) -> str:
         result = _stop_schedulers(act)
     else:
         result = OFF_ALREADY if was_disabled else controllers.switch(act, role.value, is_enabled=False)
-    return f"{WAS_TAKEN.format(name=NAMES[role])}: {result}"
+    return WAS_TAKEN.format(name=NAMES[role], result=result)
 
 
 def hand_back(act: Act) -> str:
@@ -72,7 +72,7 @@ def hand_back(act: Act) -> str:
     else:
         _undo_kill_of_managers(act)
         result = controllers.switch(act, role.value, is_enabled=True)
-    return f"{WAS_HANDED_BACK.format(name=NAMES[role])}: {result}"
+    return WAS_HANDED_BACK.format(name=NAMES[role], result=result)
 
 
 def is_taken(transaction: Transaction, target: str) -> bool:
