@@ -41,6 +41,8 @@ FAILED = frozenset(
         "PostStartHookError",
     }
 )
+REJECTED = ("OutOf", "NodeAffinity", "NodePorts", "TaintToleration", "PodOS", "SysctlForbidden")
+"""How the word of a Pod begins that its kubelet did not admit."""
 
 
 def tone_of(word: str) -> str:
@@ -48,7 +50,7 @@ def tone_of(word: str) -> str:
     if word in TONES:
         return TONES[word]
     trouble = word.removeprefix("Init:")
-    if trouble in FAILED or trouble.startswith(("ExitCode:", "Signal:")):
+    if trouble in FAILED or trouble.startswith(("ExitCode:", "Signal:", *REJECTED)):
         return "bad"
     return "make" if word != trouble else "wait"
 

@@ -34,6 +34,7 @@ WORDS = {
     "creating": (pod("Pending", CREATING), "ContainerCreating", "make", "w"),
     "crashing": (pod("Running", WAITING), "CrashLoopBackOff", "bad", "x"),
     "one of two failed": (pod("Running", RUNNING, FAILED), "Error", "bad", "rx"),
+    "rejected": (pod() | {"status": {"phase": "Failed", "reason": "OutOfcpu"}}, "OutOfcpu", "bad", "w"),
     "done": (pod("Succeeded", DONE), "Completed", "done", "d"),
     "being deleted": (pod("Running", RUNNING, deletionTimestamp="2026-01-01T00:00:00Z"), "Terminating", "gone", "r"),
 }
