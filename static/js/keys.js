@@ -1,6 +1,7 @@
 // The keyboard: one tab stop a room, arrows within it by where things stand, and a key for what is done often.
 
-const DIRECTIONS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
+/** @type {Record<string, [number, number]>} */
+export const DIRECTIONS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 const SELF_HANDLED = '.part-toggle, .power, .row-button'; // these open no panel, and have their own listener for a click
 
 /** The nearest of `spots` from `here` in a direction; sideways distance counts double. Pure. */

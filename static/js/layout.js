@@ -75,7 +75,7 @@ export function layout(state, width, height, asked = WHOLE) {
   const parts = level === 'internals' ? [[plan.etcd], [plan.apiserver], [plan.scheduler, plan.controllers]] : [[plan.etcd]];
   const sizes = cardSizes(height, nodeNames(state).length);
   return {
-    ...plan, sizes, rows: layoutRows(state, plan, sizes, view), level, open, layers, partSubjects, width, height: high, seen: seenOf(view, width, high),
+    ...plan, sizes, rows: layoutRows(state, plan, sizes, view), level, open, part, layers, partSubjects, width, height: high, seen: seenOf(view, width, high),
     tour: [...parts, ...stops].map((rooms) => rooms.filter(Boolean)),
     tunnels, omitted: plan.groups && !plan.card ? new Set() : omitted, selected: view.selected, isPinned: view.isPinned, reconciliation: view.reconciliation,
   };

@@ -18,6 +18,8 @@ export class Acting {
   /** Whether the diagram shows that choice too. */
   isAimed = false;
   isReported = false;
+  /** Whether that choice is confirmed and waits for its preview, which nothing else may replace meanwhile. */
+  isWaiting = false;
   /** @type {Map<string, Promise<Preview>>} */
   previews = new Map();
   /** @type {Set<string>} The actions whose responses have not come yet. */
@@ -87,7 +89,7 @@ export class Acting {
 
   /** Shows a choice on the line and in the diagram. @param {Choice} choice */
   aim(choice) {
-    if (!this.urls || (this.isAimed && choice.action === this.offered?.action)) return;
+    if (!this.urls || this.isWaiting || (this.isAimed && choice.action === this.offered?.action)) return;
     Object.assign(this, { offered: choice, isAimed: true, isReported: false });
     this.line.hint('');
     this.showPreview(choice);
@@ -112,14 +114,18 @@ export class Acting {
   }
 
   withdraw() {
+    if (this.isWaiting) return this.draw();
     Object.assign(this, { offered: null, isAimed: false, isReported: false });
     this.line.hint(this.hintText);
     this.draw();
   }
 
   get hintText() {
-    if (!this.urls) return this.card.section ? tr('Return to the present to act.') : '';
+    if (document.body.dataset.was === 'true') return tr('Return to the present to act.');
+    if (!this.urls) return '';
     if (this.choices.length) return tr('Choose a marked target. To cancel, press Esc.');
+    const canDrag = this.card.box.querySelector('.by-hand-body [data-work-item] [data-target]');
+    if (canDrag) return tr('Drag an item to its target, or use its buttons. You see the request here first.');
     return tr('You see each request here before you send it.');
   }
 
@@ -130,9 +136,9 @@ export class Acting {
     if (action !== this.offered?.action) return this.aim(choice);
     if (!url || this.sending.has(action)) return;
     this.sending.add(action);
-    this.selected = '';
-    this.isReported = false;
+    Object.assign(this, { selected: '', isReported: false, isWaiting: true });
     const preview = await this.showPreview(choice);
+    this.isWaiting = false;
     const result = preview.isMissing ? null : await this.send(url, { ...choice, preview });
     this.sending.delete(action);
     if (result) this.report(choice, preview, result);
@@ -159,7 +165,7 @@ export class Acting {
       Object.assign(this, { offered: choice, isAimed: false, isReported: true });
       this.line.report(preview, result);
     }
-    say(result.text, result.isOk ? 'ok' : 'bad', result.isOk || hasLine);
+    say(result.text, result.isOk ? 'ok' : 'bad', result.isOk); // the next preview replaces the line
     this.onResponse(result.isOk);
   }
 

@@ -1,5 +1,6 @@
 // @ts-check
-// The box of the card in the diagram, and the line below the diagram. core/web/dashboard/parts/by_hand renders the card.
+// The box of the card in the diagram, and the line below the diagram.
+// core/web/dashboard/parts/by_hand renders the card.
 /** @import {Plan, State} from '../layout/types.js' */
 import { html, setText } from '../dom.js';
 import { tr } from '../language.js';
@@ -11,23 +12,25 @@ import * as layout from './layout.js';
 /** @type {(root: ParentNode, selector: string) => HTMLElement[]} */
 export const all = (root, selector) => /** @type {HTMLElement[]} */ ([...root.querySelectorAll(selector)]);
 
+/** @param {string} [role] The card stands for the loop that it replaces, too. */
+const subjectsOf = (role) => `by-hand/${role} ${role === 'scheduler' ? 'scheduler/' : `controller/${role}`}`;
+
 /**
- * Names what each element stands for, so that a highlight finds it (spotlight.js). A Pod on a node has its own shape there.
+ * Names what each element stands for, so that a highlight finds it (spotlight.js).
+ * A Pod on a node has its own shape there.
  * @type {(content: ParentNode, state: State) => void}
  */
 function markSubjects(content, { tables }) {
   for (const card of all(content, '.by-hand')) {
-    const { role } = card.dataset;
-    const loop = role === 'scheduler' ? 'scheduler/' : `controller/${role}`;
-    card.dataset.contains = `by-hand/ by-hand/${role} ${loop}`;
+    card.dataset.contains = `by-hand/ ${subjectsOf(card.dataset.role)}`;
   }
   for (const tab of all(content, '[data-by-hand-tab][aria-pressed="false"]')) {
-    const role = tab.dataset.byHandTab;
-    tab.dataset.contains = `by-hand/${role} ${role === 'scheduler' ? 'scheduler/' : `controller/${role}`}`;
+    tab.dataset.contains = subjectsOf(tab.dataset.byHandTab);
   }
   for (const item of all(content, '[data-work-item^="pod/"]')) {
     const subject = item.dataset.workItem ?? '';
     if (!tables.pods.get(subject.slice('pod/'.length))?.node) item.dataset.contains = subject;
+    else if (item.closest('[data-role="scheduler"][data-read-only]')) item.remove(); // a recording's card can be older
   }
 }
 

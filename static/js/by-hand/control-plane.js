@@ -1,7 +1,7 @@
 // @ts-check
 // The control plane while you have a role. etcd and the loops that still run are on the left, and the API server is
 // beside or above your card. A phone has all of them above one another. Pure.
-/** @import {Box, State, View} from '../layout/types.js' */
+/** @import {Box, Plan, State} from '../layout/types.js' */
 import {
   ETCD_WIDTH,
   cardSizes,
@@ -27,12 +27,12 @@ const TOP = 4;
 const HEAD = 23;
 const INSET = 7;
 const BETWEEN = 4; // two cards above one another
-const LINK = 16; // between two cards that are linked
+const LINK = 12; // between two cards that are linked, at least
 const LANE = 14; // for the links that run down from the API server
 const CLOSED = 42; // the height of a card with two lines
 const OPEN = { apiserver: 102, loops: 124, etcd: 180 }; // the least heights of open parts
-const WIDTHS = { title: 96, loops: 256, ring: 400, apiserver: [118, 216], pill: 132 };
-const CARD = { narrowest: 400, twoItems: 508, roomy: 660, phone: 240, heights: [170, 200] };
+const WIDTHS = { title: 96, loops: 256, ring: 400, apiserver: [112, 216], pill: 132 };
+const CARD = { narrowest: 400, twoItems: 524, roomy: 790, phone: 216, heights: [170, 200] };
 const LOW = 440; // a lower pane has no height for the API server above the card
 
 /**
@@ -40,7 +40,7 @@ const LOW = 440; // a lower pane has no height for the API server above the card
  * @type {(state: State, contents: Contents, w: number, height: number) => Row[]}
  */
 function leftRows(state, { open, omitted }, w, height) {
-  const sizes = cardSizes(height, nodeNames(state).length);
+  const sizes = /** @type {{ head: number, pitch: number }} */ (cardSizes(height, nodeNames(state).length));
   const closedEtcd = omitted.has('etcd-members') ? CLOSED : membersHeight(state.members);
   const rows = [
     { place: 'etcd', h: open.includes('etcd') ? ringHeight(state.members, w, OPEN.etcd) : closedEtcd },
@@ -80,21 +80,23 @@ function stack(rows, { x, y, w, h }) {
 /** @type {(area: Box, middle: number, high: number) => Right} The API server is level with etcd. */
 function besideCard({ x, y, w }, middle, high) {
   const [least, most] = WIDTHS.apiserver;
-  const wide = clamp(least + (w - least - LINK - CARD.roomy) / 2, least, most);
-  const top = y - HEAD + INSET;
-  return {
-    apiserver: box(x, middle - CLOSED / 2, wide, CLOSED),
-    card: box(x + wide + LINK, top, w - wide - LINK, high),
-  };
+  const spare = Math.max(0, w - least - LINK - CARD.roomy);
+  const more = Math.min(spare / 4, 2 * LINK); // for each of the two links
+  const apiserver = box(x + more, middle - CLOSED / 2, Math.min(most, least + spare / 2), CLOSED);
+  const left = apiserver.x + apiserver.w + LINK + more;
+  return { apiserver, card: box(left, y - HEAD + INSET, x + w - left, high) };
 }
 
-/** @type {(area: Box, open: string[], high: number) => Right} Without an open part, the API server rises into the head. */
+/**
+ * Without an open part, the API server rises into the head.
+ * @type {(area: Box, open: string[], high: number) => Right}
+ */
 function aboveCard({ x, y, w }, open, high) {
   const isOpen = open.includes('apiserver');
   const top = open.length ? y : y - HEAD + INSET;
   const apiserver = isOpen ? box(x, top, w, OPEN.apiserver) : box(x, top, WIDTHS.apiserver[1], CLOSED);
   const card = box(x + LANE, top + apiserver.h + 10, w - LANE, high);
-  const client = box(x + apiserver.w + 2 * LINK, top + CLOSED / 2 - 8.5, WIDTHS.pill, 17);
+  const client = box(x + apiserver.w + 3 * LINK, top + CLOSED / 2 - 8.5, WIDTHS.pill, 17);
   return { apiserver, card, ...(!open.length && { client }) };
 }
 
@@ -104,11 +106,11 @@ function inColumns(state, contents, inner, height) {
   const wide = leftWidth(contents);
   const rows = leftRows(state, contents, wide, height);
   const area = box(inner.x + wide + LINK, inner.y, inner.w - wide - LINK, 0);
-  const high = Math.round(clamp(0.4 * height, CARD.heights[0], CARD.heights[1]));
+  const high = Math.round(clamp(part ? 0 : 0.4 * height, CARD.heights[0], CARD.heights[1]));
   const needed = height < LOW || part ? CARD.narrowest : CARD.twoItems;
   const isBeside = !open.includes('apiserver') && area.w - WIDTHS.apiserver[0] - LINK >= needed;
   const middle = inner.y + (rows[0]?.place === 'etcd' ? Math.min(rows[0].h, 2 * CLOSED) : CLOSED) / 2;
-  const right = isBeside ? besideCard(area, middle, high) : aboveCard(area, open, high - 14);
+  const right = isBeside ? besideCard(area, middle, high) : aboveCard(area, open, Math.max(CARD.heights[0], high - 14));
   const bottom = Math.max(right.card.y + right.card.h, inner.y + heightOf(rows));
   const left = stack(rows, box(inner.x, inner.y, wide, bottom - inner.y));
   return { ...left, ...right, card: { ...right.card, h: bottom - right.card.y } };
@@ -143,7 +145,7 @@ function linkTo(apiserver, lane, card) {
 
 /**
  * Returns what `layoutComponents` does, with null for each card that is left out, and the box of your card as `card`.
- * @type {(state: State, contents: Contents, pane: { x: number, w: number, height: number }) => import('../layout/types.js').Plan}
+ * @type {(state: State, contents: Contents, pane: { x: number, w: number, height: number }) => Plan}
  */
 export function layoutControl(state, contents, { x, w, height }) {
   const { open, omitted } = contents;

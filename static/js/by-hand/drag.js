@@ -27,7 +27,11 @@ export class Drag {
     document.addEventListener('pointermove', (event) => this.isOwn(event) && this.move(event));
     document.addEventListener('pointerup', (event) => this.isOwn(event) && this.drop(event));
     document.addEventListener('pointercancel', (event) => this.isOwn(event) && this.cancel());
-    drawing.addEventListener('click', (event) => this.wasDragged && event.detail && event.stopImmediatePropagation(), true);
+    drawing.addEventListener(
+      'click',
+      (event) => this.wasDragged && event.detail && event.stopImmediatePropagation(),
+      true,
+    );
   }
 
   /** @param {PointerEvent} event */

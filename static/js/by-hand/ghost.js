@@ -4,6 +4,7 @@
 import { fit, width } from '../draw/letters.js';
 import { decimal, tr } from '../language.js';
 import { LINE } from '../layout/node-head.js';
+import { SPACE, nameWidth } from '../layout/pod-places.js';
 import { box } from '../layout/rhythm.js';
 import { drawGauge } from '../marks/gauge.js';
 import { drawPod } from '../marks/pod.js';
@@ -46,15 +47,23 @@ export function ghostGauge(state, node, { gauges = [], shortage = '' }) {
   return { unit: drawn.unit, limit, requested, added, shortage, segments };
 }
 
+/** @type {(pod: Plan) => Box} A row is as wide as its column, but its text is usually shorter. */
+function occupiedBy(pod) {
+  const note = width([pod.status, ...pod.notes].join(' · '), BOLD);
+  const used = pod.indent + nameWidth(/** @type {any} */ (pod)) + SPACE + note;
+  return box(pod.x, pod.y, pod.isTile || pod.isGroup ? pod.w : Math.min(pod.w, used), pod.h);
+}
+
 /**
  * Returns the largest circle that covers no Pod of a node's card, or null if there is no room.
  * @type {(node: Plan, taken?: Box[]) => import('../marks/types.js').Circle | null}
  */
 export function freePlace({ x, y, w, h, top, pods }, taken = []) {
   if (top === undefined) return null; // a tile or a chip
+  const occupied = [...pods.map(occupiedBy), ...taken];
   for (const r of RADII) {
     const isFree = (/** @type {number} */ cx, /** @type {number} */ cy) =>
-      [...pods, ...taken].every(
+      occupied.every(
         (pod) => Math.abs(pod.x + pod.w / 2 - cx) > pod.w / 2 + r || Math.abs(pod.y + pod.h / 2 - cy) > pod.h / 2 + r,
       );
     for (let cy = y + h - r - 7; cy - r >= top; cy -= r) {

@@ -4,11 +4,14 @@
 /**
  * Returns the ids in the order in which to show them. The pointed item and those before it keep their places. If one
  * of them is gone, its id stays for an empty place, which a new item takes unless the pointer is there.
+ * An only item fills the card and is laid out differently, so it stays alone, and no other item becomes one.
  * @type {(shown: string[], next: string[], pointed: number) => string[]}
  */
 export function heldOrder(shown, next, pointed) {
+  if (shown.length === 1) return next.includes(shown[0]) ? shown : next;
   const added = next.filter((id) => !shown.includes(id));
   const isFree = (/** @type {string} */ id, /** @type {number} */ index) => index < pointed && !next.includes(id);
   const held = shown.slice(0, pointed + 1).map((id, index) => (isFree(id, index) ? (added.shift() ?? id) : id));
-  return [...held, ...next.filter((id) => !held.includes(id))];
+  const order = [...held, ...next.filter((id) => !held.includes(id))];
+  return order.length > 1 ? order : shown.slice(0, 2);
 }

@@ -2,12 +2,11 @@
 // Clicks, taps and keys: on the buttons of the card, on an item to select it, and then on its target in the diagram.
 // A mouse or the keyboard aims before it presses. A finger cannot, so its first tap only shows the preview.
 /** @import {Acting} from './acting.js' */
-import { nearest } from '../keys.js';
+import { DIRECTIONS, nearest } from '../keys.js';
 import { all } from './card.js';
 import { targetAt } from './targets.js';
 
-/** @type {Record<string, number[]>} */
-const DIRECTIONS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
+const DIAGRAM = '#picture, #part-content';
 
 /** @type {(event: Event, selector: string) => HTMLElement | null} */
 export const closest = ({ target }, selector) => (target instanceof Element ? target.closest(selector) : null);
@@ -28,6 +27,13 @@ export function choiceAt({ choices, marks }, place) {
 function centerOf(element) {
   const { x, y, width, height } = element.getBoundingClientRect();
   return { x: x + width / 2, y: y + height / 2, element };
+}
+
+/** The items are side by side, and most mice have only one wheel. @param {WheelEvent} event */
+function scrollList(event) {
+  const item = closest(event, '.work-item');
+  const scrollsItself = item && item.scrollHeight > item.clientHeight;
+  if (!scrollsItself && !event.deltaX) closest(event, '.work-items')?.scrollBy(event.deltaY, 0);
 }
 
 /** @param {Acting} acting */
@@ -54,6 +60,7 @@ function bindCard(acting) {
     else if (item?.querySelector('[data-target]') && !closest(event, 'summary'))
       acting.select(item.id === acting.selected ? '' : item.id);
   });
+  box.addEventListener('wheel', (event) => scrollList(event), { passive: true });
   box.addEventListener('keydown', (event) => {
     const button = closest(event, 'button, summary, a');
     if (event.repeat && event.key === 'Enter') event.preventDefault(); // the focus moves on to the next item
@@ -70,15 +77,15 @@ function bindCard(acting) {
  * @type {(acting: Acting, drawing: HTMLElement) => void}
  */
 function bindTargets(acting, drawing) {
-  let wasTarget = false; // the selection has ended when the second click of a double one comes
+  let isOwnClick = false; // before the second click of a double one, the selection or the whole card can be gone
   const choiceOf = (/** @type {MouseEvent} */ event) =>
-    acting.selected && closest(event, '#picture') ? choiceAt(acting, event) : undefined;
+    acting.selected && closest(event, DIAGRAM) ? choiceAt(acting, event) : undefined;
   const focusedChoice = (/** @type {Event} */ event) => {
     const subject = closest(event, '#picture .hit')?.dataset.inspect;
     return acting.choices.find(({ target }) => target === subject);
   };
   drawing.addEventListener('pointermove', (event) => {
-    if (!acting.selected || acting.drag || event.pointerType === 'touch' || !closest(event, '#picture')) return;
+    if (!acting.selected || acting.drag || event.pointerType === 'touch' || !closest(event, DIAGRAM)) return;
     const choice = choiceOf(event);
     if (choice) acting.aim(choice);
     else if (acting.isAimed) acting.leave();
@@ -89,9 +96,13 @@ function bindTargets(acting, drawing) {
   });
   const onClick = (/** @type {MouseEvent} */ event) => {
     const choice = event.detail ? choiceOf(event) : undefined;
-    wasTarget = Boolean(choice) || (wasTarget && event.detail > 1);
-    if (wasTarget) event.stopPropagation();
-    else if (acting.selected && closest(event, '#picture')) acting.select('');
+    const isInCard = Boolean(closest(event, '#by-hand'));
+    isOwnClick = isInCard || Boolean(choice) || (isOwnClick && event.detail > 1);
+    if (isInCard) return;
+    if (isOwnClick) {
+      event.preventDefault(); // an open node has links
+      event.stopPropagation();
+    } else if (acting.selected) acting.select('');
     if (choice && !isSecondClick(event)) acting.confirm(choice);
   };
   const onKey = (/** @type {KeyboardEvent} */ event) => {

@@ -6,7 +6,7 @@ import { svg } from '../dom.js';
 import { CORNER, box } from '../layout/rhythm.js';
 import { Scene } from '../scene.js';
 import { drawGhostGauge, drawGhostPod, freePlace, ghostGauge } from './ghost.js';
-import { boxOf } from './targets.js';
+import { boxOf, boxesOf } from './targets.js';
 
 /**
  * @typedef {object} Choice
@@ -77,11 +77,10 @@ export function drawMarks(pen, state, plan, shown) {
   const { targets, aimed, drag } = shown;
   const outlines = pen.inside('targets');
   for (const subject of new Set([...targets, aimed?.target ?? ''])) {
-    const place = boxOf(plan, subject);
-    if (!place) continue;
     const aim = subject === aimed?.target ? (aimed.preview?.outlook ?? 'unknown') : null;
     const more = { 'data-target': subject, 'data-aim': aim };
-    outlines.rect(subject, place.x, place.y, place.w, place.h, CORNER.card, 'drop-target', more);
+    for (const [index, { x, y, w, h }] of boxesOf(plan, subject).entries())
+      outlines.rect(`${subject} ${index}`, x, y, w, h, CORNER.card, 'drop-target', more);
   }
   drawPlacements(pen.inside('placements'), state, plan, shown);
   const dragged = pen.inside('drag');

@@ -62,7 +62,8 @@ function followCluster(play, source) {
 }
 
 /**
- * You decide from the diagram, so its messages must not hold back a change for long. Slow motion and a demo keep their pace.
+ * You decide from the diagram, so its messages must not hold back a change for long.
+ * Slow motion and a demo keep their pace.
  * @type {(play: Play, card: Card) => void}
  */
 function keepDiagramCurrent(play, card) {
@@ -80,7 +81,7 @@ function bindEscape(acting, drag, advice) {
   const cancel = () => {
     const { line, card } = acting;
     if (drag.cancel()) return true;
-    if (!line.details.hidden) line.open(false);
+    if (line.details.checkVisibility({ visibilityProperty: true })) line.open(false);
     else if (acting.selected) acting.select('');
     else if (advice.isOpen && card.box.contains(document.activeElement)) advice.close();
     else return false;
@@ -93,7 +94,10 @@ function bindEscape(acting, drag, advice) {
   document.addEventListener('keydown', onKey, true);
 }
 
-/** @type {(play: Play, time: () => string | null) => Promise<void>} `time` returns the time in the past that is shown. */
+/**
+ * `time` returns the time in the past that is shown, or null.
+ * @type {(play: Play, time: () => string | null) => Promise<void>}
+ */
 export async function mountCard(play, time) {
   await loadStyles();
   const { picture } = play;

@@ -25,7 +25,15 @@ export class PreviewLine {
     this.details.ariaLabel = tr('Whole request');
     const first = html('p', { class: 'preview-request' }, this.label, this.request, this.change);
     const text = html('div', {}, first, html('p', { class: 'preview-consequence' }, this.consequence));
-    this.root = html('div', { class: 'by-hand-preview' }, text, this.toggle, this.details, this.send, this.spoken);
+    this.root = html(
+      'div',
+      { class: 'by-hand-preview', tabindex: '-1' },
+      text,
+      this.toggle,
+      this.details,
+      this.send,
+      this.spoken,
+    );
     line.append(this.root);
   }
 
@@ -63,6 +71,8 @@ export class PreviewLine {
   /** @type {(phase: string, label: string, preview: Preview, action?: string) => void} */
   fill(phase, label, { lines, change, body, outlook, consequence }, action = '') {
     if (!this.root) return;
+    const hides = phase === 'idle' ? this.root : phase !== 'offered' && this.send;
+    if (hides && hides.contains(document.activeElement)) this.root.focus(); // a hidden button would lose the focus
     Object.assign(this.root.dataset, { phase, outlook, previewed: action });
     setText(this.label, label);
     setText(this.request, lines.length > 1 ? `${lines.at(-1)} (+${lines.length - 1})` : (lines[0] ?? ''));

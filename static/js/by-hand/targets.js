@@ -21,12 +21,22 @@ export function boxOf({ nodes, strips, groups = [] }, subject) {
   return node ?? [...cards, ...chips].find((each) => each.subject === subject);
 }
 
+/**
+ * An open node is a target too, besides its chip.
+ * @type {(plan: Plan, subject: string) => Box[]}
+ */
+export function boxesOf(plan, subject) {
+  const isOpen = plan.part === subject;
+  return [boxOf(plan, subject), isOpen && plan.partBox].filter(Boolean);
+}
+
+/** @type {(box: Box, point: Point, slack: number) => boolean} */
+const contains = ({ x, y, w, h }, point, slack) =>
+  x - slack <= point.x && point.x <= x + w + slack && y - slack <= point.y && point.y <= y + h + slack;
+
 /** @type {(plan: Plan, subjects: string[], point: Point) => string | undefined} */
-export function targetAt(plan, subjects, { x, y }) {
-  const contains = (/** @type {string} */ subject, /** @type {number} */ slack) => {
-    const box = boxOf(plan, subject);
-    if (!box) return false;
-    return box.x - slack <= x && x <= box.x + box.w + slack && box.y - slack <= y && y <= box.y + box.h + slack;
-  };
-  return subjects.find((subject) => contains(subject, 0)) ?? subjects.find((subject) => contains(subject, SLACK));
+export function targetAt(plan, subjects, point) {
+  const within = (/** @type {number} */ slack) =>
+    subjects.find((subject) => boxesOf(plan, subject).some((box) => contains(box, point, slack)));
+  return within(0) ?? within(SLACK);
 }

@@ -9,7 +9,7 @@ import { heldOrder } from './held-order.js';
 /** @param {Element} item Returns a copy that only keeps its place. */
 function emptyPlace(item) {
   const copy = /** @type {HTMLElement} */ (item.cloneNode(true));
-  for (const name of ['data-work-item', 'data-contains', 'data-selected', 'aria-busy']) copy.removeAttribute(name);
+  for (const name of ['data-work-item', 'data-contains', 'data-selected', 'style']) copy.removeAttribute(name);
   for (const part of all(copy, '.work-choices, .timer')) part.remove();
   copy.toggleAttribute('data-done', true);
   copy.ariaHidden = 'true';
@@ -18,21 +18,21 @@ function emptyPlace(item) {
 
 /**
  * Arranges the items in `content` so that `pointed` stays where it is.
- * @type {(content: DocumentFragment, pointed: Element) => void}
+ * Returns the widths that the first ones must keep.
+ * @type {(content: DocumentFragment, pointed: Element) => number[]}
  */
 function holdItems(content, pointed) {
   const list = /** @type {HTMLElement} */ (pointed.parentElement);
-  const shown = [...list.children];
-  let next = content.getElementById(list.id);
-  if (!next) {
-    next = /** @type {HTMLElement} */ (list.cloneNode());
-    if (!list.closest('details')) content.getElementById('work-idle')?.replaceWith(next);
-  }
+  const shown = all(list, ':scope > *');
+  const next = content.getElementById(list.id) ?? /** @type {HTMLElement} */ (list.cloneNode());
   const items = new Map([...next.children].map((item) => [item.id, item]));
   const ids = shown.map(({ id }) => id);
-  const order = heldOrder(ids, [...items.keys()], shown.indexOf(pointed));
+  const index = ids.indexOf(pointed.id);
+  const order = heldOrder(ids, [...items.keys()], index);
+  if (!order.includes(pointed.id)) return [];
   next.replaceChildren(...order.map((id) => items.get(id) ?? emptyPlace(shown[ids.indexOf(id)])));
-  for (const item of all(next, ':scope > .work-item')) item.style.flex = `0 0 ${pointed.clientWidth + 2}px`;
+  if (!list.closest('details')) content.getElementById('work-idle')?.replaceWith(next);
+  return shown.slice(0, index + 1).map((item) => parseFloat(getComputedStyle(item).width));
 }
 
 export class Updates {
@@ -80,10 +80,14 @@ export class Updates {
     const { card, pointed } = this;
     const refocus = this.rememberFocus();
     const role = card.section?.dataset.role;
+    /** @type {number[]} */
+    let widths = [];
     card.show(this.text, this.state(), (content) => {
       const isSameRole = content.querySelector(`.by-hand[data-role="${role}"]`);
-      if (pointed?.isConnected && isSameRole) holdItems(content, pointed);
+      if (pointed?.isConnected && isSameRole) widths = holdItems(content, pointed);
     });
+    const held = pointed?.parentElement ? all(pointed.parentElement, ':scope > *').slice(0, widths.length) : [];
+    for (const [index, item] of held.entries()) item.style.flex = `0 0 ${widths[index]}px`;
     /** @type {any} */ (globalThis).htmx?.process(card.box);
     drawFigures();
     this.onUpdate();
@@ -91,7 +95,7 @@ export class Updates {
     follow();
   }
 
-  /** Returns a function that moves the focus to the item that has taken the place of the focused one, if that is gone. */
+  /** Returns a function that moves the focus to the next item, if the focused one is gone. */
   rememberFocus() {
     const { box } = this.card;
     const focused = document.activeElement;

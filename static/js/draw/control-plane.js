@@ -115,7 +115,14 @@ export function drawProcesses(pen, state, plan, now) {
   if (client) (client.x < control.x ? drawClientCard : drawClientLabel)(pen, client);
   const closed = PROCESSES.filter(({ place }) => plan[place] && !plan.open.includes(place) && !plan.omitted.has(place));
   for (const process of closed) drawProcess(pen, state, process, plan, now.time);
+  if (plan.card) drawCardOutline(pen.inside('card', { 'aria-hidden': 'true' }), plan.card);
   drawFoldedNodes(pen, state, plan);
+}
+
+/** The HTML of your card covers this, except on paper and in a saved picture. */
+function drawCardOutline(pen, { x, y, w, h }) {
+  pen.rect('room', x + 1, y + 1, w - 2, h - 2, 12, 'room by-hand-outline');
+  pen.text('title', x + w / 2, y + h / 2 + 4, tr('Your work'), 'strong middle');
 }
 
 function drawClientLabel(pen, { x, y, w, h }) {

@@ -204,7 +204,8 @@ export function stripsOf(state, view) {
       .filter(({ subject }) => !hidesApi || subject !== API_SERVICE)
       .map((card) => withProblem(card, problems, state.tones)),
   };
-  const others = [...(level === 'internals' ? [workloadStrip(state)] : []), volumes(state), waitingPods(state, view)];
+  const hasWorkloads = level === 'internals' && (!view.byHand || view.open?.includes('controllers')); // or else, rows
+  const others = [...(hasWorkloads ? [workloadStrip(state)] : []), volumes(state), waitingPods(state, view)];
   const strips = [services, ...poolStrips(state), ...others.filter(({ cards }) => cards.length)];
   const isNeeded = (/** @type {Card} */ card) => isPinned?.(card.subject) || card.tone !== 'mute' || card.load;
   if (!hasFocus) return strips.filter(({ cards }) => cards.length || !hidesApi);

@@ -11,6 +11,7 @@ from tools.docs.messages import OTHERS, ROOT
 TESTS = Path(__file__).parent / "js"
 FITTING = {
     # a file → those of its tests that ask where words stand, and not what they say
+    "by-hand-layout": "fits",
     "collisions": ".",
     "crowds": "can be read",
     "levels": "keeps every word",

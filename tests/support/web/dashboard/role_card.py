@@ -4,13 +4,12 @@ from playwright.sync_api import Locator, Page, expect
 
 from core.analysis.by_hand import parse_action, role_of
 
-FIND_BUTTON = """(pattern) => {
+FIND_ACTION = """(pattern) => {
   const escape = (text) => text.replace(/[^\\w]/g, '\\\\$&');
   const matcher = new RegExp(`^${pattern.split('*').map(escape).join('[^ ]*')}$`);
-  const buttons = [...document.querySelectorAll('#by-hand [data-work-item] [data-action]')];
-  const matches = buttons.filter(({ dataset }) => matcher.test(dataset.action));
-  const isOpenWork = (button) => !button.closest('.work-others');
-  return (pattern.includes('*') && matches.some(isOpenWork) ? matches.filter(isOpenWork) : matches)[0]?.id;
+  const list = pattern.includes('*') ? '#by-hand-body' : '#by-hand';
+  const buttons = [...document.querySelectorAll(`${list} [data-work-item] [data-action]`)];
+  return buttons.map(({ dataset }) => dataset.action).find((action) => matcher.test(action));
 }"""
 
 
@@ -35,15 +34,17 @@ def show_role(page: Page, role: str) -> None:
 
 
 def button_of(page: Page, action: str) -> Locator:
-    """Wait for the card to offer an action, and unfold its button. A `*` in a name means the first item that matches."""
-    show_role(page, role_of(parse_action(action)))
+    """Wait for the card to offer an action, and unfold its button. A `*` means the first open item that matches."""
+    show_role(page, role_of(parse_action(action, allows_wildcards=True)))
     page.mouse.move(0, 0)  # under the pointer, the card keeps the places of finished items
-    button = page.locator(f'[id="{page.wait_for_function(FIND_BUTTON, arg=action).json_value()}"]')
-    for summary in page.locator("#by-hand details:not([open])").filter(has=button).locator("> summary").all():
-        summary.click()
-    others = page.locator("#by-hand .work-others[open]").filter(has_not=button)
-    if others.count():
-        others.locator("> summary").click()
+    selector = f'[data-action="{page.wait_for_function(FIND_ACTION, arg=action).json_value()}"]'
+    button = page.locator(f"#by-hand [data-work-item] {selector}").first
+    covering = page.locator(f"#by-hand .work-others[open]:not(:has({selector})) > summary")
+    if covering.count():
+        covering.click()
+    folded = page.locator(f"#by-hand details:not([open]):has({selector}) > summary")
+    while folded.count() and not button.is_visible():
+        folded.first.click()
     return button
 
 

@@ -7,6 +7,7 @@ from urllib.parse import parse_qs
 import pytest
 from playwright.sync_api import Locator, Route, expect
 
+from tests.support.builders import make_pod
 from tests.support.chromium import chromium
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.geometry import VIEWPORTS, overlapping_panes
@@ -168,3 +169,29 @@ def test_a_second_press_undoes_the_first_before_the_feed_confirms_it():
             dashboard.power("scheduler").press("Enter")
             assert respond(409) == "kill scheduler"
             dashboard.places()
+
+
+def test_nothing_moves_while_the_work_of_a_role_changes():
+    world, card = clusters.after(clusters.two_tiers(), 2, "take-over scheduler"), "part?name=by-hand/scheduler"
+    for name in ("b", "c"):
+        world.create("pods", make_pod(name).obj())
+    waiting = responses_of(clusters.after(world, 1), "", card)
+    world.api("delete", "pods", "default", "b")
+    for name in ("a", "d"):
+        world.create("pods", make_pod(name).obj())
+    changed = responses_of(clusters.after(world, 15, "kill node/worker-2"), card)
+    with chromium(level="") as browser, dashboard_of(browser, waiting) as dashboard:
+        page, preview = dashboard.page, {"lines": ["POST /binding"], "consequence": "A long text. " * 40}
+        page.route("**/by-hand/preview?*", lambda route: route.fulfill(json=preview))
+        button = page.locator('[data-action="bind default/c worker-1"]')
+        expect(button).to_be_visible()
+        before, box = dashboard.places(), button.bounding_box()
+        button.hover()
+        expect(page.locator("#by-hand-line")).to_contain_text("POST /binding")
+        dashboard.show(changed)
+        expect(page.locator("[data-work-item]")).to_have_count(3)
+        dashboard.expect_places(before)
+        assert button.bounding_box() == pytest.approx(box, abs=0.5)
+        assert button.evaluate(IS_ON_TOP)
+        page.mouse.move(0, 0)
+        expect(page.locator("[data-work-item]").first).to_have_attribute("data-work-item", "pod/default/c")
