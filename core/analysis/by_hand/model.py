@@ -21,6 +21,7 @@ class Verb(StrEnum):
     DELETE_POD = "delete-pod"  # POD
     ADOPT_POD = "adopt-pod"  # REPLICASET POD
     RELEASE_POD = "release-pod"  # REPLICASET POD
+    UPDATE_STATUS = "update-status"  # REPLICASET
     ADD_ENDPOINT = "add-endpoint"  # SERVICE POD; lists the Pod as ready
     MARK_ENDPOINT_NOT_READY = "mark-endpoint-not-ready"  # SERVICE POD
     REMOVE_ENDPOINT = "remove-endpoint"  # SERVICE POD, or the address of an endpoint without a Pod

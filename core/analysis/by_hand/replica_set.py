@@ -14,6 +14,7 @@ from core.analysis.by_hand.plans import (
     refused,
     short_name,
 )
+from core.analysis.by_hand.rollouts import awaited_reports, plan_report
 from core.analysis.gaps import Gap
 from core.analysis.gaps.inventory import REPLICA_SETS, controller_resource
 from core.analysis.gaps.survey import inventory_of
@@ -28,6 +29,7 @@ from core.kubernetes.controllers.pods.ownership import (
 )
 from core.kubernetes.controllers.pods.poddeletion import pod_deletion
 from core.kubernetes.controllers.pods.podstate import is_active
+from core.kubernetes.controllers.workloads.deployment.sizes import available_of
 from core.kubernetes.controllers.workloads.replicas import replicas_of
 from core.kubernetes.controllers.workloads.replication import pod_from_template
 from core.lib.kube.manual_roles import ManualRole
@@ -66,14 +68,17 @@ class Replicas(NamedTuple):
 
 
 def work(view: ClusterView, gaps: list[Gap]) -> Work:
-    """Return an item for each ReplicaSet with a gap. The others have the right number of Pods."""
-    gap_of = {gap.key: gap for gap in gaps}
+    """Return an item for each ReplicaSet that has a gap, or whose status holds up a rollout."""
+    gap_of, reports = {gap.key: gap for gap in gaps}, awaited_reports(view)
     items: list[WorkItem] = []
     others: list[WorkItem] = []
     for owner in inventory_of(view).all(REPLICA_SETS):
-        gap = gap_of.get(str(key_of(owner)))
+        key = str(key_of(owner))
+        gap = gap_of.get(key)
         if gap is not None:
             items.append(_item(Replicas.of(view, owner), gap))
+        elif key in reports:
+            items.append(_report_item(owner, reports[key]))
         elif replicas_of(owner) and not is_deleting(owner):
             others.append(_item(Replicas.of(view, owner), None))
     return Work(ManualRole.REPLICA_SET, tuple(items), tuple(others))
@@ -101,6 +106,22 @@ def _item(replicas: Replicas, gap: Gap | None) -> WorkItem:
         detail="; ".join(details),
         choices=tuple(_choices(replicas, is_settled=gap is None)),
         gap=gap,
+    )
+
+
+def _report_item(owner: Obj, available: int) -> WorkItem:
+    key = key_of(owner)
+    detail = tr(
+        "available Pods: {actual}, but its status says {reported}",
+        actual=available,
+        reported=available_of(owner),
+    )
+    choice = Choice(Action(Verb.UPDATE_STATUS, str(key)), tr("Update its status"))
+    return WorkItem(
+        subject=address_of(REPLICA_SETS, key),
+        title=short_name(key),
+        detail=detail,
+        choices=(choice,),
     )
 
 
@@ -225,4 +246,5 @@ PLANNERS: dict[Verb, Planner] = {
     Verb.DELETE_POD: _delete,
     Verb.ADOPT_POD: _adopt,
     Verb.RELEASE_POD: _release,
+    Verb.UPDATE_STATUS: plan_report,
 }

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from core.analysis.by_hand.model import Action, Suggestion, Verb
 from core.analysis.by_hand.plans import short_name
+from core.analysis.by_hand.rollouts import awaited_reports
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.events import Compared
 from core.kubernetes.controllers.workloads.replicaset import ReplicaSetController
@@ -16,10 +17,15 @@ RANKING = marked("The controller first deletes Pods that are not ready, share a 
 
 
 def advice(view: ClusterView) -> Iterator[Suggestion]:
-    """Yield the Pods that the controller would adopt, release, create or delete."""
+    """Yield the controller's changes to Pods, and the status updates that a rollout waits for."""
+    reports = awaited_reports(view)
     run = DryRun(ReplicaSetController, ReplicaSetController.resource, view.objects, view.now)
     for reconciliation in run.reconciliations():
         yield from _suggestions(reconciliation)
+        key = key_of(reconciliation.subject)
+        is_status_written = any(write.subresource == "status" for write in reconciliation.writes)
+        if is_status_written and str(key) in reports:
+            yield _report(key)
 
 
 def _suggestions(reconciliation: Reconciliation) -> Iterator[Suggestion]:
@@ -32,6 +38,14 @@ def _suggestions(reconciliation: Reconciliation) -> Iterator[Suggestion]:
             yield _deletion(owner, reconciliation.counts[0], write)
         elif write.verb == "patch":
             yield _change_of_owner(owner, write)
+
+
+def _report(key: Key) -> Suggestion:
+    return Suggestion(
+        tr("Update the status of {name}.", name=short_name(key)),
+        Action(Verb.UPDATE_STATUS, str(key)),
+        tr("A rollout reads the number of available Pods there, and that number has changed."),
+    )
 
 
 def _creation(owner: Obj, pods: Compared, created: int) -> Suggestion:

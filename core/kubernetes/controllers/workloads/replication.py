@@ -65,7 +65,9 @@ class Replication(PodOwner):
         if changed and failure is None:
             # The changed Pods enqueue the key again, and that reconciliation writes the status.
             return Result(note=_describe_change(changed))
-        status, wait = self._calculate_status(owner, active, found.kept, failure)
+        status, wait = self.counted_status(owner, found.kept, self.now)
+        if conditions := self._conditions(owner, failure):
+            status["conditions"] = conditions
         if status != owner.get("status"):
             await self.client.update_status(self.resource, {**owner, "status": status})
         if failure is not None and not failure.error.has_cause(NAMESPACE_TERMINATING):
@@ -84,17 +86,17 @@ class Replication(PodOwner):
             return -len(deleted), Failure("FailedDelete", error) if error else None
         return 0, None
 
-    def _calculate_status(
-        self, owner: Obj, active: list[Obj], kept: list[Obj], failure: Failure | None
-    ) -> tuple[dict[str, Any], float]:
-        """Return the owner's status, and the seconds until the next ready Pod becomes available, or else 0."""
+    @classmethod
+    def counted_status(cls, owner: Obj, kept: list[Obj], now: float) -> tuple[Obj, float]:
+        """Return the status without conditions, and the seconds until a ready Pod is available, or 0."""
+        active = list(filter(is_active, kept))
         min_ready, template = owner["spec"].get("minReadySeconds") or 0, labels_of(owner["spec"]["template"]).items()
         labeled = ready = available = 0
         waits: list[float] = []
         for pod in active:
             labeled += template <= labels_of(pod).items()
             ready += is_ready(pod)
-            wait = available_in(pod, min_ready, self.now)
+            wait = available_in(pod, min_ready, now)
             if wait == 0:
                 available += 1
             elif wait is not None:
@@ -102,12 +104,9 @@ class Replication(PodOwner):
         status: dict[str, Any] = {"replicas": len(active)}
         counts = {"fullyLabeledReplicas": labeled, "readyReplicas": ready, "availableReplicas": available}
         status |= {name: count for name, count in counts.items() if count}
-        if self.counts_terminating:
+        if cls.counts_terminating:
             status["terminatingReplicas"] = sum(map(is_terminating, kept))
         status["observedGeneration"] = owner["metadata"].get("generation", 0)
-        conditions = self._conditions(owner, failure)
-        if conditions:
-            status["conditions"] = conditions
         return status, min(waits, default=0.0)
 
     def _conditions(self, owner: Obj, failure: Failure | None) -> list[dict[str, Any]]:
