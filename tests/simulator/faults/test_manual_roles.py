@@ -15,6 +15,7 @@ from tests.support.analysis.manual_roles import (
     roles_of,
     running_loops,
     shell,
+    view_of,
     web_world,
 )
 from tests.support.web.dashboard.demo import moment_of
@@ -139,3 +140,18 @@ def test_a_role_and_its_real_loop_never_run_together(layout, members, seed):
         do(world, f"hand-back {role.target}", wait=0)
     world.run(30)
     assert running_loops(world) >= LOOPS
+
+
+def test_a_control_plane_node_that_joins_keeps_the_roles():
+    world = web_world("kubeadm")
+    for command in ("take-over controller/node", "take-over scheduler", "add node/control-plane-2"):
+        do(world, command)
+    join = shell(world, "kubeadm token create --print-join-command").strip()
+    key = shell(world, "kubeadm init phase upload-certs --upload-certs").split()[-1]
+    shell(world, f"{join} --control-plane --certificate-key {key}", 2)
+    world.run(60)
+    assert roles_of(world) == (ManualRole.SCHEDULER, ManualRole.NODE_LIFECYCLE)
+    assert view_of(world).parts["controller-manager-2"].disabled_loops == ("node",)
+    assert not {"scheduler", "node"} & running_loops(world)
+    do(world, "hand-back scheduler")
+    assert view_of(world).parts["scheduler-2"].runs

@@ -148,7 +148,7 @@ class ControlPlane:
         if server.is_started:
             return static_pods.configure(transaction, rows.get(target), server.settings)
         if not manifest_faults.admit(transaction, self._files(node), machine, kind, server):
-            return False
+            return static_pods.killed_on(machine) != self._note(node).moved  # then `follow` has a manifest to move
         self._put(node, kind, replace(server, is_started=True))
         if kind in (moved := self._note(node).moved):  # a user has put the manifest back by hand
             static_pods.mark_killed(transaction, machine, kind, is_killed=False)

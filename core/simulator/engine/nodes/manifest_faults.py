@@ -52,6 +52,9 @@ def admit(transaction: Transaction, files: NodeFiles, machine: Component, kind: 
     manifest = files.read(paths.manifest(STATIC_PODS[kind]))
     if faults and manifest is None:
         return False
+    if faults and kind == SCHEDULER and kind not in static_pods.killed_on(machine):  # the node has just joined
+        static_pods.mark_killed(transaction, machine, kind, is_killed=True)
+        return False
     if any(_still_holds(fault, manifest or "") for fault in faults):
         return False
     for fault in faults:
