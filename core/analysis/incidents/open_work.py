@@ -1,4 +1,4 @@
-"""Keeps the work that a user has taken over out of the incidents, and finds the cause if that work fails requests."""
+"""Keeps a role's open work out of the incidents, and finds the cause if it makes requests fail."""
 
 from collections.abc import Iterator
 
@@ -18,7 +18,7 @@ PODS_EXAMINED = 10  # of one workload, of those that have a node
 
 
 def without_open_work(view: ClusterView, problems: list[Problem]) -> list[Problem]:
-    """Return the problems, in which an object that only waits for the user counts as progressing."""
+    """Return the problems. An object that only waits for the user counts as progressing."""
     if not view.manual_roles:
         return problems
     return [each._replace(warn_at=NEVER) if _is_open_work(view, each) else each for each in problems]
@@ -30,11 +30,12 @@ def role_behind(view: ClusterView, subject: str) -> ManualRole | None:
         steps = list(answers(view, subject_at(view, subject))) if view.manual_roles else []
     except UnknownSubject:
         return None
-    return next((clause.role for _, answer in steps[-1:] for clause in answer.clauses if clause.role), None)
+    clauses = (clause for _, answer in steps[-1:] for clause in answer.clauses)
+    return next((clause.role for clause in clauses if clause.role), None)
 
 
 def of_role(view: ClusterView, role: ManualRole, subject: str) -> Iterator[Input]:
-    """Yield the user's write that misroutes a Service's requests, or else the action with which the role began."""
+    """Yield the user's write that misroutes a Service's requests, or else the role's start."""
     gaps = gaps_of(view) if role is ManualRole.ENDPOINT_SLICE else ()
     own = (gap for gap in gaps if gap.kind is GapKind.ENDPOINTS and subject == f"service/{gap.key}")
     for gap in own:
@@ -55,4 +56,5 @@ def _is_open_work(view: ClusterView, problem: Problem) -> bool:
 
 
 def _unbound_pods(view: ClusterView) -> set[str]:
-    return {f"pod/{key}" for gap in gaps_of(view) if gap.kind is GapKind.BINDING for key in gap.missing}
+    gaps = (gap for gap in gaps_of(view) if gap.kind is GapKind.BINDING)
+    return {f"pod/{key}" for gap in gaps for key in gap.missing}

@@ -1,4 +1,4 @@
-"""The writes with which a user has done a control loop's job, where that loop would have decided otherwise."""
+"""The writes with which a user has done a control loop's job differently from that loop."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -24,7 +24,7 @@ REMOVED = marked("{actor} removed the endpoint of {pod}, although that Pod was r
 
 
 class EndpointWrite(NamedTuple):
-    """The `version` of an EndpointSlice in which a user added or removed the ready endpoint of a Pod."""
+    """The `version` of an EndpointSlice that added or removed the ready endpoint of a Pod."""
 
     version: Version
     pod: str
@@ -32,14 +32,15 @@ class EndpointWrite(NamedTuple):
 
 
 def wrong_endpoint_writes(view: View, gap: Gap) -> list[EndpointWrite]:
-    """Return the writes that have opened a Service's gap, newest first. A Pod that changed later is no such case."""
+    """Return a user's writes that opened a Service's gap by themselves, newest first."""
     if gap.kind is not GapKind.ENDPOINTS or view.hidden:
         return []
     last: dict[str, EndpointWrite] = {}
     for write in sorted(_endpoint_writes(view, gap.key), key=lambda each: each.version.revision):
         last[write.pod] = write
-    open_writes = (each for each in last.values() if each.pod in (gap.stale if each.is_added else gap.missing))
-    wrong = (each for each in open_writes if is_person(each.version.actor) and _contradicts_pod(view, each))
+    by_users = (each for each in last.values() if is_person(each.version.actor))
+    in_gap = (each for each in by_users if each.pod in (gap.stale if each.is_added else gap.missing))
+    wrong = (each for each in in_gap if _contradicts_pod(view, each))
     return sorted(wrong, key=lambda each: -each.version.revision)
 
 
@@ -73,7 +74,7 @@ def binding_clauses(view: View, pod: Obj) -> Iterator[Clause]:
 
 
 def marked_by_hand(view: View, node: Obj) -> str:
-    """Return the name of the user who reported a node as not ready, or an empty string if a component did."""
+    """Return the user who marked a node as not ready, or an empty string if a component did."""
     for new, old in pairwise(() if view.hidden else view.versions("nodes", *key_of(node))):
         if old.obj is None or readiness(old.obj) == "True":
             return actor_name(new.actor) if is_person(new.actor) else ""

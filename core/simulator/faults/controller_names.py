@@ -1,4 +1,4 @@
-"""Translates between the names of a controller: its control loop, its fault target, and its item in `--controllers`."""
+"""Translates between a controller's loop, its fault target, and its item in `--controllers`."""
 
 from difflib import get_close_matches
 

@@ -1,9 +1,9 @@
-"""Turns one controller off and on, by restarting every controller manager with another `--controllers`.
+"""Turns one controller off and on, by restarting the controller managers with another flag.
 
-An open `Fault` row says why a controller is off: a fault has disabled it, or a user has taken it over.
-In the `managed` layout, the flag is in the settings of the `Component` rows. In the `kubeadm` layout, each
-control plane machine lists the edits that its manifest still needs, and the driver of the nodes makes them
-(`core.simulator.engine.nodes.manifest_faults`).
+An open `Fault` row says why a controller is off: a fault has disabled it, or a user has taken it
+over. In the `managed` layout, the flag is in the settings of the `Component` rows. In the
+`kubeadm` layout, each control plane machine lists the edits that its manifest still needs, and the
+driver of the nodes makes them (`core.simulator.engine.nodes.manifest_faults`).
 """
 
 from collections.abc import Iterator
@@ -111,7 +111,12 @@ def _refuse_if_taken_over(act: Act) -> None:
         raise act.refuse(IS_TAKEN_OVER)
 
 
-def _restart_with_flag(act: Act, managers: list[Component], loop: str, is_enabled: bool) -> Iterator[str]:
+def _restart_with_flag(
+    act: Act,
+    managers: list[Component],
+    loop: str,
+    is_enabled: bool,
+) -> Iterator[str]:
     others = [each for each in disabled_in(managers[0]) if each != loop]
     disabled = others if is_enabled else [*others, loop]
     settings = {DISABLED_LOOPS: disabled} if disabled else {}
@@ -127,8 +132,13 @@ def _restart_with_flag(act: Act, managers: list[Component], loop: str, is_enable
     yield from _after_restart(act, managers)
 
 
-def _edit_manifests(act: Act, managers: list[Component], loop: str, is_enabled: bool) -> Iterator[str]:
-    """The old processes stop at once, so that none runs the loop while a kubelet is slow or down."""
+def _edit_manifests(
+    act: Act,
+    managers: list[Component],
+    loop: str,
+    is_enabled: bool,
+) -> Iterator[str]:
+    """The old processes stop at once, so that none runs the loop while a kubelet is slow."""
     request_edit(act.transaction, loop, is_enabled=is_enabled)
     for row in managers:
         static_pods.stop(act.transaction, row.target, row)

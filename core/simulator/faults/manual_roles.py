@@ -1,8 +1,8 @@
 """Lets a user take over the job of a control loop, and hand it back.
 
-A role is an open `Fault` row of the kind `TAKEN_OVER`, so whatever copies a cluster copies its roles. While
-that row is open, the real loop does not run: no other verb starts it. `hand-back` starts it, whatever had
-stopped its process.
+A role is an open `Fault` row of the kind `TAKEN_OVER`, so whatever copies a cluster copies its
+roles. While that row is open, the real loop does not run: no other verb starts it. `hand-back`
+starts it, whatever had stopped its process.
 """
 
 from django.conf import settings
@@ -48,7 +48,7 @@ def offers_manual_roles(cluster: Cluster) -> bool:
 
 
 def take_over(act: Act) -> str:
-    """Turn the real loop off, and record the role. It replaces a fault that had turned the loop off."""
+    """Turn the real loop off, and record the role. It replaces a fault that had done so."""
     role = role_of(act.verb, act.target)
     faults = controllers.open_faults(act.transaction, role.target)
     if faults.filter(kind=TAKEN_OVER).exists():
@@ -57,15 +57,18 @@ def take_over(act: Act) -> str:
     Fault.objects.create(cluster=act.cluster, kind=TAKEN_OVER, target=role.target, since=act.now)
     if role is ManualRole.SCHEDULER:
         result = _stop_schedulers(act)
+    elif was_disabled:
+        result = OFF_ALREADY
     else:
-        result = OFF_ALREADY if was_disabled else controllers.switch(act, role.value, is_enabled=False)
+        result = controllers.switch(act, role.value, is_enabled=False)
     return WAS_TAKEN.format(name=NAMES[role], result=result)
 
 
 def hand_back(act: Act) -> str:
     """End the role, and start the real loop."""
     role = role_of(act.verb, act.target)
-    if not controllers.open_faults(act.transaction, role.target).filter(kind=TAKEN_OVER).update(healed=act.now):
+    taken = controllers.open_faults(act.transaction, role.target).filter(kind=TAKEN_OVER)
+    if not taken.update(healed=act.now):
         raise act.refuse(NOT_TAKEN)
     if role is ManualRole.SCHEDULER:
         result = _start_schedulers(act)
@@ -89,14 +92,16 @@ def mark_schedulers(transaction: Transaction, *, is_killed: bool) -> None:
 
 def apply_to_new_machine(transaction: Transaction, machine: Component) -> None:
     """Keep the controllers that are off disabled on a control plane node that has yet to join."""
-    targets = controllers.open_faults(transaction).exclude(target=SCHEDULER).values_list("target", flat=True)
-    controllers.set_edits(transaction, machine, {controllers.loop_of(each): False for each in targets})
+    faults = controllers.open_faults(transaction).exclude(target=SCHEDULER)
+    edits = {controllers.loop_of(fault.target): False for fault in faults}
+    controllers.set_edits(transaction, machine, edits)
 
 
 def role_of(verb: str, target: str) -> ManualRole:
     """Return the role of a target. A standby has that of its leader. Raises NothingToDo."""
     if (role := role_at(kind_of(target))) is None:
-        raise NothingToDo(NO_ROLE.format(verb=verb, names=", ".join(each.target for each in ManualRole)))
+        names = ", ".join(each.target for each in ManualRole)
+        raise NothingToDo(NO_ROLE.format(verb=verb, names=names))
     return role
 
 

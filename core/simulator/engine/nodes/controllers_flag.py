@@ -1,7 +1,7 @@
-"""Reads and edits the flag `--controllers` in a manifest of kube-controller-manager that a user may have changed.
+"""Reads and edits the flag `--controllers` in a manifest that a user may have changed.
 
-An edit keeps the flag's other items. It also keeps the file's comments and layout, unless the flag is spread
-over several lines.
+An edit keeps the flag's other items. It also keeps the file's comments and layout, unless the flag
+is spread over several lines.
 """
 
 import re
@@ -26,7 +26,7 @@ def disables(manifest: str, loop: str) -> bool:
 
 
 def with_controller(manifest: str, loop: str, *, is_enabled: bool) -> str:
-    """Return the manifest with a control loop turned on or off. Raises ValueError if it has no such command."""
+    """Return the manifest with a loop turned on or off. Raises ValueError if it is unusable."""
     pod = documents.load(manifest)
     container = _container(pod)
     old = _items(_words(container))
@@ -54,7 +54,8 @@ def _container(pod: dict[str, Any]) -> dict[str, Any]:
     with suppress(LookupError, TypeError, AttributeError):
         for container in pod["spec"]["containers"]:
             words = _words(container)
-            if container.get("command") and words[0].endswith(NAME) and all(isinstance(each, str) for each in words):
+            is_valid = container.get("command") and all(isinstance(each, str) for each in words)
+            if is_valid and words[0].endswith(NAME):
                 found: dict[str, Any] = container
                 return found
     raise ValueError(f"no container runs {NAME}")
@@ -65,7 +66,7 @@ def _words(container: dict[str, Any]) -> list[str]:
 
 
 def _split(words: list[str]) -> tuple[list[str], list[str]]:
-    """Return the other words, and the values of the flag, which can be repeated or stand in the next word."""
+    """Return the other words, and the flag's values. A value can stand in the next word."""
     others, values, rest = [], [], iter(words)
     for word in rest:
         if word == FLAG:

@@ -1,8 +1,8 @@
-"""Keeps the manifests of the `kubeadm` layout in step with the disabled controllers and the manual roles.
+"""Keeps the static Pods' manifests in step with the disabled controllers and the manual roles.
 
-A verb asks for an edit on each control plane machine, and `make_edits` makes it. In the other direction, a
-process that starts with a loop that should be off shows that a user has edited or moved a manifest back.
-That ends the fault or the role on all nodes.
+A verb asks for an edit on each control plane machine, and `make_edits` makes it. In the other
+direction, a process that starts with a loop that should be off shows that a user has edited or
+moved a manifest back. That ends the fault or the role on all nodes.
 """
 
 from collections.abc import Iterable
@@ -27,7 +27,7 @@ RUNS_AGAIN = noted("{target} runs again, because its manifest on {node} was chan
 
 
 def make_edits(files: NodeFiles, machine: Component, now: float) -> dict[str, bool]:
-    """Edit the manifest, also one that a fault has moved away. Return the edits that must wait for a valid one."""
+    """Edit the manifest, wherever a fault has put it. Return the edits that need a valid one."""
     edits = {loop: on for loop, on in controllers.edits_on(machine).items() if loop in NAMES}
     for path in (MANAGER_MANIFEST, static_pods.moved_manifest(CONTROLLER_MANAGER)) if edits else ():
         if (text := files.read(path)) is not None:
@@ -38,8 +38,14 @@ def make_edits(files: NodeFiles, machine: Component, now: float) -> dict[str, bo
     return {loop: False for loop, is_enabled in edits.items() if not is_enabled}
 
 
-def admit(transaction: Transaction, files: NodeFiles, machine: Component, kind: str, server: Server) -> bool:
-    """Return whether a new process can start its loops, and end the faults and roles that this contradicts.
+def admit(
+    transaction: Transaction,
+    files: NodeFiles,
+    machine: Component,
+    kind: str,
+    server: Server,
+) -> bool:
+    """Return whether a new process can start, and end the faults and roles that it contradicts.
 
     It cannot if it comes from an earlier manifest. The kubelet is then about to replace it.
     """
@@ -52,7 +58,8 @@ def admit(transaction: Transaction, files: NodeFiles, machine: Component, kind: 
     manifest = files.read(paths.manifest(STATIC_PODS[kind]))
     if faults and manifest is None:
         return False
-    if faults and kind == SCHEDULER and kind not in static_pods.killed_on(machine):  # the node has just joined
+    has_just_joined = kind == SCHEDULER and kind not in static_pods.killed_on(machine)
+    if faults and has_just_joined:
         static_pods.mark_killed(transaction, machine, kind, is_killed=True)
         return False
     if any(_still_holds(fault, manifest or "") for fault in faults):

@@ -12,13 +12,14 @@ from core.web.dashboard.inspect.panel import Act
 def off_states(view: ClusterView) -> dict[str, str]:
     """Return a word for each control loop of the controller manager that is off."""
     managers = (part for part in view.parts.values() if part.kind == CONTROLLER_MANAGER)
-    loops = [*(loop for part in managers for loop in part.disabled_loops), *map(loop_of, disabled_by_faults(view))]
+    loops = [loop for part in managers for loop in part.disabled_loops]
+    loops += map(loop_of, disabled_by_faults(view))
     states = dict.fromkeys(loops, trc("state of a controller", "disabled"))
     return states | {role.value: tr("taken over") for role in view.manual_roles}
 
 
 def switch_acts(view: ClusterView, loop: str) -> tuple[Act, ...]:
-    """Return *Disable* or *Enable* for one controller. One that a user has taken over has neither."""
+    """Return *Disable* or *Enable* for a controller, unless a user has taken it over."""
     if loop not in NAMES or loop in view.manual_roles:
         return ()
     if loop in off_states(view):
