@@ -72,8 +72,10 @@ class Advisor:
 
     @cached_property
     def changed(self) -> list[Address]:
-        """The objects that the student has written in this step."""
+        """The objects that the student has written in this step. A role's card comments on its own writes."""
         self.context.inputs.has_actions = True
+        if any(part.startswith("by-hand/") for part in self.step.presentation.parts):
+            return []
         return changed_by_student(self.context.view.cluster, self.context.since.revision)
 
     @cached_property

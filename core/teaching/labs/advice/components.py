@@ -55,6 +55,7 @@ def stopped_component(context: CelContext, goal: Expression, steps: Sequence[str
     """`steps` has the source of the goals of each step, up to the current one."""
     states = _states(context, goal)
     down = [name for name, state in states.items() if state != "running" and not _is_intended(name, steps)]
+    down = [name for name in down if not context.view.is_taken_over(name)]
     down.sort(key=lambda name: not name.startswith("node/"))  # a node takes its processes with it
     stopped = [name for name in context.ask(STOPPED) if name in down] if down else []  # in this step
     if stopped and NEEDS_ELECTION.search(goal.text):
@@ -115,9 +116,14 @@ def _names(source: str, name: str) -> bool:
     return bool(re.search(rf"(parts\.|parts\[.|target == .){re.escape(name)}(?![\w/-])", source))
 
 
+def _names_any_node(source: str, name: str) -> bool:
+    """Whether the goals let the student choose which node to stop."""
+    return name.startswith("node/") and "target.startsWith('node/')" in source
+
+
 def _is_intended(name: str, steps: Sequence[str]) -> bool:
     node = f"node/{name.partition('/')[2]}"
-    naming = [each for each in steps if _names(each, name) or _names(each, node)]
+    naming = [each for each in steps if _names(each, name) or _names(each, node) or _names_any_node(each, name)]
     return bool(naming) and (naming[-1] == steps[-1] or "running" not in naming[-1])
 
 
