@@ -8,6 +8,7 @@ import pytest
 from django.utils.html import escape
 
 from core.lib.language import speaking
+from core.teaching.labs.course.topics import INTRODUCTION
 from core.teaching.labs.demos.script_registry import demo_scripts, offered, script_files
 from core.teaching.labs.loading.registry import folders, lab_named, outage_names
 from core.web.dashboard.manual.files import page_names
@@ -79,6 +80,12 @@ def test_the_first_page_links_only_what_is_offered(code, name, tmp_path):
     assert "42 MB" in page
     with speaking(code):
         assert f'<a href="#run">{escape(helm.translations.say(helm.title))}</a>' in page
+
+
+def test_the_first_page_leads_a_new_learner_to_the_introduction():
+    play = play_with({"basics-pods": "", INTRODUCTION: ""}, {})
+    page = first_pages(demo_scripts(), read_offers(play))["index.html"].decode()
+    assert re.findall(r'#lab=(.*?)"', page) == [INTRODUCTION, INTRODUCTION, "basics-pods"]
 
 
 @pytest.mark.parametrize(("name", "title"), [("index.html", "Node failure"), ("de/index.html", "Mein Ausfall")])

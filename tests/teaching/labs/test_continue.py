@@ -57,7 +57,8 @@ def test_continue_leads_through_three_topics(client, settings, monkeypatch, who,
         for topic in topics()[:4]:
             assign(work, topic.name)
     url = client.post(CONTINUE, follow=True).redirect_chain[-1][0]
-    for item in (item for topic in topics()[:3] for item in Progress().of_topic(topic).items):
+    items = [item for topic in topics()[:3] for item in Progress().of_topic(topic).items]
+    for item in items if who == "student" else [Progress().introduction, *items]:
         run = run_at(url)
         assert run.lab == item.name
         if item.kind == "lab":

@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 from django.utils import translation
 
+from core.teaching.labs.course.topics import INTRODUCTION
 from core.teaching.labs.loading.curriculum import INTERNALS, ORDER, PARTS, lab_parts
 from core.teaching.labs.loading.registry import lab_catalog, lab_named
 from core.teaching.labs.loading.translatable import texts_of
@@ -17,6 +18,8 @@ from tests.support.teaching.labs.custom_lab import LESSON, write_lab
 
 def test_labs_are_numbered_through_the_parts_and_added_ones_come_last():
     parts = lab_parts([*lab_catalog().labs, "mine"])
+    assert next(iter(parts[0].labs)) == INTRODUCTION
+    assert parts[0].labs.pop(INTRODUCTION) == 43
     assert list(parts[0].labs.items())[:3] == [("basics-pods", 1), ("basics-namespaces", 35), ("basics-deployments", 2)]
     parts[3].labs["basics-namespaces"] = parts[0].labs.pop("basics-namespaces")
     assert [tuple(part.labs) for part in parts] == [*PARTS.values(), ("mine",)]
@@ -30,13 +33,13 @@ def test_no_built_in_lab_takes_the_name_that_a_teacher_would_choose(tmp_path, se
     write_lab(tmp_path, LESSON).rename(tmp_path / "ingress")
     assert lab_named("ingress").steps[-1].text.strip() in LESSON
     prefixes = {name.partition("-")[0] for name in ORDER if name not in INTERNALS}
-    assert prefixes == {"basics", "operations", "apps", "admin"}
+    assert prefixes == {"basics", "operations", "apps", "admin", "intro"}
 
 
 def test_an_introduction_requires_only_earlier_labs():
     for number, lab in enumerate(lab_catalog().labs.values(), 1):
         required = [int(each) for found in REFERENCE.findall(lab.steps[0].text) for each in re.findall(r"\d+", found)]
-        assert number == 1 or 0 < max(required, default=0) < number, lab.name
+        assert lab.name in (INTRODUCTION, "basics-pods") or 0 < max(required, default=0) < number, lab.name
 
 
 def markdown_of(lab):
@@ -75,4 +78,4 @@ def test_only_commands_can_be_run_in_the_terminal():
 def test_the_catalog_states_a_number_as_a_name_and_not_as_a_position(client):
     page = client.get("/labs/").text
     assert set(re.findall(r'class="lab-number[^>]*>([^<]*)', page)) == {""}
-    assert re.findall(r"Lab (\d+) ·", page)[:3] == ["1", "35", "2"]
+    assert re.findall(r"Lab (\d+) ·", page)[:4] == ["43", "1", "35", "2"]

@@ -11,7 +11,7 @@ from core.lib.kube.resources import TABLE
 from core.models import Exam, ExamTask, Upload
 from core.simulator.engine.clock import WallClock
 from core.teaching.labs.course.search import Query, exercise_terms
-from core.teaching.labs.course.topics import topics
+from core.teaching.labs.course.topics import INTRODUCTION, topics
 from core.teaching.labs.loading import registry
 from core.teaching.labs.loading.loader import lab_name
 from core.teaching.labs.loading.registry import CATALOGUE, DRILLS, uploads_folder
@@ -49,7 +49,9 @@ def test_each_topic_shows_its_items_and_its_documentation(client: Client):
         page = client.get(address)
         rows = page.context["core"] + page.context["further"]
         assert address in path
-        assert [(row.item.kind, row.item.name) for row in rows] == topic.items
+        assert [(row.item.kind, row.item.name) for row in rows] == [
+            item for item in topic.items if item.name != INTRODUCTION
+        ]
         assert topic.documentation in page.text
     assert client.get("/learn/topics/cooking/").status_code == 404
 
@@ -92,7 +94,7 @@ def test_the_search_reads_the_lessons_of_only_its_results(client: Client, monkey
     client.cookies[settings.LANGUAGE_COOKIE_NAME] = language
     found = found_on_path(client, query)
     assert "save-container-logs" in found
-    assert names <= {*found, topics()[0].core[0]}
+    assert names <= {*found, INTRODUCTION}
 
 
 def test_every_name_that_kubectl_accepts_finds_its_kind():

@@ -6,11 +6,13 @@ from functools import cache
 import pytest
 
 from core.lib.releases import COMMITS
+from core.teaching.labs.course.topics import INTRODUCTION
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.loading.registry import builtin_folders, lab_named
 from core.teaching.labs.steps import ActStep, Diagnose
 
 WITHOUT_PREPARATION = {"admin-helm", "blind-drill"}
+LATER_LABS = {"admin-node-autoscaling", INTRODUCTION}  # than release 0.4.0
 WRITE = re.compile(r"kubectl (apply|create|run|expose|patch|edit|set|scale|delete|label|taint|drain|rollout undo)\b")
 
 
@@ -36,7 +38,7 @@ def test_the_last_task_is_a_challenge_with_hints_and_no_instructions():
 
 @pytest.mark.django_db
 def test_no_lab_takes_over_five_minutes_more_than_teachers_have_planned():
-    released = {name: lab for name, lab in labs().items() if name != "admin-node-autoscaling"}
+    released = {name: lab for name, lab in labs().items() if name not in LATER_LABS}
     added = {name: lab.minutes - lab_named(name, edition=COMMITS["0.4.0"]).minutes for name, lab in released.items()}
     assert 0 < max(added.values()) <= 5, added
 

@@ -7,7 +7,7 @@ from django.contrib.auth.models import User
 from django.test import Client
 
 from core.models import LabRun
-from core.teaching.labs.course.topics import topics
+from core.teaching.labs.course.topics import INTRODUCTION, topics
 from core.teaching.labs.loading import registry
 from core.teaching.labs.loading.registry import lab_catalog
 from core.teaching.labs.model.lab import Lab
@@ -45,7 +45,7 @@ def test_next_lab(runs: list[tuple[int, bool]], finished: int, following: int | 
 
 @pytest.mark.django_db(transaction=True)
 def test_home_leads_through_the_path_and_each_user_has_their_own(client: Client, settings) -> None:
-    first, *_ = lab_catalog().labs.values()
+    first = registry.lab_named(INTRODUCTION)
     home = compact(client.get("/").content)
     assert f"0 of {len(topics())} topics completed" in home
     assert f"<h3>{first.title}</h3>" in home
@@ -62,8 +62,8 @@ def test_home_leads_through_the_path_and_each_user_has_their_own(client: Client,
     assert "Clusters of labs and demos (1)" in home
 
     LabRun.objects.update(steps=run_of(first, is_finished=True, moved=0).steps)
-    assert "<h3>Finding and inspecting objects</h3>" in client.get("/").text
-    assert 'id="lab-basics-namespaces" aria-current="step"' in compact(client.get("/labs/").content)
+    assert "<h3>Pods</h3>" in client.get("/").text
+    assert 'id="lab-basics-pods" aria-current="step"' in compact(client.get("/labs/").content)
 
     settings.IS_SHARED = True
     client.force_login(User.objects.create_user("ada"))
@@ -78,15 +78,15 @@ def test_home_page_reads_only_the_next_lab(client, monkeypatch):
     read, folders = registry._read, set()
     monkeypatch.setattr(registry, "_read", lambda folder, *more: folders.add(folder) or read(folder, *more))
     client.get("/")
-    assert folders == {registry.builtin_folders()[0]}
+    assert folders == {registry.CATALOGUE / INTRODUCTION}
     assert registry.lab_names() == list(lab_catalog().labs)
 
 
 @pytest.mark.django_db(transaction=True)
 def test_home_page_skips_an_invalid_built_in_lab(client, monkeypatch):
-    read, first = registry._read, registry.builtin_folders()[0]
+    read, first = registry._read, registry.CATALOGUE / INTRODUCTION
     monkeypatch.setattr(registry, "_read", lambda folder, *more: "invalid" if folder == first else read(folder, *more))
-    assert "<h3>Finding and inspecting objects</h3>" in client.get("/").text
+    assert "<h3>Pods</h3>" in client.get("/").text
 
 
 @pytest.mark.django_db(transaction=True)

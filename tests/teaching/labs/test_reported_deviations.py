@@ -33,6 +33,7 @@ def patch(target, path, value):
 
 
 CASES = [  # the lab, the number of the prediction's step, a part of the report, and the commands
+    ("intro-how-kubernetes-works", 2, "turned the controller on", "enable controller/replicaset"),
     ("who-talks-to-etcd", 2, "a Pod yourself", "kubectl run hello --image=nginx"),
     ("who-talks-to-etcd", 7, "other than the API server", "kill scheduler"),
     ("why-three", 2, "a follower", "kill A-FOLLOWER", "kubectl create configmap one"),

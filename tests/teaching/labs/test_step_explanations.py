@@ -44,6 +44,7 @@ NEW_SUBJECTS: dict[str, dict[str, str]] = {
     "elections-and-terms": {},
     "five-wanted": {"What belongs to it": "the owner references"},
     "from-bind-to-running": {},
+    "intro-how-kubernetes-works": {"components": "every component"},
     "nobody-overwrites-me": {"Save what is old": "the API server", "Again, with open eyes": "the ConfigMap"},
     "one-packet": {
         "Kill the middleman": "the nodes",

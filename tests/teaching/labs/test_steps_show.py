@@ -48,7 +48,8 @@ def shown_by(step: Step, controls: set[str]) -> set[str]:
     shown = {f"layout {presentation.layout}", *(f"control {name}" for name in controls)}
     shown |= {part.partition("/")[0] for part in presentation.parts}
     shown |= {f"highlight {subject}" for subject in presentation.highlight}
-    if not any("/" in part for part in presentation.parts):  # such a part takes the place of the level
+    details = [part for part in presentation.parts if "/" in part and not part.startswith("by-hand/")]
+    if not details:  # they take the place of the level
         shown |= {f"level {presentation.level}", "whole cluster"}
     if "level application" in shown:
         shown |= {f"field {name}" for subject in step.focus for name in subject.partition("#")[2].split("+")}

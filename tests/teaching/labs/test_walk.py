@@ -30,9 +30,10 @@ WALKED = {
     "05-the-gatekeepers": Mouse,
     "06-five-wanted": Keys,
     "12-blind-drill": Mouse,
+    "intro-how-kubernetes-works": Mouse,
 }
 OWN_KUBECTL = {"05-the-gatekeepers"}
-CONTROLS = {"kubectl": "terminal", "$": "terminal", **dict.fromkeys(VERBS, "fault button")}
+CONTROLS = {"kubectl": "terminal", "$": "terminal", **dict.fromkeys(VERBS, "fault button"), "hand-back": "card"}
 CHOSEN = [folder for folder in LABS if folder.name in WALKED or IS_SOAK]
 
 

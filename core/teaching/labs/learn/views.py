@@ -1,5 +1,6 @@
 """The learning path with its search, and the page of one topic."""
 
+from dataclasses import replace
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
@@ -9,12 +10,13 @@ from django.views.decorators.http import require_GET
 
 from core.lib.language import tr
 from core.teaching.labs.course.search import Query
-from core.teaching.labs.course.topics import DRILL, topic_named, topics
+from core.teaching.labs.course.topics import DRILL, INTRODUCTION, topic_named, topics
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.curricula import WEIGHTS
 from core.teaching.labs.exams.views import list_context
 from core.teaching.labs.learn.overview import Overview, Row
 from core.teaching.labs.loading.registry import outage_names
+from core.teaching.labs.runs.progress import Tally
 
 
 @ensure_csrf_cookie
@@ -45,6 +47,8 @@ def topic_page(request: HttpRequest, topic: str) -> HttpResponse:
     jobs.prepare()
     overview = Overview(request)
     shown = overview.topics[found.number - 1]
+    practice = [item for item in shown.further.items if item.name != INTRODUCTION]  # the path shows it first
+    shown = replace(shown, further=Tally(practice))
     by_number = {each.number: each for each in topics()}
     context = {
         "overview": overview,

@@ -26,7 +26,7 @@ from core.simulator.engine.history.clusterfile import SUFFIX
 from core.simulator.engine.lifecycle import suspension
 from core.teaching.labs.answer_types import BadAnswer, Number, Order, Say
 from core.teaching.labs.cel_context import Mark
-from core.teaching.labs.course.topics import topic_of
+from core.teaching.labs.course.topics import INTRODUCTION, topic_of
 from core.teaching.labs.inputs import TERMINAL
 from core.teaching.labs.loading.private_uploads import check_visible, visible
 from core.teaching.labs.loading.registry import UnknownLab, lab_catalog, lab_named, practice_edition
@@ -330,6 +330,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "marks": [mark_of(session, place, step) for place, step in enumerate(session.lab.steps)],
         "previous_place": _previous_place(session),
         "is_last": is_last,
+        "leads_to_challenge": session.lab.name == INTRODUCTION,
         "outcomes": [inline_html(say(each)) for each in session.lab.outcomes] if is_last else [],
         "started": session.run.cluster.started,
     }

@@ -43,8 +43,9 @@ class Onlooker:
             return
         sitting = self.desk.at
         here = sitting.run.step
-        has_begun = sitting.record(sitting.step) is not None  # not during its set-up
-        if isinstance(task := sitting.step, ActStep) and task.instead and has_begun:
+        if sitting.record(sitting.step) is None:  # its set-up is running, on a copy
+            return
+        if isinstance(task := sitting.step, ActStep) and task.instead:
             context = sitting.cel_context(here, sitting.cluster_view)
             if (text := task.deviation(context)) and task.judge(context, None).standing != "passed":
                 self.reports.add(text)

@@ -20,6 +20,7 @@ from core.teaching.labs.runner.placeholders import Seen, named
 from core.teaching.labs.runner.scenario import Exchange
 from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.scenarios import transcript
+from tests.support.teaching.labs.card_player import choose_action, hand_back, scale_in_row
 from tests.support.teaching.labs.hands import IS_PROMPT, Mouse
 from tests.support.teaching.labs.ticks import TickObserver
 from tests.support.web.dashboard.menus import choose_level, revealed
@@ -30,6 +31,7 @@ FAST, PATIENCE = 60, 5.0
 HEAD = Position(x=10, y=10)
 """Where the name of a room stands; in the middle may be something else."""
 
+SCALING = re.compile(r"scale deployment (\S+) --replicas=(\d+)")
 SCREEN = "#shell .xterm-accessibility-tree"
 CLOCK = (
     "() => document.getElementById('clock').textContent.split(':').reduce((sum, part) => 60 * sum + Number(part), 0)"
@@ -165,9 +167,18 @@ class Player:
         expect(self.page.locator("#said")).not_to_be_empty()
         self.hand.close_panel()
 
+    def take_over(self, target: str) -> None:
+        self.open("scheduler/" if target == "scheduler" else target)
+        self.hand.press(self.page.locator(f'#inspector [data-verb="take-over"][data-target="{target}"]'))
+        expect(self.page.locator("#by-hand-card")).to_be_visible()
+
     def kubectl(self, words: list[str], given: list[str], expected: list[str]) -> None:
         """By the button beside it where the text of the step has the command, else typed; or in a shell of one's own."""
         text = "\n".join(given)
+        scales_in_row = self.column.locator('article[data-layout="diagram"]:not([data-hidden-controls~="scale"])')
+        if (scaling := SCALING.fullmatch(" ".join(words))) and scales_in_row.count():
+            scale_in_row(self.hand, self.cluster, scaling[1], int(scaling[2]))
+            return
         if self.own:
             output = self.cluster.kubectl(*shlex.split(" ".join(words)), input=text or None, check=False)
             for line in expected:  # only the built-in kubectl names the line of a manifest
@@ -289,4 +300,7 @@ DEEDS: dict[str, Deed] = {
     "run": Player.wait,
     "members": lambda *_: None,  # somebody looks
     **{verb: button(verb) for verb in VERBS},
+    "take-over": lambda player, words, *_: player.take_over(words[0]),
+    "hand-back": lambda player, words, *_: hand_back(player.hand, words[0]),
+    "by-hand": lambda player, words, *_: choose_action(player.hand, " ".join(words)),
 }

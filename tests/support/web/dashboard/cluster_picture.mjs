@@ -1,5 +1,6 @@
 // Reads lab steps from standard input, and prints what is wrong with their pictures. See cluster_picture.py.
 import { readFileSync } from 'node:fs';
+import * as byHand from '../../../../static/js/by-hand/layout.js';
 import { beliefOf } from '../../../../static/js/draw/nodes.js';
 import { REGIONS } from '../../../../static/js/draw/stage.js';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
@@ -23,12 +24,20 @@ function subjectsIn(state, plan, regions = REGIONS) {
   return found;
 }
 
+/** The card of a role is HTML, which no pen draws. */
+function subjectsInCard(state) {
+  const waiting = [...state.tables.pods].filter(([key, { node }]) => !node && byHand.isInCard(state, key));
+  const tabs = state.manualRoles.flatMap((role) => ['by-hand/', `by-hand/${role}`]);
+  return [...tabs, ...waiting.map(([key]) => `pod/${key}`)];
+}
+
 function* pictureProblems(state, { height, level, parts, omit, subjects, focus }) {
   const pinned = [...subjects, ...focus];
   const plan = layout(state, WIDTH, height, {
     ...WHOLE,
     level,
     omit,
+    byHand: state.manualRoles.length ? byHand : undefined,
     highlights: pinned,
     open: CONTROL_PARTS.filter((name) => parts.includes(name)),
     part: parts.find(isDetail),
@@ -36,7 +45,7 @@ function* pictureProblems(state, { height, level, parts, omit, subjects, focus }
     isPinned: (subject) => pinned.some((pattern) => isMatch(pattern, subject)),
   });
   if (plan.height > height) yield `the picture is ${plan.height} pixels high`;
-  const drawn = subjectsIn(state, plan);
+  const drawn = [...subjectsIn(state, plan), ...subjectsInCard(state)];
   const withoutRows = REGIONS.filter(([name]) => name !== 'workloads');
   const cards = new Set(subjectsIn(state, plan, withoutRows)); // as in spotlight.js, a row does not replace the Pods
   const objects = Object.entries(state.tables).flatMap(([resource, table]) =>
@@ -46,7 +55,8 @@ function* pictureProblems(state, { height, level, parts, omit, subjects, focus }
     const isAmong = (list) => list.some((subject) => isMatch(pattern, subject));
     const isAbsent = /^(pod|node|service|claim|volume|object\/\w+\.apps)\//.test(pattern) && !isAmong(objects);
     const hasPods = drawnSubjects(state, [pattern], cards).some((subject) => subject.startsWith('pod/'));
-    if (!isAbsent && !hasPods && !isAmong(drawn)) yield `${pattern} is not drawn`;
+    const isHandedBack = pattern === 'by-hand/' && !state.manualRoles.length;
+    if (!isAbsent && !isHandedBack && !hasPods && !isAmong(drawn)) yield `${pattern} is not drawn`;
   }
 }
 

@@ -1,0 +1,87 @@
+"""The introductory lab is short, needs no terminal, and offers a way back after the learner has broken something."""
+
+import re
+from html import unescape
+
+import pytest
+from django.contrib.auth.models import AnonymousUser
+from django.test import RequestFactory
+from django.urls import reverse
+
+from core.analysis.by_hand import preview
+from core.analysis.by_hand.patterns import matching_action
+from core.teaching.labs.course.topics import INTRODUCTION
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.pages.views import column
+from core.teaching.labs.parsing.commands import commands_in
+from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.labs.solutions.proofs import read_solution
+from tests.support.teaching.labs.catalog import CATALOGUE
+from tests.support.teaching.labs.preparing import prepare_now
+from tests.support.teaching.labs.small_lessons import played, shown
+
+FOLDER = CATALOGUE / INTRODUCTION
+WORDS_MAX = 1200
+OUT_OF_SIGHT = re.compile(r"(?<=</summary>).*?</details>|<svg.*?</svg>|<div[^>]* popover .*?</div>", re.DOTALL)
+BLOCK_END = re.compile(r"</(?:p|li|h\d|button|label|legend|dt|dd|div|summary)>|<div[^>]*>")
+GENERATED_NAME = re.compile(r"web[- ]\w*\d[\w-]*|web [b-z]{5}\b|worker-\d|\d+")
+
+
+def passages(html):
+    """Return the text of each block that is in sight, without the names and numbers that vary."""
+    blocks = BLOCK_END.split(OUT_OF_SIGHT.sub("", html))
+    texts = (GENERATED_NAME.sub("N", " ".join(unescape(re.sub(r"<[^>]*>", " ", each)).split())) for each in blocks)
+    return set(filter(None, texts))
+
+
+def lesson_of(session):
+    request = RequestFactory().get("/")
+    request.user = AnonymousUser()
+    return re.search(r"<article.*</article>", column(request, session).text, re.DOTALL)[0]
+
+
+def passages_on_screen(client, player):
+    """Return those of the lesson pane, and of the card of the step's role."""
+    url = f"/clusters/{player.cluster.cluster.name}/part"
+    cards = [name for name in player.session.step.presentation.parts if name.startswith("by-hand/")]
+    return passages(lesson_of(player.session) + "".join(client.get(url, {"name": name}).text for name in cards))
+
+
+@pytest.mark.long
+@pytest.mark.django_db(transaction=True)
+def test_a_learner_reads_at_most_1200_words(client):
+    """It counts each passage once: the steps, goals, results and ending, the card, and the line below the diagram."""
+    read = set()
+    with played(FOLDER) as player:
+        for exchange in read_solution(FOLDER, player.lab.release).commands:
+            word, _, pattern = exchange.command.partition(" ")
+            if word == "by-hand":
+                view = player.cluster.look()
+                offered = preview(view, matching_action(view, pattern))
+                read |= passages(f"You would send {offered.lines[-1]} {offered.change}</p>{offered.consequence}")
+            output = player.execute(exchange).output
+            read |= passages(output) if word == "by-hand" else set()
+            read |= passages_on_screen(client, player)
+        ending = lesson_of(player.session)
+    assert {"You are the scheduler", "✓ You have finished this lab."} <= read
+    assert sum(len(re.findall(r"\S*\w\S*", passage)) for passage in read) <= WORDS_MAX
+    assert f'href="{reverse("challenge")}"' in ending
+    assert "Next: Pods" in ending
+
+
+def test_no_step_has_a_command_a_manifest_or_a_terminal():
+    for step in lab_named(INTRODUCTION).steps:
+        texts = "\n\n".join([step.text, *step.hints, step.result])
+        assert (commands_in(texts), "```" in texts, step.presentation.layout) == ((), False, "diagram"), step.id
+
+
+@pytest.mark.long
+@pytest.mark.django_db(transaction=True)
+def test_a_learner_who_killed_the_api_server_can_get_a_working_cluster():
+    with played(FOLDER) as player:
+        shown(player, "kill apiserver")
+        session = LabSession(player.session.run, player.lab)
+        session.go_on()
+        assert "could not prepare your cluster" in lesson_of(session)
+        prepare_now(session)
+        assert "could not prepare your cluster" not in lesson_of(session)
