@@ -10,7 +10,7 @@ from core.simulator.faults.acts import NothingToDo
 NAMES = {loop: name for name, (_, loop) in CONTROLLERS.items() if loop}
 """Each control loop's name in Kubernetes, without `-controller`."""
 
-UNKNOWN = noted("unknown controller {name!r}; choose from: {known}")
+UNKNOWN = noted("there is no controller {name!r}; choose from: {known}")
 MISSPELLED = noted("unknown controller {name!r}; did you mean {target}?")
 NOT_IN_MANAGER = noted("the simulated kube-controller-manager does not run {name}; choose from: {names}")
 

@@ -34,7 +34,7 @@ def test_a_target_accepts_the_names_of_the_flag(name):
     ("command", "error"),
     [
         ("disable controller/ReplicaSets", "did you mean controller/replicaset"),
-        ("disable controller/nope", "unknown controller 'nope'; choose from: attachdetach, "),
+        ("disable controller/nope", "no controller 'nope'; choose from: attachdetach, "),
         ("disable controller/service-lb", "does not run service-lb"),
         ("disable scheduler", "name one controller, such as controller/replicaset"),
         ("disable controller/job now", "takes only a target"),
