@@ -1,6 +1,6 @@
 """The scheduler's job by hand: choose a node for each waiting Pod, and create its Binding.
 
-Every node is a choice. `placement.py` predicts what happens to the Pod there.
+Every node is a choice, the workers first. `placement.py` predicts what happens to the Pod there.
 """
 
 from collections.abc import Iterator
@@ -14,6 +14,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.formatting import amount, short_list
 from core.kubernetes.scheduler.plugins.defaultbinder import binding_request
 from core.kubernetes.scheduler.podinfo import PodInfo, pod_info
+from core.lib.kube.controlplane import is_control_plane
 from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import Key, Obj, key_of, labels_of
 from core.lib.kube.storage import CLAIMS, VOLUMES, is_reachable
@@ -26,7 +27,7 @@ REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 
 def work(view: ClusterView, gaps: list[Gap]) -> Work:
     """Return an item for each Pod without a node, oldest first."""
-    nodes = view.objects.all("nodes")
+    nodes = sorted(view.objects.all("nodes"), key=lambda node: is_control_plane(key_of(node).name))
     pods = ((view.objects.get("pods", *Key.parse(key)), gap) for gap in gaps for key in gap.missing)
     items = [_item(view, pod, nodes, gap) for pod, gap in pods if pod is not None]
     return Work(

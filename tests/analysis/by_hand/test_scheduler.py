@@ -10,7 +10,7 @@ from core.lib.kube.storage import NO_PROVISIONER, SELECTED_NODE, WAITS_FOR_CONSU
 from core.lib.kube.wellknown import ZONE
 from tests.support.analysis.by_hand import Player
 from tests.support.analysis.manual_roles import do
-from tests.support.builders import make_pod
+from tests.support.builders import make_node, make_pod
 from tests.support.volumes import (
     CLAIMS,
     CLASSES,
@@ -185,6 +185,12 @@ def test_a_waiting_pod_has_its_needs_and_every_node(player):
     needs = "needs a node with disk=ssd; needs host port 81; its volume is in zone-b"
     detail = f"0.5 CPUs, 1Gi of memory; {needs}"
     assert player.items() == [("pod", detail, ["worker-1", "worker-2"])]
+
+
+def test_the_workers_come_before_a_control_plane_node(player):
+    player.world.create("nodes", make_node("control-plane-1").obj())
+    create(player, make_pod())
+    assert player.items()[0][2] == ["worker-1", "worker-2", "control-plane-1"]
 
 
 def test_a_good_binding_starts_the_pod(player):
