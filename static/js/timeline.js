@@ -3,6 +3,7 @@
 import { COMPONENT, DEEDS, EFFECTS, ETCD_QUORUM, FAULT, RAFT_ROLE, ROLES, STATES, UNDO_VERBS } from './events.gen.js';
 import { virtualNow } from './model/clock.js';
 import { tr } from './language.js';
+import { withoutNumber } from './places.js';
 import * as series from './series.js';
 
 const SIGNED = { breaks: { sign: '✕', tone: 'bad' }, heals: { sign: '+', tone: 'ok' }, changes: { sign: '●', tone: '' } };
@@ -28,10 +29,12 @@ export function withCauses(timeline, causes = []) {
 // Component events report these states. A missed watch event can end without a fault event, and traffic is not a failure.
 const NOT_IN_LANE = [STATES.STOPPED, STATES.PAUSED, 'drop', 'load'];
 
+const isRole = ([kind]) => UNDO_VERBS[kind] === 'hand-back';
+
 /** What an effect of a fault event does to the lane of faults. */
 function changesOf([kind, target, peer, isActive]) {
   if (kind === 'removed') return [[target, false]];
-  if (!UNDO_VERBS[kind] || NOT_IN_LANE.includes(kind)) return [];
+  if (!UNDO_VERBS[kind] || isRole([kind]) || NOT_IN_LANE.includes(kind)) return [];
   return [[[target, kind, peer].filter(Boolean).join(' '), isActive]];
 }
 
@@ -43,6 +46,7 @@ const LANES = {
   },
   electing: ({ k, role }) => (k === RAFT_ROLE && role !== ROLES.FOLLOWER ? [['', role !== ROLES.LEADER]] : []),
   'no quorum': ({ k, has }) => (k === ETCD_QUORUM ? [['', !has]] : []),
+  'taken over': ({ k, effects }) => (k === FAULT ? (effects ?? []).filter(isRole).map(([, target, , isActive]) => [target, isActive]) : []),
 };
 
 const TURNS = Object.entries(LANES);
@@ -71,8 +75,15 @@ export function extend(timeline, { at, now = timeline.now, journal = [], traffic
 
 function tell(timeline, journal) {
   const marks = journal.map(markOf).filter(Boolean);
-  const lanes = journal.reduce(follow, timeline.lanes);
+  const lanes = withoutTakenOver(journal.reduce(follow, timeline.lanes));
   return { ...timeline, lanes, marks: marks.length ? [...timeline.marks, ...marks] : timeline.marks };
+}
+
+/** The scheduler's processes stop when you take it over, which is no failure. */
+function withoutTakenOver(lanes) {
+  const isTaken = ({ what, from }) =>
+    lanes['taken over'].some((role) => role.what === withoutNumber(what) && role.from <= from && from < (role.to ?? Infinity));
+  return lanes.broken.some(isTaken) ? { ...lanes, broken: lanes.broken.filter((each) => !isTaken(each)) } : lanes;
 }
 
 /** The lanes after an entry: each a list of {what, from, to}, `to` open (undefined) while it lasts. */

@@ -28,7 +28,21 @@ test('lanes say from when to when', () => {
   ];
   const { lanes } = timeline(journal);
   const told = Object.fromEntries(Object.entries(lanes).map(([lane, list]) => [lane, list.map(({ from, to }) => [from, to].map((at) => at && Math.round((at - START) * 10) / 10))]));
-  assert.deepEqual(told, { broken: [[10, undefined], [20, 30]], electing: [[11, 12]], 'no quorum': [[20, 30]] });
+  assert.deepEqual(told, { broken: [[10, undefined], [20, 30]], electing: [[11, 12]], 'no quorum': [[20, 30]], 'taken over': [] });
+});
+
+test('a role has its own lane, and the scheduler that it stops is not broken', () => {
+  const effects = (isActive) => ({ effects: [['taken-over', 'scheduler', '', isActive, 0]] });
+  const { lanes } = timeline([
+    turned(1, 10, 'scheduler-2', 'stopped'),
+    { ...fault(2, 10, 'take-over', 'scheduler'), ...effects(true) },
+    turned(3, 11, 'scheduler', 'stopped'),
+    { ...fault(4, 20, 'hand-back', 'scheduler'), ...effects(false) },
+    turned(5, 20, 'scheduler', 'running'),
+  ]);
+  assert.deepEqual([lanes.broken, lanes['taken over'].length], [[], 1]);
+  const later = extend({ ...timeline(), lanes }, { at: [12, 60], journal: [turned(55, 30, 'scheduler', 'stopped')] }, 0);
+  assert.equal(later.lanes.broken.length, 1);
 });
 
 test('only what a person did, elections and quorums are marked', () => {
