@@ -58,6 +58,9 @@ function leftWidth({ open, omitted }) {
   return ['etcd', 'controllers', 'scheduler'].every((place) => omitted.has(place)) ? WIDTHS.title : WIDTHS.loops;
 }
 
+/** @type {(place: Box, most: number) => Box} */
+const narrowed = ({ x, y, w, h }, most) => box(x + Math.max(0, w - most) / 2, y, Math.min(w, most), h);
+
 /** @type {(rows: Row[]) => number} */
 const heightOf = (rows) => rows.reduce((sum, { h }) => sum + h + BETWEEN, -BETWEEN);
 
@@ -157,6 +160,7 @@ export function layoutControl(state, contents, { x, w, height }) {
   const trunk = apiserver.x + (isBeside ? apiserver.w / 2 : LANE / 2 - 1);
   const control = box(x, TOP, w, card.y + card.h + INSET - TOP);
   const frame = frameAround(control, HEAD, hasColumns ? apiserver : null);
+  if (isBeside) frame.client = narrowed(frame.client, apiserver.w + LINK);
   const linked = { scheduler, controllers, [BY_HAND]: card, ...(client && { client }) };
   const links = Object.entries(linked).map(([place, each]) => [place, linkTo(apiserver, trunk, each)]);
   const hasRing = open.includes('etcd');

@@ -6,6 +6,8 @@ import { follow } from '../spotlight.js';
 import { all } from './card.js';
 import { heldOrder } from './held-order.js';
 
+const PEEK = 24; // pixels of an item that may be cut off while it counts as in sight
+
 /** @param {Element} item Returns a copy that only keeps its place. */
 function emptyPlace(item) {
   const copy = /** @type {HTMLElement} */ (item.cloneNode(true));
@@ -28,7 +30,9 @@ function holdItems(content, pointed) {
   const items = new Map([...next.children].map((item) => [item.id, item]));
   const ids = shown.map(({ id }) => id);
   const index = ids.indexOf(pointed.id);
-  const order = heldOrder(ids, [...items.keys()], index);
+  const { right } = list.getBoundingClientRect();
+  const inSight = shown.filter((item) => item.getBoundingClientRect().right <= right + PEEK).length;
+  const order = heldOrder(ids, [...items.keys()], index, inSight);
   if (!order.includes(pointed.id)) return [];
   next.replaceChildren(...order.map((id) => items.get(id) ?? emptyPlace(shown[ids.indexOf(id)])));
   if (!list.closest('details')) content.getElementById('work-idle')?.replaceWith(next);
@@ -39,6 +43,7 @@ export class Updates {
   text = '';
   /** @type {Element | null} The item under the mouse. */
   pointed = null;
+  isHeld = false;
   isFrozen = false;
 
   /**
@@ -60,7 +65,8 @@ export class Updates {
     const isInList = pointerType !== 'touch' && element.closest('#by-hand .work-items');
     const before = this.pointed;
     this.pointed = isInList ? (element.closest('.work-item') ?? before) : null;
-    if (before && !this.pointed) this.apply();
+    const canCloseUp = !this.pointed || this.card.box.querySelector('.work-item[data-done]');
+    if (this.isHeld && before !== this.pointed && canCloseUp) this.apply();
   }
 
   /** @param {boolean} isFrozen The card does not change while you drag an item. */
@@ -86,6 +92,7 @@ export class Updates {
       const isSameRole = content.querySelector(`.by-hand[data-role="${role}"]`);
       if (pointed?.isConnected && isSameRole) widths = holdItems(content, pointed);
     });
+    this.isHeld = widths.length > 0;
     const held = pointed?.parentElement ? all(pointed.parentElement, ':scope > *').slice(0, widths.length) : [];
     for (const [index, item] of held.entries()) item.style.flex = `0 0 ${widths[index]}px`;
     /** @type {any} */ (globalThis).htmx?.process(card.box);

@@ -91,6 +91,7 @@ test('the item under the pointer keeps its place', () => {
   const cases = [
     ['abc', 'bc', 1, 'abc', 'an earlier item leaves an empty place'],
     ['abc', 'bcd', 1, 'dbc', 'a new item takes it'],
+    ['abcde', 'bcde', 1, 'dbce', 'or one that was out of sight'],
     ['abc', 'bcd', 0, 'abcd', 'but not under the pointer'],
     ['abc', 'cba', 1, 'abc', 'another order waits'],
     ['abc', 'ac', 0, 'ac', 'later items close up'],
@@ -99,7 +100,7 @@ test('the item under the pointer keeps its place', () => {
     ['a', 'b', 0, 'b', 'and does not hide new work when it is done'],
   ];
   for (const [shown, next, pointed, expected, claim] of cases)
-    assert.equal(heldOrder([...shown], [...next], pointed).join(''), expected, claim);
+    assert.equal(heldOrder([...shown], [...next], pointed, 3).join(''), expected, claim);
 });
 
 test('heartbeats do not refresh the card', () => {
