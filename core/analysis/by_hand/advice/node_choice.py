@@ -4,7 +4,7 @@ from core.analysis.why.formatting import quoted, short_list
 from core.journal.events import Considered, Decided
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj
-from core.lib.language import marked, tr, trn
+from core.lib.language import marked, tr
 
 WEIGHTED = 2  # the index among a plugin's scores for a node
 ADVANTAGES = {
@@ -35,16 +35,11 @@ def why_this_node(decision: Decided, pod: Obj) -> list[str]:
 
 
 def _tie(decision: Decided, fitting: list[Considered]) -> str:
-    others = [node.name for node in fitting[1:] if node.total == fitting[0].total]
-    if len(others) + 1 < decision.equals:  # a decision records only the best nodes
+    equals = [node.name for node in fitting if node.total == fitting[0].total]
+    if len(equals) < decision.equals:  # a decision records only the best nodes
         return tr("{count} nodes share the best score.", count=decision.equals)
-    return trn(
-        "{node} has the best score, and {others} would be just as good.",
-        "{node} has the best score, and {others} would all be just as good.",
-        len(others),
-        node=decision.winner,
-        others=short_list(others),
-    )
+    nodes = short_list(equals)
+    return tr("These nodes share the best score, so any of them would do: {nodes}.", nodes=nodes)
 
 
 def _best_score(decision: Decided, best: Considered, second: Considered) -> list[str]:

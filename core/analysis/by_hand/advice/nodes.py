@@ -30,7 +30,7 @@ CAUSES = {
 }
 CONDITIONS = {key: condition for condition, key in PRESSURE.items()}
 RATE_LIMITED = marked(
-    "The controller limits the rate of evictions in each zone, so it would not add the NoExecute taint to {node} yet."
+    "The controller limits the rate of evictions in each zone, so it would not add the NoExecute taint to {node} yet.",
 )
 NO_READY_NODE = marked("No node is ready, so the controller would evict no Pods from {node}.")
 NEXT_TIMER = marked(

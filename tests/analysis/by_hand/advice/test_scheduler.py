@@ -2,6 +2,7 @@
 
 import pytest
 
+from core.analysis.by_hand.advice import advise
 from core.analysis.by_hand.advice.node_choice import ADVANTAGES
 from core.analysis.by_hand.advice.roles import SUGGESTIONS_MAX
 from core.kubernetes.scheduler.framework import Score
@@ -10,10 +11,12 @@ from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import annotations_of, key_of
 from core.lib.kube.storage import CLAIMS, SELECTED_NODE
 from core.lib.kube.wellknown import HOSTNAME
+from core.web.dashboard.inspect.read_only_view import read_only_view
 from tests.support.analysis.advice import actions_now, advice_now, web_world
 from tests.support.analysis.gaps import inject
 from tests.support.builders import make_pod
 from tests.support.volumes import claiming, make_claim
+from tests.support.web.dashboard.demo import moment_of
 
 pytestmark = pytest.mark.django_db
 ROLE = ManualRole.SCHEDULER
@@ -60,7 +63,7 @@ def test_the_reason_names_the_best_score_and_the_rejected_nodes(world):
 def test_a_tie_and_a_single_node_are_named_as_such(world):
     create(world, make_pod("any"), make_pod("picky").selects(**{HOSTNAME: "worker-2"}))
     tie, single = (each.reason for each in advice_now(world, ROLE).suggestions)
-    assert tie.startswith("worker-1 has the best score, and worker-2, worker-3 would all be just")
+    assert tie.endswith("so any of them would do: worker-1, worker-2, worker-3.")
     assert single.startswith("worker-2 is the only node that fits.")
 
 
@@ -101,6 +104,18 @@ def test_pods_that_share_a_delayed_claim_get_the_same_node(world):
     assert "would request the Pod's volume there" in suggestion.reason
     assert advice.note == "The scheduler would not bind b until the volumes exist."
     assert SELECTED_NODE not in annotations_of(world.get(CLAIMS, "default", "data"))
+
+
+def test_a_read_only_view_masks_a_secret_in_the_schedulers_message(world):
+    secret = {"metadata": {"name": "db", "namespace": "default"}}
+    world.create("secrets", secret | {"stringData": {"password": "correct-horse-9"}})
+    taint = {"key": "owner", "value": "correct-horse-9", "effect": "NoSchedule"}
+    world.patch("nodes", "", "worker-1", {"spec": {"taints": [taint]}})
+    create(world, make_pod())
+    assert "correct-horse-9" in advice_now(world, ROLE).suggestions[0].reason
+    (shown,) = advise(read_only_view(moment_of(world)), ROLE).suggestions
+    assert "Ruled out: worker-1" in shown.reason
+    assert "correct-horse-9" not in shown.reason
 
 
 def test_a_gated_pod_is_named_in_the_note(world):
