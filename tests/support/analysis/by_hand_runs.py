@@ -135,7 +135,11 @@ def decide_badly_and_hand_back(seed: int, layout: str, roles: Sequence[ManualRol
     raise AssertionError("\n".join(found))
 
 
-def _decide_at_random(cluster: GeneratedCluster, role: ManualRole, warned: set[Key]) -> list[Action]:
+def _decide_at_random(
+    cluster: GeneratedCluster,
+    role: ManualRole,
+    warned: set[Key],
+) -> list[Action]:
     """Add a Pod to `warned` if the preview of its Binding says that its volume is elsewhere."""
     world, draw = cluster.world, cluster.random
     view = view_of(world)
