@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from core.lib.language import language, tr
 from core.teaching.labs.course.search import Query, exercise_terms, topic_terms
-from core.teaching.labs.course.topics import DEMO, DRILL, LAB, Topic, topic_of, topics
+from core.teaching.labs.course.topics import DEMO, DRILL, INTRODUCTION, LAB, Topic, topic_of, topics
 from core.teaching.labs.drills.curricula import COMPETENCIES, Competency
 from core.teaching.labs.drills.drill import DIFFICULTIES
 from core.teaching.labs.drills.practice import is_in_exam
@@ -121,8 +121,11 @@ class Overview:
 
     @cached_property
     def next_topic(self) -> Topic | None:
-        """The topic of the next item, unless that item is hidden."""
-        return topic_of(self.next_item.name) if self.next_item and self.rows([self.next_item]) else None
+        """The topic of the next item, unless that item is hidden or comes before the topics."""
+        item = self.next_item
+        if item is None or item.name == INTRODUCTION or not self.rows([item]):
+            return None
+        return topic_of(item.name)
 
     @cached_property
     def added(self) -> list[Row]:
