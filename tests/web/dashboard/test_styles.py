@@ -46,7 +46,7 @@ def test_page_loads_the_styles_of_its_classes(client: Client, path: str) -> None
     shown = used(page)
     if path == "/clusters/lab/":
         shown |= {name for panel in PANELS for name in used(client.get(f"{path}inspect/{panel}").content.decode())}
-    loaded = set(re.findall(r"css/(\w+\.css)", page))
+    loaded = set(re.findall(r"css/([\w-]+\.css)", page))
     loaded |= {name.decode() for sheet in loaded for name in IMPORT.findall((STYLES / sheet).read_bytes())}
     known = {name for sheet in loaded for name in classes_of(sheet)}
     elsewhere = {name for sheet in STYLES.glob("*.css") for name in classes_of(sheet.name)}

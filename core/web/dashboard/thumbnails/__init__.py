@@ -3,6 +3,8 @@
 `thumbnails.yaml` describes each picture as a list of shapes, `shapes.py` draws them as SVG, and
 `static/css/thumbnails.css` colors them. A picture repeats what the title beside it says, so it is
 hidden from screen readers, and has no words that need a translation.
+
+Start with: `thumbnails.yaml`.
 """
 
 from functools import cache

@@ -28,7 +28,7 @@ def drills_in(group: Element) -> list[str]:
 
 def test_every_topic_and_demo_has_a_picture_of_its_own() -> None:
     assert set(descriptions()["topic"]) == {topic.name for topic in topics()}
-    assert set(descriptions()["demo"]) >= {script.name for script in demo_scripts()}
+    assert set(descriptions()["demo"]) == {script.name for script in demo_scripts()}
     assert len(set(PICTURES)) == len(PICTURES)
 
 
@@ -47,7 +47,10 @@ def test_a_teachers_demo_gets_a_plain_cluster() -> None:
 def test_learn_shows_a_picture_for_each_topic_and_says_where_to_start(client: Client) -> None:
     page = parse(client.get("/learn/").text)
     tiles = page.by_class("topic-tiles")[0].all("li")
-    assert len(tiles) >= len(topics())
+    titles = [tile.all("b")[0].label for tile in tiles]
+    assert titles == ["How Kubernetes works", *(each.title for each in topics()), "Be the control plane"]
+    current = [each for tile in tiles for each in tile.walk() if "aria-current" in each.attributes]
+    assert current == tiles[0].all("button")
     assert all(tile.by_class("thumbnail") for tile in tiles)
     assert "Start here" in page.by_class("up-next")[0].label
 

@@ -4,7 +4,8 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
-from core.models import Cluster
+from core.models import Cluster, LabRun
+from core.teaching.labs.course.topics import INTRODUCTION
 from tests.support.web.dashboard.markup import Element, parse
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -32,6 +33,13 @@ def test_three_ways_in_each_have_a_picture(client: Client) -> None:
     ways = parse(client.get("/").text).by_id("ways-in").all("section")
     assert [way.all("h2")[0].label for way in ways] == ["Learn", "Break", "Teach"]
     assert [len(way.by_class("thumbnail")) for way in ways] == [1, 1, 1]
+
+
+def test_learn_leads_a_newcomer_to_the_introduction(client: Client) -> None:
+    way = parse(client.get("/").text).by_id("way-learn")
+    assert way.all("h3")[0].label == "How Kubernetes works"
+    client.post(way.all("form")[0].attributes["action"])
+    assert LabRun.objects.get().lab == INTRODUCTION
 
 
 def test_break_leads_to_the_drills_and_the_challenge(client: Client) -> None:
