@@ -114,6 +114,7 @@ export class Player {
   /** Opening moves the cards, so a write from a button on one of them gets only an offer. */
   get showsWrites() {
     if (this.isOpen) return this.mode === 'step';
+    if (this.play.state?.manualRoles?.length) return false; // it would replace the card of the role
     return !isScripted() && !hasChosenView() && !document.querySelector('#picture .hit:hover');
   }
 
