@@ -115,6 +115,7 @@ export async function mountCard(play, time) {
   );
   const source = new CardSource(card.box, time, (text) => updates.show(source.role ? text || updates.text : ''));
   const drag = new Drag(acting, picture.viewport, (isDragging) => updates.freeze(isDragging));
+  on('feed:snapshot', () => acting.withdraw()); // a reset can have undone the request on the line
   card.box.tabIndex = -1;
   card.hasPreview = (document.body.dataset.may ?? '').split(' ').includes('work');
   card.box.addEventListener('click', (event) => {
