@@ -23,6 +23,9 @@ from core.teaching.labs.demos import detours
 from core.teaching.labs.demos.script import DemoScene, Script
 from core.teaching.labs.parsing.presentation import Presentation
 from core.teaching.labs.runner.actions import ScriptAction
+from core.teaching.labs.runner.manual_roles import ROLE_COMMANDS
+
+SIMULATOR_ACTIONS = frozenset({*VERBS, *ROLE_COMMANDS})
 
 
 class RunState:
@@ -123,9 +126,13 @@ class RunState:
 
     @property
     def commands(self) -> list[tuple[str, str, bool]]:
-        """The commands that the audience sees, each with its output and whether it is a fault."""
+        """The commands that the audience sees, each with its output and whether only the simulator has it."""
         results = zip(self.act.actions, [*self.said, *self.record().get("running", ())], strict=False)
-        return [(line.removeprefix("$ "), output, each.word in VERBS) for each, (line, output) in results if each.turns]
+        return [
+            (line.removeprefix("$ "), output, each.word in SIMULATOR_ACTIONS)
+            for each, (line, output) in results
+            if each.turns
+        ]
 
     @property
     def presentation(self) -> Presentation:

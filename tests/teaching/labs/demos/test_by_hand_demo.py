@@ -1,4 +1,4 @@
-"""In the demo `by-hand`, the presenter can send whatever the room calls out, and the script then goes on."""
+"""In the demo `by-hand`, the presenter can send any choice, and the script then goes on."""
 
 import pytest
 
@@ -19,8 +19,8 @@ def test_each_choice_at_a_question_can_be_sent_and_undone():
     with driver:
         settle(play, driver)
         while play.row.act < len(play.script.acts) - 1:
-            choices = work_of(driver.look(), next(roles)).items[0].choices if play.act.is_prediction else ()
-            for choice in choices:
+            items = work_of(driver.look(), next(roles)).items if play.act.is_prediction else ()
+            for choice in (choice for item in items for choice in item.choices):
                 play.return_to_script()
                 driver.do_by_hand(choice.action)
                 play.follow()
@@ -29,5 +29,6 @@ def test_each_choice_at_a_question_can_be_sent_and_undone():
                 sent.append(choice.action.verb)
             play.go_on(play.row.act)
             settle(play, driver)
+            assert all(is_action for line, _, is_action in play.commands if "by-hand" in line)
             assert not list(scene_problems(play, driver, drawn_in("by-hand")))
     assert sent == ["create-pod", "bind", "bind", "bind", "mark-node-unknown"]
