@@ -1,6 +1,6 @@
 // @ts-check
-// The page of a challenge. The server renders its panel. This module decides when to request it, and pauses the
-// clock when you leave the page.
+// The page of a challenge. The server renders its panel. This module decides when to request it,
+// and pauses the clock when you leave the page.
 import { token } from './commands.js';
 import { present } from './presentation.js';
 
@@ -9,6 +9,7 @@ const INTERVAL = 1000; // milliseconds
 const panel = /** @type {HTMLElement} */ (document.getElementById('challenge'));
 const form = () => /** @type {HTMLFormElement} */ (panel.querySelector('form'));
 const phase = () => form().dataset.phase;
+const phone = matchMedia('(max-width: 699px)'); // as in challenge.css
 let isStale = false;
 let shownPhase = '';
 
@@ -23,28 +24,37 @@ function followPhase() {
   if (phase() === shownPhase) return;
   shownPhase = phase() ?? '';
   const hasLostFocus = document.activeElement === document.body;
-  const target = panel.querySelector('h2') ?? (hasLostFocus && panel.querySelector('#challenge-pause'));
+  const pause = hasLostFocus && panel.querySelector('#challenge-pause');
+  const target = panel.querySelector('h2') ?? pause;
   if (target instanceof HTMLElement) target.focus();
 }
 
 function pauseIfHidden() {
   if (!document.hidden || phase() !== 'running' || !panel.querySelector('#challenge-pause')) return;
   const body = new URLSearchParams({ do: 'pause' });
-  const headers = { 'X-CSRFToken': token() };
+  const headers = { 'X-CSRFToken': token(), 'HX-Request': 'true' };
   isStale = true;
   // If this request is lost, the clock still stops at the end.
-  fetch(form().action, { method: 'POST', body, headers, keepalive: true, redirect: 'manual' }).catch(() => {});
+  fetch(form().action, { method: 'POST', body, headers, keepalive: true }).catch(() => {});
 }
 
+/** On a phone, the card and the nodes need the room of the other cards. */
+function fitDiagram() {
+  document.body.dataset.omit = phone.matches ? 'etcd controllers node-components' : '';
+}
+
+phone.addEventListener('change', fitDiagram);
 document.addEventListener('feed:snapshot', () => (isStale = true));
 document.addEventListener('feed:batch', (event) => {
   const { status, journal } = /** @type {CustomEvent} */ (event).detail;
   if (phase() !== 'exploring' && (status || journal?.length)) isStale = true;
 });
 document.addEventListener('visibilitychange', pauseIfHidden);
-new MutationObserver(followPhase).observe(panel, { subtree: true, childList: true, attributeFilter: ['data-phase'] });
+const observer = new MutationObserver(followPhase);
+observer.observe(panel, { subtree: true, childList: true, attributeFilter: ['data-phase'] });
 setInterval(refresh, INTERVAL);
 
+fitDiagram();
 present({ level: 'components' });
 document.dispatchEvent(new CustomEvent('pane:layout', { detail: { layout: 'diagram' } }));
 document.dispatchEvent(new CustomEvent('pane:close', { detail: { name: 'inspector' } }));

@@ -12,7 +12,7 @@ from core.teaching.labs.runs.activities import Activity, Choice, Score, assign_c
 
 
 class ChallengeActivity(Activity):
-    """All students of an assignment start with the same seed, so that they can discuss the same events."""
+    """All students of an assignment get the same seed, so that they can discuss its events."""
 
     kind: ClassVar[str] = "challenge"
     label: ClassVar[str] = marked("Challenge")
@@ -24,7 +24,8 @@ class ChallengeActivity(Activity):
     def start(self, name: str, work: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Create the cluster with the seed of the assignment, in place of the student's."""
         shared_seed = 1 + work.classroom_id % SEED_MAX
-        assign_cluster(work, create_challenge(challenge_named(name), shared_seed, cluster_name).cluster)
+        run = create_challenge(challenge_named(name), shared_seed, cluster_name)
+        assign_cluster(work, run.cluster)
 
     def url(self, work: AssignmentWork) -> str | None:
         """Return the page of the student's challenge."""

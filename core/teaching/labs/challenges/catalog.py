@@ -1,4 +1,4 @@
-"""Reads the built-in challenges. A folder has the cluster in `challenge.yaml`, and the events in `experiment.txt`."""
+"""Reads each challenge's cluster from `challenge.yaml`, and its events from `experiment.txt`."""
 
 from dataclasses import dataclass
 from functools import cache
@@ -6,7 +6,6 @@ from pathlib import Path
 
 from django.http import Http404
 
-from core.lib.language import tr
 from core.simulator.engine.creation.beginning import Beginning
 from core.simulator.faults.experiments import parse
 from core.teaching.catalog import CATALOG
@@ -46,7 +45,7 @@ def challenges() -> dict[str, Challenge]:
 def challenge_named(name: str) -> Challenge:
     """Return a challenge. Raises Http404."""
     if name not in challenges():
-        raise Http404(tr("the course has no such item"))
+        raise Http404(f"unknown challenge {name!r}")
     return challenges()[name]
 
 

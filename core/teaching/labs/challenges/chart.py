@@ -1,4 +1,4 @@
-"""Lays out one row of the chart, for `templates/challenges/chart.html`. A second is one unit wide. Pure."""
+"""Lays out one row of the chart, in which a second is one unit wide. Pure."""
 
 from itertools import groupby
 from typing import NamedTuple
@@ -10,7 +10,7 @@ FAILED_MIN = 2  # the height of a second in which any request failed
 
 
 class ChartRow(NamedTuple):
-    """`seconds` is the width of what has been counted. `path` covers the share of each second that failed."""
+    """`seconds` is the counted width. `path` covers the failed share of each second."""
 
     seconds: int
     path: str

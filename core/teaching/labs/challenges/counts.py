@@ -10,7 +10,7 @@ from core.teaching.labs.challenges.catalog import Challenge
 
 @dataclass(frozen=True, slots=True)
 class Counts:
-    """`by_outcome` maps each `Outcome` to the requests of each second from the start. It is JSON."""
+    """`by_outcome` maps each `Outcome` to the requests of each second from the start."""
 
     by_outcome: Mapping[str, list[int]]
 
@@ -35,7 +35,7 @@ class Counts:
 
 
 def read_counts(cluster_id: int, challenge: Challenge, began: float) -> Counts:
-    """Return the counts of a challenge that started at the virtual time `began`. Seconds to come have none."""
+    """Return the counts of a challenge that started at the virtual time `began`."""
     by_outcome = {outcome.value: [0] * challenge.seconds for outcome in Outcome}
     for count in counts_between(cluster_id, began, began + challenge.seconds - 1):
         if count.service == challenge.service:

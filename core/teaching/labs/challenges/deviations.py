@@ -1,4 +1,4 @@
-"""Reads what has happened in a challenge's cluster: its own events, and what else the player has changed."""
+"""Reads which events of a challenge have happened, and what else the player has changed."""
 
 from dataclasses import dataclass
 from math import inf
@@ -51,7 +51,8 @@ def past_events(run: ChallengeRun, elapsed: float) -> list[Step]:
             return run.began + event.at <= ended
         return any(_is_event(run, entry, event) for entry in faults)
 
-    return [event for event in events_of(run.experiment) if event.at <= elapsed and has_happened(event)]
+    due = (event for event in events_of(run.experiment) if event.at <= elapsed)
+    return list(filter(has_happened, due))
 
 
 def deviations_of(run: ChallengeRun) -> Deviations:
@@ -74,7 +75,7 @@ def deviations_of(run: ChallengeRun) -> Deviations:
 
 def _entries(run: ChallengeRun, kind: type[reading.H]) -> list[reading.Entry[reading.H]]:
     found = reading.newest(run.cluster_id, [kind], ENTRIES_MAX)
-    return sorted((entry for entry in found if entry.time >= run.began), key=lambda entry: entry.seq)
+    return [entry for entry in found if entry.time >= run.began]
 
 
 def _is_event(run: ChallengeRun, entry: reading.Entry[Intervened], event: Step) -> bool:
@@ -89,9 +90,10 @@ def _kept_targets(run: ChallengeRun) -> set[str]:
 
 
 def _has_other_writes(run: ChallengeRun) -> bool:
-    writes = run.cluster.revisions.filter(SENT_FROM_OUTSIDE, time__gte=run.began, time__lt=end_of(run))
+    """The experiment's own requests also count as a person's."""
+    writes = run.cluster.revisions.filter(time__gte=run.began, time__lt=end_of(run))
     scales = sum(event.verb in API_VERBS for event in events_of(run.experiment))
-    return writes.exclude(resource__in=WRITTEN_BY_ROLES).count() > scales
+    return writes.filter(SENT_FROM_OUTSIDE).exclude(resource__in=WRITTEN_BY_ROLES).count() > scales
 
 
 def _is_slowed(run: ChallengeRun, entry: reading.Entry[ClockSet]) -> bool:

@@ -1,4 +1,4 @@
-"""The context of `challenges/panel.html`: the start screen, the countdown, the chart and the result."""
+"""The context of `challenges/panel.html`: the rules, the countdown, the chart and the result."""
 
 from math import ceil
 from typing import Any
@@ -18,17 +18,27 @@ from core.teaching.labs.game_days.chart import clock
 
 NEW_FOR = 8  # virtual seconds for which an announcement stands out
 ROLES = {
-    ManualRole.REPLICA_SET: (marked("ReplicaSet controller"), marked("Create the Pods that are missing.")),
+    ManualRole.REPLICA_SET: (
+        marked("ReplicaSet controller"),
+        marked("Create the Pods that are missing."),
+    ),
     ManualRole.SCHEDULER: (marked("Scheduler"), marked("Give each new Pod a node.")),
-    ManualRole.ENDPOINT_SLICE: (marked("EndpointSlice controller"), marked("Send users only to ready Pods.")),
-    ManualRole.NODE_LIFECYCLE: (marked("Node lifecycle controller"), marked("Mark and taint a silent node.")),
+    ManualRole.ENDPOINT_SLICE: (
+        marked("EndpointSlice controller"),
+        marked("Send users only to ready Pods."),
+    ),
+    ManualRole.NODE_LIFECYCLE: (
+        marked("Node lifecycle controller"),
+        marked("Mark and taint a silent node."),
+    ),
 }
 
 
 def panel_context(run: ChallengeRun, progress: Progress) -> dict[str, Any]:
     """Return the context. It has nothing about the seconds that are still to come."""
     challenge = challenge_named(run.challenge)
-    events = [] if progress.phase in (Phase.READY, Phase.LOST) else past_events(run, progress.elapsed)
+    has_begun = progress.phase not in (Phase.READY, Phase.LOST)
+    events = past_events(run, progress.elapsed) if has_begun else []
     context = {
         "cluster": run.cluster,
         "challenge": challenge,

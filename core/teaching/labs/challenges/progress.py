@@ -1,7 +1,7 @@
 """How far a challenge is, and the failed requests so far of its cluster and of the copy.
 
-All of it follows from the cluster's clock and journal. So it survives a reload and a restart, and no request has
-to arrive for the challenge to end.
+All of it follows from the cluster's clock and journal. So it survives a reload and a restart,
+and no request has to arrive for the challenge to end.
 """
 
 from dataclasses import dataclass
@@ -12,12 +12,12 @@ from core.simulator.engine.clock import WallClock
 from core.teaching.labs.challenges.catalog import challenge_named
 from core.teaching.labs.challenges.counts import Counts, read_counts
 
-COUNTED_AFTER = 1  # virtual seconds by which the journal's counts lag behind a running clock
+LAG_MAX = 5  # virtual seconds for which the chart waits for late counts
 FIRST_COUNT_MAX = 3  # virtual seconds in which the first requests end
 
 
 class Phase(StrEnum):
-    """The phases in their order. The cluster of a LOST run no longer has the challenge's history."""
+    """The cluster of a LOST run no longer has the challenge's history."""
 
     READY = "ready"
     RUNNING = "running"
@@ -29,7 +29,7 @@ class Phase(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """`elapsed` is in virtual seconds. Both counts cover the same seconds, and none that is still to come."""
+    """`elapsed` is in virtual seconds. Both counts cover the same seconds of the past."""
 
     phase: Phase
     elapsed: float
@@ -56,13 +56,13 @@ def progress_of(run: ChallengeRun, now: float | None = None) -> Progress:
     if _is_lost(run, player):
         phase, elapsed = Phase.LOST, 0
     is_over = phase in (Phase.FINISHED, Phase.EXPLORING)
-    counted = challenge.seconds if is_over else max(0, int(elapsed) - COUNTED_AFTER)
+    counted = challenge.seconds if is_over else _counted_seconds(player, elapsed)
     elapsed = min(elapsed, challenge.seconds)
     return Progress(phase, elapsed, player.until(counted), Counts(run.kubernetes).until(counted))
 
 
 def _phase(cluster: Cluster, elapsed: float, seconds: int) -> Phase:
-    """At the stop, a challenge runs until the worker has done what was due and has paused the clock."""
+    """At the stop, a challenge runs until the worker has caught up and paused the clock."""
     if elapsed > seconds:
         return Phase.EXPLORING
     if not cluster.paused:
@@ -72,8 +72,14 @@ def _phase(cluster: Cluster, elapsed: float, seconds: int) -> Phase:
     return Phase.PAUSED if elapsed > 0 else Phase.READY
 
 
+def _counted_seconds(player: Counts, elapsed: float) -> int:
+    """Leave out the newest counted second, which can still get more failures."""
+    newest = max((second for second, sent in enumerate(player.sent) if sent), default=0)
+    return min(int(elapsed), max(newest, int(elapsed) - LAG_MAX))
+
+
 def _is_lost(run: ChallengeRun, player: Counts) -> bool:
-    """A saved checkpoint has no chaos experiment, and retention drops the oldest journal entries."""
+    """A saved checkpoint has no chaos experiment, and retention drops old journal entries."""
     if not ChaosExperiment.objects.filter(cluster=run.cluster_id, began=run.began).exists():
         return True
     oldest = run.cluster.journal.order_by("seq").values_list("time", flat=True).first()

@@ -1,7 +1,7 @@
 """Compares the failed requests of the two clusters, and says where the difference came from. Pure.
 
-A request fails in one of a few ways, and in a challenge each way has one cause. So the outcomes of the requests
-explain the difference, without a guess about what the player meant to do.
+A request fails in one of a few ways, and in a challenge each way has one cause. So the outcomes
+of the requests explain the difference, without a guess about what the player meant to do.
 """
 
 from dataclasses import dataclass
@@ -26,24 +26,30 @@ LABELS: dict[tuple[Outcome, ...], str] = {
 }
 
 EARLIER = marked(
-    "You stopped sending requests to the failed node sooner. They timed out for {player} s in your cluster, "
-    "and for {kubernetes} s with Kubernetes."
+    "You stopped sending requests to the failed node sooner. "
+    "They timed out for {player} s in your cluster, and for {kubernetes} s with Kubernetes."
 )
 LATER = marked(
-    "The failed node’s Pods stayed ready endpoints for longer. Requests timed out for {player} s in your cluster, "
-    "and for {kubernetes} s with Kubernetes."
+    "The failed node’s Pods stayed ready endpoints for longer. "
+    "Requests timed out for {player} s in your cluster, and for {kubernetes} s with Kubernetes."
 )
 SMALLER_SHARE = marked("A smaller share of your ready endpoints was on the node that failed.")
 LARGER_SHARE = marked("A larger share of your ready endpoints was on the node that failed.")
 STALE_ENDPOINTS = marked(
-    "Your Service sent requests to Pods that had crashed, were starting or were gone, or it had no ready endpoint. "
-    "The EndpointSlice controller follows each change of a Pod at once."
+    "Your Service sent requests to Pods that had crashed, were starting or were gone, "
+    "or it had no ready endpoint. The EndpointSlice controller follows each change of a Pod at once."
 )
 TOO_FEW_PODS = marked(
     "Too few Pods served the users. A new replica helps only after it is created, bound to a node "
     "and listed as an endpoint."
 )
-OTHER_SCENARIO = marked("Your cluster did not meet the same events as the copy, so the two counts are not comparable.")
+REASONS_FOR_MORE: dict[tuple[Outcome, ...], str] = {
+    REFUSED: STALE_ENDPOINTS,
+    OVERLOAD: TOO_FEW_PODS,
+}
+OTHER_SCENARIO = marked(
+    "Your cluster did not meet the same events as the copy, so the two counts are not comparable.",
+)
 
 
 class Row(NamedTuple):
@@ -56,7 +62,7 @@ class Row(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """Its texts are in the reader's language. The largest part of the difference is the first of `reasons`."""
+    """Its texts are in the reader's language. The largest of the `reasons` comes first."""
 
     headline: str
     rows: list[Row]
@@ -79,7 +85,8 @@ def result_of(player: Counts, kubernetes: Counts, deviations: Deviations) -> Res
         for outcomes, difference in sorted(differences.items(), key=lambda pair: -abs(pair[1]))
         if abs(difference) > tolerance
     ]
-    return Result(_headline(sum(differences.values()), tolerance), shown, list(filter(None, reasons)))
+    headline = _headline(sum(differences.values()), tolerance)
+    return Result(headline, shown, list(filter(None, reasons)))
 
 
 def _headline(difference: int, tolerance: float) -> str:
@@ -88,12 +95,15 @@ def _headline(difference: int, tolerance: float) -> str:
     return tr("You beat Kubernetes") if difference < 0 else tr("Kubernetes lost fewer requests")
 
 
-def _reason(outcomes: tuple[Outcome, ...], difference: int, player: Counts, kubernetes: Counts) -> str:
+def _reason(
+    outcomes: tuple[Outcome, ...],
+    difference: int,
+    player: Counts,
+    kubernetes: Counts,
+) -> str:
     if outcomes == NO_RESPONSE:
         return _node_reason(difference, player, kubernetes)
-    if difference < 0:
-        return ""
-    return tr(STALE_ENDPOINTS) if outcomes == REFUSED else tr(TOO_FEW_PODS) if outcomes == OVERLOAD else ""
+    return tr(REASONS_FOR_MORE[outcomes]) if difference > 0 and outcomes in REASONS_FOR_MORE else ""
 
 
 def _node_reason(difference: int, player: Counts, kubernetes: Counts) -> str:

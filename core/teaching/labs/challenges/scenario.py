@@ -1,7 +1,7 @@
 """Chooses the targets of a challenge's chaos experiment, and describes its events. Pure.
 
-Pods that are created after the start have other names in each cluster. So the seed chooses only among the first
-Pods, which both clusters have, and it does so once, before the cluster is copied.
+Pods that are created after the start have other names in each cluster. So the seed chooses
+once, before the cluster is copied, among the Pods that both clusters have.
 """
 
 import re
@@ -19,7 +19,7 @@ SCALED = marked("More users are coming, so {name} was scaled to {count} replicas
 
 
 def resolve(experiment: str, seed: int, nodes_by_pod: Mapping[str, str]) -> str:
-    """Return the experiment with its seed and its targets. The keys of `nodes_by_pod` are `NAMESPACE/NAME`.
+    """Return the experiment with its seed and its targets. A Pod's key is `NAMESPACE/NAME`.
 
     `@node` is a node that runs one of these Pods. Each `@pod` is the next Pod of the other nodes.
     """
@@ -32,7 +32,7 @@ def resolve(experiment: str, seed: int, nodes_by_pod: Mapping[str, str]) -> str:
 
 
 def events_of(experiment: str) -> list[Step]:
-    """Return the steps of a resolved experiment, earliest first. Their times are seconds from the start."""
+    """Return the steps of a resolved experiment in order, timed in seconds from the start."""
     return steps_of_round(parse(experiment), 0, 0)
 
 

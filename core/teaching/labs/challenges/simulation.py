@@ -1,4 +1,4 @@
-"""Builds the first state of a challenge, and lets the real components play it on a copy. Use it in a job."""
+"""Builds the first state of a challenge, and lets Kubernetes play a copy. Use it in a job."""
 
 from typing import NamedTuple
 
@@ -11,11 +11,13 @@ from core.teaching.labs.challenges.scenario import resolve
 from core.teaching.labs.drills.setup import NODES_READY, create_objects
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 
+ALIGNMENT = 600  # seconds; periodic timers follow the clock, and would change the counts of a seed
+
 
 class Simulation(NamedTuple):
     """A challenge for one seed.
 
-    state        the player's cluster: paused, with every role taken over and the experiment about to run
+    state        the player's cluster: paused, with all roles taken, before the first event
     experiment   the text of that chaos experiment
     kubernetes   the counts of the copy
     """
@@ -25,8 +27,9 @@ class Simulation(NamedTuple):
     kubernetes: Counts
 
 
-def simulate(challenge: Challenge, seed: int, start: float) -> Simulation:
-    """Create the cluster at the virtual time `start`, a whole second. Raises ScriptFailed."""
+def simulate(challenge: Challenge, seed: int, now: float) -> Simulation:
+    """Simulate a cluster that starts shortly before the time `now`. Raises ScriptFailed."""
+    start = (now // ALIGNMENT - 1) * ALIGNMENT
     with VirtualCluster.create(challenge.beginning, seed, start) as cluster:
         cluster.run(NODES_READY)
         create_objects(cluster, challenge.beginning)

@@ -1,7 +1,7 @@
 """Puts a cluster at the start of a challenge, runs its clock, and ends the challenge.
 
-One job builds the first state and runs the copy, so no challenge starts without the counts to compare with.
-If the job fails, nothing changes. Do not call these functions in a transaction.
+One job builds the first state and runs the copy, so no challenge starts without the counts to
+compare with. If the job fails, nothing changes. Do not call these functions in a transaction.
 """
 
 import secrets
@@ -21,7 +21,6 @@ from core.simulator.engine.loop import clock_changes, control
 from core.teaching.labs.challenges.catalog import Challenge
 from core.teaching.labs.challenges.progress import end_of
 from core.teaching.labs.challenges.simulation import Simulation, simulate
-from core.teaching.labs.drills.jobs import LEAD
 from core.teaching.labs.runner import jobs
 from core.web.dashboard.gallery import free_name
 
@@ -43,8 +42,14 @@ def create_challenge(challenge: Challenge, seed: int, cluster_name: str = "") ->
     return run
 
 
-def start_challenge(cluster: Cluster, challenge: Challenge, seed: int, *, by: str = "") -> ChallengeRun:
-    """Replace the state of a cluster with the start of a challenge. Its clock waits. Raises JobFailed."""
+def start_challenge(
+    cluster: Cluster,
+    challenge: Challenge,
+    seed: int,
+    *,
+    by: str = "",
+) -> ChallengeRun:
+    """Replace a cluster's state with the paused start of a challenge. Raises JobFailed."""
     simulation = _simulate(challenge, seed)
     with turn(), atomic():
         forks.reset(cluster, simulation.state, by=by)
@@ -80,11 +85,15 @@ def explore(cluster: Cluster, *, by: str = "") -> None:
 
 
 def _simulate(challenge: Challenge, seed: int) -> Simulation:
-    start = WallClock().wall() // 60 * 60 - LEAD  # on a full minute, so that the heartbeats keep their phase
-    return jobs.call(simulate, challenge, seed, start)
+    return jobs.call(simulate, challenge, seed, WallClock().wall())
 
 
-def _store(cluster: Cluster, challenge: Challenge, seed: int, simulation: Simulation) -> ChallengeRun:
+def _store(
+    cluster: Cluster,
+    challenge: Challenge,
+    seed: int,
+    simulation: Simulation,
+) -> ChallengeRun:
     fields = {
         "challenge": challenge.name,
         "seed": seed,

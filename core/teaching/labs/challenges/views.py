@@ -46,7 +46,7 @@ PHASES = {
     "same-seed": tuple(Phase),
     "new-seed": tuple(Phase),
 }
-"""The phases in which each action applies. In another one, the page that sent it was out of date."""
+"""The phases in which each action applies. In another one, its page was out of date."""
 
 
 @ensure_csrf_cookie
@@ -68,7 +68,11 @@ def start_page(request: HtmxHttpRequest) -> HttpResponse:
     return redirect("challenge-run", run.cluster.name)
 
 
-def _start_page(request: HttpRequest, problem: str = "", status: int = HTTPStatus.OK) -> HttpResponse:
+def _start_page(
+    request: HttpRequest,
+    problem: str = "",
+    status: int = HTTPStatus.OK,
+) -> HttpResponse:
     visitor = visitor_of(request)
     context: dict[str, Any] = {"challenge": challenge_named(DEFAULT), "problem": problem}
     if visitor.enrollment is not None:
@@ -127,7 +131,8 @@ def _perform(request: HttpRequest, run: ChallengeRun, action: str) -> None:
         case "explore":
             starting.explore(cluster, by=by)
         case _:
-            _play_again(request, run, run.seed if action == "same-seed" else starting.random_seed(), by)
+            seed = run.seed if action == "same-seed" else starting.random_seed()
+            _play_again(request, run, seed, by)
 
 
 def _play_again(request: HttpRequest, run: ChallengeRun, seed: int, by: str) -> None:

@@ -4,8 +4,10 @@ import re
 
 import pytest
 from django.test import Client
+from django.urls import reverse
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.instance.paths import ROOT
 from core.lib.kube.manual_roles import ManualRole
 from core.models import ChallengeRun, Cluster
 from core.simulator.engine.history import forks
@@ -14,11 +16,13 @@ from core.simulator.engine.injection.dispatch import do
 from core.simulator.engine.loop.clock_changes import skip_to
 from core.simulator.jobs.protocol import JobDied
 from core.teaching.labs.challenges import starting
+from core.teaching.labs.challenges.catalog import FOLDER
 from core.teaching.labs.challenges.progress import Phase
 from core.teaching.labs.challenges.scenario import events_of
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.people import address_of
 from tests.support.teaching.labs.challenge_games import Game
+from tools.site.play.program import UNUSED
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("wall_clock")]
 
@@ -67,6 +71,14 @@ def test_the_panel_reveals_nothing_that_is_still_to_come(game):
     assert "> 0 in the same scenario" in panel
 
 
+def test_the_copy_is_not_ahead_of_late_counts(game):
+    game.start()
+    game.run(90)
+    game.cluster.journal.filter(time__gt=game.row.began + 87).delete()
+    assert len(game.progress.kubernetes.sent) < 88
+    assert min(game.progress.player.sent) > 25
+
+
 def test_doing_nothing_ends_at_the_stop_with_both_counts(game):
     game.start()
     game.run(500)
@@ -74,7 +86,8 @@ def test_doing_nothing_ends_at_the_stop_with_both_counts(game):
     assert game.cluster.clock_base == game.row.began + 180
     assert sum(progress.player.sent) == pytest.approx(sum(progress.kubernetes.sent), rel=0.01)
     assert "Kubernetes lost fewer requests" in panel
-    assert f"<td>{sum(progress.player.failed)}</td> <td>{sum(progress.kubernetes.failed)}</td>" in panel
+    own, other = sum(progress.player.failed), sum(progress.kubernetes.failed)
+    assert f"<td>{own}</td> <td>{other}</td>" in panel
     assert "waits 50 seconds" in panel
     assert not re.search("for you, at least|extra time|not comparable", panel)
 
@@ -189,7 +202,8 @@ def test_an_invalid_seed_is_refused(client, seed):
 
 
 def test_the_text_view_has_the_counts_and_works_without_scripts(game, client):
-    assert f"{game.url}panel?text" in client.get(f"/clusters/{game.name}/text/").text
+    for page in ("text", "by-hand"):
+        assert f"{game.url}panel?text" in client.get(reverse(page, args=[game.name])).text
     response = client.post(f"{game.url}do?text", {"do": "start", "role": "endpoint-slice"})
     assert response.url == f"/clusters/{game.name}/text/"
     game.run(20)
@@ -217,3 +231,9 @@ def test_a_student_plays_it_as_an_assignment_without_points():
     assert 'data-phase="ready"' in game.post("same-seed").text
     assert game.cluster.guest
     assert work.exported()[1] == "0"
+
+
+def test_the_browser_gets_the_files_of_the_challenge():
+    paths = [path.relative_to(ROOT).as_posix() for path in FOLDER.glob("*/*")]
+    assert paths
+    assert not any(map(UNUSED.search, paths))

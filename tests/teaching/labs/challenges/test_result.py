@@ -1,4 +1,4 @@
-"""The result explains a difference only by what the counts show, and the chart draws those counts."""
+"""The result explains a difference only by the counts, and the chart draws them."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Plays the challenge on five seeds in virtual time, at the pace of a person. Use `-s` to see the counts."""
+"""Plays the challenge on five seeds at the pace of a person. Use `-s` to see the counts."""
 
 from collections import Counter
 
@@ -57,14 +57,15 @@ def from_advice(view):
 
 
 def from_card(view):
-    """Take the first choice of the first item, but bind a Pod to the running node with the fewest Pods."""
+    """Take the first choice of the first item, but bind a Pod to the emptiest running node."""
     item = next((item for role in URGENT_FIRST for item in work_of(view, role).items), None)
     action = item and item.choices[0].action
     if action is None or action.verb != Verb.BIND:
         return action
     running = view.cluster.components.filter(kind="node", state="running")
     pods = Counter(pod["spec"].get("nodeName") for pod in view.objects.all("pods", "default"))
-    return Action(Verb.BIND, action.subject, min((row.node for row in running), key=pods.__getitem__))
+    node = min((row.node for row in running), key=pods.__getitem__)
+    return Action(Verb.BIND, action.subject, node)
 
 
 @pytest.mark.parametrize("seed", SEEDS)
@@ -74,7 +75,7 @@ def test_doing_nothing_is_clearly_worse_than_careful_play(seed):
     counts = [idle.play(lambda view: None), advised.play(from_advice), quick.play(from_card)]
     nothing, advice, card = (sum(each.failed) for each in counts)
     kubernetes = sum(simulation.kubernetes.failed)
-    print(f"\n{seed=} {nothing=} {advice=} {card=} {kubernetes=}", advised.decisions, quick.decisions)
+    print(f"\n{seed=} {nothing=} {advice=} {card=} {kubernetes=}")
 
     assert nothing > 2 * max(advice, card)
     assert nothing > 3 * kubernetes
@@ -91,7 +92,7 @@ def test_doing_nothing_is_clearly_worse_than_careful_play(seed):
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_two_copies_give_identical_counts(seed):
-    first, later = (simulate(CHALLENGE, seed, start) for start in (START, START + 7 * 60))
+    first, later = (simulate(CHALLENGE, seed, start) for start in (START, START + 19 * 60))
     assert (first.experiment, first.kubernetes) == (later.experiment, later.kubernetes)
 
 

@@ -1,0 +1,60 @@
+"""The challenge in a browser, on a running instance."""
+
+import re
+
+import pytest
+from playwright.sync_api import Browser, expect
+
+from tests.support.axe import violations
+from tests.support.machine import Machine
+from tests.support.web.dashboard.fixtures import browser
+from tests.support.web.dashboard.role_card import perform
+
+__all__ = ["browser"]
+pytestmark = [pytest.mark.slow, pytest.mark.system]
+
+LAPTOP = {"width": 1366, "height": 650}
+PATIENCE = 90_000  # milliseconds
+
+
+def test_a_game_pauses_on_a_reload_and_stops_at_its_end(machine: Machine, browser: Browser) -> None:
+    origin = f"http://127.0.0.1:{machine.port}"
+    with browser.new_context(base_url=origin, viewport=LAPTOP) as context:
+        page = context.new_page()
+        form, clock = page.locator("#challenge-form"), page.locator("#challenge-clock strong")
+        page.goto("/challenge/?seed=3")
+        page.get_by_role("button", name="Open the challenge").click(timeout=PATIENCE)
+        expect(page.locator("#by-hand .by-hand")).to_be_visible(timeout=PATIENCE)
+        expect(page.locator("#programme")).to_be_hidden()
+        assert not violations(page)
+        name = page.url.split("/")[4]
+
+        page.get_by_label("Scheduler Give").uncheck()
+        page.get_by_role("button", name="Start the clock").click()
+        expect(page.locator("#challenge-news")).to_contain_text("crashed", timeout=PATIENCE)
+        page.reload()
+        expect(form).to_have_attribute("data-phase", "paused", timeout=PATIENCE)
+        (pod,) = re.findall(r"web-\S+", page.locator("#challenge-news").inner_text())
+        assert "You sent" in perform(page, f"remove-endpoint default/web default/{pod}")
+        page.wait_for_timeout(2000)  # long enough for the write to be drawn instead
+        expect(page.locator("#by-hand .by-hand")).to_be_visible()
+
+        machine.control("POST", f"/{name}/clock/speed", speed=30)
+        page.locator("#challenge-pause").click()
+        expect(form).to_have_attribute("data-phase", "finished", timeout=PATIENCE)
+        expect(clock).to_have_text("0:00")
+        expect(page.get_by_role("heading", name="Kubernetes lost fewer requests")).to_be_focused()
+        expect(form).to_contain_text("for a while: Scheduler.")
+        assert not violations(page)
+
+        page.get_by_role("button", name="Play again").click()
+        expect(clock).to_have_text("3:00", timeout=PATIENCE)
+        expect(page.locator("#by-hand-line")).not_to_contain_text("You sent", use_inner_text=True)
+        machine.control("POST", f"/{name}/clock/speed", speed=60)
+        page.get_by_role("button", name="Start the clock").click()
+        expect(form).to_have_attribute("data-phase", "finished", timeout=PATIENCE)
+
+        page.get_by_role("button", name="Hand it all back and explore").click()
+        expect(page.locator("#challenge")).to_have_count(0, timeout=PATIENCE)
+        status = machine.cluster(name).status()
+        assert (status.get("manual_roles"), status["clock"]["paused"]) == (None, False)
