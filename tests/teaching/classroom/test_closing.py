@@ -56,7 +56,7 @@ def is_handed_in(kind, due, closes, extension, way):
     if way in ("collect", "hand in"):
         return True
     if way == "end the class" and kind != "exam" and not (due or closes):
-        return kind != "cluster"  # which has no points yet
+        return kind not in ("cluster", "challenge")  # which have no points
     if extension and extension > 0:
         return False
     if kind == "exam":
@@ -86,7 +86,7 @@ def test_all_readers_agree(kind, way):
     Assignment.objects.update(manual_maximum=5, is_open_book=kind == "exam")
     work.open()
     link_to_platform()
-    points = {"cluster": 0, "exam": 2}.get(kind, 1)
+    points = {"cluster": 0, "challenge": 0, "exam": 2}.get(kind, 1)
     if kind != "exam":
         AssignmentWork.objects.update(points=points, scored=in_hours(-4))
     for (due, closes), extension in list(product(DATES, EXTENSIONS))[:: WAYS[way]]:
@@ -101,6 +101,8 @@ def test_all_readers_agree(kind, way):
             is_overdue = ((due or closes or 0) < 0 or way == "end the class") and (extension or 0) <= 0
             if kind == "cluster" and is_overdue:  # missing work counts as 0
                 expected |= {"outbox": True, "gradebook": True}
+            if kind == "challenge":  # without a maximum, a platform gets no score
+                expected["outbox"] = False
             assert found == expected, (due, closes, extension)
             transaction.set_rollback(True)
 
