@@ -12,6 +12,7 @@ const PREFETCHED = 6; // previews for the targets of a selected item
 const GHOST_TIME = 4000; // milliseconds for which a sent Pod waits for the diagram, at most
 
 export class Acting {
+  role = '';
   selected = ''; // the id of an item
   /** @type {Choice | null} The choice whose preview or response is on the line. */
   offered = null;
@@ -171,7 +172,10 @@ export class Acting {
 
   /** Call this after the cluster or the card has changed, because a preview can then be wrong. */
   update() {
-    const { offered, isReported } = this;
+    const { role = '' } = this.card.section?.dataset ?? {};
+    const { offered } = this;
+    const isReported = this.isReported && role === this.role;
+    this.role = role;
     this.previews.clear();
     if (!this.item || !this.urls) this.selected = '';
     const isOffered = offered && (this.drag || this.buttonsOf(offered.action).length > 0);

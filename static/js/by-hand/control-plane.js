@@ -1,6 +1,7 @@
 // @ts-check
-// The control plane while you have a role. etcd and the loops that still run are on the left, and the API server is
-// beside or above your card. A phone has all of them above one another. Pure.
+// The control plane while you have a role. etcd and the loops that still run are on the left, and your card is on the
+// right. The API server is between them if the card stays wide enough, and otherwise below etcd, or above the card
+// while a part is open. A phone has one column. Pure.
 /** @import {Box, Plan, State} from '../layout/types.js' */
 import {
   ETCD_WIDTH,
@@ -20,7 +21,7 @@ import { BY_HAND } from '../places.js';
 import { clamp } from '../words.js';
 
 /** @typedef {{ place: string, h: number }} Row */
-/** @typedef {{ apiserver: Box, card: Box, client?: Box }} Right */
+/** @typedef {{ apiserver: Box, card: Box }} Right */
 /** @typedef {{ open: string[], omitted: Set<string>, part?: string }} Contents */
 
 const TOP = 4;
@@ -28,12 +29,14 @@ const HEAD = 23;
 const INSET = 7;
 const BETWEEN = 4; // two cards above one another
 const LINK = 12; // between two cards that are linked, at least
+const BELOW = 10; // the same, if one is below the other
 const LANE = 14; // for the links that run down from the API server
 const CLOSED = 42; // the height of a card with two lines
 const OPEN = { apiserver: 102, loops: 124, etcd: 180 }; // the least heights of open parts
-const WIDTHS = { title: 96, loops: 256, ring: 400, apiserver: [112, 216], pill: 132 };
+const WIDTHS = { title: 96, loops: 256, ring: 400, apiserver: [112, 216] };
+const PILL = { w: 58, h: 17 }; // of the clients
 const CARD = { narrowest: 400, twoItems: 524, roomy: 790, phone: 216, heights: [170, 200] };
-const LOW = 440; // a lower pane has no height for the API server above the card
+const LOW = 440; // a lower pane has no height for the API server below etcd
 
 /**
  * Returns the cards of the left column, with their least heights.
@@ -90,44 +93,65 @@ function besideCard({ x, y, w }, middle, high) {
   return { apiserver, card: box(left, y - HEAD + INSET, x + w - left, high) };
 }
 
-/**
- * Without an open part, the API server rises into the head.
- * @type {(area: Box, open: string[], high: number) => Right}
- */
-function aboveCard({ x, y, w }, open, high) {
-  const isOpen = open.includes('apiserver');
-  const top = open.length ? y : y - HEAD + INSET;
-  const apiserver = isOpen ? box(x, top, w, OPEN.apiserver) : box(x, top, WIDTHS.apiserver[1], CLOSED);
-  const card = box(x + LANE, top + apiserver.h + 10, w - LANE, high);
-  const client = box(x + apiserver.w + 3 * LINK, top + CLOSED / 2 - 8.5, WIDTHS.pill, 17);
-  return { apiserver, card, ...(!open.length && { client }) };
+/** @type {(area: Box, isOpen: boolean) => Right} */
+function aboveCard({ x, y, w }, isOpen) {
+  const apiserver = isOpen ? box(x, y, w, OPEN.apiserver) : box(x, y, WIDTHS.apiserver[1], CLOSED);
+  return { apiserver, card: box(x + LANE, y + apiserver.h + BELOW, w - LANE, CARD.heights[0]) };
 }
 
-/** @type {(state: State, contents: Contents, inner: Box, height: number) => Right & Record<string, Box>} */
-function inColumns(state, contents, inner, height) {
+/**
+ * etcd, the API server, and the other rows beside the lane. The last one ends at the bottom of `area`, or below it.
+ * @type {(rows: Row[], area: Box, isOpen: boolean) => Record<string, Box>}
+ */
+function inOneColumn(rows, { x, y, w, h }, isOpen) {
+  const etcd = rows.find(({ place }) => place === 'etcd');
+  const apiserver = box(x, y + (etcd ? etcd.h + BELOW : 0), w, isOpen ? OPEN.apiserver : CLOSED);
+  const top = apiserver.y + apiserver.h + 2 * BETWEEN;
+  const others = rows.filter((row) => row !== etcd);
+  return {
+    ...(etcd && { etcd: box(x, y, w, etcd.h) }),
+    apiserver,
+    ...stack(others, box(x + LANE, top, w - LANE, y + h - top)),
+  };
+}
+
+/** @type {(rows: Row[], column: Box, right: number, high: number) => Record<string, Box>} */
+function inTwoColumns(rows, column, right, high) {
+  const top = column.y - HEAD + INSET;
+  const left = inOneColumn(rows, { ...column, h: top + high - column.y }, false);
+  const bottom = Math.max(top + high, ...Object.values(left).map(({ y, h }) => y + h));
+  const edge = column.x + column.w;
+  const client = box(edge - PILL.w, TOP + (HEAD - PILL.h) / 2, PILL.w, PILL.h);
+  return { ...left, client, card: box(edge + 2 * LINK, top, right - edge - 2 * LINK, bottom - top) };
+}
+
+/** @type {(state: State, contents: Contents, inner: Box, height: number) => Record<string, Box>} */
+function arrange(state, contents, inner, height) {
   const { open, part } = contents;
+  const isServerOpen = open.includes('apiserver');
   const wide = leftWidth(contents);
-  const rows = leftRows(state, contents, wide, height);
   const area = box(inner.x + wide + LINK, inner.y, inner.w - wide - LINK, 0);
+  const column = { ...inner, w: Math.max(wide, WIDTHS.loops + LANE) };
+  if (inner.w - column.w - LANE - LINK < CARD.narrowest) {
+    const rows = [...leftRows(state, contents, inner.w, height), { place: 'card', h: CARD.phone }];
+    return inOneColumn(rows, inner, isServerOpen);
+  }
+  const rows = leftRows(state, contents, wide, height);
   const high = Math.round(clamp(part ? 0 : 0.4 * height, CARD.heights[0], CARD.heights[1]));
   const needed = height < LOW || part ? CARD.narrowest : CARD.twoItems;
-  const isBeside = !open.includes('apiserver') && area.w - WIDTHS.apiserver[0] - LINK >= needed;
+  const isBeside = !isServerOpen && area.w - WIDTHS.apiserver[0] - LINK >= needed;
+  if (!isBeside && !open.length) return inTwoColumns(rows, column, inner.x + inner.w, high);
   const middle = inner.y + (rows[0]?.place === 'etcd' ? Math.min(rows[0].h, 2 * CLOSED) : CLOSED) / 2;
-  const right = isBeside ? besideCard(area, middle, high) : aboveCard(area, open, Math.max(CARD.heights[0], high - 14));
-  const bottom = Math.max(right.card.y + right.card.h, inner.y + heightOf(rows));
+  const { apiserver, card } = isBeside ? besideCard(area, middle, high) : aboveCard(area, isServerOpen);
+  const bottom = Math.max(card.y + card.h, inner.y + heightOf(rows));
   const left = stack(rows, box(inner.x, inner.y, wide, bottom - inner.y));
-  return { ...left, ...right, card: { ...right.card, h: bottom - right.card.y } };
+  return { ...left, apiserver, card: { ...card, h: bottom - card.y } };
 }
 
-/** @type {(state: State, contents: Contents, inner: Box, height: number) => Right & Record<string, Box>} */
-function inOneColumn(state, contents, { x, y, w }, height) {
-  const rows = leftRows(state, contents, w, height);
-  const etcd = rows.find(({ place }) => place === 'etcd');
-  const high = contents.open.includes('apiserver') ? OPEN.apiserver : CLOSED;
-  const apiserver = box(x, y + (etcd ? etcd.h + 10 : 0), w, high);
-  const below = [...rows.filter((row) => row !== etcd), { place: 'card', h: CARD.phone }];
-  const { card, ...loops } = stack(below, box(x + LANE, apiserver.y + high + 2 * BETWEEN, w - LANE, 0));
-  return { ...loops, ...(etcd && { etcd: box(x, y, w, etcd.h) }), apiserver, card };
+/** @type {(apiserver: Box, client: Box) => number[]} Around etcd, which lies between the two. */
+function linkToClient({ x, y, w }, client) {
+  const [edge, middle] = [x + w, client.y + client.h / 2];
+  return polyline([edge, y + 8], [edge + 7, y + 8], [edge + 7, middle], [edge, middle]);
 }
 
 /**
@@ -153,22 +177,22 @@ function linkTo(apiserver, lane, card) {
 export function layoutControl(state, contents, { x, w, height }) {
   const { open, omitted } = contents;
   const inner = box(x + INSET, TOP + HEAD, w - 2 * INSET, 0);
-  const hasColumns = inner.w - leftWidth(contents) - LINK - LANE >= CARD.narrowest;
-  const boxes = (hasColumns ? inColumns : inOneColumn)(state, contents, inner, height);
+  const boxes = arrange(state, contents, inner, height);
   const { apiserver, card, client, etcd = null, scheduler = null, controllers = null } = boxes;
-  const isBeside = card.x > apiserver.x + apiserver.w;
+  const isInColumn = apiserver.x === inner.x;
+  const isBeside = !isInColumn && card.x > apiserver.x + apiserver.w;
   const trunk = apiserver.x + (isBeside ? apiserver.w / 2 : LANE / 2 - 1);
   const control = box(x, TOP, w, card.y + card.h + INSET - TOP);
-  const frame = frameAround(control, HEAD, hasColumns ? apiserver : null);
+  const frame = frameAround(control, HEAD, isInColumn ? null : apiserver);
   if (isBeside) frame.client = narrowed(frame.client, apiserver.w + LINK);
-  const linked = { scheduler, controllers, [BY_HAND]: card, ...(client && { client }) };
+  const linked = { scheduler, controllers, [BY_HAND]: card };
   const links = Object.entries(linked).map(([place, each]) => [place, linkTo(apiserver, trunk, each)]);
   const hasRing = open.includes('etcd');
   return {
     ...frame,
-    ...(client && { client, fold: { ...frame.fold, w: apiserver.x - frame.fold.x - BETWEEN } }),
+    ...(client && { client, fold: { ...frame.fold, w: client.x - frame.fold.x - BETWEEN } }),
     ...{ etcd, apiserver, scheduler, controllers, card, trunk },
-    links: Object.fromEntries(links),
+    links: { ...Object.fromEntries(links), ...(client && { client: linkToClient(apiserver, client) }) },
     members: etcd && !hasRing && !omitted.has('etcd-members') ? membersIn(state.members, etcd) : [],
     ring: hasRing ? layoutRing(state.members, etcd) : undefined,
     stages: open.includes('apiserver') ? layoutStages(apiserver) : undefined,

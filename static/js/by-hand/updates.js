@@ -12,7 +12,7 @@ const PEEK = 24; // pixels of an item that may be cut off while it counts as in 
 function emptyPlace(item) {
   const copy = /** @type {HTMLElement} */ (item.cloneNode(true));
   for (const name of ['data-work-item', 'data-contains', 'data-selected', 'style']) copy.removeAttribute(name);
-  for (const part of all(copy, '.work-choices, .timer')) part.remove();
+  for (const part of all(copy, '.work-choices, .work-detail, .timer')) part.remove();
   copy.toggleAttribute('data-done', true);
   copy.ariaHidden = 'true';
   return copy;
@@ -26,7 +26,8 @@ function emptyPlace(item) {
 function holdItems(content, pointed) {
   const list = /** @type {HTMLElement} */ (pointed.parentElement);
   const shown = all(list, ':scope > *');
-  const next = content.getElementById(list.id) ?? /** @type {HTMLElement} */ (list.cloneNode());
+  const next = content.getElementById(list.id);
+  if (!next) return []; // without work, the card has nothing to press by mistake
   const items = new Map([...next.children].map((item) => [item.id, item]));
   const ids = shown.map(({ id }) => id);
   const index = ids.indexOf(pointed.id);
@@ -35,7 +36,6 @@ function holdItems(content, pointed) {
   const order = heldOrder(ids, [...items.keys()], index, inSight);
   if (!order.includes(pointed.id)) return [];
   next.replaceChildren(...order.map((id) => items.get(id) ?? emptyPlace(shown[ids.indexOf(id)])));
-  if (!list.closest('details')) content.getElementById('work-idle')?.replaceWith(next);
   return shown.slice(0, index + 1).map((item) => parseFloat(getComputedStyle(item).width));
 }
 

@@ -177,6 +177,7 @@ def test_the_card_follows_the_tab_the_view_and_the_time(browser: Browser, cluste
         page = visit.page
         assert "You sent" in perform(page, "bind default/w* worker-1")
         button = button_of(page, "add-endpoint default/web default/w*")
+        expect(visit.line).to_contain_text("Drag an item")
         page.locator('[data-clock="pause"]').click()
         page.reload()
         expect(button).to_be_visible()

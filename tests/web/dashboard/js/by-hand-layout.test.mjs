@@ -19,6 +19,7 @@ import { columns, pod, snapshot } from './pictures.mjs';
 const ALL_ROLES = ['replicaset', 'scheduler', 'endpoint-slice', 'node'];
 // What is left of a window of 1366 × 650 for the diagram.
 const PANES = { dashboard: [1010, 470], lab: [980, 550], narrowLab: [900, 550], challenge: [1336, 384] };
+const SMALL_PANES = [[800, 550], [390, 440]];
 const WEB = { resource: 'deployments.apps', key: 'default/web', desired: 7, existing: 6, ready: 5, updated: 6 };
 const PODS = Object.fromEntries([
   ...[1, 2, 3, 1, 2].map((node, index) => [`default/web-${index}`, pod(`worker-${node}`)]),
@@ -103,7 +104,7 @@ test('a lab can omit any card but the API server, and not the gauges of the sche
   const names = ['etcd-members', 'etcd', 'apiserver', 'scheduler', 'controllers', 'node-usage'];
   for (let set = 0; set < 2 ** names.length; set += 1) {
     const omit = names.filter((_, index) => set & (1 << index));
-    for (const size of [PANES.lab, [390, 440]]) {
+    for (const size of [PANES.lab, ...SMALL_PANES]) {
       const { plan, text } = picture(cluster(['scheduler']), size, { omit });
       assert.match(text, /API server/);
       assert.match(text, /CPUs/);
