@@ -42,6 +42,7 @@ class Visit:
         return self.page.locator(f'#picture .room[data-opens="node/{name}"]')
 
     def drag(self, item: Locator, target: Locator) -> None:
+        expect(item).to_be_visible()
         self.page.mouse.move(*center_of(item.locator(".work-shape")))
         self.page.mouse.down()
         self.page.mouse.move(*center_of(target), steps=3)
@@ -109,9 +110,16 @@ def test_a_mouse_drags_or_selects_a_pod_and_sends_once(browser: Browser, cluster
 
 
 def test_the_keyboard_alone_does_the_work_and_reads_a_refusal(browser: Browser, cluster: ClusterClient) -> None:
+    def bind_b_first(route: Route) -> None:
+        binding = {"metadata": {"name": "b"}, "target": {"kind": "Node", "name": "worker-2"}}
+        if "%2Fb+" in (route.request.post_data or ""):
+            assert cluster.post(f"{PODS}/b/binding", {"apiVersion": "v1", "kind": "Binding", **binding}).ok
+        route.continue_()
+
     cluster.fault("take-over", "scheduler")
     with visiting(browser, cluster) as visit:
         page, focused = visit.page, visit.page.locator(":focus")
+        page.route("**/do/by-hand", bind_b_first)
         for name in ("a", "b", "c"):
             visit.add_pod(name)
         page.get_by_role("button", name="Hand it back").focus()
@@ -123,12 +131,6 @@ def test_the_keyboard_alone_does_the_work_and_reads_a_refusal(browser: Browser, 
         expect(focused).to_have_attribute("data-action", "bind default/b worker-1")
         expect(visit.line).to_have_attribute("data-previewed", "bind default/b worker-1")
 
-        def bind_first(route: Route) -> None:
-            binding = {"metadata": {"name": "b"}, "target": {"kind": "Node", "name": "worker-2"}}
-            assert cluster.post(f"{PODS}/b/binding", {"apiVersion": "v1", "kind": "Binding", **binding}).ok
-            route.continue_()
-
-        page.route("**/do/by-hand", bind_first, times=1)
         page.keyboard.press("Enter")
         expect(page.locator('#said[data-tone="bad"]')).to_contain_text("already assigned")
         assert [visit.node_of(name) for name in "abc"] == ["worker-2", "worker-2", ""]

@@ -19,7 +19,10 @@ import { columns, pod, snapshot } from './pictures.mjs';
 const ALL_ROLES = ['replicaset', 'scheduler', 'endpoint-slice', 'node'];
 // What is left of a window of 1366 × 650 for the diagram.
 const PANES = { dashboard: [1010, 470], lab: [980, 550], narrowLab: [900, 550], challenge: [1336, 384] };
-const SMALL_PANES = [[800, 550], [390, 440]];
+const SMALL_PANES = [
+  [800, 550],
+  [390, 440],
+];
 const WEB = { resource: 'deployments.apps', key: 'default/web', desired: 7, existing: 6, ready: 5, updated: 6 };
 const PODS = Object.fromEntries([
   ...[1, 2, 3, 1, 2].map((node, index) => [`default/web-${index}`, pod(`worker-${node}`)]),
