@@ -123,7 +123,7 @@ test('a status that names only what changed leaves the rest as it was', () => {
   assert.equal(after.components, before.components);
   assert.deepEqual([cutFrom(after, 'node/worker-1'), cutFrom(after, 'apiserver')], [['apiserver'], ['node/worker-1']]);
   const regions = changed(before, after);
-  assert.ok(regions.has('nodes') && !regions.has('controllers'));
+  assert.ok(regions.has('nodes') && !regions.has('scheduler'));
 });
 
 test('a component or member that stops is seen to have stopped', () => {
