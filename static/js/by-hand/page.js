@@ -126,6 +126,7 @@ export async function mountCard(play, time) {
   bindInput(acting, picture.viewport);
   bindEscape(acting, drag, advice);
   on('diagram:drawn', () => acting.draw());
+  on('step:changed', () => acting.select(''));
   keepDiagramCurrent(play, card);
   followCluster(play, source);
   picture.card = card;

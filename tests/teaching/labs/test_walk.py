@@ -30,7 +30,7 @@ WALKED = {
     "05-the-gatekeepers": Mouse,
     "06-five-wanted": Keys,
     "12-blind-drill": Mouse,
-    "intro-how-kubernetes-works": Mouse,
+    "intro-how-kubernetes-works": Finger,
 }
 OWN_KUBECTL = {"05-the-gatekeepers"}
 CONTROLS = {"kubectl": "terminal", "$": "terminal", **dict.fromkeys(VERBS, "fault button"), "hand-back": "card"}
