@@ -43,4 +43,5 @@ def lab_list(names: Iterable[str], progress: Progress) -> LabList:
 
 def visible_labs(request: HttpRequest, progress: Progress) -> Tally:
     """Return every lab that the visitor may see, in the order of the catalog, without reading the built-in ones."""
-    return progress.tally((LAB, name) for name in visible(request, dict.fromkeys(lab_names())))
+    parts = lab_parts(visible(request, dict.fromkeys(lab_names())))
+    return progress.tally((LAB, name) for part in parts for name in part.labs)

@@ -52,6 +52,7 @@ def test_learn_shows_a_picture_for_each_topic_and_says_where_to_start(client: Cl
     current = [each for tile in tiles for each in tile.walk() if "aria-current" in each.attributes]
     assert current == tiles[0].all("button")
     assert all(tile.by_class("thumbnail") for tile in tiles)
+    assert page.by_class("lab-progress")[0].all("i")[0].attributes["data-standing"] == "next"
     assert "Start here" in page.by_class("up-next")[0].label
 
 
