@@ -80,6 +80,7 @@ def test_saved_diagram_looks_like_the_page(
     open_page.goto(f"{open_page.url.partition('?')[0]}?level={level}")
     pod = open_page.locator(f"{diagram} [data-inspect^='pod/default/web-'] text").first
     expect(pod).to_be_visible()
+    expect(open_page.locator("#faults")).to_have_text("Healthy", timeout=90_000)  # both files show the same state
     svg, png = saved(open_page, "svg", tmp_path), saved(open_page, "png", tmp_path)
     assert (svg.name, png.name) == (f"demo-{level}.svg", f"demo-{level}.png")
 
