@@ -366,6 +366,7 @@ def test_two_endings_home_and_a_script(visit: Visit) -> None:
     one.press("[data-delete] button", "#question")
     one.judge("really delete?", "#question")
     one.page.keyboard.press("Escape")
+    one.press("#way-teach .button", "#demo-topics")
     one.press("[action^='/scripts/'] button", "#picture .hit")
     one.judge("labs/showing.html")
 
