@@ -11,6 +11,7 @@ from core.analysis.readmodel.isolation import isolating
 from core.analysis.why.answer import Answer, Chain, Clause, Next, clause, waits, worst
 from core.analysis.why.containers import without_commands
 from core.analysis.why.held_work import without_empty_promises
+from core.analysis.why.missing_defaults import with_missing_default
 from core.analysis.why.questions import about
 from core.analysis.why.subjects import Subject, UnknownSubject, subject_at
 from core.analysis.why.symptoms import NOT_READY, UNREADABLE
@@ -91,7 +92,7 @@ def _gap(subject: Subject, text: str) -> Clause:
 def _first_answer(view: View, subject: Subject) -> Answer | None:
     found = next(filter(None, (question.why(view, subject) for question in about(subject))), None)
     if found is not None and subject.obj:
-        found = without_empty_promises(view, found)
+        found = without_empty_promises(view, with_missing_default(view, subject, found))
     if found is None or view.shows_commands or subject.kind not in ("pods", "jobs.batch"):
         return found
     pod = template_of(subject.obj) | {"metadata": subject.obj["metadata"]}

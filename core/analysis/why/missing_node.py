@@ -10,6 +10,8 @@ from core.lib.kube.objects import Obj, condition, is_deleting
 from core.lib.kube.pods import is_finished, is_mirror, node_of
 from core.lib.language import tr
 
+COLLECTOR = "controller/podgc"
+
 
 def names_missing_node(objects: Objects, pod: Obj) -> bool:
     """A Pod that the scheduler has bound, or that a kubelet has reported, has the condition PodScheduled."""
@@ -23,7 +25,7 @@ def why(view: View, pod: Subject) -> Answer | None:
         return None
     text = tr("{subject} has the nodeName {name}, but no node has that name", subject=pod.first, name=node_of(pod.obj))
     advice = tr("Correct nodeName, or remove it so that the scheduler chooses a node.")
-    deletion = Next(tr("the Pod garbage collector deletes the Pod unless that node registers"), None, pod.address)
+    deletion = Next(tr("the Pod garbage collector deletes the Pod unless that node registers"), None, COLLECTOR)
     reference = next(iter(broken_references(view, pod.source, Kind.NODE_AFFINITY)), None)
     failure = with_reference(view, fails(text, pod.address, "spec.nodeName"), reference, advice)
     return answer(in_status("Pending"), failure, then=deletion)
