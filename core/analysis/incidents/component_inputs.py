@@ -76,6 +76,8 @@ def _process(view: ClusterView, target: str) -> Iterator[Input]:
     if node := node_holding(view, target):
         yield Faults(f"node/{node}", OUTAGES)
         yield Files(node, (paths.manifest(STATIC_PODS[kind_of(target)]),), target)
+        starters = (view.parts.get(f"{kind}/{node}") for kind in UNIT_FILES)
+        yield from (Faults(part.target, OUTAGES, Weight.USED) for part in starters if part and not part.runs)
 
 
 def of_disabled_loops(view: ClusterView, target: str) -> Iterator[Input]:

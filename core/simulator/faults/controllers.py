@@ -33,6 +33,7 @@ ITEM_ADDED = noted("-{item} was added to --controllers in the controller manager
 ITEM_REMOVED = noted("{item} was enabled in --controllers in the controller manager's manifest")
 KUBELET_RESTARTS = noted("{edit}, so the kubelet restarts it")
 NOT_STARTED = noted("{edit}, which takes effect when a kubelet next starts it")
+OLD_PROCESS_KILLED = noted("the old process was killed, so no controller runs until then")
 LEASE_WAIT = noted("its controllers wait until the old leader's Lease has expired")
 NEW_GRACE_PERIOD = noted("the node controller's grace period starts again")
 
@@ -140,11 +141,12 @@ def _edit_manifests(
 ) -> Iterator[str]:
     """The old processes stop at once, so that none runs the loop while a kubelet is slow."""
     request_edit(act.transaction, loop, is_enabled=is_enabled)
-    for row in managers:
-        static_pods.stop(act.transaction, row.target, row)
+    stopped = [row for row in managers if static_pods.stop(act.transaction, row.target, row)]
     edit = (ITEM_REMOVED if is_enabled else ITEM_ADDED).format(item=flag_item(loop))
     if not any(static_pods.can_start(act.transaction, row.target) for row in managers):
         yield NOT_STARTED.format(edit=edit)
+        if stopped:
+            yield OLD_PROCESS_KILLED
         return
     yield KUBELET_RESTARTS.format(edit=edit)
     yield from _after_restart(act, managers)

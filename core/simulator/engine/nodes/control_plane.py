@@ -25,6 +25,7 @@ from core.lib.kube.controlplane import (
     ADMISSION,
     APISERVER,
     CONFIGURATION,
+    CONTROLLER_MANAGER,
     KUBE_PROXY,
     STATIC_PODS,
     is_control_plane,
@@ -106,11 +107,12 @@ class ControlPlane:
             killed = static_pods.killed_on(machine)
             self._move_manifests(machine.node, killed)
             self._edit_manifest(machine)
+            edited = (CONTROLLER_MANAGER,) if controllers.edits_on(machine) else ()
             for kind in self._nodes[machine.node]:
                 server = self.server(machine.node, kind)
                 state = states.get(target_on(kind, machine.node), State.STOPPED)
                 if server is not None and server.is_started and state == State.STOPPED:
-                    self._end(machine.node, server, is_killed=kind in killed)
+                    self._end(machine.node, server, is_killed=kind in killed or kind in edited)
 
     def save(self, transaction: Transaction, topology: int) -> None:
         """Start and stop the rows, unless they have changed since `follow` saw the number `topology`."""
