@@ -84,12 +84,6 @@ def is_taken(transaction: Transaction, target: str) -> bool:
     return is_scheduler and controllers.open_faults(transaction, SCHEDULER).exists()
 
 
-def mark_schedulers(transaction: Transaction, *, is_killed: bool) -> None:
-    """Ask the driver to move the scheduler's manifest on every control plane node."""
-    for machine in static_pods.machines_of(transaction):
-        static_pods.mark_killed(transaction, machine, SCHEDULER, is_killed=is_killed)
-
-
 def apply_to_new_machine(transaction: Transaction, machine: Component) -> None:
     """Keep the controllers that are off disabled on a control plane node that has yet to join."""
     faults = controllers.open_faults(transaction).exclude(target=SCHEDULER)
@@ -105,20 +99,26 @@ def role_of(verb: str, target: str) -> ManualRole:
     return role
 
 
+def _mark_schedulers(transaction: Transaction, *, is_killed: bool) -> None:
+    """Ask the driver to move the scheduler's manifest on every control plane node."""
+    for machine in static_pods.machines_of(transaction):
+        static_pods.mark_killed(transaction, machine, SCHEDULER, is_killed=is_killed)
+
+
 def _stop_schedulers(act: Act) -> str:
     for row in act.cluster.components.filter(kind=SCHEDULER):
         forget(act, row)
         static_pods.stop(act.transaction, row.target, row)
     if not act.cluster.is_kubeadm:
         return SCHEDULER_STOPPED
-    mark_schedulers(act.transaction, is_killed=True)
+    _mark_schedulers(act.transaction, is_killed=True)
     return SCHEDULER_MOVED.format(path=static_pods.moved_manifest(SCHEDULER))
 
 
 def _start_schedulers(act: Act) -> str:
     rows = list(act.cluster.components.filter(kind=SCHEDULER))
     if act.cluster.is_kubeadm:
-        mark_schedulers(act.transaction, is_killed=False)
+        _mark_schedulers(act.transaction, is_killed=False)
         if not any(static_pods.can_start(act.transaction, row.target) for row in rows):
             return SCHEDULER_WAITS
         result = SCHEDULER_MOVED_BACK

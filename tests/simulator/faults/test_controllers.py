@@ -2,6 +2,8 @@
 
 import pytest
 
+from core.journal.events import Intervened
+from core.journal.sentences import sentence
 from core.kubernetes.controllers import REGISTRY
 from core.simulator.faults import NothingToDo
 from core.simulator.faults.controller_names import NAMES, controller_target
@@ -13,6 +15,7 @@ from tests.support.analysis.manual_roles import (
     flag_on,
     running_loops,
     shell,
+    view_of,
     web_world,
 )
 
@@ -112,12 +115,28 @@ def test_the_fault_edits_the_manifest_of_a_node_that_is_off():
     assert faults_of(world) == ["disabled controller/job"]
 
 
-@pytest.mark.parametrize("members", [1, 3])
-def test_editing_the_manifest_back_ends_the_fault(members):
-    world = web_world("kubeadm", members)
+def test_editing_the_manifest_back_ends_the_fault():
+    world = web_world("kubeadm")
     do(world, "disable controller/job")
     shell(world, f"sed -i 's/,-job//' {MANAGER}")
     world.run(40)
     assert faults_of(world) == []
     assert "job" in running_loops(world)
-    assert flag_on(world, members) == KUBEADM_FLAG
+    assert last_verb(world).endswith("because its manifest on control-plane-1 was changed")
+
+
+def test_an_edit_on_one_node_leaves_the_other_manifests_alone():
+    world = web_world("kubeadm", 3)
+    do(world, "disable controller/job")
+    shell(world, f"sed -i 's/,-job//' {MANAGER}")
+    world.run(40)
+    assert faults_of(world) == []
+    assert [flag_on(world, number).endswith("-job") for number in (1, 2, 3)] == [False, True, True]
+    assert last_verb(world).endswith("that does not change the other control plane nodes")
+    do(world, "enable controller/job")
+    assert [flag_on(world, number) for number in (1, 2, 3)] == [KUBEADM_FLAG] * 3
+    assert "job" in running_loops(world)
+
+
+def last_verb(world):
+    return sentence(view_of(world).journal(Intervened, most=1)[0].event)

@@ -6,7 +6,7 @@ import pytest
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.manual_roles import ManualRole
-from core.simulator.faults import NothingToDo
+from core.simulator.faults import NothingToDo, UnknownTarget
 from tests.support.analysis.manual_roles import (
     LAYOUTS,
     MANAGER,
@@ -23,6 +23,7 @@ from tests.support.web.dashboard.demo import moment_of
 pytestmark = pytest.mark.django_db
 
 LOOPS = {role.value for role in ManualRole}
+ELECTED = ("scheduler", "controller-manager")
 
 
 @pytest.mark.parametrize(("layout", "members", "seconds"), [("managed", 1, 1), ("kubeadm", 1, 5), ("kubeadm", 3, 25)])
@@ -65,6 +66,13 @@ def test_handing_back_starts_a_process_that_a_fault_had_stopped(layout, verb, ro
     do(world, f"hand-back {role.target}")
     assert role.value in running_loops(world)
     assert all(part.runs for part in moment_of(world).parts.values())
+
+
+def test_a_standby_that_does_not_exist_cannot_be_taken_over():
+    world = web_world()
+    with pytest.raises(UnknownTarget):
+        do(world, "take-over scheduler-2")
+    assert roles_of(world) == ()
 
 
 def test_a_role_replaces_the_fault_that_disabled_its_controller():
@@ -113,6 +121,12 @@ def test_restoring_the_manifest_by_hand_ends_the_role(members, role, command):
     shell(world, command)
     world.run(40)
     assert roles_of(world) == ()
+    for number in range(2, members + 1):
+        scheduler, manager = (view_of(world).parts[f"{kind}-{number}"] for kind in ELECTED)
+        assert scheduler.runs == (role is not ManualRole.SCHEDULER)
+        assert ("node" in manager.disabled_loops) == (role is ManualRole.NODE_LIFECYCLE)
+        shell(world, command, number)
+        world.run(40)
     assert role.value in running_loops(world)
     assert all(part.runs and not part.disabled_loops[2:] for part in moment_of(world).parts.values())
 

@@ -2,7 +2,7 @@
 
 A verb asks for an edit on each control plane machine, and `make_edits` makes it. In the other
 direction, a process that starts with a loop that should be off shows that a user has edited or
-moved a manifest back. That ends the fault or the role on all nodes.
+moved a manifest back. That ends the fault or the role, but changes no file on another node.
 """
 
 from collections.abc import Iterable
@@ -18,12 +18,16 @@ from core.lib.kubeadm import paths
 from core.lib.language import noted
 from core.models import Component, Fault
 from core.simulator.engine.nodes import controllers_flag
-from core.simulator.faults import controllers, manual_roles, static_pods
+from core.simulator.faults import controllers, static_pods
 from core.simulator.faults.active import active_faults, effects_of
 from core.simulator.faults.controller_names import NAMES
 
 MANAGER_MANIFEST = paths.manifest(STATIC_PODS[CONTROLLER_MANAGER])
 RUNS_AGAIN = noted("{target} runs again, because its manifest on {node} was changed")
+ONE_NODE_CHANGED = noted(
+    "{target} is no longer off on {node}, because its manifest there was changed; "
+    "that does not change the other control plane nodes"
+)
 
 
 def make_edits(files: NodeFiles, machine: Component, now: float) -> dict[str, bool]:
@@ -65,7 +69,7 @@ def admit(
     if any(_still_holds(fault, manifest or "") for fault in faults):
         return False
     for fault in faults:
-        _end(transaction, fault, files.node)
+        _end(transaction, fault, machine)
         machine.refresh_from_db(fields=["settings"])
     return True
 
@@ -90,14 +94,23 @@ def _still_holds(fault: Fault, manifest: str) -> bool:
     return loop in NAMES and controllers_flag.disables(manifest, loop)
 
 
-def _end(transaction: Transaction, fault: Fault, node: str) -> None:
-    before = active_faults(transaction)
+def _end(transaction: Transaction, fault: Fault, machine: Component) -> None:
+    before, machines = active_faults(transaction), static_pods.machines_of(transaction)
     fault.healed = transaction.now
     fault.save(update_fields=["healed"])
     if fault.target == SCHEDULER:
-        manual_roles.mark_schedulers(transaction, is_killed=False)
+        static_pods.mark_killed(transaction, machine, SCHEDULER, is_killed=False)
     else:
-        controllers.request_edit(transaction, controllers.loop_of(fault.target), is_enabled=True)
-    verb, message = UNDO[fault.kind].undo, RUNS_AGAIN.format(target=fault.target, node=node)
+        _cancel_edits(transaction, machines, controllers.loop_of(fault.target))
+    verb, node = UNDO[fault.kind].undo, machine.node
+    text = ONE_NODE_CHANGED if len(machines) > 1 else RUNS_AGAIN
+    message = text.format(target=fault.target, node=node)
     effects = effects_of(verb, fault.target, "", before, active_faults(transaction))
     transaction.record(Intervened(verb, fault.target, "", f"root@{node}", message, effects))
+
+
+def _cancel_edits(transaction: Transaction, machines: list[Component], loop: str) -> None:
+    """A node that has no manifest yet must not get the flag of a fault that has ended."""
+    for machine in machines:
+        others = {each: on for each, on in controllers.edits_on(machine).items() if each != loop}
+        controllers.set_edits(transaction, machine, others)
