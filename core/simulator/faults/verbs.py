@@ -95,7 +95,8 @@ def act(
     if verb == "take-over" and not manual_roles.offers_manual_roles(cluster):
         raise NothingToDo(manual_roles.NOT_OFFERED)
     if verb in CONTROLLER_VERBS:
-        target = loop_target(verb, target, peer)
+        named, target = target, loop_target(verb, target, peer)
+        kind_of(cluster, named)  # raises UnknownTarget for a standby that does not exist
     with Group(cluster.pk, now).transaction() as transaction:
         kind = MACHINE if verb == ADD else kind_of(transaction.cluster, target)
         handler = TABLE[kind].get(verb) or (API_SERVER_LINKS.get(verb) if target == APISERVER else None)
