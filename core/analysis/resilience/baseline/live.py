@@ -23,7 +23,7 @@ from core.lib.kube.pods import is_finished
 from core.lib.kube.requests import Request
 from core.lib.kube.resources import CRDS
 from core.lib.language import noted
-from core.models import LOAD, ChaosExperiment, Cluster
+from core.models import LOAD, TAKEN_OVER, ChaosExperiment, Cluster
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
@@ -36,6 +36,7 @@ GATEWAY_API = "gateway.networking.k8s.io"
 RECOVERY_SECONDS = 60
 
 RECOVERED = noted("The copy first recovers from the active faults on: {verbatim}.")
+HANDED_BACK = noted("The copy first hands back what you have taken over: {verbatim}.")
 STOPPED = noted("The running chaos experiment is stopped in the copy.")
 CORDONED = noted("Node {name} is cordoned, and stays so in the copy.")
 
@@ -86,7 +87,7 @@ def _list_untested(runner: Runner, plan: Plan) -> None:
 
 
 def _recover(runner: Runner, plan: Plan) -> None:
-    """End all faults but load, so that each row shows the effect of its own fault."""
+    """End all roles and all faults but load, so that each row shows the effect of its own fault."""
     cluster, now = runner.cluster, runner.clock.now
     if experiment := ChaosExperiment.running(cluster.pk):
         chaos.cancel(cluster, experiment, now)
@@ -95,9 +96,12 @@ def _recover(runner: Runner, plan: Plan) -> None:
     for action in filter(None, map(undo_of, faults)):
         with suppress(NothingToDo, UnknownTarget):  # restarting a node also restarts its components
             runner.act(*action)
+    roles = [effect for effect in faults if effect.kind == TAKEN_OVER]
+    others = [effect for effect in faults if effect.kind != TAKEN_OVER]
+    for text, effects in ((RECOVERED, others), (HANDED_BACK, roles)):
+        if targets := ", ".join(sorted({effect.target for effect in effects})):
+            plan.assumptions.append(Assumption(text.format(verbatim=targets)))
     if faults:
-        targets = ", ".join(sorted({effect.target for effect in faults}))
-        plan.assumptions.append(Assumption(RECOVERED.format(verbatim=targets)))
         runner.run(RECOVERY_SECONDS)
     for node in objects_of(runner, "nodes"):
         if node["spec"].get("unschedulable"):

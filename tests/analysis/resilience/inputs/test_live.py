@@ -7,6 +7,7 @@ from core.analysis.resilience.baseline.applying import apply_all
 from core.analysis.resilience.baseline.deployment import START
 from core.analysis.resilience.manifests import BadInput
 from core.analysis.resilience.results import Options
+from core.lib.kube.manual_roles import ManualRole
 from core.models import Cluster
 from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.creation import clusters
@@ -47,6 +48,25 @@ def test_the_control_plane_of_kubeadm_is_not_part_of_the_application():
     runner.run(5)
     baseline = from_checkpoint(runner.state(), Options())
     assert (baseline.workloads, baseline.services, baseline.nodes) == (("Deployment/default/web",), ("default/web",), 2)
+
+
+@pytest.mark.parametrize("shape", [{}, {"layout": "kubeadm", "members": 3}], ids=["managed", "kubeadm"])
+def test_the_copy_hands_the_roles_back_and_enables_the_controllers(shape):
+    runner = running(workers=2, **shape)
+    for role in ManualRole:
+        runner.act("take-over", role.target)
+    runner.act("disable", "controller/deployment")
+    runner.run(25)
+    apply_all(runner, read(web(replicas=2)).documents)
+    runner.act("kill", "controller-manager")
+    before = faults_in(runner.cluster, runner.clock.now)
+    baseline = from_checkpoint(runner.state(), Options())
+    copy = Runner.restore(baseline.checkpoint)
+    assert (baseline.services, baseline.start_incident) == (("default/web",), None)
+    assert lines_with(baseline.assumptions, "hands back")
+    assert "scheduler" not in str(lines_with(baseline.assumptions, "active faults"))
+    assert {each.kind for each in faults_in(copy.cluster, copy.clock.now)} <= {"load"}
+    assert faults_in(runner.cluster, runner.clock.now) == before
 
 
 def test_a_change_is_rolled_out():

@@ -155,6 +155,13 @@ def test_changing_what_is_measured_does_not_count(lab):
     assert problems(bypass, "run 2s") == ["Requests were answered without the Service api."]
 
 
+@pytest.mark.parametrize("line", ["disable controller/taint-eviction", "take-over controller/node"])
+def test_a_design_without_one_of_the_controllers_does_not_count(lab, line):
+    designed = jobs.play(state(), read_script("test", f"> {line}"))
+    problems = jobs.call(measure, designed, lab.beginning, lab.experiment).problems
+    assert problems == ["The cluster has a fault, or a chaos experiment is running."]
+
+
 def test_review_has_the_design_that_met_the_objective(monkeypatch):
     monkeypatch.setattr(GameDaySession, "_measure", lambda *_: Result([10], 40, 80))
     work = Assigned("game-day/short")
