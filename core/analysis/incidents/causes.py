@@ -6,15 +6,15 @@ from functools import cached_property
 from math import inf
 from typing import NamedTuple
 
-from core.analysis.gaps.availability import disabled_by_faults
 from core.analysis.incidents import evidence, service_inputs
 from core.analysis.incidents.call_inputs import call_onset
 from core.analysis.incidents.candidates import Candidate, best, joined
 from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
-from core.analysis.incidents.component_inputs import needed_component, of_component, of_disabled_loops
+from core.analysis.incidents.component_inputs import needed_component, of_component
 from core.analysis.incidents.components import component_problems
 from core.analysis.incidents.deadlines import created
 from core.analysis.incidents.explanations import Step, steps_of
+from core.analysis.incidents.flag_causes import cause_behind, flag_cause
 from core.analysis.incidents.held_gaps import explains_failure
 from core.analysis.incidents.inputs import Faults, Weight, missing
 from core.analysis.incidents.objects import JOBS, object_problems, pod_warn_at, workload_of
@@ -106,7 +106,7 @@ class CauseFinder:
         if problem.fault:
             return Finding(problem.subject, best(self.log, [Faults(problem.target, (problem.fault,))], None))
         if problem.has_disabled_loops:
-            return Finding(problem.subject, best(self.log, of_disabled_loops(self.view, problem.target), None))
+            return Finding(problem.subject, flag_cause(self.view, self.log, problem.target))
         if problem.target and problem.source != Source.CONTROL_PLANE:
             root = problem.subject.replace("component/runtime/", "node/")  # the node reports that its runtime is down
             return Finding(root, self._of_component(problem.target))
@@ -208,8 +208,8 @@ class CauseFinder:
         if holder := self._holder_of(subject):
             return self.find(holder)
         for _, answer in self.steps(subject)[-1:]:
-            if answer.because in disabled_by_faults(self.view):
-                return Finding(answer.because, best(self.log, of_disabled_loops(self.view, answer.because), None))
+            if candidate := cause_behind(self.view, self.log, answer.because):
+                return Finding(answer.because, candidate)
         if role := role_behind(self.view, subject):
             return Finding(role.target, best(self.log, of_role(self.view, role, subject), None))
         findings = []

@@ -4,7 +4,11 @@ import pytest
 
 from core.analysis.incidents.grouping import incidents
 from core.analysis.why.chains import ask
-from tests.support.analysis.manual_roles import do, view_of, web_world
+from core.lib.kube.controlplane import CONTROLLER_MANAGER as KIND
+from core.lib.kube.controlplane import target_on
+from core.lib.kube.holders import leader_of
+from core.lib.kube.resources import LEASES
+from tests.support.analysis.manual_roles import MANAGER, do, shell, view_of, web_world
 from tests.support.builders import make_pod
 from tests.support.kubernetes.controllers.stage import deployment
 
@@ -90,3 +94,25 @@ def test_a_controller_manager_that_no_kubelet_restarts_has_not_crashed():
     assert "code 1." not in " ".join(each.text for each in ask(view, "controllers/").clauses)
     causes = {each.target: found.cause for found in incidents(view) for each in found.problems}
     assert causes["controller-manager"].summary == "kubelet/control-plane-1 was killed by ann"
+
+
+def test_an_edit_of_the_flag_is_the_cause_of_what_fails_without_the_controller():
+    world = web_world("kubeadm")
+    shell(world, f"sed -i 's/tokencleaner/&,-serviceaccount/' {MANAGER}")
+    world.run(25)
+    deployment_in_new_namespace(world)
+    world.run(140)
+    (incident,) = incidents(view_of(world))
+    assert incident.cause.summary == f"root edited {MANAGER} on control-plane-1"
+
+
+def test_a_fault_stays_the_cause_on_the_nodes_that_still_have_its_flag():
+    world = web_world("kubeadm", 3)
+    do(world, "disable controller/deployment")
+    lease = world.get(LEASES, "kube-system", "kube-controller-manager")
+    standby = next(each for each in (1, 2) if target_on(KIND, f"control-plane-{each}") != leader_of(KIND, lease))
+    shell(world, f"sed -i 's/,-deployment//' {MANAGER}", standby)
+    world.patch("deployments.apps", "default", "web", {"spec": {"replicas": 3}})
+    world.run(60)
+    (incident,) = incidents(view_of(world))
+    assert incident.cause.summary == "controller/deployment was disabled by ann"
