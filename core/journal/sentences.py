@@ -154,7 +154,8 @@ def intervened(event: Intervened) -> str:
     """Describe a fault that was injected or undone, with its target and its actor."""
     if event.verb == "kill" and event.target.startswith(POD):
         return tr("the processes of {pod} were killed{by}", pod=event.target.removeprefix(POD), by=_by(event.by))
-    if event.verb in ("enable", "hand-back") and event.by.startswith("root@"):  # by an edit on that node
+    is_manifest_edit = event.verb in ("enable", "hand-back") and event.by.startswith("root@")
+    if is_manifest_edit:
         return retold(event.message)
     if done := INSTEAD.get((event.verb, bool(event.peer)), fault_verb(event.verb).done):
         return tr(done, target=event.target, peer=event.peer, by=_by(event.by))

@@ -77,7 +77,8 @@ def _process(view: ClusterView, target: str) -> Iterator[Input]:
         yield Faults(f"node/{node}", OUTAGES)
         yield Files(node, (paths.manifest(STATIC_PODS[kind_of(target)]),), target)
         starters = (view.parts.get(f"{kind}/{node}") for kind in UNIT_FILES)
-        yield from (Faults(part.target, OUTAGES, Weight.USED) for part in starters if part and not part.runs)
+        down = (part.target for part in starters if part and not part.runs)
+        yield from (Faults(each, OUTAGES, Weight.USED) for each in down)
 
 
 def of_disabled_loops(view: ClusterView, target: str) -> Iterator[Input]:

@@ -5,7 +5,6 @@ import pytest
 from core.analysis.incidents.grouping import incidents
 from core.analysis.why.chains import ask
 from core.lib.kube.controlplane import CONTROLLER_MANAGER as KIND
-from core.lib.kube.controlplane import target_on
 from core.lib.kube.holders import leader_of
 from core.lib.kube.resources import LEASES
 from tests.support.analysis.manual_roles import MANAGER, do, shell, view_of, web_world
@@ -110,7 +109,7 @@ def test_a_fault_stays_the_cause_on_the_nodes_that_still_have_its_flag():
     world = web_world("kubeadm", 3)
     do(world, "disable controller/deployment")
     lease = world.get(LEASES, "kube-system", "kube-controller-manager")
-    standby = next(each for each in (1, 2) if target_on(KIND, f"control-plane-{each}") != leader_of(KIND, lease))
+    standby = 2 if leader_of(KIND, lease) == KIND else 1
     shell(world, f"sed -i 's/,-deployment//' {MANAGER}", standby)
     world.patch("deployments.apps", "default", "web", {"spec": {"replicas": 3}})
     world.run(60)
