@@ -3,7 +3,7 @@
 from core.analysis.by_hand.endpoint_lists import EndpointList, Entry
 from core.analysis.by_hand.plans import Consequence, fine, harmful, short_name
 from core.kubernetes.controllers.network.endpointutil import is_headless
-from core.lib.language import tr, trn
+from core.lib.language import marked, tr, trn
 
 
 def of_addition(endpoints: EndpointList, entry: Entry) -> Consequence:
@@ -18,6 +18,9 @@ def of_addition(endpoints: EndpointList, entry: Entry) -> Consequence:
                 state=state,
             ),
         )
+    if not desired.is_pod_ready:
+        text = marked("{service} would use this Pod ({state}): it sets publishNotReadyAddresses.")
+        return fine(tr(text, service=service, state=endpoints.unready_reason(entry.name)))
     if node := _stopped_node(endpoints, entry):
         return harmful(
             tr(
@@ -47,11 +50,17 @@ def of_withdrawal(endpoints: EndpointList, name: str, remaining: list[Entry]) ->
         sum(entry.is_ready for entry in remaining),
         service=short_name(endpoints.key),
     )
-    desired = endpoints.desired.get(name)
-    is_working = desired is not None and desired.is_ready and not _stopped_node(endpoints, desired)
-    if is_working:
+    if _is_working(endpoints, name):
         return harmful(tr("A ready Pod would get no requests. {consequence}", consequence=left))
     return fine(left)
+
+
+def _is_working(endpoints: EndpointList, name: str) -> bool:
+    """An endpoint that still has the address of an earlier Pod with this name leads nowhere."""
+    desired, listed = endpoints.desired.get(name), endpoints.listed.get(name, [])
+    if desired is None or not desired.is_pod_ready or _stopped_node(endpoints, desired):
+        return False
+    return not listed or any(map(desired.has_same_target, listed))
 
 
 def _stopped_node(endpoints: EndpointList, entry: Entry) -> str:

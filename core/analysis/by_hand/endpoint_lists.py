@@ -40,6 +40,12 @@ class Entry(NamedTuple):
         """Whether the endpoint gets traffic. A missing condition counts as true."""
         return (self.endpoint.get("conditions") or {}).get("ready") is not False
 
+    @property
+    def is_pod_ready(self) -> bool:
+        """Whether a desired entry's Pod is ready, even with `publishNotReadyAddresses`."""
+        conditions = self.endpoint["conditions"]
+        return bool(conditions["serving"] and not conditions["terminating"])
+
     def with_conditions(self, conditions: Obj) -> "Entry":
         """Return a copy with other conditions."""
         return self._replace(endpoint=self.endpoint | {"conditions": conditions})

@@ -55,18 +55,15 @@ def _items(endpoints: EndpointList, gap: Gap | None) -> Iterator[WorkItem]:
 
 
 def _detail(endpoints: EndpointList, name: str) -> str:
-    desired, listed, service = (
-        endpoints.desired.get(name),
-        endpoints.listed.get(name),
-        endpoints.key.name,
-    )
+    desired, listed = endpoints.desired.get(name), endpoints.listed.get(name)
+    service = endpoints.key.name
     if desired is None:
         return tr(
             "{state}, but still listed in {service}",
             state=endpoints.unready_reason(name),
             service=service,
         )
-    state = tr("ready") if desired.is_ready else endpoints.unready_reason(name)
+    state = tr("ready") if desired.is_pod_ready else endpoints.unready_reason(name)
     if listed is None:
         return tr("{state}; not listed in {service}", state=state, service=service)
     if not all(map(desired.has_same_target, listed)):

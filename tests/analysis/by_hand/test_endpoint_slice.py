@@ -11,8 +11,10 @@ from core.lib.kube.objects import clone, key_of, labels_of
 from core.lib.kube.wellknown import SERVICE_NAME, ZONE
 from tests.support.analysis.by_hand import Player
 from tests.support.analysis.manual_roles import do
+from tests.support.builders import make_pod
 from tests.support.kubernetes.controllers.stage import pod, service
 from tests.support.linux.programs.node.shell import on_node
+from tests.support.web.dashboard.hand import kubectl
 
 pytestmark = pytest.mark.django_db
 
@@ -179,3 +181,48 @@ def test_an_endpoint_without_a_pod_stays_until_you_remove_it(player):
 def test_an_action_that_changes_nothing_says_so(player):
     with pytest.raises(BadAction, match="already have this change"):
         player.send(f"add-endpoint default/web {player.web_pods()[0]}")
+
+
+def test_dns_returns_the_pods_that_you_add_to_a_headless_service(player):
+    player.world.create("services", service("peers", clusterIP="None"))
+    player.world.create("pods", make_pod("client").image("nginx:1.27").obj())
+    player.world.run(3)
+    added, other = (player.pod(key.partition("/")[2]) for key in player.web_pods())
+    action = f"add-endpoint default/peers {key_of(added)}"
+    assert player.preview(action).consequence == "DNS would return this Pod's address for peers."
+
+    player.send(action)
+
+    found = kubectl(player.world, "exec client -- getent hosts peers").split()
+    assert added["status"]["podIP"] in found
+    assert other["status"]["podIP"] not in found
+
+
+def test_removing_the_address_of_a_replaced_pod_is_not_harmful(player):
+    player.world.create("pods", pod("db-0"))
+    player.world.run(3)
+    player.finish_work()
+    player.world.api("delete", "pods", "default", "db-0")
+    player.world.run(3)
+    player.world.create("pods", pod("db-0"))
+    player.world.run(3)
+
+    shown = player.preview("remove-endpoint default/web default/db-0")
+
+    assert (shown.outlook, shown.consequence) == (Outlook.FINE, "web would have 2 ready endpoints.")
+
+
+def test_a_pod_that_is_only_published_as_ready_is_not_called_ready(player):
+    player.world.patch("services", "default", "web", {"spec": {"publishNotReadyAddresses": True}})
+    add_unready_pod(player)
+    assert player.items() == [("lone", "not ready; not listed in web", ["Add to web"])]
+    shown = player.preview("add-endpoint default/web default/lone")
+    assert shown.outlook is Outlook.FINE
+    assert "publishNotReadyAddresses" in shown.consequence
+
+    player.finish_work()
+
+    assert "default/lone" in served_by(player)
+    removal = player.preview("remove-endpoint default/web default/lone")
+    assert "A ready Pod" not in removal.consequence
+    assert player.hand_back(SLICES) == []
