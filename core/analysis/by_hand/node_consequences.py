@@ -1,17 +1,21 @@
 """Predicts what follows when you mark or taint a node, from heartbeats and tolerations."""
 
 from core.analysis.by_hand.plans import Consequence, fine, harmful, pods_on, refused
-from core.analysis.gaps.availability import outage, unreachable_nodes
+from core.analysis.gaps.availability import loop_unavailability, outage, unreachable_nodes
 from core.analysis.gaps.nodes import last_heartbeat, managed_taints, newest_heartbeat
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.kubernetes.controllers.nodes.nodelifecycle import Taint
-from core.kubernetes.controllers.nodes.tainteviction import seconds_until_eviction
+from core.kubernetes.controllers.nodes.tainteviction import (
+    TaintEvictionController,
+    seconds_until_eviction,
+)
 from core.kubernetes.controllers.pods.podstate import is_active
 from core.kubernetes.kubelet.heartbeat import LEASE_EVERY
+from core.lib.kube.controlplane import CONTROLLER_MANAGER
 from core.lib.kube.nodes import readiness
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.taints import NO_EXECUTE, PREFER_NO_SCHEDULE, taints_of
-from core.lib.language import tr, trn
+from core.lib.language import marked, tr, trn
 from core.lib.language.durations import span
 
 SILENT_AFTER = LEASE_EVERY + 2  # seconds; one heartbeat is then missing, and not just late
@@ -38,7 +42,7 @@ def of_unknown(view: ClusterView, node: Obj) -> Consequence:
 
 def of_unready_pods(view: ClusterView, node: Obj) -> Consequence:
     """Return the consequence of marking a node's Pods as not ready."""
-    if _is_lost(view, node):
+    if _is_lost(view, node) or readiness(node) == "False":
         return fine(tr("Services would stop using these Pods once their endpoints are updated."))
     text = tr("A running kubelet would report these Pods as ready again.")
     return harmful(text) if readiness(node) == "True" else fine(text)
@@ -73,6 +77,15 @@ def of_removal(view: ClusterView, node: Obj, taint: Taint, kept: list[Obj]) -> C
     return fine(text)
 
 
+def with_stopped_evictions(view: ClusterView, consequence: str) -> str:
+    """Add to the prediction of an eviction that its controller does not work, if that is so."""
+    cause = loop_unavailability(view, CONTROLLER_MANAGER, TaintEvictionController.name)
+    if cause is None:
+        return consequence
+    text = marked("{consequence} For now, nothing evicts Pods: {cause}.")
+    return tr(text, consequence=consequence, cause=cause)
+
+
 def _is_lost(view: ClusterView, node: Obj) -> bool:
     """The diagram shows a stopped machine before its first heartbeat is missing."""
     return key_of(node).name in unreachable_nodes(view) or is_silent(view, node)
@@ -90,8 +103,11 @@ def _evictions(view: ClusterView, node: Obj, taint: Taint) -> str:
     first = min((wait for wait in waits if wait is not None), default=None)
     if first is None:
         return tr("No Pod would be evicted.")
-    count = waits.count(first)
-    if not first:
+    return with_stopped_evictions(view, _evicted(waits.count(first), first))
+
+
+def _evicted(count: int, seconds: float) -> str:
+    if not seconds:
         return trn(
             "{count} Pod would be evicted at once.",
             "{count} Pods would be evicted at once.",
@@ -101,5 +117,5 @@ def _evictions(view: ClusterView, node: Obj, taint: Taint) -> str:
         "{count} Pod would be evicted in {span}.",
         "{count} Pods would be evicted in {span}.",
         count,
-        span=span(first),
+        span=span(seconds),
     )

@@ -142,3 +142,23 @@ def test_the_api_server_refuses_a_taint_that_the_node_has(player):
 def test_the_role_changes_only_the_controllers_own_taints(player):
     with pytest.raises(BadAction, match="only built-in taints"):
         player.send("taint-node worker-1 gpu:NoSchedule")
+
+
+def test_pods_stay_not_ready_while_the_runtime_of_their_node_is_down(player):
+    do(player.world, "kill runtime/worker-1", wait=60)
+    shown = player.preview("mark-pods-not-ready worker-1")
+    assert shown.consequence.startswith("Services would stop using these Pods")
+
+    player.send("mark-pods-not-ready worker-1", wait=60)
+
+    assert not is_ready(web_pod(player))
+
+
+@pytest.mark.parametrize("fault", ["disable controller/taint-eviction", "kill controller-manager"])
+def test_the_preview_says_that_no_controller_would_evict_the_pods(player, fault):
+    uid = web_pod(player)["metadata"]["uid"]
+    do(player.world, fault, wait=3)
+
+    assert "For now, nothing evicts Pods" in player.send(EVICTING, wait=320)
+
+    assert web_pod(player)["metadata"]["uid"] == uid
