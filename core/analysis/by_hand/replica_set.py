@@ -166,19 +166,22 @@ def _delete(view: ClusterView, action: Action) -> Plan:
     owner = inventory_of(view).owner_of(pod)
     if owner is None or controller_resource(pod) != REPLICA_SETS:
         raise BadAction(tr("{pod} does not belong to a ReplicaSet.", pod=name))
-    replicas = Replicas.of(view, owner)
-    consequence = _recounted(replicas, -(pod in replicas.active))
-    is_last_ready = list(filter(is_ready, replicas.active)) == [pod]
-    if is_last_ready and replicas.desired:
-        consequence = harmful(
-            tr("{consequence} None would be ready.", consequence=consequence.text),
-        )
     return Plan(
         requests=[pod_deletion(pod)],
         change="",
-        consequence=consequence,
+        consequence=_of_deletion(Replicas.of(view, owner), pod),
         done=tr("You deleted {pod}.", pod=name),
     )
+
+
+def _of_deletion(replicas: Replicas, pod: Obj) -> Consequence:
+    if is_deleting(pod):
+        return fine(tr("The Pod is already being deleted."))
+    recounted = _recounted(replicas, -1 if pod in replicas.active else 0)
+    is_last_ready = list(filter(is_ready, replicas.active)) == [pod]
+    if is_last_ready and replicas.desired:
+        return harmful(tr("{consequence} None would be ready.", consequence=recounted.text))
+    return recounted
 
 
 def _adopt(view: ClusterView, action: Action) -> Plan:
@@ -188,9 +191,8 @@ def _adopt(view: ClusterView, action: Action) -> Plan:
     if controller_of(pod):
         consequence = refused(tr("The Pod already has a controller."))
     elif pod in replicas.claimed.adopt:
-        consequence = fine(
-            _recounted(replicas, +1).text,
-        )  # the real controller also adopts a surplus Pod
+        # The real controller also adopts a surplus Pod.
+        consequence = fine(_recounted(replicas, +1).text)
     else:
         consequence = harmful(
             tr("The Pod would not count: it is not an active Pod with matching labels."),

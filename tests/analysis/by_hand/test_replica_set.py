@@ -108,3 +108,11 @@ def test_the_role_deletes_only_pods_of_a_replica_set(player):
     player.world.create("pods", pod(labels={}))
     with pytest.raises(BadAction, match="lone does not belong to a ReplicaSet"):
         player.send("delete-pod default/lone")
+
+
+def test_the_preview_says_that_a_pod_is_already_being_deleted(player):
+    key = player.web_pods()[0]
+    kept = {"metadata": {"finalizers": ["example.com/keep"]}}
+    player.world.patch("pods", *key.split("/"), kept)
+    player.send(f"delete-pod {key}")
+    assert player.preview(f"delete-pod {key}").consequence == "The Pod is already being deleted."
