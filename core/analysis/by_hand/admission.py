@@ -7,7 +7,7 @@ from core.analysis.why.formatting import amount, quantity_text, quoted
 from core.kubernetes.kubelet.admission import AdmittedPods, Rejection, admit, pod_requests
 from core.kubernetes.kubelet.admit_handlers import refuse_by_node_state
 from core.kubernetes.kubelet.eviction.thresholds import allocatable
-from core.kubernetes.kubelet.node import node_capacity
+from core.kubernetes.kubelet.node import node_capacity, pressures_of
 from core.lib.kube.objects import Obj, key_of, revision_of
 from core.lib.kube.pods import is_finished
 from core.lib.kube.quantities import counts
@@ -15,11 +15,12 @@ from core.lib.language import marked, tr, trn
 
 ONE_CPU = 1000  # millicores
 OUT_OF = "OutOf"  # precedes the resource in the reason of a rejection
+UNDER_PRESSURE = "Evicted"  # the reason of a rejection for node pressure
 
 KUBELET_REASONS = {
     "OutOfpods": marked("the node has its maximum number of Pods"),
     "NodePorts": marked("its host port is in use"),
-    "NodeAffinity": marked("the node lacks the labels that it requires"),
+    "NodeAffinity": marked("its node selector or affinity rules out this node"),
     "TaintToleration": marked(
         "it does not tolerate the node's NoExecute taint, which also evicts it",
     ),
@@ -47,9 +48,7 @@ class Admission:
         """Return a sentence that says why the kubelet would reject the Pod, or an empty string."""
         if self._rejection is None:
             return ""
-        reason = self.shortage() or tr(KUBELET_REASONS.get(self._rejection.reason, ""))
-        reason = reason or quoted(self._rejection.message.rstrip(". "))
-        return tr("The kubelet would reject the Pod: {reason}.", reason=reason)
+        return tr("The kubelet would reject the Pod: {reason}.", reason=self._why(self._rejection))
 
     def shortage(self) -> str:
         """Return by how much the Pod is too large for the node, or an empty string."""
@@ -71,6 +70,14 @@ class Admission:
             added=pod_requests(self._pod).requests.get(resource, 0),
             allocatable=counts(reported | self._machine).get(resource, 0),
         )
+
+    def _why(self, rejection: Rejection) -> str:
+        if rejection.reason in KUBELET_REASONS:
+            return tr(KUBELET_REASONS[rejection.reason])
+        if rejection.reason == UNDER_PRESSURE:
+            conditions = ", ".join(pressures_of(self._disk, self._view.now))
+            return tr("the node has {conditions}", conditions=conditions)
+        return self.shortage() or quoted(rejection.message.rstrip(". "))
 
     def _count_bound_pods(self) -> None:
         """The kubelet has yet to decide on a Pod without a start time."""

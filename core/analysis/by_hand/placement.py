@@ -9,6 +9,7 @@ from functools import cached_property
 
 from core.analysis.by_hand.admission import Admission
 from core.analysis.by_hand.model import Gauge
+from core.analysis.by_hand.node_consequences import with_stopped_evictions
 from core.analysis.by_hand.plans import Consequence, fine, harmful, refused
 from core.analysis.gaps import loop_unavailability
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -23,11 +24,11 @@ from core.kubernetes.scheduler.plugins.volumebinding import PodVolumes, VolumeBi
 from core.kubernetes.scheduler.podinfo import pod_info
 from core.lib.kube.conditions import new_condition
 from core.lib.kube.nodes import readiness
-from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.objects import Key, Obj, is_deleting, key_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.requests import Request
 from core.lib.kube.resources import home_of
-from core.lib.kube.storage import mounted_on, multi_node_modes, unique_name
+from core.lib.kube.storage import CLAIMS, mounted_on, multi_node_modes, unique_name
 from core.lib.kube.times import timestamp
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
@@ -104,6 +105,10 @@ class Placement:
         _, rejection = self._volumes
         if rejection is None:
             return ""
+        for claim in map(Key.parse, pod_info(self.pod).claims):
+            if self.view.objects.get(CLAIMS, *claim) is None:
+                text = marked("The Pod would not start: its volume claim {claim} does not exist.")
+                return tr(text, claim=claim.name)
         if volumebinding.UNBOUND_IMMEDIATE in rejection.reasons:
             return tr("The Pod would not start until its claim has a volume.")
         selected = volumebinding.selected_nodes(self._diagnosis.handle, pod_info(self.pod))
@@ -137,7 +142,7 @@ class Placement:
         if seconds is None:
             return ""
         text = marked("The Pod would be evicted in {span}: the node has a NoExecute taint.")
-        return tr(text, span=span(seconds))
+        return with_stopped_evictions(self.view, tr(text, span=span(seconds)))
 
     def _broken_rule(self) -> str:
         node = self._diagnosis.cache.nodes[self.name]

@@ -13,6 +13,7 @@ from core.analysis.gaps import Gap
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.formatting import amount, short_list
 from core.kubernetes.scheduler.plugins.defaultbinder import binding_request
+from core.kubernetes.scheduler.plugins.nodeaffinity import named_nodes
 from core.kubernetes.scheduler.podinfo import PodInfo, pod_info
 from core.lib.kube.controlplane import is_control_plane
 from core.lib.kube.manual_roles import ManualRole
@@ -63,7 +64,9 @@ def _constraints(pod: PodInfo) -> Iterator[str]:
     if pod.node_selector:
         labels = [f"{key.rpartition('/')[2]}={value}" for key, value in pod.node_selector]
         yield tr("needs a node with {labels}", labels=short_list(labels))
-    if pod.node_required is not None:
+    if names := named_nodes(pod):
+        yield tr("must run on {nodes}", nodes=short_list(sorted(names)))
+    elif pod.node_required is not None:
         yield tr("has a node affinity")
     if pod.host_ports:
         yield tr(

@@ -3,6 +3,7 @@
 import pytest
 
 from core.analysis.by_hand.model import Outlook
+from core.analysis.by_hand.patterns import matching_action, pattern_of
 from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import annotations_of, is_deleting
 from core.lib.kube.pods import is_ready
@@ -11,6 +12,7 @@ from core.lib.kube.wellknown import ZONE
 from tests.support.analysis.by_hand import Player
 from tests.support.analysis.manual_roles import do
 from tests.support.builders import make_node, make_pod
+from tests.support.kubernetes.controllers.stage import deployment
 from tests.support.volumes import (
     CLAIMS,
     CLASSES,
@@ -37,6 +39,13 @@ def create(player, pod):
     player.world.run(2)
 
 
+def create_daemon_set(player):
+    agent = deployment("agent", labels={"app": "agent"}) | {"kind": "DaemonSet"}
+    agent["spec"] = {field: agent["spec"][field] for field in ("selector", "template")}
+    player.world.create("daemonsets.apps", agent)
+    player.world.run(2)
+
+
 def state_of(player):
     if player.view().objects.get("pods", "default", "pod") is None:
         return "Deleted"
@@ -58,6 +67,10 @@ def fault(command):
 
 def neighbor(pod):
     return lambda player: create(player, pod.on("worker-1"))
+
+
+def disk_pressure(player):
+    do(player.world, "exhaust node/worker-1 disk", wait=15)
 
 
 def nothing(player):
@@ -107,7 +120,7 @@ CASES = {
     "selector": (
         nothing,
         make_pod().selects(disk="ssd"),
-        f"{REJECTS}the node lacks the labels",
+        f"{REJECTS}its node selector or affinity",
         "NodeAffinity",
     ),
     "host port": (
@@ -118,6 +131,7 @@ CASES = {
     ),
     "NoExecute": (tainted("NoExecute"), make_pod(), f"{REJECTS}it does not tolerate", "Deleted"),
     "sysctl": (nothing, with_sysctl(make_pod()), f"{REJECTS}forbidden sysctl", "SysctlForbidden"),
+    "pressure": (disk_pressure, make_pod(), f"{REJECTS}the node has DiskPressure.", "Evicted"),
     "NoSchedule": (
         tainted("NoSchedule"),
         make_pod(),
@@ -149,7 +163,7 @@ CASES = {
         "would not start: the container runtime",
         "Pending",
     ),
-    "no claim": (nothing, claiming(make_pod()), NO_VOLUME, "Pending"),
+    "no claim": (nothing, claiming(make_pod()), "does not exist.", "Pending"),
     "local volume": (local_volume, claiming(make_pod()), NO_VOLUME, "Pending"),
     "disk in use": (disk_in_use, claiming(make_pod()), "while worker-2 uses its volume", "Pending"),
     "other zone": (disk_in_other_zone, claiming(make_pod()), NO_VOLUME, "Pending"),
@@ -185,6 +199,15 @@ def test_a_waiting_pod_has_its_needs_and_every_node(player):
     needs = "needs a node with disk=ssd; needs host port 81; its volume is in zone-b"
     detail = f"0.5 CPUs, 1Gi of memory; {needs}"
     assert player.items() == [("pod", detail, ["worker-1", "worker-2"])]
+
+
+def test_a_pod_of_a_daemon_set_names_its_node(player):
+    create_daemon_set(player)
+    name_of = {detail.partition("; ")[2]: title for title, detail, _ in player.items()}
+    assert sorted(name_of) == ["must run on worker-1", "must run on worker-2"]
+
+    name = name_of["must run on worker-2"]
+    assert "affinity rules out this node" in player.send(f"bind default/{name} worker-1")
 
 
 def test_the_workers_come_before_a_control_plane_node(player):
@@ -289,3 +312,23 @@ def test_a_binding_also_binds_the_matching_local_volume(player):
 
     assert player.world.get(CLAIMS, "default", "data")["spec"]["volumeName"] == "disk"
     assert state_of(player) == "Ready"
+
+
+def test_the_preview_says_that_no_controller_would_evict_the_pod(player):
+    tainted("NoExecute")(player)
+    do(player.world, "disable controller/taint-eviction", wait=3)
+    pod = make_pod().tolerates("gpu", effect="NoExecute")
+    pod.spec["tolerations"][0]["tolerationSeconds"] = 5
+    create(player, pod)
+
+    assert "For now, nothing evicts Pods" in player.send(BIND, wait=20)
+
+    assert state_of(player) == "Ready"
+
+
+@pytest.mark.parametrize("node", ["worker-1", "worker-2"])
+def test_a_pattern_binds_the_pod_that_a_daemon_set_has_created_for_the_node(player, node):
+    create_daemon_set(player)
+    action = matching_action(player.view(), f"bind default/agent-* {node}")
+    assert player.preview(str(action)).outlook is Outlook.FINE
+    assert pattern_of(player.view(), action) == f"bind default/agent-* {node}"

@@ -37,6 +37,14 @@ def is_matched(pod: PodInfo, labels: dict[str, str], name: str) -> bool:
     return pod.node_required is None or any(term.matches(labels, name) for term in pod.node_required)
 
 
+def named_nodes(pod: PodInfo) -> frozenset[str] | None:
+    """Return the nodes that the required terms name, or None unless each term names some."""
+    named = [term.names for term in pod.node_required or ()]
+    if not named or None in named:
+        return None
+    return frozenset[str]().union(*(names for names in named if names is not None))
+
+
 def _matches_now(pod: PodInfo, event: ClusterEvent) -> bool:
     return event.new is not None and is_matched(pod, labels_of(event.new), event.new["metadata"]["name"])
 
@@ -58,9 +66,8 @@ class NodeAffinity(PreFilter, Filter, PreScore, Score):
         """
         if not pod.node_selector and pod.node_required is None:
             return SKIP
-        named = [term.names for term in pod.node_required or ()]
-        if named and None not in named:
-            state.only = frozenset[str]().union(*(names for names in named if names is not None))
+        if (names := named_nodes(pod)) is not None:
+            state.only = names
             state.only_by.append(self.name)
         return None
 
