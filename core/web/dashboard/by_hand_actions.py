@@ -24,8 +24,6 @@ from core.web.common.errors import BadRequest
 from core.web.common.forms import ByHandForm, ManualRoleForm
 from core.web.dashboard.actions import break_or_heal
 
-SUGGESTIONS_MAX = 12
-
 
 def preview_fields(cluster: Cluster, data: Mapping[str, Any], *, by: str) -> dict[str, Any]:
     """Return what the field `action` would send, and what would follow."""
@@ -55,14 +53,11 @@ def perform_action(cluster: Cluster, data: Mapping[str, Any], *, by: str) -> str
 
 
 def advice_context(cluster: Cluster, data: Mapping[str, Any]) -> dict[str, Any]:
-    """Return what the real loop of the field `role` would do now, with the first suggestions."""
+    """Return what the real loop of the field `role` would do now."""
     role = role_in(data)
     view = ClusterView.of(cluster)
     _require_role(view, role)
-    advice = advise(view, role)
-    shown = advice.suggestions[:SUGGESTIONS_MAX]
-    left_out = len(advice.suggestions) - len(shown)
-    return {"advice": advice, "suggestions": shown, "left_out": left_out}
+    return {"advice": advise(view, role)}
 
 
 def hand_back_all(cluster: Cluster, *, by: str) -> str:

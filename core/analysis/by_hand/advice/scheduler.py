@@ -8,6 +8,7 @@ from core.analysis.by_hand.plans import short_name
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.formatting import quoted, short_list
 from core.journal.events import Decided
+from core.kubernetes.scheduler.plugins.dynamicresources import NO_CLAIMS
 from core.kubernetes.scheduler.queue import SubQueue
 from core.kubernetes.scheduler.scheduler import Scheduler
 from core.lib.kube.grouping import group_by
@@ -44,7 +45,8 @@ def advice(view: ClusterView) -> Iterator[Suggestion | str]:
     for message, decisions in group_by(unschedulable, lambda each: each.message).items():
         pods = _listed(each.pod for each in decisions)
         text = tr("Leave {pods} waiting: no node fits.", pods=pods)
-        yield Suggestion(text, reason=quoted(message))
+        filtering, _, _preempting = message.partition(f" {NO_CLAIMS}")
+        yield Suggestion(text, reason=quoted(filtering))
     if pods := _listed(without_volume):
         yield tr("The scheduler would not bind {pods} until the volumes exist.", pods=pods)
 

@@ -37,7 +37,7 @@ def test_waiting_pods_count_on_each_others_placement(world):
     *bindings, last = advice_now(world, ROLE).suggestions
     assert sorted(each.action.argument for each in bindings) == ["worker-1", "worker-2", "worker-3"]
     assert (last.text, last.action) == ("Leave d waiting: no node fits.", None)
-    assert "3 Insufficient cpu" in last.reason
+    assert last.reason.endswith("3 Insufficient cpu.")
 
 
 def test_the_real_scheduler_makes_the_advised_bindings(world):

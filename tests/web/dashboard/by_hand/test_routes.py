@@ -104,6 +104,13 @@ def test_advice_has_a_button_that_does_the_work(client: Client, world: World) ->
     assert "data-action" not in advice(client).text
 
 
+def test_long_advice_shows_as_many_steps_as_it_says(client: Client) -> None:
+    world_with(ManualRole.SCHEDULER, waiting=21)
+    html = advice(client).text
+    assert "only the first 20 steps" in html
+    assert len(values_of("data-action", html)) == 20
+
+
 def test_one_button_hands_back_every_role(client: Client) -> None:
     world = world_with(*ManualRole, waiting=1)
     assert said(send(client, "do/hand-back"))[1] == "ok"
