@@ -20,6 +20,7 @@ COMMANDS_MAX = 500  # of one user in one cluster; older ones are deleted
 SIZE_MAX = 64 << 10  # characters of a command, and of its files
 FILES_MAX = 50  # of a command
 NAMES_MAX = 100  # files of a command, including those without their text, and its lines in a container
+CARD = "by-hand"  # in place of a terminal, for an action in a role's card
 MORE = "…"  # the name that stands for the files or lines beyond NAMES_MAX
 WORD = re.compile(r"[\w.*~/-]+")
 READS_DIRECTORY = re.compile(r" (?:-R?[fkr]|--filename|--from-file|kustomize|build)\b")
@@ -47,6 +48,19 @@ def with_result(line: Line, terminal: str, values: dict[str, Any]) -> Line:
     return replace(line, user_entry=orjson.dumps({"terminal": terminal, "result": values}).decode())
 
 
+def card_entry(cluster: Cluster, action: str) -> dict[str, Any]:
+    """Return the fields of a `UserCommand` for an action that a role's card is about to send."""
+    time = WallClock().now(cluster)
+    return {"time": time, "seq": cluster.journal_seq, "text": action, "terminal": CARD}
+
+
+def add(cluster_id: int, home_id: int, entry: dict[str, Any]) -> None:
+    """Add a command to a user's log, and delete the oldest ones beyond the limit."""
+    log = UserCommand.objects.filter(cluster=cluster_id, home=home_id)
+    UserCommand.objects.create(cluster_id=cluster_id, home_id=home_id, **entry)
+    log.filter(pk__in=log.reverse().values("pk")[COMMANDS_MAX:]).delete()
+
+
 def is_cut(command: UserCommand) -> bool:
     """Return whether the log may have only the start of a command."""
     return len(command.text) >= SIZE_MAX
@@ -62,8 +76,7 @@ def store(lines: list[Line]) -> None:
         entry = orjson.loads(line.user_entry)
         log = UserCommand.objects.filter(cluster=line.cluster, home=line.home)
         if not (line.is_continuation or "result" in entry):
-            UserCommand.objects.create(cluster_id=line.cluster, home_id=line.home, **entry)
-            log.filter(pk__in=log.reverse().values("pk")[COMMANDS_MAX:]).delete()
+            add(line.cluster, line.home, entry)
         elif last := log.filter(terminal=entry.get("terminal", "")).last():
             _update(last, entry)
             last.save()

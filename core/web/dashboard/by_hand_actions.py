@@ -4,15 +4,17 @@ Each function raises one of `errors.REFUSALS`. `by` is the name of the visitor's
 """
 
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import asdict
 from typing import Any
 
 import orjson
+from django.db import DatabaseError
 
 from core.analysis import by_hand
 from core.analysis.by_hand.advice import advise
 from core.analysis.by_hand.model import Action
+from core.analysis.by_hand.patterns import pattern_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.errors import ApiError
 from core.lib.kube.manual_roles import ManualRole
@@ -20,6 +22,10 @@ from core.lib.language import tr
 from core.models import Cluster
 from core.simulator.faults import NothingToDo
 from core.terminal.kubectl.client import Client
+from core.terminal.workstation import line_batches, user_log
+from core.terminal.workstation.home import home_of_user
+from core.web.common.access.rights import Permission
+from core.web.common.access.visitor import Visitor
 from core.web.common.errors import BadRequest
 from core.web.common.forms import ByHandForm, ManualRoleForm
 from core.web.dashboard.actions import break_or_heal
@@ -45,11 +51,13 @@ def preview_fields(cluster: Cluster, data: Mapping[str, Any], *, by: str) -> dic
     }
 
 
-def perform_action(cluster: Cluster, data: Mapping[str, Any], *, by: str) -> str:
+def perform_action(cluster: Cluster, data: Mapping[str, Any], visitor: Visitor) -> str:
     """Send the requests of the field `action`, and return a message."""
     view = ClusterView.of(cluster)
     with _as_bad_request():
-        return by_hand.perform(view, _action_in(view, data), Client.of(cluster, by))
+        action = _action_in(view, data)
+        with _logged(view, action, visitor):
+            return by_hand.perform(view, action, Client.of(cluster, visitor.name))
 
 
 def advice_context(cluster: Cluster, data: Mapping[str, Any]) -> dict[str, Any]:
@@ -93,6 +101,20 @@ def _require_role(view: ClusterView, role: ManualRole) -> None:
     """Without this check, a preview or the advice could reveal a cause that an exercise hides."""
     if role not in view.manual_roles:
         raise NothingToDo(tr("take over {target} first", target=role.target))
+
+
+@contextmanager
+def _logged(view: ClusterView, action: Action, visitor: Visitor) -> Iterator[None]:
+    """Keep an instructor's action for *Save as demo*, unless it is refused."""
+    if Permission.TEACH not in visitor.rights():
+        yield
+        return
+    entry = user_log.card_entry(view.cluster, pattern_of(view, action))
+    yield
+    with suppress(DatabaseError):  # the action has succeeded, and the script will list its change
+        home = home_of_user(visitor.user)
+        line_batches.store(home)  # the terminal's earlier lines come first
+        user_log.add(view.cluster.pk, home, entry)
 
 
 @contextmanager

@@ -4,18 +4,13 @@ from pathlib import Path
 
 import pytest
 
-from core.analysis.by_hand import parse_action, perform
-from core.analysis.readmodel.cluster_view import ClusterView
-from core.simulator.faults import act
 from core.teaching.labs.demos.script import parse_script
 from core.teaching.labs.demos.virtual import VirtualDemo
 from core.teaching.labs.runner.actions import read_action
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runner.script import read_script
 from core.teaching.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
-from core.terminal.kubectl.client import Client
 from tests.support.analysis.manual_roles import web_world
-from tests.support.teaching.labs.saving_demos import omissions, saved_in_this_process, wait
 from tests.support.teaching.labs.script_lines import demo_text
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -84,20 +79,5 @@ def test_a_demo_shows_the_action_and_what_it_wrote():
         steps = filter(None, demo.steps())
         scenes = [(demo.playback.commands, demo.playback.record()) for _ in steps]
     commands, record = scenes[-1]
-    assert commands == [("by-hand bind default/o* worker-1", "You bound one to worker-1.", False)]
+    assert commands == [("by-hand bind default/o* worker-1", "You bound one to worker-1.", True)]
     assert record["touched"] == ["object/pods/default/one"]
-
-
-def test_save_as_demo_lists_what_you_did_by_hand_as_left_out():
-    world = web_world()
-    wait(world, 5)
-    act(world.cluster, "take-over", "controller/node", by="ann", now=world.clock.now)
-    wait(world, 5)
-    world.cluster.reread()
-    action = parse_action("taint-node worker-1 node.kubernetes.io/unreachable:NoSchedule")
-    perform(ClusterView.of(world.cluster), action, Client.of(world.cluster, "ann"))
-
-    response = saved_in_this_process(world)
-
-    assert "> take-over controller/node" in response.text
-    assert [each for each in omissions(response) if "worker-1" in each]

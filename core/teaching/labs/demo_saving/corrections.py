@@ -39,7 +39,7 @@ def correct(scene: Scene, scenes: list[Scene], play: Playback, *, may_omit: bool
         scene.error = STATUS.format(status) + "\n"
     elif scene.error and not scene.was_retried:  # it may have failed only because an earlier scene did
         scene.error, scene.was_retried = "", True
-    elif scene.error or (status is None and play.row.problem):
+    elif scene.error or (may_omit and status is None and play.row.problem):
         scene.omission = tr("it does not end, or its result varies")
     elif may_omit:
         scene.omission = _different_result(scene)

@@ -91,6 +91,9 @@ def _commands(commands: list[UserCommand]) -> Iterator[Step]:
     directory, on_node = HOME, ""  # the script's working directory, and the `cd` commands of an SSH session
     rows = iter(commands)
     for row in rows:
+        if row.terminal == user_log.CARD:
+            yield Step(row.seq, row.time, Scene(f"by-hand {row.text}"))
+            continue
         remote = ON_NODE.fullmatch(row.text)
         line = (remote[2] if remote else row.text).strip()
         if NAVIGATION.fullmatch(line):

@@ -9,6 +9,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET
 
 from core.models import Cluster
+from core.web.common.access.visitor import visitor_of
 from core.web.common.errors import REFUSALS, refusal
 from core.web.common.found import cluster_named
 from core.web.common.notifications import said
@@ -55,7 +56,7 @@ def act(request: HtmxHttpRequest, name: str) -> HttpResponse:
     from core.web.dashboard.by_hand_actions import perform_action
 
     cluster = cluster_named(name)
-    message = perform_action(cluster, request.POST, by=person(request))
+    message = perform_action(cluster, request.POST, visitor_of(request))
     return said(changed(request, cluster), message)
 
 

@@ -51,7 +51,7 @@ def _perform(request: HttpRequest, cluster: Cluster) -> str:
         if verb in request.POST:
             role = role_in({"role": request.POST[verb]})
             return break_or_heal(cluster, {"verb": verb, "target": role.target}, by=by)
-    return perform_action(cluster, request.POST, by=by)
+    return perform_action(cluster, request.POST, visitor_of(request))
 
 
 def _requested(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:

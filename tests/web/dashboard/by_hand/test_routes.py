@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 
 from core.lib.kube.manual_roles import ManualRole
-from core.models import AssignmentWork, LabRun, Revision
+from core.models import AssignmentWork, LabRun, Revision, UserCommand
 from core.models.labs import EXPLANATIONS
 from tests.support.analysis.manual_roles import do, roles_of
 from tests.support.markup import compact
@@ -122,6 +122,7 @@ def test_one_button_hands_back_every_role(client: Client) -> None:
 def test_student_acts_as_the_user_student(student: Client, world: World) -> None:
     assert said(send(student, "do/by-hand", action=BIND))[1] == "ok"
     assert Revision.objects.filter(resource="pods").latest("pk").actor == "student"
+    assert not UserCommand.objects.exists()
 
 
 def test_student_whom_a_policy_denies_gets_the_response_of_the_api(student: Client, world: World) -> None:
