@@ -53,7 +53,9 @@ SERVICES: dict[str, tuple[list[Obj], dict[str, Any], str]] = {
 
 @pytest.mark.parametrize(("objects", "around", "says"), SERVICES.values(), ids=SERVICES)
 def test_service_says_why_nobody_stands_behind_it(objects: list[Obj], around: dict[str, Any], says: str) -> None:
-    text, _ = asked(scene(make_node("worker-1").obj(), *objects, **around), "service/default/web")
+    node = make_node("worker-1").obj()
+    node["metadata"]["creationTimestamp"] = "2026-01-01T00:00:00Z"
+    text, _ = asked(scene(node, *objects, **around), "service/default/web")
     assert says in text
     assert bool(says) == bool(text)
 

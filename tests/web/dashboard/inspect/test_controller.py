@@ -198,7 +198,8 @@ def test_queue_of_a_process_that_does_not_run_is_gone_with_it() -> None:
 
 
 def test_list_says_whose_queue_has_something_to_do() -> None:
-    depths = {loop.name: depth for loop, _, depth in controllers(scene(journal=[past(STOOD)]), "").rows["loops"]}
+    rows = controllers(scene(journal=[past(STOOD)]), "").rows["loops"]
+    depths = {loop.name: depth for loop, _, depth, _ in rows}
     assert depths["replicaset"] == "1 waiting, 1 processing, 1 backing off"
     assert depths["job"] == depths["deployment"] == ""
 

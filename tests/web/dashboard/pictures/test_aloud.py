@@ -66,6 +66,7 @@ SUBJECTS = {
     "terminal": "",
     "impair": "node/worker-2",
     "raft": "",
+    "by-hand": "",
 }
 TOLD_BY = {
     # where the cluster makes up the name: the panel in which the pattern above finds it
@@ -77,6 +78,8 @@ PAGES = {
     # template → address, look
     "dashboard/api_docs.html": ("api/docs", "phone"),
     "dashboard/text.html": (f"{STAGE}text/", "phone"),
+    "dashboard/by_hand/page.html": (f"{STAGE}by-hand/", "phone"),
+    "challenges/start.html": ("challenge/", "phone"),
     "dashboard/history.html": (f"{STAGE}history/?table", "screen"),
     "recording/form.html": (f"{STAGE}record/", "phone"),
     "resilience/page.html": (f"{STAGE}resilience/", "phone"),
@@ -240,6 +243,14 @@ def test_a_recording(visit: Visit, tmp_path: Path) -> None:
     one.page.click("#menu > summary")
     one.press("#open-history", "#history .lane")
     one.judge("recording/player.html")
+
+
+def test_the_challenge(visit: Visit) -> None:
+    one = visit("laptop")
+    one.page.goto("challenge/")
+    one.page.locator("main form button.first").click()
+    expect(one.page.locator("#by-hand .by-hand")).to_be_visible(timeout=300_000)
+    one.judge("challenges/run.html")
 
 
 def test_a_resilience_report(visit: Visit, tmp_path: Path) -> None:
