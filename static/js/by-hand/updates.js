@@ -6,6 +6,8 @@ import { follow } from '../spotlight.js';
 import { all } from './card.js';
 import { heldOrder } from './held-order.js';
 
+/** @typedef {{ width: string, height: string }} Size */
+
 const PEEK = 24; // pixels of an item that may be cut off while it counts as in sight
 
 /** @param {Element} item Returns a copy that only keeps its place. */
@@ -18,10 +20,16 @@ function emptyPlace(item) {
   return copy;
 }
 
+/** @type {(item: Element) => Size} */
+function sizeOf(item) {
+  const { width, height } = getComputedStyle(item);
+  return { width, height };
+}
+
 /**
  * Arranges the items in `content` so that `pointed` stays where it is.
- * Returns the widths that the first ones must keep.
- * @type {(content: DocumentFragment, pointed: Element) => number[]}
+ * Returns the sizes that the first ones must keep.
+ * @type {(content: DocumentFragment, pointed: Element) => Size[]}
  */
 function holdItems(content, pointed) {
   const list = /** @type {HTMLElement} */ (pointed.parentElement);
@@ -31,12 +39,13 @@ function holdItems(content, pointed) {
   const items = new Map([...next.children].map((item) => [item.id, item]));
   const ids = shown.map(({ id }) => id);
   const index = ids.indexOf(pointed.id);
-  const { right } = list.getBoundingClientRect();
-  const inSight = shown.filter((item) => item.getBoundingClientRect().right <= right + PEEK).length;
+  const { right, bottom } = list.getBoundingClientRect();
+  const boxes = shown.map((item) => item.getBoundingClientRect());
+  const inSight = boxes.filter((each) => each.right <= right + PEEK && each.bottom <= bottom + PEEK).length;
   const order = heldOrder(ids, [...items.keys()], index, inSight);
   if (!order.includes(pointed.id)) return [];
   next.replaceChildren(...order.map((id) => items.get(id) ?? emptyPlace(shown[ids.indexOf(id)])));
-  return shown.slice(0, index + 1).map((item) => parseFloat(getComputedStyle(item).width));
+  return shown.slice(0, index + 1).map(sizeOf);
 }
 
 export class Updates {
@@ -86,15 +95,18 @@ export class Updates {
     const { card, pointed } = this;
     const refocus = this.rememberFocus();
     const role = card.section?.dataset.role;
-    /** @type {number[]} */
-    let widths = [];
+    /** @type {Size[]} */
+    let sizes = [];
     card.show(this.text, this.state(), (content) => {
       const isSameRole = content.querySelector(`.by-hand[data-role="${role}"]`);
-      if (pointed?.isConnected && isSameRole) widths = holdItems(content, pointed);
+      if (pointed?.isConnected && isSameRole) sizes = holdItems(content, pointed);
     });
-    this.isHeld = widths.length > 0;
-    const held = pointed?.parentElement ? all(pointed.parentElement, ':scope > *').slice(0, widths.length) : [];
-    for (const [index, item] of held.entries()) item.style.flex = `0 0 ${widths[index]}px`;
+    this.isHeld = sizes.length > 0;
+    const held = pointed?.parentElement ? all(pointed.parentElement, ':scope > *').slice(0, sizes.length) : [];
+    for (const [index, item] of held.entries()) {
+      item.style.flex = `0 0 ${sizes[index].width}`;
+      if (item.hasAttribute('data-done')) item.style.height = sizes[index].height;
+    }
     /** @type {any} */ (globalThis).htmx?.process(card.box);
     drawFigures();
     this.onUpdate();

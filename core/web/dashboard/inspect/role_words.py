@@ -9,14 +9,13 @@ from core.lib.language import marked
 class RoleWords(NamedTuple):
     """The words for one role.
 
-    icon, tab    its icon in the sprite, and its shortest name
+    tab          its shortest name
     title        for the user who has the role
     instruction  what that user must do
     job          what the real loop watches and writes
     idle         what the loop watches, and that it has no work
     """
 
-    icon: str
     tab: str
     name: str
     title: str
@@ -27,7 +26,6 @@ class RoleWords(NamedTuple):
 
 WORDS = {
     ManualRole.REPLICA_SET: RoleWords(
-        icon="copy",
         tab=marked("ReplicaSets"),
         name=marked("ReplicaSet controller"),
         title=marked("You are the ReplicaSet controller"),
@@ -36,7 +34,6 @@ WORDS = {
         idle=marked("This controller watches ReplicaSets, and each has the right number of Pods."),
     ),
     ManualRole.SCHEDULER: RoleWords(
-        icon="crosshair",
         tab=marked("Scheduler"),
         name=marked("Scheduler"),
         title=marked("You are the scheduler"),
@@ -45,7 +42,6 @@ WORDS = {
         idle=marked("The scheduler watches for Pods without a node, and there are none."),
     ),
     ManualRole.ENDPOINT_SLICE: RoleWords(
-        icon="split",
         tab=marked("Endpoints"),
         name=marked("EndpointSlice controller"),
         title=marked("You are the EndpointSlice controller"),
@@ -54,7 +50,6 @@ WORDS = {
         idle=marked("This controller watches each Service's Pods, and all endpoints are up to date."),
     ),
     ManualRole.NODE_LIFECYCLE: RoleWords(
-        icon="server",
         tab=marked("Nodes"),
         name=marked("Node lifecycle controller"),
         title=marked("You are the node lifecycle controller"),

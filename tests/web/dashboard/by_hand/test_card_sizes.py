@@ -1,11 +1,12 @@
 """In a browser, the card keeps its controls in sight in every box that the diagram gives it."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from urllib.parse import urlsplit
 
 import pytest
 from django.test import Client
-from playwright.sync_api import Route
+from playwright.sync_api import Page, Route
 
 from core.lib.instance.paths import STATIC
 from core.lib.kube.manual_roles import ManualRole
@@ -16,7 +17,8 @@ from tests.support.web.dashboard.hand import kubectl
 
 pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
-BOXES = ((330, 230), (480, 170), (580, 156), (700, 156), (830, 200))
+BESIDE_A_PANE = ((524, 190), (597, 200))  # the event log, and a lesson
+BOXES = ((330, 230), (480, 170), (580, 156), (700, 156), (830, 200), *BESIDE_A_PANE)
 SHEETS = "".join(f'<link rel="stylesheet" href="/static/css/{name}.css">' for name in ("tokens", "marks", "by-hand"))
 CUT_OFF = """() => [...document.querySelectorAll('.by-hand')].flatMap((card) => {
   const first = card.querySelector('.by-hand-body .work-item');
@@ -28,9 +30,19 @@ CUT_OFF = """() => [...document.querySelectorAll('.by-hand')].flatMap((card) => 
   const isInside = (inner, outer) =>
     inner.left >= outer.left && inner.right <= outer.right && inner.top >= outer.top && inner.bottom <= outer.bottom;
   return pairs
+    .filter(([each]) => each.checkVisibility() || !each.matches('.by-hand-instruction')) // it gives way to the tabs
     .filter((pair) => !isInside(...pair.map((each) => each.getBoundingClientRect())))
     .map(([each]) => `${card.offsetWidth} px, ${card.dataset.role}: ${each.textContent.trim().slice(0, 40)}`);
 })"""
+HIDDEN_ITEMS = """() => [...document.querySelectorAll('.by-hand-body > .work-items')].flatMap((list) => {
+  const { right, bottom } = list.getBoundingClientRect();
+  const isHidden = (box) => box.right > right + 0.5 || box.bottom > bottom + 0.5;
+  const hidden = [...list.children].slice(0, 3).filter((item) => isHidden(item.getBoundingClientRect()));
+  return hidden.map((item) => `${list.offsetWidth} px: ${item.innerText}`);
+})"""
+UNREADABLE_TABS = """() => [...document.querySelectorAll('[data-by-hand-tab] span')]
+  .filter((name) => name.clientWidth < Math.max(1, 0.9 * name.scrollWidth))
+  .map((name) => `${name.closest('.by-hand').offsetWidth} px: ${name.textContent}`)"""
 
 
 def cards(client: Client) -> Iterator[str]:
@@ -51,8 +63,9 @@ def serve_static_file(route: Route) -> None:
     route.fulfill(path=STATIC / folder / name)
 
 
-def test_no_control_is_cut_off(client: Client) -> None:
-    boxes = [f'<div style="width: {w}px; height: {h}px">{card}</div>' for card in cards(client) for w, h in BOXES]
+@contextmanager
+def showing(cards: Iterable[str], sizes: Sequence[tuple[int, int]]) -> Iterator[Page]:
+    boxes = [f'<div style="width: {w}px; height: {h}px">{card}</div>' for card in cards for w, h in sizes]
     html = f'<!DOCTYPE html><meta charset="utf-8">{SHEETS}{"".join(boxes)}'
     with chromium() as browser, browser.new_page() as page:
         page.route("**/page", lambda route: route.fulfill(body=html, content_type="text/html"))
@@ -60,4 +73,20 @@ def test_no_control_is_cut_off(client: Client) -> None:
         page.goto("http://127.0.0.1/page")
         page.evaluate("document.fonts.ready")
         assert page.locator(".by-hand").count() == len(boxes)
+        yield page
+
+
+def test_no_control_is_cut_off_and_each_tab_has_its_name(client: Client) -> None:
+    with showing(cards(client), BOXES) as page:
         assert page.evaluate(CUT_OFF) == []
+        assert page.evaluate(UNREADABLE_TABS) == []
+
+
+def test_three_items_are_in_sight_beside_a_pane(client: Client) -> None:
+    world = world_with(*ManualRole)
+    for name in ("tea", "coffee", "milk"):
+        kubectl(world, f"run {name} --image nginx:1.27")
+    card = client.get(f"{BASE}part?name=by-hand/scheduler").text
+    with showing([card], BESIDE_A_PANE) as page:
+        assert page.locator("[data-work-item]").count() == 3 * len(BESIDE_A_PANE)
+        assert page.evaluate(HIDDEN_ITEMS) == []
