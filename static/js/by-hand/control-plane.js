@@ -1,7 +1,7 @@
 // @ts-check
 // The control plane while you have a role. etcd and the loops that still run are on the left, and your card is on the
 // right. The API server is between them if the card stays wide enough, and otherwise below etcd, or above the card
-// while a part is open. A phone has one column. Pure.
+// while a part of the control plane is open. A phone has one column. Pure.
 /** @import {Box, Plan, State} from '../layout/types.js' */
 import {
   ETCD_WIDTH,
@@ -35,7 +35,7 @@ const CLOSED = 42; // the height of a card with two lines
 const OPEN = { apiserver: 102, loops: 124, etcd: 180 }; // the least heights of open parts
 const WIDTHS = { title: 96, loops: 256, ring: 400, apiserver: [112, 216] };
 const PILL = { w: 58, h: 17 }; // of the clients
-const CARD = { narrowest: 400, twoItems: 524, roomy: 790, phone: 216, heights: [170, 200] };
+const CARD = { narrowest: 400, comfortable: 524, roomy: 790, phone: 216, heights: [170, 200] };
 const LOW = 440; // a lower pane has no height for the API server below etcd
 
 /**
@@ -138,7 +138,9 @@ function arrange(state, contents, inner, height) {
   }
   const rows = leftRows(state, contents, wide, height);
   const high = Math.round(clamp(part ? 0 : 0.4 * height, CARD.heights[0], CARD.heights[1]));
-  const needed = height < LOW || part ? CARD.narrowest : CARD.twoItems;
+  const columnHeight = HEAD - INSET + heightOf(rows) + CLOSED + BELOW + BETWEEN;
+  const isLow = part ? columnHeight > high + BETWEEN : height < LOW;
+  const needed = isLow ? CARD.narrowest : CARD.comfortable;
   const isBeside = !isServerOpen && area.w - WIDTHS.apiserver[0] - LINK >= needed;
   if (!isBeside && !open.length) return inTwoColumns(rows, column, inner.x + inner.w, high);
   const middle = inner.y + (rows[0]?.place === 'etcd' ? Math.min(rows[0].h, 2 * CLOSED) : CLOSED) / 2;

@@ -103,6 +103,16 @@ test('the card stays usable beside each open part', () => {
   }
 });
 
+test('beside a lesson, the card keeps its width when a node opens, and the API server has room', () => {
+  const omit = ['etcd-members'];
+  const closed = picture(cluster(ALL_ROLES), PANES.narrowLab, { omit }).plan;
+  const opened = picture(cluster(ALL_ROLES), PANES.narrowLab, { omit, part: 'node/worker-1' }).plan;
+  assert.equal(opened.card.w, closed.card.w);
+  assert.deepEqual(opened.apiserver, closed.apiserver);
+  assert.ok(opened.controllers.h < 2 * opened.apiserver.h);
+  assertApart(opened, 'an open node');
+});
+
 test('a lab can omit any card but the API server, and not the gauges of the scheduler', () => {
   const names = ['etcd-members', 'etcd', 'apiserver', 'scheduler', 'controllers', 'node-usage'];
   for (let set = 0; set < 2 ** names.length; set += 1) {
