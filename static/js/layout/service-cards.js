@@ -66,11 +66,17 @@ const endpointCount = (count) => trn('{count} endpoint', '{count} endpoints', co
  * @param {{ total?: number }} counts
  */
 function outdatedNote(gap, { total = 0 }) {
-  const countOf = (/** @type {string[]} */ { length }) => (length < LISTED_MAX ? length : `${length}+`);
-  let briefNote = tr('outdated');
-  if (gap.stale.length) briefNote = tr('{count} stale', { count: countOf(gap.stale) });
-  else if (gap.missing.length) briefNote = tr('{count} unlisted', { count: countOf(gap.missing) });
-  return { note: `${endpointCount(total)}, ${briefNote}`, briefNotes: [briefNote], tone: gapTone([gap]) };
+  const briefNotes = differenceNotes(gap);
+  return { note: `${endpointCount(total)}, ${briefNotes[0]}`, briefNotes, tone: gapTone([gap]) };
+}
+
+/** @param {import('../gaps/words.js').Gap} gap Returns how the endpoints differ, the longest wording first. */
+function differenceNotes({ stale, missing, desired, actual }) {
+  if (stale.length)
+    return [tr('{count} stale', { count: stale.length < LISTED_MAX ? stale.length : `${LISTED_MAX}+` })];
+  if (!missing.length) return [tr('outdated')];
+  const count = desired - actual; // without a stale endpoint, each listed one is desired
+  return [trn('{count} Pod not listed', '{count} Pods not listed', count), tr('{count} unlisted', { count })];
 }
 
 /**

@@ -145,6 +145,15 @@ test('a Service counts endpoints, marks stale ones, and keeps its size', () => {
   assert.equal(widthIn(stale), widthIn(healthy));
 });
 
+test('a Service says exactly how many Pods it does not list, although the feed names only three', () => {
+  const missing = ['default/a', 'default/b', 'default/c'];
+  for (const count of [3, 5]) {
+    const open = [{ ...gap('endpoints'), stale: [], missing, desired: count + 4, actual: 4 }];
+    const words = wordsOf(cluster([], open), 'service/default/web');
+    assert.match(words.join('|'), new RegExp(`\\b${count} (Pods not listed|unlisted)`));
+  }
+});
+
 test('unfinished and changed workloads come first, and a system workload only with a gap', () => {
   const workloads = [workload('old'), workload('new', { changed: 50 }), workload('slow', { ready: 1 })];
   const dns = workload('kube-system/dns', { changed: 99 });
