@@ -6,7 +6,7 @@
 import { say } from '../commands.js';
 import { tr } from '../language.js';
 import { all } from './card.js';
-import { loadPreview, sendAction } from './requests.js';
+import { isRepeatable, loadPreview, sendAction } from './requests.js';
 
 const PREFETCHED = 6; // previews for the targets of a selected item
 const GHOST_TIME = 4000; // milliseconds for which a sent Pod waits for the diagram, at most
@@ -23,8 +23,8 @@ export class Acting {
   isWaiting = false;
   /** @type {Map<string, Promise<Preview>>} */
   previews = new Map();
-  /** @type {Set<string>} The actions whose responses have not come yet. */
-  sending = new Set();
+  /** @type {Map<string, number>} For each action, the number of presses that have no response yet. */
+  sending = new Map();
   /** @type {Choice[]} */
   sent = [];
   /** @type {Shown['drag']} */
@@ -135,15 +135,29 @@ export class Acting {
     const { action } = choice;
     const url = this.urls?.actionUrl;
     if (action !== this.offered?.action) return this.aim(choice);
-    if (!url || this.sending.has(action)) return;
-    this.sending.add(action);
+    const waiting = this.sending.get(action) ?? 0;
+    if (!url || (waiting && !isRepeatable(action))) return;
+    this.sending.set(action, waiting + 1);
+    if (waiting) return;
     Object.assign(this, { selected: '', isReported: false, isWaiting: true });
     const preview = await this.showPreview(choice);
     this.isWaiting = false;
-    const result = preview.isMissing ? null : await this.send(url, { ...choice, preview });
+    if (!preview.isMissing) this.line.showSending();
+    const result = preview.isMissing ? null : await this.sendEach(url, { ...choice, preview });
     this.sending.delete(action);
     if (result) this.report(choice, preview, result);
     this.draw();
+  }
+
+  /**
+   * Sends one request for each press, in turn, and returns the last result. A refusal drops the remaining presses.
+   * @type {(url: string, choice: Choice) => ReturnType<typeof sendAction>}
+   */
+  async sendEach(url, choice) {
+    const result = await this.send(url, choice);
+    const remaining = (this.sending.get(choice.action) ?? 0) - 1;
+    this.sending.set(choice.action, remaining);
+    return result.isOk && remaining > 0 ? this.sendEach(url, choice) : result;
   }
 
   /** @type {(url: string, choice: Choice) => ReturnType<typeof sendAction>} */

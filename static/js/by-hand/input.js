@@ -4,6 +4,7 @@
 /** @import {Acting} from './acting.js' */
 import { DIRECTIONS, nearest } from '../keys.js';
 import { all } from './card.js';
+import { isRepeatable } from './requests.js';
 import { targetAt } from './targets.js';
 
 const DIAGRAM = '#picture, #part-content';
@@ -29,23 +30,50 @@ function centerOf(element) {
   return { x: x + width / 2, y: y + height / 2, element };
 }
 
-/** The items are side by side, and most mice have only one wheel. @param {WheelEvent} event */
+/** The items can be side by side, and most mice have only one wheel. @param {WheelEvent} event */
 function scrollList(event) {
   const item = closest(event, '.work-item');
   const scrollsItself = item && item.scrollHeight > item.clientHeight;
   if (!scrollsItself && !event.deltaX) closest(event, '.work-items')?.scrollBy(event.deltaY, 0);
 }
 
+/** An item scrolls inside, so the choices that you unfold can be out of sight. @param {Event} event */
+function revealChoices(event) {
+  closest(event, '.work-choices > details[open]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+}
+
+/**
+ * The second click of a double one can hit what the first one has moved under the pointer. It counts only on the same
+ * button of an item, and only for an action that you can repeat.
+ * @param {Acting} acting
+ */
+function bindClicks(acting) {
+  let lastAction = '';
+  acting.card.box.addEventListener('click', (event) => {
+    const [button, item] = ['[data-action]', '[data-work-item]'].map((selector) => closest(event, selector));
+    const action = (item && button?.dataset.action) ?? '';
+    const isRepeated = action === lastAction && isRepeatable(action);
+    lastAction = action;
+    if (isSecondClick(event) && !isRepeated) return;
+    if (button) acting.confirm(acting.choiceOf(button));
+    else if (item?.querySelector('[data-target]') && !closest(event, 'summary'))
+      acting.select(item.id === acting.selected ? '' : item.id);
+  });
+}
+
 /** @param {Acting} acting */
 function bindCard(acting) {
   const { box } = acting.card;
+  let hasStayed = false; // the response stays on the line until the pointer leaves the pressed button, and returns
+  box.addEventListener('click', () => (hasStayed = true));
   box.addEventListener('pointermove', (event) => {
     const button = closest(event, '[data-action]');
     if (!button || event.pointerType === 'touch' || acting.drag) return;
-    const showsResponse = acting.isReported && acting.offered?.action === button.dataset.action;
+    const showsResponse = hasStayed && acting.isReported && acting.offered?.action === button.dataset.action;
     if (!showsResponse) acting.aim(acting.choiceOf(button));
   });
   box.addEventListener('pointerout', (event) => {
+    hasStayed = false;
     if (closest(event, '[data-action]') && event.pointerType !== 'touch' && !acting.drag) acting.leave();
   });
   box.addEventListener('focusin', (event) => {
@@ -53,13 +81,7 @@ function bindCard(acting) {
     if (button) acting.aim(acting.choiceOf(button));
   });
   box.addEventListener('focusout', (event) => closest(event, '[data-action]') && !acting.drag && acting.leave());
-  box.addEventListener('click', (event) => {
-    const [button, item] = ['[data-action]', '[data-work-item]'].map((selector) => closest(event, selector));
-    if (isSecondClick(event)) return;
-    if (button) acting.confirm(acting.choiceOf(button));
-    else if (item?.querySelector('[data-target]') && !closest(event, 'summary'))
-      acting.select(item.id === acting.selected ? '' : item.id);
-  });
+  box.addEventListener('toggle', (event) => revealChoices(event), true);
   box.addEventListener('wheel', (event) => scrollList(event), { passive: true });
   box.addEventListener('keydown', (event) => {
     const button = closest(event, 'button, summary, a');
@@ -119,5 +141,6 @@ function bindTargets(acting, drawing) {
 /** @type {(acting: Acting, drawing: HTMLElement) => void} */
 export function bindInput(acting, drawing) {
   bindCard(acting);
+  bindClicks(acting);
   bindTargets(acting, drawing);
 }

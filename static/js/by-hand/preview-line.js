@@ -56,6 +56,11 @@ export class PreviewLine {
     setText(this.spoken, [label, request, change, consequence].map((part) => part.textContent).join(' '));
   }
 
+  /** Without a quorum, the response takes several seconds. */
+  showSending() {
+    setText(this.label, tr('You are sending'));
+  }
+
   /**
    * A harmful action keeps its warning beside the server's message.
    * @type {(preview: Preview, result: import('./requests.js').Result) => void}

@@ -44,6 +44,9 @@ export async function loadPreview(url, action) {
   return { lines: [], change: '', body: '', outlook: 'refused', consequence: text, isMissing: true };
 }
 
+/** @param {string} action Each such request creates another object. Any other one would conflict with itself. */
+export const isRepeatable = (action) => action.startsWith('create-pod ');
+
 /** @type {(url: string, action: string) => Promise<Result>} The text is the server's message, or the refusal. */
 export async function sendAction(url, action) {
   const headers = { 'X-CSRFToken': token(), 'HX-Request': 'true' };

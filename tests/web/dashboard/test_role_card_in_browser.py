@@ -199,3 +199,53 @@ def test_the_card_follows_the_tab_the_view_and_the_time(browser: Browser, cluste
         page.goto(re.sub(r"\?.*", "?level=components&at=9999", page.url))
         expect(page.locator(".by-hand[data-read-only]")).to_be_visible()
         expect(visit.line).to_contain_text("Return to the present")
+
+
+def test_each_quick_click_creates_a_pod_but_none_hits_another_item(browser: Browser, cluster: ClusterClient) -> None:
+    for target in ("controller/replicaset", "scheduler"):
+        cluster.fault("take-over", target)
+    cluster.kubectl("create", "deployment", "web", "--image=nginx:1.27", "--replicas=4")
+    with visiting(browser, cluster) as visit:
+        page, held = visit.page, []
+        page.route("**/do/by-hand", lambda route: held.append(route), times=1)
+        button = button_of(page, "create-pod default/web-*")
+        button.click(click_count=3)
+        expect(visit.line).to_contain_text("You are sending")
+        while not held:
+            page.wait_for_timeout(50)
+        held[0].continue_()
+        expect(visit.line).to_contain_text("You sent")
+        assert len(cluster.pods()) == 3
+
+        page.mouse.move(0, 0)
+        button.hover()
+        expect(visit.line).to_contain_text("You would send")
+        button_of(page, "bind default/web-* worker-1").click()
+        expect(visit.line).to_contain_text("You sent")
+        following = button_of(page, "bind default/web-* worker-2")
+        expect(page.locator("#by-hand-body [data-work-item]")).to_have_count(2)
+        following.hover()
+        expect(visit.line).to_contain_text("You would send")
+        page.mouse.down(click_count=2)
+        page.mouse.up(click_count=2)
+        expect(visit.line).to_contain_text("You would send")
+        assert visit.count("do/by-hand") == 4
+
+
+def test_a_response_leaves_the_line_with_its_step(browser: Browser, cluster: ClusterClient) -> None:
+    cluster.fault("take-over", "scheduler")
+    with visiting(browser, cluster) as visit:
+        visit.add_pod("tea")
+        assert "You sent" in perform(visit.page, "bind default/tea worker-1")
+        visit.page.evaluate("document.dispatchEvent(new Event('step:changed'))")
+        expect(visit.line).to_have_attribute("data-phase", "idle")
+
+
+def test_the_choices_that_you_unfold_come_into_sight(browser: Browser, empty_machine: Machine) -> None:
+    cluster = empty_machine.create_cluster("wide", workers=8)
+    cluster.fault("take-over", "scheduler")
+    with visiting(browser, cluster) as visit:
+        *_, item = [visit.add_pod(name) for name in "abc"]
+        item.get_by_text("5 more").click()
+        expect(item.get_by_role("button", name="worker-8")).to_be_in_viewport(ratio=0.9)
+    cluster.delete()
