@@ -119,7 +119,7 @@ export function drawProcesses(pen, state, plan, now) {
   drawFoldedNodes(pen, state, plan);
 }
 
-/** The HTML of your card covers this, except on paper and in a saved picture. */
+/** The HTML of your card covers this, except on paper. */
 function drawCardOutline(pen, { x, y, w, h }) {
   pen.rect('room', x + 1, y + 1, w - 2, h - 2, 12, 'room by-hand-outline');
   pen.text('title', x + w / 2, y + h / 2 + 4, tr('Your work'), 'strong middle');

@@ -1,5 +1,6 @@
 // Copies the diagram that is shown into one SVG document that needs no other file: no style sheet, font or icon sprite.
 import { ownView } from '../level.js';
+import { htmlMarkup } from './html.js';
 import { differences, escaped, tag } from './markup.js';
 import { INHERITED, NOT_INHERITED, geometry, plainColour, presentation } from './styles.js';
 
@@ -8,7 +9,7 @@ const PAGE_ONLY = /^(class|style|role|tabindex|focusable|aria-.*|data-.*)$/;
 
 /** Returns {svg, width, height}. Rejects if a font or the icons cannot be loaded. */
 export async function standalone(title) {
-  const ids = ownView() ? [ownView().svg, 'highlights'] : ['picture', 'highlights', 'overlay'];
+  const ids = ownView() ? [ownView().svg, 'highlights'] : ['picture', 'by-hand', 'highlights', 'overlay'];
   const frame = document.getElementById(ownView()?.svg ?? 'picture').getBoundingClientRect();
   const [width, height] = [Math.ceil(frame.width), Math.ceil(frame.height)];
   const icons = new Set();
@@ -20,8 +21,9 @@ export async function standalone(title) {
   return { svg: tag('svg', root, tag('title', {}, escaped(title)) + definitions + background + drawing), width, height };
 }
 
-/** An <svg> or a <canvas>, at its place relative to `frame`. */
+/** An <svg>, a <canvas> or HTML, at its place relative to `frame`. */
 function layerMarkup(layer, frame, icons) {
+  if (layer.localName === 'div') return htmlMarkup(layer, frame, (svg) => layerMarkup(svg, frame, icons));
   const box = layer.getBoundingClientRect();
   const place = { x: box.left - frame.left, y: box.top - frame.top, width: box.width, height: box.height };
   if (layer.localName === 'canvas') return isBlank(layer) ? '' : tag('image', { ...place, preserveAspectRatio: 'none', 'xlink:href': layer.toDataURL() });

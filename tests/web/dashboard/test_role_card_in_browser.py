@@ -4,12 +4,14 @@ import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
+from xml.etree import ElementTree
 
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, expect
 
 from tests.support.builders import make_pod
 from tests.support.machine import ClusterClient, Machine, eventually
+from tests.support.web.dashboard.menus import from_menu
 from tests.support.web.dashboard.role_card import button_of, center_of, perform, preview_line
 
 pytestmark = pytest.mark.slow
@@ -249,3 +251,14 @@ def test_the_choices_that_you_unfold_come_into_sight(browser: Browser, empty_mac
         item.get_by_text("5 more").click()
         expect(item.get_by_role("button", name="worker-8")).to_be_in_viewport(ratio=0.9)
     cluster.delete()
+
+
+def test_a_saved_picture_has_the_work(browser: Browser, cluster: ClusterClient) -> None:
+    cluster.fault("take-over", "scheduler")
+    with visiting(browser, cluster) as visit:
+        visit.add_pod("tea")
+        with visit.page.expect_download() as download:
+            from_menu(visit.page, "Save diagram as SVG").click()
+        picture = ElementTree.parse(download.value.path())
+        texts = {text.text for text in picture.iterfind(".//{*}text")}
+        assert {"You are the scheduler", "tea", "0.1 CPUs"} <= texts
