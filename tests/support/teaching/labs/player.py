@@ -20,10 +20,11 @@ from core.teaching.labs.runner.placeholders import Seen, named
 from core.teaching.labs.runner.scenario import Exchange
 from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.scenarios import transcript
-from tests.support.teaching.labs.card_player import choose_action, hand_back, scale_in_row
 from tests.support.teaching.labs.hands import IS_PROMPT, Mouse
 from tests.support.teaching.labs.ticks import TickObserver
 from tests.support.web.dashboard.menus import choose_level, revealed
+from tests.support.web.dashboard.role_card import choose_action, hand_back
+from tests.support.web.dashboard.workload_rows import scale_in_row
 
 FAST, PATIENCE = 60, 5.0
 """The clock's speed while a script waits for longer than so many seconds."""

@@ -3,6 +3,8 @@
 from playwright.sync_api import Locator, Page, expect
 
 from core.analysis.by_hand import parse_action, role_of
+from core.lib.kube.manual_roles import role_at
+from tests.support.teaching.labs.hands import Finger, Mouse
 
 FIND_ACTION = """(pattern) => {
   const escape = (text) => text.replace(/[^\\w]/g, '\\\\$&');
@@ -60,3 +62,26 @@ def perform(page: Page, action: str) -> str:
     expect(page.locator('.by-hand-preview:is([data-phase="sent"], [data-phase="refused"])')).to_be_visible()
     expect(page.locator('#by-hand[aria-busy="true"]')).to_have_count(0)
     return preview_line(page).inner_text()
+
+
+def choose_action(hand: Mouse, pattern: str) -> None:
+    """Send the first open action that matches. A finger sees the preview first, and then confirms it."""
+    hand.show("diagram")
+    if type(hand) is Mouse:
+        perform(hand.page, pattern)
+        return
+    button, line = button_of(hand.page, pattern), preview_line(hand.page)
+    hand.press(button)
+    is_only_shown = hand.page.locator("#by-hand [data-action][data-selected]").count()  # not if it is repeated
+    if isinstance(hand, Finger) and is_only_shown:
+        hand.press(line.locator("[data-by-hand-send]"))
+    expect(line).to_have_attribute("data-phase", "sent")
+    expect(hand.page.locator('#by-hand[aria-busy="true"]')).to_have_count(0)
+
+
+def hand_back(hand: Mouse, target: str) -> None:
+    hand.show("diagram")
+    show_role(hand.page, role_at(target))
+    button = hand.page.locator(f'#by-hand [data-verb="hand-back"][data-target="{target}"]')
+    hand.press(button)
+    expect(button).to_be_hidden()
