@@ -114,13 +114,14 @@ def guess(cluster: Cluster, target: str) -> str:
 
 
 def experiment_status(cluster_id: int) -> Status | None:
-    """Describe the running experiment for the dashboard. A blind drill does not reveal its next steps."""
+    """Describe the running experiment for the dashboard, with the next steps that it announces."""
     row = ChaosExperiment.running(cluster_id)
     if row is None:
         return None
-    is_blind = parse(row.text).is_blind
-    steps = [] if is_blind else [(step.at, str(step)) for step in steps_of(row.agenda)[:NEXT_MAX]]
-    return {"title": retold(row.title), "next": steps, "is_blind": is_blind, "guesses": row.guesses}
+    plan = parse(row.text)
+    upcoming = steps_of(row.agenda)[:NEXT_MAX] if plan.shows_next_steps else []
+    steps = [(step.at, str(step)) for step in upcoming]
+    return {"title": retold(row.title), "next": steps, "is_blind": plan.is_blind, "guesses": row.guesses}
 
 
 class ExperimentRunner:

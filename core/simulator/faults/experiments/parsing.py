@@ -89,6 +89,8 @@ class Plan:
     is_blind   whether the dashboard hides the faults until a user finds them
     acts       the actions, in the order of their lines
     documents  the objects of a Chaos Mesh file, which has no actions
+
+    With `is_unannounced`, the dashboard shows each fault, but not before it happens.
     """
 
     title: str = ""
@@ -99,6 +101,12 @@ class Plan:
     is_blind: bool = False
     acts: tuple[ChaosStep, ...] = ()
     documents: tuple[Obj, ...] = ()
+    is_unannounced: bool = False
+
+    @property
+    def shows_next_steps(self) -> bool:
+        """Whether a user can see what the experiment does next."""
+        return not (self.is_blind or self.is_unannounced)
 
 
 def parse(text: str) -> Plan:
@@ -174,6 +182,12 @@ def _blind(plan: Plan, _: int, rest: list[str]) -> Plan:
     if rest:
         raise _LineError(noted("`blind` takes no arguments"))
     return replace(plan, is_blind=True)
+
+
+def _unannounced(plan: Plan, _: int, rest: list[str]) -> Plan:
+    if rest:
+        raise _LineError(noted("`unannounced` takes no arguments"))
+    return replace(plan, is_unannounced=True)
 
 
 def _every(plan: Plan, _: int, rest: list[str]) -> Plan:
@@ -283,6 +297,7 @@ KEYWORDS: dict[str, Callable[[Plan, int, list[str]], Plan]] = {
     "every": _every,
     "rounds": lambda plan, _, rest: replace(plan, rounds=_integer(rest, 1, ROUNDS_MAX)),
     "blind": _blind,
+    "unannounced": _unannounced,
     "at": _action,
 }
 """The parser of each keyword that can start a line."""

@@ -42,6 +42,7 @@ def test_a_programme_says_what_when_how_long_and_how_likely():
         ("rounds ٣", "not an integer"),
         ("seed", "the keyword needs a value"),
         ("blind please", "takes no arguments"),
+        ("unannounced 5s", "takes no arguments"),
         ("import os", "unknown keyword 'import'"),
         ("title \x1b[2J", "invisible character U+001B"),
         ("about " + "x" * 400, "at most 300 characters"),

@@ -71,6 +71,16 @@ def test_the_panel_reveals_nothing_that_is_still_to_come(game):
     assert "> 0 in the same scenario" in panel
 
 
+def test_the_chaos_panel_and_the_feed_reveal_nothing_that_is_still_to_come(game, client):
+    game.start()
+    game.run(10)
+    panel = client.get(f"/clusters/{game.name}/inspect/chaos/").text
+    assert "Stop and recover" in panel
+    assert not re.search("Next actions|worker-", panel)
+    snapshot = client.get(f"/clusters/{game.name}/snapshot.json").json()
+    assert snapshot["status"]["programme"]["next"] == []
+
+
 def test_the_copy_is_not_ahead_of_late_counts(game):
     game.start()
     game.run(90)

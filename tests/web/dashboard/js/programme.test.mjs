@@ -11,6 +11,10 @@ test('the next act is counted down', () => {
   assert.equal(nextAct(programme(), 40), 'Lesson: next action is due');
 });
 
+test('an unannounced experiment shows only its title', () => {
+  assert.equal(nextAct(programme({ next: [] }), 7.5), 'Lesson');
+});
+
 test('a blind drill only asks, and nothing is said where nothing runs', () => {
   assert.equal(nextAct(programme({ is_blind: true, next: [] }), 7.5), 'Blind drill: find the fault');
   assert.equal(nextAct({ programme: null }, 7.5), '');

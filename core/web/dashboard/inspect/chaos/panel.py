@@ -27,7 +27,7 @@ def chaos(view: ClusterView, subject: str) -> Panel:
         why=why(experiment),
         facts=experiment,
         rows={
-            "steps": [] if experiment is None or is_blind else steps(experiment, view.now),
+            "steps": [] if experiment is None else steps(experiment, view.now),
             "parts": sorted(view.parts) if is_blind else [],
             "offers": [] if experiment else [(slug, plan, text_of(slug)) for slug, plan in shipped().items()],
             "example": text_of(EXAMPLE),
@@ -52,4 +52,6 @@ def why(experiment: ChaosExperiment | None) -> Why:
 
 def steps(experiment: ChaosExperiment, now: float) -> list[tuple[str, str]]:
     """What it does next, and in how many seconds."""
+    if not parse(experiment.text).shows_next_steps:
+        return []
     return [(retold(str(step)), span(step.at - now)) for step in steps_of(experiment.agenda)]
