@@ -108,7 +108,10 @@ def freeze(assignment: Assignment, *, frozen: bool) -> None:
     is_paused = frozen and assignment.closed is None
     timing.set_paused(Exam.objects.filter(student__classroom=assignment), is_paused=is_paused)
     announce_change(assignment)
+    activity = activities()[assignment.kind]
     for work in assignment.students.all():
+        if not (frozen or activity.resumes_with_class(work)):
+            continue
         for cluster in work.clusters():
             (pause if frozen else resume)(cluster)
 

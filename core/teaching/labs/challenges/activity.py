@@ -5,8 +5,9 @@ from typing import ClassVar
 from django.urls import reverse
 
 from core.lib.language import marked, tr
-from core.models import AssignmentWork
+from core.models import AssignmentWork, ChallengeRun
 from core.teaching.labs.challenges.catalog import challenge_named, challenges
+from core.teaching.labs.challenges.progress import Phase, progress_of
 from core.teaching.labs.challenges.starting import SEED_MAX, create_challenge
 from core.teaching.labs.runs.activities import Activity, Choice, Score, assign_cluster
 
@@ -34,3 +35,8 @@ class ChallengeActivity(Activity):
     def score(self, work: AssignmentWork) -> Score | None:
         """A challenge is not graded."""
         return Score(0, 0) if work.cluster else None
+
+    def resumes_with_class(self, work: AssignmentWork) -> bool:
+        """Only the player starts the clock of a game, so that it does not run unattended."""
+        run = ChallengeRun.objects.filter(cluster__student=work).first()
+        return run is None or progress_of(run).phase in (Phase.EXPLORING, Phase.LOST)

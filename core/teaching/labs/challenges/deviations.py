@@ -26,7 +26,7 @@ class Deviations:
     helped          the roles that Kubernetes had for some or all of the time
     has_changes     the player injected a fault, or changed an object that no role writes
     has_missed      an event did not happen, for example because its Pod was deleted
-    has_extra_time  the player paused or slowed the clock
+    has_extra_time  the player or an instructor paused or slowed the clock
     """
 
     helped: tuple[ManualRole, ...] = ()

@@ -4,6 +4,7 @@ from contextlib import AbstractContextManager
 from http import HTTPStatus
 from typing import Any
 
+from django.db.models import Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -14,6 +15,7 @@ from django_htmx.http import HttpResponseClientRedirect
 from core.journal.actors import author
 from core.lib.language import marked, retold, tr
 from core.models import ChallengeRun
+from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation.clusters import BadCluster
 from core.simulator.engine.loop import control
 from core.simulator.jobs.client import JobClient
@@ -77,7 +79,8 @@ def _start_page(
     context: dict[str, Any] = {"challenge": challenge_named(DEFAULT), "problem": problem}
     if visitor.enrollment is not None:
         assignments = visitor.enrollment.course.assignments.filter(kind=ChallengeActivity.kind)
-        context |= {"is_student": True, "assignment": assignments.last()}
+        has_opened = Q(opens=None) | Q(opens__lte=WallClock().wall())
+        context |= {"is_student": True, "assignment": assignments.filter(has_opened).last()}
     else:
         jobs.prepare()
         runs = ChallengeRun.objects.filter(cluster__owner=visitor.user, cluster__guest=False)

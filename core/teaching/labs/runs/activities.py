@@ -110,6 +110,10 @@ class Activity(ABC):
         """Return whether a new attempt must wait, because the result of this one is still to come."""
         return False
 
+    def resumes_with_class(self, work: AssignmentWork) -> bool:
+        """Return whether *Resume all clusters* starts the clocks of this run."""
+        return True
+
     def sources(self, name: str) -> list[Path] | None:
         """Return the folders that an assignment pins as its edition, or None if it needs no edition."""
         return None

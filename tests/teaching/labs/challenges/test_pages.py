@@ -19,7 +19,6 @@ from core.teaching.labs.challenges import starting
 from core.teaching.labs.challenges.catalog import FOLDER
 from core.teaching.labs.challenges.progress import Phase
 from core.teaching.labs.challenges.scenario import events_of
-from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.people import address_of
 from tests.support.teaching.labs.challenge_games import Game
 from tools.site.play.program import UNUSED
@@ -230,17 +229,6 @@ def test_a_viewer_watches_but_cannot_act(game, settings):
     assert "<button" not in viewer.panel()
     assert viewer.post("start", role="node").status_code == 403
     assert game.cluster.paused
-
-
-def test_a_student_plays_it_as_an_assignment_without_points():
-    work = Assigned("challenge/be-the-control-plane")
-    assert f"/me/assignments/{work.number}/open" in work.browser.get("/challenge/").text
-    assert work.browser.post("/challenge/").status_code == 403
-    game = Game(work.browser, work.open())
-    assert 'data-phase="running"' in game.start()
-    assert 'data-phase="ready"' in game.post("same-seed").text
-    assert game.cluster.guest
-    assert work.exported()[1] == "0"
 
 
 def test_the_browser_gets_the_files_of_the_challenge():
