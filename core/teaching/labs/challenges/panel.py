@@ -50,6 +50,7 @@ def panel_context(run: ChallengeRun, progress: Progress) -> dict[str, Any]:
         "kubernetes": chart_row(progress.kubernetes),
         "events": [(str(int(event.at)), clock(event.at), announcement(event)) for event in events],
         "is_news": bool(events) and progress.elapsed - events[-1].at < NEW_FOR,
+        "has_failed_node": any(event.target.startswith("node/") for event in events),
     }
     if progress.phase == Phase.READY:
         taken = ClusterView.of(run.cluster).manual_roles

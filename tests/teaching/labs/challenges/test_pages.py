@@ -152,6 +152,9 @@ def test_an_event_that_did_not_happen_is_not_announced(game):
     chaos.stop(game.cluster)
     game.run(80)
     assert not re.search("lost power|was scaled", game.panel())
+    game.run(90)
+    assert "not comparable" in game.panel()
+    assert "lost power" not in game.panel()
 
 
 def test_playing_again_repeats_the_seed_or_draws_another(game, monkeypatch):
