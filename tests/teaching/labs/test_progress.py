@@ -59,7 +59,7 @@ def test_home_leads_through_the_path_and_each_user_has_their_own(client: Client,
     home = compact(client.get("/").content)
     assert ">Continue</button>" in home
     assert client.post("/learn/continue/").headers["Location"] == page
-    assert "Clusters of labs and demos (1)" in home
+    assert "Clusters of labs, demos and challenges (1)" in home
 
     LabRun.objects.update(steps=run_of(first, is_finished=True, moved=0).steps)
     assert "<h3>Pods</h3>" in client.get("/").text

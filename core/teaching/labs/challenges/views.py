@@ -116,7 +116,7 @@ def do(request: HtmxHttpRequest, name: str) -> HttpResponse:
     if not request.htmx:
         return redirect("text" if is_text else "challenge-run", name)
     if applies and action == "explore" and not is_text:
-        return HttpResponseClientRedirect(reverse("stage", args=[name]))
+        return HttpResponseClientRedirect(f"{reverse('stage', args=[name])}?challenge")
     return render(request, "challenges/panel.html", _panel_context(request, _run_in(name)))
 
 

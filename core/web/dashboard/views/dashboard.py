@@ -36,7 +36,10 @@ from core.web.dashboard.time_links import number_in, seconds_on_clock, time_aske
 @require_GET
 def dashboard(request: HttpRequest, name: str) -> HttpResponse:
     """The page. `?start=` names the starting point it was opened from, whose suggestions it shows."""
-    context = context_of(request, cluster_named(name))
+    cluster = cluster_named(name)
+    context = context_of(request, cluster)
+    may_be_game = cluster.pauses_at_stop or "challenge" in request.GET  # saves others a query
+    context["is_game"] = may_be_game and hasattr(cluster, "challenge_run")
     response = render(request, "dashboard/stage.html", context)
     return framed(response, BESIDE) if context["beside"] else response
 

@@ -116,10 +116,11 @@ def cards(request: HttpRequest) -> HttpResponse:
 def shown(visitor: Visitor) -> dict[str, Any]:
     """A card for each cluster that somebody may open; of the others, that they are there, and whose. Those of classes are
     only counted: each class has a page of its own."""
-    everything = visitor.clusters()
+    everything = visitor.clusters().select_related("challenge_run")
     own = [cluster for cluster in everything if not cluster.guest]
     others = () if visitor.is_host else Cluster.objects.exclude(pk__in=[one.pk for one in own]).exclude(owner=None)
-    guided = set(Cluster.objects.exclude(run=None, showing=None).values_list("pk", flat=True))
+    with_runs = Cluster.objects.exclude(run=None, showing=None, challenge_run=None)
+    guided = set(with_runs.values_list("pk", flat=True))
     unguided = [(card_of(cluster), visitor.whose(cluster)) for cluster in own if cluster.pk not in guided]
     return {
         "live": live_cluster(card for card, whose in unguided if not whose),

@@ -107,7 +107,7 @@ def test_exploring_hands_everything_back_and_keeps_the_result(game):
     failed = game.progress.player.failed
     game.post("resume")
     assert game.cluster.paused
-    assert game.post("explore")["HX-Redirect"] == f"/clusters/{game.name}/"
+    assert game.post("explore")["HX-Redirect"] == f"/clusters/{game.name}/?challenge"
     game.run(30)
     assert (roles_in(game), game.progress.phase) == ((), Phase.EXPLORING)
     assert game.progress.player.failed == failed
@@ -176,6 +176,31 @@ def test_a_reset_ends_the_game_and_offers_another(game):
     forks.go_back(game.cluster)
     assert "no longer available" in game.panel()
     assert 'data-phase="ready"' in game.post("same-seed").text
+
+
+def test_the_dashboard_of_a_game_leads_back_to_it(game, client):
+    link = f'href="{game.url}"'
+    assert link in client.get(f"/clusters/{game.name}/").text
+    game.start()
+    game.run(180)
+    dashboard = game.post("explore")["HX-Redirect"]
+    forks.go_back(game.cluster)
+    assert link in client.get(dashboard).text
+    assert link not in client.get(f"{dashboard}&beside").text
+    forks.fork(game.cluster, "copy")
+    assert "Back to the challenge" not in client.get("/clusters/copy/?challenge").text
+
+
+def test_the_home_page_leads_back_to_a_game(game, client):
+    home = client.get("/").text
+    assert f'<a href="{game.url}">{game.name}</a>' in home
+    assert "Open the dashboard" not in home
+
+
+def test_the_text_view_keeps_the_game_after_every_job_is_handed_back(game, client):
+    game.start()
+    starting.set_roles(game.cluster, ())
+    assert f"{game.url}panel?text" in client.get(reverse("text", args=[game.name])).text
 
 
 def test_the_stop_returns_after_a_skip(game):
