@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from playwright.sync_api import Browser, expect
+from playwright.sync_api import Browser, Locator, expect
 
 from tests.support.axe import violations
 from tests.support.machine import Machine
@@ -15,6 +15,14 @@ pytestmark = [pytest.mark.slow, pytest.mark.system]
 
 LAPTOP = {"width": 1366, "height": 650}
 PATIENCE = 90_000  # milliseconds
+IS_ON_TOP = """(element) => {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+}"""
+
+
+def scrolls(element: Locator) -> bool:
+    return element.evaluate("(element) => element.scrollHeight > element.clientHeight")
 
 
 def test_a_game_pauses_on_a_reload_and_stops_at_its_end(machine: Machine, browser: Browser) -> None:
@@ -46,8 +54,10 @@ def test_a_game_pauses_on_a_reload_and_stops_at_its_end(machine: Machine, browse
         expect(page.get_by_role("heading", name="Kubernetes lost fewer requests")).to_be_focused()
         expect(form).to_contain_text("for a while: Scheduler.")
         assert not violations(page)
+        assert not scrolls(page.locator("#challenge-result"))
 
         page.get_by_role("button", name="Play again").click()
+        expect(page.get_by_text("Preparing the cluster")).to_be_visible()
         expect(clock).to_have_text("3:00", timeout=PATIENCE)
         expect(page.locator("#by-hand-line")).not_to_contain_text("You sent", use_inner_text=True)
         machine.control("POST", f"/{name}/clock/speed", speed=60)
