@@ -1,6 +1,6 @@
 // @ts-check
 // The page of a challenge. The server renders its panel. This module decides when to request it,
-// and pauses the clock when you leave the page.
+// and pauses the clock when you leave the page or have lost the connection.
 import { token } from './commands.js';
 import { present } from './presentation.js';
 
@@ -11,6 +11,7 @@ const form = () => /** @type {HTMLFormElement} */ (panel.querySelector('form'));
 const phase = () => form().dataset.phase;
 const phone = matchMedia('(max-width: 699px)'); // as in challenge.css
 let isStale = false;
+let wasDisconnected = false;
 let shownPhase = '';
 
 function refresh() {
@@ -24,18 +25,27 @@ function followPhase() {
   if (phase() === shownPhase) return;
   shownPhase = phase() ?? '';
   const hasLostFocus = document.activeElement === document.body;
-  const pause = hasLostFocus && panel.querySelector('#challenge-pause');
-  const target = panel.querySelector('h2') ?? pause;
+  const pauseButton = hasLostFocus && panel.querySelector('#challenge-pause');
+  const target = panel.querySelector('h2') ?? pauseButton;
   if (target instanceof HTMLElement) target.focus();
 }
 
-function pauseIfHidden() {
-  if (!document.hidden || phase() !== 'running' || !panel.querySelector('#challenge-pause')) return;
+function pause() {
+  if (phase() !== 'running' || !panel.querySelector('#challenge-pause')) return;
   const body = new URLSearchParams({ do: 'pause' });
   const headers = { 'X-CSRFToken': token(), 'HX-Request': 'true' };
   isStale = true;
   // If this request is lost, the clock still stops at the end.
   fetch(form().action, { method: 'POST', body, headers, keepalive: true }).catch(() => {});
+}
+
+/** You cannot know when the server is back, so the game waits for you. */
+function pauseIfReconnected() {
+  const { link } = document.body.dataset;
+  if (link === 'lost') wasDisconnected = true;
+  if (link !== 'live' || !wasDisconnected) return;
+  wasDisconnected = false;
+  pause();
 }
 
 /** On a phone, the card and the nodes need the room of the other cards. */
@@ -49,7 +59,8 @@ document.addEventListener('feed:batch', (event) => {
   const { status, journal } = /** @type {CustomEvent} */ (event).detail;
   if (phase() !== 'exploring' && (status || journal?.length)) isStale = true;
 });
-document.addEventListener('visibilitychange', pauseIfHidden);
+document.addEventListener('visibilitychange', () => document.hidden && pause());
+new MutationObserver(pauseIfReconnected).observe(document.body, { attributeFilter: ['data-link'] });
 const observer = new MutationObserver(followPhase);
 observer.observe(panel, { subtree: true, childList: true, attributeFilter: ['data-phase'] });
 setInterval(refresh, INTERVAL);

@@ -68,3 +68,42 @@ def test_a_game_pauses_on_a_reload_and_stops_at_its_end(machine: Machine, browse
         expect(page.locator("#challenge")).to_have_count(0, timeout=PATIENCE)
         status = machine.cluster(name).status()
         assert (status.get("manual_roles"), status["clock"]["paused"]) == (None, False)
+
+
+def test_a_game_waits_for_its_player_after_a_restart(browser: Browser) -> None:
+    with Machine("--no-demo") as own, browser.new_context(viewport=LAPTOP) as context:
+        page = context.new_page()
+        form = page.locator("#challenge-form")
+        page.goto(f"http://127.0.0.1:{own.port}/challenge/?seed=3")
+        page.get_by_role("button", name="Open the challenge").click(timeout=PATIENCE)
+        page.get_by_role("button", name="Start the clock").click(timeout=PATIENCE)
+        expect(page.locator("#challenge-news")).to_contain_text("crashed", timeout=PATIENCE)
+
+        own.stop()
+        expect(page.locator(".veil.lost")).to_be_visible(timeout=PATIENCE)
+        assert page.locator(".veil.lost").evaluate(IS_ON_TOP)
+        own.start()
+        expect(form).to_have_attribute("data-phase", "paused", timeout=PATIENCE)
+        expect(page.locator("[data-by-hand-tab]")).to_have_count(4)
+
+        own.control("POST", "/be-the-control-plane/clock/speed", speed=30)
+        page.get_by_role("button", name="Resume", exact=True).click()
+        expect(form).to_have_attribute("data-phase", "finished", timeout=PATIENCE)
+        expect(form).to_contain_text("Kubernetes lost fewer requests")
+
+
+def test_a_reset_from_the_menu_on_a_phone_offers_another_game(
+    machine: Machine,
+    browser: Browser,
+) -> None:
+    with browser.new_context(viewport={"width": 390, "height": 700}, has_touch=True) as context:
+        page = context.new_page()
+        page.goto(f"http://127.0.0.1:{machine.port}/challenge/")
+        page.get_by_role("button", name="Open the challenge").tap(timeout=PATIENCE)
+        expect(page.locator("body")).to_have_attribute("data-link", "live", timeout=PATIENCE)
+        page.locator("#menu > summary").tap()
+        assert page.locator("#reset").evaluate(IS_ON_TOP)
+        page.locator("#reset").tap()
+        expect(page.locator("#challenge-lost")).to_contain_text("reset", timeout=PATIENCE)
+        page.get_by_role("button", name="Play again").tap()
+        expect(page.locator("#challenge-start")).to_be_visible(timeout=PATIENCE)
