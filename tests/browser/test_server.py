@@ -179,8 +179,8 @@ def test_a_reload_keeps_the_work_and_the_time(open_tab):
 
 def test_a_reload_keeps_a_role(open_tab):
     tab = open_tab()
-    page = tab.post("/", start="node")
-    tab.post(f"{page}do/fault", verb="take-over", target="scheduler")
+    page = tab.post("/", start="node").partition("?")[0]
+    assert tab.post(f"{page}do/fault", verb="take-over", target="scheduler") == 204
     reloaded = open_tab(last_automatic_save(tab))
     assert json.loads(reloaded.get(f"{page}snapshot.json"))["status"]["manual_roles"] == ["scheduler"]
 
