@@ -15,6 +15,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.system]
 
 LAPTOP = {"width": 1366, "height": 650}
 PATIENCE = 90_000  # milliseconds
+CLICK_TWICE = "(button) => { button.click(); setTimeout(() => button.click(), 200); }"
 IS_ON_TOP = """(element) => {
   const { x, y, width, height } = element.getBoundingClientRect();
   return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
@@ -90,6 +91,15 @@ def test_a_game_waits_for_its_player_after_a_restart(browser: Browser) -> None:
         page.get_by_role("button", name="Resume", exact=True).click()
         expect(form).to_have_attribute("data-phase", "finished", timeout=PATIENCE)
         expect(form).to_contain_text("Kubernetes lost fewer requests")
+
+
+def test_a_second_click_opens_no_second_game(machine: Machine, browser: Browser) -> None:
+    before = len(machine.control("GET")["clusters"])
+    with browser.new_page() as page:
+        page.goto(f"http://127.0.0.1:{machine.port}/challenge/")
+        page.get_by_role("button", name="Open the challenge").evaluate(CLICK_TWICE)
+        expect(page.locator("body")).to_have_attribute("data-link", "live", timeout=PATIENCE)
+    assert len(machine.control("GET")["clusters"]) == before + 1
 
 
 def test_a_reset_from_the_menu_on_a_phone_offers_another_game(

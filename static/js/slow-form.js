@@ -1,6 +1,6 @@
 // @ts-check
-// Shows that a kit is being uploaded and checked, and keeps a second click from starting over.
-const form = document.getElementById('kit-form');
+// Shows that the server is working on a slow form, and keeps a second click from starting over.
+const form = document.querySelector('form[data-slow]');
 
 /** @param {boolean} isBusy */
 function showBusy(isBusy) {
