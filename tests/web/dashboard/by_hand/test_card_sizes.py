@@ -90,3 +90,7 @@ def test_three_items_are_in_sight_beside_a_pane(client: Client) -> None:
     with showing([card], BESIDE_A_PANE) as page:
         assert page.locator("[data-work-item]").count() == 3 * len(BESIDE_A_PANE)
         assert page.evaluate(HIDDEN_ITEMS) == []
+
+        page.locator(".work-choices").first.evaluate("(choices) => choices.remove()")  # as for a viewer
+        title, detail = (page.locator(part).first for part in (".work-title", ".work-detail"))
+        assert title.bounding_box()["x"] == detail.bounding_box()["x"]
