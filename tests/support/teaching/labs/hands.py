@@ -132,7 +132,8 @@ class Keys(Mouse):
             assert here["isMarked"], f"nobody sees where the focus is: {here['what']}"
             if here["isThere"]:
                 return
-            if what.get_attribute("tabindex") == "-1":
+            is_in_picture = self.page.locator("#picture :focus").count()
+            if what.get_attribute("tabindex") == "-1" and is_in_picture:
                 self.page.keyboard.press(what.evaluate(TOWARDS))
             else:
                 self.page.keyboard.press("Tab" if here["isAhead"] else "Shift+Tab")

@@ -5,6 +5,8 @@ what the page then has to say."""
 import re
 import shlex
 from collections.abc import Callable
+from contextlib import suppress
+from fnmatch import fnmatchcase
 from pathlib import Path
 
 import requests
@@ -136,6 +138,7 @@ class Player:
         self.hand.show("diagram")
         if (close := self.page.locator("#explanation-close")).is_visible():  # it can cover the subject
             self.hand.press(close)
+        self.wait_if_highlighted(subject)
         card = self.page.locator(f'#application .head[data-inspect="{subject}"]:visible')
         thing = card if card.count() else self.page.locator(f'#picture .hit[data-inspect="{subject}"]')
         if not thing.count():  # the step's own drawing lacks it
@@ -146,6 +149,14 @@ class Player:
         has_contents = subject in ("controllers/", "scheduler/") or "head" in (thing.first.get_attribute("class") or "")
         self.hand.press(thing.first, HEAD if has_contents else None)
         expect(self.page.locator("#inspector")).to_have_attribute("data-here", subject)
+
+    def wait_if_highlighted(self, subject: str) -> None:
+        """A pane that was hidden still has the drawing of an earlier step. A folded subject never appears."""
+        patterns = (self.article.get_attribute("data-highlight") or "").split()
+        if any(fnmatchcase(subject, pattern) for pattern in patterns):
+            drawn = self.page.locator(f'#diagram [data-inspect="{subject}"]:visible')
+            with suppress(AssertionError):
+                expect(drawn.first).to_be_visible(timeout=5000)
 
     def show_internals(self) -> None:
         is_shown = self.page.locator("body").get_attribute("data-level") == "internals"
@@ -169,7 +180,8 @@ class Player:
         self.hand.close_panel()
 
     def take_over(self, target: str) -> None:
-        self.open("scheduler/" if target == "scheduler" else target)
+        entry = self.page.locator('#menu :is([data-inspect="by-hand/"], [href$="#by-hand/"])')
+        self.hand.press(revealed(entry, self.hand.press))
         self.hand.press(self.page.locator(f'#inspector [data-verb="take-over"][data-target="{target}"]'))
         expect(self.page.locator("#by-hand-card")).to_be_visible()
 

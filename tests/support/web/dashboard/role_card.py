@@ -3,7 +3,7 @@
 from playwright.sync_api import Locator, Page, expect
 
 from core.analysis.by_hand import parse_action, role_of
-from core.lib.kube.manual_roles import role_at
+from core.lib.kube.manual_roles import ManualRole, role_at
 from tests.support.teaching.labs.hands import Finger, Mouse
 
 FIND_ACTION = """(pattern) => {
@@ -64,24 +64,33 @@ def perform(page: Page, action: str) -> str:
     return preview_line(page).inner_text()
 
 
+def select_tab(hand: Mouse, role: ManualRole) -> None:
+    hand.show("diagram")
+    card = hand.page.locator(f'#by-hand-card[data-role="{role}"]')
+    tab = hand.page.locator(f'[data-by-hand-tab="{role}"]')
+    expect(card.or_(tab).first).to_be_visible()
+    if not card.count():
+        hand.press(tab)
+    expect(card).to_be_visible()
+
+
 def choose_action(hand: Mouse, pattern: str) -> None:
     """Send the first open action that matches. A finger sees the preview first, and then confirms it."""
-    hand.show("diagram")
+    select_tab(hand, role_of(parse_action(pattern, allows_wildcards=True)))
     if type(hand) is Mouse:
         perform(hand.page, pattern)
         return
     button, line = button_of(hand.page, pattern), preview_line(hand.page)
-    hand.press(button)
-    is_only_shown = hand.page.locator("#by-hand [data-action][data-selected]").count()  # not if it is repeated
-    if isinstance(hand, Finger) and is_only_shown:
-        hand.press(line.locator("[data-by-hand-send]"))
-    expect(line).to_have_attribute("data-phase", "sent")
+    with hand.page.expect_response("**/do/by-hand"):
+        hand.press(button)
+        is_only_shown = hand.page.locator("#by-hand [data-action][data-selected]").count()  # not if it is repeated
+        if isinstance(hand, Finger) and is_only_shown:
+            hand.press(line.locator("[data-by-hand-send]"))
     expect(hand.page.locator('#by-hand[aria-busy="true"]')).to_have_count(0)
 
 
 def hand_back(hand: Mouse, target: str) -> None:
-    hand.show("diagram")
-    show_role(hand.page, role_at(target))
+    select_tab(hand, role_at(target))
     button = hand.page.locator(f'#by-hand [data-verb="hand-back"][data-target="{target}"]')
     hand.press(button)
     expect(button).to_be_hidden()
