@@ -61,7 +61,9 @@ def begin(request: HttpRequest) -> HttpResponse:
         else:
             cluster = create_cluster({name: value for name, value in wish.items() if value or name != "workers"})
     except (gallery.UnknownStart, BadRequest, clusters.BadCluster) as error:
-        return page(request, default_fields() if "start" in request.POST else wish, str(error))
+        if "start" in request.POST:
+            return page(request, default_fields(), str(error), form="example")
+        return page(request, wish, str(error), form="create")
     return redirect(f"{reverse('stage', args=[cluster.name])}?start={slug}")
 
 
@@ -70,12 +72,12 @@ def open_file(request: HttpRequest) -> HttpResponse:
     """A cluster from a file, under its name there or the next that is free."""
     form, wish = ImportForm(files=request.FILES), default_fields()
     if not form.is_valid():
-        return page(request, wish, tr("choose a cluster file to import"))
+        return page(request, wish, tr("choose a cluster file to import"), form="import")
     file = form.cleaned_data["file"]
     try:
         cluster = forks.unpack(file, gallery.free_name(name_of(file.name)), by=person(request))
     except clusters.BadCluster as error:
-        return page(request, wish, str(error))
+        return page(request, wish, str(error), form="import")
     return redirect("stage", cluster.name)
 
 
@@ -84,13 +86,14 @@ def name_of(file: str) -> str:
     return slugify(Path(file).stem).replace("_", "-")[:NAME_CHARS].strip("-") or OWN_NAME
 
 
-def page(request: HttpRequest, wish: dict[str, Any], problem: str = "") -> HttpResponse:
-    """`wish` fills the form; `problem` says why it was not granted."""
+def page(request: HttpRequest, wish: dict[str, Any], problem: str = "", form: str = "") -> HttpResponse:
+    """Return the home page. `wish` fills its fields, and `problem` is the error of `form`."""
     context = {
         **shown(visitor_of(request)),
         "wish": {name: str(value) for name, value in wish.items()},
         "has_expert_settings": any(str(wish[name]) != str(CLUSTER_DEFAULTS[name]) for name in EXPERT_SETTINGS),
         "problem": problem,
+        "failed_form": form,
         "progress": hooks.lab_progress(request),
         "can_teach": Permission.TEACH in visitor_of(request).rights(),
         "name_pattern": clusters.NAME_PATTERN,

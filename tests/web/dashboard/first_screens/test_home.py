@@ -2,7 +2,9 @@
 
 import pytest
 from django.contrib.auth.models import User
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
+from django.urls import reverse
 
 from core.models import Cluster, LabRun
 from core.teaching.labs.course.topics import INTRODUCTION
@@ -83,3 +85,23 @@ def test_expert_settings_stay_closed_after_another_error(client: Client, fields:
     response = client.post("/", fields)
     assert response.status_code == 400
     assert shown_fields(response.text) == ["name", "workers"]
+
+
+@pytest.mark.parametrize(
+    ("route", "fields", "title"),
+    [
+        ("home", FORM | {"name": "No Name"}, "Create a cluster"),
+        ("home", {"start": "unknown"}, "Start from an example"),
+        ("open-file", {}, "Import a cluster"),
+        ("open-file", {"file": SimpleUploadedFile("a.cvz", b"text")}, "Import a cluster"),
+    ],
+)
+def test_an_error_and_the_focus_are_in_the_form_that_failed(
+    client: Client, route: str, fields: dict, title: str
+) -> None:
+    page = parse(client.post(reverse(route), fields).text)
+    (problem,) = page.by_class("problem")
+    assert problem.parent.all("h2")[0].label == title
+    focused = [each for each in page.walk() if "autofocus" in each.attributes]
+    assert len(focused) == 1
+    assert focused[0] in problem.parent.all("input", "select")
