@@ -10,6 +10,7 @@ from core.teaching.labs.course.topics import topic_of, topics
 from core.teaching.labs.demos.script_registry import demo_scripts
 from core.teaching.labs.drills import practice
 from core.teaching.labs.drills.drill import DOMAINS
+from core.teaching.labs.learn.overview import Overview
 from core.teaching.labs.loading.registry import drill_catalog
 from core.web.dashboard.thumbnails import descriptions, thumbnail
 from tests.support.web.dashboard.markup import Element, parse
@@ -54,6 +55,17 @@ def test_learn_shows_a_picture_for_each_topic_and_says_where_to_start(client: Cl
     assert all(tile.by_class("thumbnail") for tile in tiles)
     assert page.by_class("lab-progress")[0].all("i")[0].attributes["data-standing"] == "next"
     assert "Start here" in page.by_class("up-next")[0].label
+
+
+def test_only_the_introduction_gets_its_picture(client: Client, monkeypatch) -> None:
+    def next_picture() -> list[str]:
+        picture = parse(client.get("/").text).by_id("way-learn").by_class("thumbnail")[0]
+        return [icon.attributes["href"] for icon in picture.all("use")]
+
+    introduction = next_picture()
+    monkeypatch.setattr(Overview, "next_topic", None)  # as for a drill during an exam
+    client.post("/labs/basics-pods/")
+    assert next_picture() != introduction
 
 
 def test_demos_have_pictures_and_come_before_the_upload_form(client: Client) -> None:
