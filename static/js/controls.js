@@ -53,6 +53,7 @@ export function bind(page, play, inspector, zoom, room) {
     ['[data-big-button]', big],
     ['[data-catch-up]', () => play.catchUp()],
     ['dialog [data-done]', (button) => button.closest('dialog').close()],
+    ['#reset-dialog [hx-post]', () => document.querySelector('#menu > summary').focus()], // the dialog's opener disappears
     ['[data-inspect]', (link) => link.closest('#picture, #application-graph') || open(link.dataset.inspect, link.closest('#menu')?.firstElementChild ?? link)],
   ];
   document.addEventListener('click', (event) => {
@@ -69,6 +70,10 @@ export function bind(page, play, inspector, zoom, room) {
       const found = event.target.closest(selector);
       if (found) answer(found);
     }
+  });
+  document.addEventListener('keyup', (event) => {
+    // Left open, the menu would cover the control that has the focus.
+    if (event.key === 'Tab') document.querySelector('#menu:not(:focus-within)')?.removeAttribute('open');
   });
   /** A form that asks to look into something: its fields, in their order, say into what. */
   document.addEventListener('submit', (event) => {

@@ -73,4 +73,26 @@ def test_reset_appears_after_a_fault_and_asks_first():
                 expect(page.get_by_role("dialog")).to_be_hidden()
                 dashboard.show(healthy)
                 expect(offer).to_be_hidden()
+                expect(page.locator("#menu > summary")).to_be_focused()
                 resets.pop().fulfill(status=204)
+
+
+def test_menu_closes_when_tab_leaves_it():
+    responses = responses_of(clusters.two_tiers(), "")
+    with chromium(level="") as browser, dashboard_of(browser, responses) as dashboard:
+        page, sheet = dashboard.page, dashboard.page.locator("#menu .sheet")
+        page.locator("#menu > summary").press("Enter")
+        page.locator("#menu-help > summary").press("Tab")
+        expect(sheet).to_be_visible()
+        page.keyboard.press("Tab")
+        expect(sheet).to_be_hidden()
+
+
+def test_an_incident_links_to_its_impact_report_beside_reset():
+    world = clusters.after(clusters.two_tiers(), 15, "kill node/worker-2")
+    responses = responses_of(world, "")
+    with chromium(level="") as browser, dashboard_of(browser, responses) as dashboard:
+        dashboard.show(responses)
+        page = dashboard.page
+        expect(page.locator("#offer-reset")).to_be_visible()
+        expect(page.locator("#incidents").get_by_text("Show the impact report")).to_be_visible()
