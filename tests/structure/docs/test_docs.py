@@ -164,6 +164,7 @@ def test_labels_in_italics_are_in_the_user_interface():
         ("core/web/dashboard", "*.py"),
         ("core/web/common", "*.py"),
         ("core/analysis/incidents/impact", "*.py"),
+        ("core/analysis/by_hand", "*.py"),
     )
     sources += (("core/web/dashboard/gallery", "*.yaml"),)
     interface = "".join(path.read_text() for folder, names in sources for path in (ROOT / folder).rglob(names))
