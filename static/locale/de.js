@@ -193,6 +193,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Refused:": "Abgelehnt:",
 "Send": "Senden",
 "Whole request": "Ganze Anfrage",
+"You are sending": "Du sendest",
 "You sent": "Du hast gesendet",
 "You would send": "Du würdest senden",
 "Nothing was changed because this page has expired. Reload it and try again.": "Es wurde nichts geändert, weil diese Seite abgelaufen ist. Lade sie neu und versuche es noch einmal.",
@@ -429,6 +430,10 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "still sends to {count} dead Pod": [
 "sendet an {count} toten Pod",
 "sendet an {count} tote Pods"
+],
+"{count} Pod not listed": [
+"{count} Pod nicht eingetragen",
+"{count} Pods nicht eingetragen"
 ],
 "{count} not ready": "{count} nicht bereit",
 "{count} unlisted": "{count} ohne Eintrag",
