@@ -66,3 +66,43 @@
   do:
     - kill A-FOLLOWER
   shows: That member was not the leader
+
+- lab: intro-how-kubernetes-works
+  step: scale
+  name: scale, too few
+  do:
+    - kubectl scale deployment web --replicas=2
+  shows: Select + until
+
+- lab: intro-how-kubernetes-works
+  step: create
+  name: create, handed back after one Pod
+  do:
+    - by-hand create-pod default/web-*
+    - hand-back controller/replicaset
+    - run 15s
+  shows: You handed this job back
+
+- lab: intro-how-kubernetes-works
+  step: schedule
+  name: schedule, handed back after one Pod
+  do:
+    - by-hand bind default/web-* worker-1
+    - hand-back scheduler
+    - run 15s
+  shows: You handed this job back
+
+- lab: intro-how-kubernetes-works
+  step: node
+  name: node, the controller manager
+  do:
+    - kill controller-manager
+    - kill node/worker-2
+  shows: part of the control plane is off
+
+- lab: intro-how-kubernetes-works
+  step: challenge
+  name: challenge, the scheduler
+  do:
+    - kill scheduler
+  shows: part of the control plane is off
