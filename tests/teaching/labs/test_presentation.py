@@ -64,6 +64,12 @@ def test_a_step_omits_what_the_lab_does_unless_it_has_its_own_list() -> None:
     assert read("highlight: [node/*#cpu]").with_defaults(lab).omitted == ("etcd",)
 
 
+def test_a_highlight_brings_back_the_details_of_containers() -> None:
+    lab = read("omit: [container-details]")
+    assert read("highlight: [pod/default/web]").with_defaults(lab).omitted == ("container-details",)
+    assert read("highlight: [pod/default/web#limits]").with_defaults(lab).omitted == ()
+
+
 def test_every_kind_of_subject_has_a_panel() -> None:
     assert set(SUBJECT_KINDS) <= set(PANELS)
 

@@ -14,9 +14,10 @@ EDITORS = ("nano",)
 LEVELS = ("overview", "components", "internals", "application", "objects", "traffic", "connections", "permissions")
 OMISSIONS = (
     *("etcd-members", "etcd", "apiserver", "scheduler", "controllers"),
-    *("node-components", "node-usage", "system-pods"),
+    *("node-components", "node-usage", "system-pods", "container-details"),
 )
-"""What the Cluster view can leave out. `static/js/layout/omitted.js` decides when it does."""
+"""What the Cluster view can leave out. `static/js/layout/omitted.js` decides when it does, or `open-node.css`."""
+CONTAINER_DETAILS = {"sandbox", "layers", "limits"}
 SUBJECT_KINDS = (
     *("etcd", "member", "apiserver", "controllers", "controller", "scheduler", "node", "component"),
     *("pod", "container", "service", "claim", "volume", "object", "workloads", "services", "volumes"),
@@ -73,6 +74,8 @@ class Presentation:
         """Return the names in `omit`. The gauges stay if the step points at a field of a node, such as `#cpu`."""
         needs_usage = any(each.startswith("node/") and each.partition("#")[2] for each in self.highlight + self.focus)
         shown = {"none", "node-usage"} if needs_usage else {"none"}
+        if any(CONTAINER_DETAILS & set(each.partition("#")[2].split("+")) for each in self.highlight):
+            shown.add("container-details")
         return tuple(name for name in self.omit if name not in shown)
 
     def with_default_focus(self, text: str) -> Self:

@@ -109,3 +109,13 @@ def test_prediction_hides_the_containers_and_rules(recorded: Responses, browser:
         page.evaluate("document.body.toggleAttribute('data-prediction')")
         for fact in facts:
             expect(fact).to_be_hidden()
+
+
+def test_a_lab_can_omit_the_details_of_containers(recorded: Responses, browser: Browser) -> None:
+    with opened(browser, SCENE, recorded) as page:
+        details = page.locator("#part :is(.node-limits, .writable-layer, .node-sandbox[data-exists] > p span)")
+        hidden = "(all) => all.every((each) => !each.checkVisibility())"
+        assert not details.evaluate_all(hidden)
+        page.evaluate("document.body.dataset.omit = 'system-pods container-details'")
+        assert details.evaluate_all(hidden)
+        expect(page.locator("#part [data-row=pull]").first).to_be_visible()

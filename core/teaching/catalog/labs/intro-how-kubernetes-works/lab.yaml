@@ -16,7 +16,7 @@ members: 3
 workers: 3
 layout: diagram
 level: components
-omit: [etcd-members, node-components, node-usage, system-pods]
+omit: [etcd-members, node-components, node-usage, system-pods, container-details]
 ---
 apiVersion: apps/v1
 kind: Deployment
