@@ -53,6 +53,7 @@ from core.models import (
     JournalEntry,
     KernelTable,
     LabRun,
+    LiveDrill,
     LogChunk,
     OwnPoll,
     Prediction,
@@ -61,6 +62,7 @@ from core.models import (
     Sandbox,
     SavedCheckpoint,
     ServerLoad,
+    Team,
     ViewLink,
     VolumeContent,
     WaitingStudent,
@@ -536,6 +538,20 @@ class OwnPolls(LookOnly):
     written_by = "/class/"
     list_select_related = ("course",)
     list_display = ("question", "course", "phase")
+
+
+@admin.register(LiveDrill)
+class LiveDrills(LookOnly):
+    written_by = "/class/"
+    list_select_related = ("course",)
+    list_display = ("exercise", "course", "state", time_column("created", "created"))
+
+
+@admin.register(Team)
+class Teams(LookOnly):
+    written_by = "/class/ and /me/"
+    list_select_related = ("cluster", "live_drill__course")
+    list_display = ("number", "live_drill", "cluster")
 
 
 @admin.register(ChaosExperiment)

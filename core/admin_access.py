@@ -15,6 +15,7 @@ TO_COURSE = {
     "course": "course",
     "classroom": "classroom__course",
     "student": "student__classroom__course",
+    "live_drill": "live_drill__course",
     "exam": "exam__student__classroom__course",
 }
 """The lookup that leads from a row to its class, by the foreign key that the row has."""

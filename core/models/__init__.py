@@ -15,6 +15,8 @@
 - `GradeChange` is the history of grades. `ArchivedRun` is the result of a run whose cluster was deleted.
 - `Review` keeps *Continue* from offering the same review twice.
 - `FrozenSubmission` is a copy of the work that a student has handed in. `StudentCommand` logs commands for it.
+- `LiveDrill`, `Team` and `TeamMember` are a drill that a class handles in teams.
+- `WatchedCommand` is a command that a student's teammates and the staff can read.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
 `limits.py` sets the resource limits of one cluster.
@@ -67,6 +69,7 @@ from core.models.images import ImageRecord
 from core.models.journal import JournalEntry
 from core.models.kits import StoredKit
 from core.models.labs import DemoRun, Edition, ExperimentRun, LabRun, Showing
+from core.models.live_drills import LiveDrill, Team, TeamMember
 from core.models.load import ServerLoad, WaitingStudent
 from core.models.node import NODE_DISK, Container, Image, KernelTable, LogChunk, Sandbox, VolumeContent
 from core.models.polls import OwnPoll, Vote
@@ -75,6 +78,7 @@ from core.models.staff import Upload
 from core.models.states import ProxyMode, State
 from core.models.submissions import FrozenSubmission, latest_submission
 from core.models.trials import ChaosExperiment, Prediction, Programme
+from core.models.watched_commands import WatchedCommand
 from core.models.webhooks import WebhookCall
 
 connection_created.connect(adapt_text)
@@ -135,6 +139,7 @@ __all__ = [
     "LabRun",
     "Link",
     "Links",
+    "LiveDrill",
     "LogChunk",
     "OtherCluster",
     "OutgoingScore",
@@ -156,6 +161,8 @@ __all__ = [
     "Student",
     "StudentCommand",
     "StudentHome",
+    "Team",
+    "TeamMember",
     "Upload",
     "UserCommand",
     "VerifiedLogin",
@@ -163,6 +170,7 @@ __all__ = [
     "VolumeContent",
     "Vote",
     "WaitingStudent",
+    "WatchedCommand",
     "WebhookCall",
     "Week",
     "api_state",

@@ -210,6 +210,9 @@ class Enrollment(models.Model):
     seen = models.FloatField(default=0, help_text="wall-clock time of the last request")
     deletion_requested = models.FloatField(null=True, help_text="wall-clock time at which the person asked for it")
     locked_out = models.FloatField(null=True, help_text="wall-clock time at which wrong words last reached a limit")
+    watching_explained = models.FloatField(
+        null=True, help_text="wall-clock time at which a page told the person who can read their commands"
+    )
 
     class Meta:
         constraints = [
@@ -266,6 +269,7 @@ class AssignmentWork(models.Model):
     is_excused = models.BooleanField(default=False, help_text="the assignment does not count for this student")
     needs_review = models.BooleanField(default=False, help_text="a check is undecided")
     frozen_closing = models.FloatField(null=True, help_text="the closing time for which the work was last frozen")
+    help_requested = models.FloatField(null=True, help_text="wall-clock seconds; null without an open request")
 
     class Meta:
         db_table = "core_student"

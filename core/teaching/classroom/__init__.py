@@ -20,6 +20,7 @@
     exam_progress, stuck_students               the console's rows for an exam, and its groups for a lab
     exam_statistics                             how the class did on each task and topic
     room/                                       the room view for the projector, and its polls
+    live/                                       live drills, which the class handles in teams
     retention, orphans, personal_data           deleting and exporting what is stored
 
 `core.teaching.labs.runs.activities` starts and scores the runs, and

@@ -107,9 +107,9 @@ def start_drill(
     if exam and are_used_by_other_exam(files, exam, home_id):
         raise FilesInUse(USED_BY_OTHER_EXAM)
     try:
-        run = _create(lab, broken, cluster_name or lab.name, edition)
+        run = create_run(lab, broken, cluster_name or lab.name, edition)
     except IntegrityError:  # another process has taken the name
-        run = _create(lab, broken, cluster_name or lab.name, edition)
+        run = create_run(lab, broken, cluster_name or lab.name, edition)
     if home_id:
         provide_files(run, home_id, is_for_exam=is_for_exam)
     forks.activate(run.cluster, Continued("drill", run.cluster.name))
@@ -122,7 +122,8 @@ def _home_for(work: AssignmentWork | None, exam: Exam | None) -> int | None:
     return existing_home(work) if work else home_of_user(User.objects.filter(pk=maker.get() or 0).first())
 
 
-def _create(lab: Lab, broken: BrokenCluster, wanted_name: str, edition: str) -> LabRun:
+def create_run(lab: Lab, broken: BrokenCluster, wanted_name: str, edition: str) -> LabRun:
+    """Store a cluster and its run from the result of a set-up. `forks.activate` then starts the cluster."""
     with turn(), transaction.atomic():
         check_name(name := gallery.free_name(wanted_name))
         cluster = put(broken.state, name)
@@ -143,3 +144,6 @@ def _create(lab: Lab, broken: BrokenCluster, wanted_name: str, edition: str) -> 
         run.save()
         record_start(run, DrillLab(lab))
     return run
+
+
+_create = create_run  # the name in earlier releases, against which bench/exam_class.py also runs
