@@ -1,34 +1,14 @@
 """Moves a live drill from one state to the next. No other module changes `LiveDrill.state`."""
 
-from django.db.models import QuerySet
-
 from core.journal.actors import TEACHER
-from core.models import Cluster, Course, LiveDrill
-from core.models.prepared import prepared
+from core.models import Course, LiveDrill
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.loop import control
+from core.teaching.classroom.live.lookup import clusters_of
 from core.teaching.classroom.live.starting import create_clusters
 
 State = LiveDrill.State
-
-
-@prepared
-def _unfinished(course_id: int) -> QuerySet[LiveDrill]:
-    return LiveDrill.objects.filter(course_id=course_id).exclude(state=State.FINISHED)
-
-
-def current_live_drill(course: Course) -> LiveDrill | None:
-    """Return the live drill of the class that is not finished."""
-    for live in _unfinished(course.pk):
-        live.course = course
-        return live
-    return None
-
-
-def clusters_of(live: LiveDrill) -> QuerySet[Cluster]:
-    """Return the clusters of the teams, including that of *Doing nothing*."""
-    return Cluster.objects.filter(team__live_drill=live).order_by("team__number")
 
 
 def prepare(course: Course, exercise: str, team_size: int, seed: int, kind: str = LiveDrill.Kind.DRILL) -> LiveDrill:
