@@ -14,6 +14,11 @@ class Migration(migrations.Migration):
     operations = [
         migrations.AddField(
             model_name="assignmentwork",
+            name="help_answered",
+            field=models.FloatField(help_text="wall-clock time at which staff answered the last request", null=True),
+        ),
+        migrations.AddField(
+            model_name="assignmentwork",
             name="help_requested",
             field=models.FloatField(help_text="wall-clock seconds; null without an open request", null=True),
         ),
@@ -134,6 +139,10 @@ class Migration(migrations.Migration):
                 (
                     "help_requested",
                     models.FloatField(help_text="wall-clock seconds; null without an open request", null=True),
+                ),
+                (
+                    "help_answered",
+                    models.FloatField(help_text="wall-clock time at which staff answered the last request", null=True),
                 ),
                 (
                     "manual_roles",

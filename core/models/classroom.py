@@ -270,6 +270,7 @@ class AssignmentWork(models.Model):
     needs_review = models.BooleanField(default=False, help_text="a check is undecided")
     frozen_closing = models.FloatField(null=True, help_text="the closing time for which the work was last frozen")
     help_requested = models.FloatField(null=True, help_text="wall-clock seconds; null without an open request")
+    help_answered = models.FloatField(null=True, help_text="wall-clock time at which staff answered the last request")
 
     class Meta:
         db_table = "core_student"

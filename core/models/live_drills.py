@@ -98,6 +98,7 @@ class TeamMember(models.Model):
     team = models.ForeignKey(Team, on_delete=models.CASCADE, related_name="members")
     enrollment = models.ForeignKey(Enrollment, on_delete=models.CASCADE, related_name="memberships")
     help_requested = models.FloatField(null=True, help_text="wall-clock seconds; null without an open request")
+    help_answered = models.FloatField(null=True, help_text="wall-clock time at which staff answered the last request")
     manual_roles = JSONField(default=list, blank=True, help_text="in a challenge, the roles that the student has")
 
     class Meta:
