@@ -13,6 +13,13 @@ class Migration(migrations.Migration):
 
     operations = [
         migrations.AddField(
+            model_name="assignment",
+            name="pauses",
+            field=models.JSONField(
+                blank=True, default=list, help_text="wall-clock start and end of the latest such pauses"
+            ),
+        ),
+        migrations.AddField(
             model_name="assignmentwork",
             name="help_answered",
             field=models.FloatField(help_text="wall-clock time at which staff answered the last request", null=True),

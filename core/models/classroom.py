@@ -142,6 +142,7 @@ class Assignment(models.Model):
         help_text="the cluster that an earlier release copied for each student; it is deleted with the assignment",
     )
     frozen = models.BooleanField(default=False, help_text="the instructor has paused all clusters")
+    pauses = JSONField(default=list, blank=True, help_text="wall-clock start and end of the latest such pauses")
     collecting_since = models.FloatField(null=True, help_text="wall-clock start of a collection that has not finished")
     told = JSONField(default=dict, blank=True, help_text="step id → how much of its poll the class sees")
     revealed = JSONField(

@@ -18,6 +18,7 @@
     exam_rules                                  opening the debriefs, and requiring the campus login
     progress, answers, actions                  the live console of the current assignment
     exam_progress, stuck_students               the console's rows for an exam, and its groups for a lab
+    cluster_health, pauses                      a row's main incident and failed requests, and its time without pauses
     exam_statistics                             how the class did on each task and topic
     room/                                       the room view for the projector, and its polls
     live/                                       live drills, which the class handles in teams

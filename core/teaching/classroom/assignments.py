@@ -8,8 +8,10 @@ from django.db.models import F, QuerySet
 from core.lib.language import tr
 from core.models import Assignment, AssignmentWork, Course, Enrollment, Exam, Week
 from core.models.changes import announce_change
+from core.simulator.engine.clock import WallClock
 from core.simulator.engine.loop.control import pause, resume
 from core.teaching.classroom import courses, pinning, runs
+from core.teaching.classroom.pauses import with_pause
 from core.teaching.labs.exams import timing
 from core.teaching.labs.loading.registry import UnknownLab
 from core.teaching.labs.model.lab import Lab
@@ -104,7 +106,8 @@ def extend(assignment: Assignment, enrollment: Enrollment, due: float | None) ->
 def freeze(assignment: Assignment, *, frozen: bool) -> None:
     """Pause or resume the clocks and exam timers of all students in the assignment."""
     assignment.frozen = frozen
-    assignment.save(update_fields=["frozen"])
+    assignment.pauses = with_pause(assignment.pauses, WallClock().wall(), is_paused=frozen)
+    assignment.save(update_fields=["frozen", "pauses"])
     is_paused = frozen and assignment.closed is None
     timing.set_paused(Exam.objects.filter(student__classroom=assignment), is_paused=is_paused)
     announce_change(assignment)
