@@ -71,7 +71,11 @@ class Migration(migrations.Migration):
                     ),
                 ),
                 ("created", models.FloatField(help_text="wall-clock seconds")),
-                ("ended", models.FloatField(help_text="wall-clock time at which the debrief began", null=True)),
+                (
+                    "resumed",
+                    models.FloatField(help_text="wall-clock time at which it last started or resumed", null=True),
+                ),
+                ("ended", models.FloatField(help_text="wall-clock time at which an instructor ended it", null=True)),
                 (
                     "began",
                     models.FloatField(
