@@ -36,6 +36,11 @@ class Migration(migrations.Migration):
                 help_text="wall-clock time at which a page told the person who can read their commands", null=True
             ),
         ),
+        migrations.AddField(
+            model_name="ownpoll",
+            name="translations",
+            field=models.JSONField(blank=True, default=dict, help_text="by language, each text with its translation"),
+        ),
         migrations.CreateModel(
             name="LiveDrill",
             fields=[

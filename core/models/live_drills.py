@@ -72,6 +72,11 @@ class LiveDrill(models.Model):
         """Whether the results are final."""
         return self.state in (self.State.DEBRIEF, self.State.FINISHED)
 
+    @property
+    def is_solution_shown(self) -> bool:
+        """Whether the room's debrief has reached its end, so that the teams may see the solution too."""
+        return self.state == self.State.FINISHED or bool(self.debrief.get("is_solution_shown"))
+
 
 class Team(models.Model):
     """The students who share one cluster. A student who works alone is a team of one."""

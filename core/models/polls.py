@@ -2,6 +2,7 @@
 
 from django.db import models
 
+from core.lib.language import language
 from core.models.classroom import Course, Enrollment
 from core.models.fields import JSONField
 
@@ -22,6 +23,7 @@ class OwnPoll(models.Model):
     choices = JSONField(help_text="the text of each choice")
     correct = models.PositiveSmallIntegerField(null=True, help_text="index of the correct choice; null for an opinion")
     phase = models.CharField(max_length=10, choices=Phase, default=Phase.CLOSED)
+    translations = JSONField(default=dict, blank=True, help_text="by language, each text with its translation")
 
     class Meta:
         constraints = [
@@ -36,6 +38,20 @@ class OwnPoll(models.Model):
     def takes_votes(self) -> bool:
         """Whether students can vote, or change their votes."""
         return self.phase in (self.Phase.OPEN, self.Phase.RESPONSES)
+
+    @property
+    def translated_question(self) -> str:
+        """The question in the reader's language. Only the poll of a live drill has translations."""
+        return self._translated(self.question)
+
+    @property
+    def translated_choices(self) -> list[str]:
+        """The choices in the reader's language."""
+        return [self._translated(choice) for choice in self.choices]
+
+    def _translated(self, text: str) -> str:
+        translation: str = self.translations.get(language(), {}).get(text, text)
+        return translation
 
 
 class Vote(models.Model):

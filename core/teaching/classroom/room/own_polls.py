@@ -75,15 +75,15 @@ def own_chart(poll: OwnPoll, phase: str) -> Chart:
     counts = Counter(each.choice for each in poll.votes.all())
     total = counts.total()
     if phase not in (Phase.RESPONSES, Phase.ANSWER):
-        return Chart(poll.question, total, tuple(map(Bar, labels_of(poll))))
+        return Chart(poll.translated_question, total, tuple(map(Bar, labels_of(poll))))
     correct = poll.correct if phase == Phase.ANSWER else None
     bars = (counted_bar(label, counts[i], total, is_correct=i == correct) for i, label in enumerate(labels_of(poll)))
-    return Chart(poll.question, total, tuple(bars))
+    return Chart(poll.translated_question, total, tuple(bars))
 
 
 def labels_of(poll: OwnPoll) -> list[str]:
     """Return the choices with a letter each, so that the class can refer to them."""
-    return [f"{letter}. {text}" for letter, text in zip(LETTERS, poll.choices, strict=False)]
+    return [f"{letter}. {text}" for letter, text in zip(LETTERS, poll.translated_choices, strict=False)]
 
 
 def results_of(course: Course) -> list[dict[str, Any]]:
