@@ -31,6 +31,15 @@ class Migration(migrations.Migration):
         ),
         migrations.AddField(
             model_name="enrollment",
+            name="followers",
+            field=models.JSONField(
+                blank=True,
+                default=dict,
+                help_text="login of a member of the staff → wall-clock time until which they follow",
+            ),
+        ),
+        migrations.AddField(
+            model_name="enrollment",
             name="watching_explained",
             field=models.FloatField(
                 help_text="wall-clock time at which a page told the person who can read their commands", null=True
@@ -118,6 +127,48 @@ class Migration(migrations.Migration):
             ],
         ),
         migrations.CreateModel(
+            name="Projection",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("requested", models.FloatField(help_text="wall-clock seconds")),
+                (
+                    "consent",
+                    models.CharField(
+                        choices=[
+                            ("asked", "Asked"),
+                            ("unnamed", "Unnamed"),
+                            ("named", "Named"),
+                            ("refused", "Refused"),
+                        ],
+                        default="asked",
+                        max_length=8,
+                    ),
+                ),
+                (
+                    "level",
+                    models.CharField(
+                        blank=True, default="", help_text="the student's view of the diagram", max_length=16
+                    ),
+                ),
+                (
+                    "cluster",
+                    models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name="+", to="core.cluster"),
+                ),
+                (
+                    "course",
+                    models.OneToOneField(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="+", to="core.course"
+                    ),
+                ),
+                (
+                    "enrollment",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="projections", to="core.enrollment"
+                    ),
+                ),
+            ],
+        ),
+        migrations.CreateModel(
             name="Team",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
@@ -195,11 +246,12 @@ class Migration(migrations.Migration):
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
                 ("wall", models.FloatField(db_index=True, help_text="wall-clock time at which the shell read it")),
                 ("time", models.FloatField(help_text="virtual seconds")),
+                ("revision", models.BigIntegerField(default=0, help_text="orders it among the API writes")),
                 ("text", models.TextField()),
                 (
-                    "terminal",
+                    "key",
                     models.CharField(
-                        blank=True, default="", help_text="identifies the shell that read it", max_length=32
+                        default="", help_text="finds it for its further lines, status and output", max_length=32
                     ),
                 ),
                 (

@@ -16,7 +16,7 @@
 - `Review` keeps *Continue* from offering the same review twice.
 - `FrozenSubmission` is a copy of the work that a student has handed in. `StudentCommand` logs commands for it.
 - `LiveDrill`, `Team` and `TeamMember` are a drill that a class handles in teams.
-- `WatchedCommand` is a command that a student's teammates and the staff can read.
+- `WatchedCommand` is a command that a student's teammates and the staff can read. `Projection` shows them to the room.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
 `limits.py` sets the resource limits of one cluster.
@@ -78,7 +78,7 @@ from core.models.staff import Upload
 from core.models.states import ProxyMode, State
 from core.models.submissions import FrozenSubmission, latest_submission
 from core.models.trials import ChaosExperiment, Prediction, Programme
-from core.models.watched_commands import WatchedCommand
+from core.models.watched_commands import Projection, WatchedCommand
 from core.models.webhooks import WebhookCall
 
 connection_created.connect(adapt_text)
@@ -146,6 +146,7 @@ __all__ = [
     "OwnPoll",
     "Prediction",
     "Programme",
+    "Projection",
     "ProxyMode",
     "ResilienceRun",
     "ResourceLink",

@@ -214,6 +214,9 @@ class Enrollment(models.Model):
     watching_explained = models.FloatField(
         null=True, help_text="wall-clock time at which a page told the person who can read their commands"
     )
+    followers = JSONField(
+        default=dict, blank=True, help_text="login of a member of the staff → wall-clock time until which they follow"
+    )
 
     class Meta:
         constraints = [
