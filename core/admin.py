@@ -63,6 +63,7 @@ from core.models import (
     SavedCheckpoint,
     ServerLoad,
     Team,
+    TimedFault,
     ViewLink,
     VolumeContent,
     WaitingStudent,
@@ -560,6 +561,14 @@ class ChaosExperiments(LookOnly):
     list_display = ("title", "cluster", time_column("began", "began"), time_column("ended", "ended"))
     list_filter = ("cluster",)
     search_fields = ("title",)
+
+
+@admin.register(TimedFault)
+class TimedFaults(LookOnly):
+    written_by = "/class/ and the cluster's worker"
+    list_display = ("verb", "target", "peer", "cluster", "state", time_column("starts", "starts"))
+    list_filter = ("cluster",)
+    search_fields = ("target",)
 
 
 @admin.register(Prediction)

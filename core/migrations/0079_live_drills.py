@@ -14,6 +14,13 @@ class Migration(migrations.Migration):
     operations = [
         migrations.AddField(
             model_name="assignment",
+            name="faults",
+            field=models.JSONField(
+                blank=True, default=list, help_text="the faults that an instructor has chosen from the list"
+            ),
+        ),
+        migrations.AddField(
+            model_name="assignment",
             name="pauses",
             field=models.JSONField(
                 blank=True, default=list, help_text="wall-clock start and end of the latest such pauses"
@@ -238,6 +245,53 @@ class Migration(migrations.Migration):
             ],
             options={
                 "ordering": ["pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="TimedFault",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("key", models.CharField(help_text="the same in all clusters that got this fault", max_length=32)),
+                ("verb", models.CharField(max_length=32)),
+                ("target", models.CharField(max_length=320)),
+                ("peer", models.CharField(blank=True, max_length=128)),
+                ("starts", models.FloatField(help_text="virtual seconds")),
+                (
+                    "ends",
+                    models.FloatField(
+                        help_text="virtual seconds; null if it lasts until an instructor ends it", null=True
+                    ),
+                ),
+                ("is_hidden", models.BooleanField(default=False)),
+                (
+                    "state",
+                    models.CharField(
+                        choices=[
+                            ("scheduled", "Scheduled"),
+                            ("active", "Active"),
+                            ("ended", "Ended"),
+                            ("skipped", "Skipped"),
+                        ],
+                        default="scheduled",
+                        max_length=16,
+                    ),
+                ),
+                (
+                    "undo",
+                    models.JSONField(
+                        blank=True, default=list, help_text="verb, target and argument of each action that ends it"
+                    ),
+                ),
+                ("refusal", models.TextField(blank=True, help_text="why it was skipped")),
+                (
+                    "cluster",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="timed_faults", to="core.cluster"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["id"],
             },
         ),
         migrations.CreateModel(

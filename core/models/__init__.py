@@ -7,6 +7,7 @@
   loops.
 - `Sandbox`, `Container`, `Image` and `VolumeContent` are node state that the API server cannot see.
 - `SavedCheckpoint`, `ChaosExperiment` and `Prediction` are checkpoints, chaos experiments and predictions.
+- `TimedFault` is a fault that an instructor has added to a student's cluster.
 - `ResilienceRun` is a resilience report that a user ran from the dashboard.
 - `Home` and `HomeFile` are a learner's files in the terminal. `StoredKit` holds the files of a course.
 - `WebhookCall` and `AuditBatch` carry a call of an admission webhook and audit events to the worker that runs the nodes.
@@ -77,7 +78,7 @@ from core.models.resilience import ResilienceRun
 from core.models.staff import Upload
 from core.models.states import ProxyMode, State
 from core.models.submissions import FrozenSubmission, latest_submission
-from core.models.trials import ChaosExperiment, Prediction, Programme
+from core.models.trials import ChaosExperiment, Prediction, Programme, TimedFault
 from core.models.watched_commands import Projection, WatchedCommand
 from core.models.webhooks import WebhookCall
 
@@ -164,6 +165,7 @@ __all__ = [
     "StudentHome",
     "Team",
     "TeamMember",
+    "TimedFault",
     "Upload",
     "UserCommand",
     "VerifiedLogin",

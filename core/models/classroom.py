@@ -143,6 +143,7 @@ class Assignment(models.Model):
     )
     frozen = models.BooleanField(default=False, help_text="the instructor has paused all clusters")
     pauses = JSONField(default=list, blank=True, help_text="wall-clock start and end of the latest such pauses")
+    faults = JSONField(default=list, blank=True, help_text="the faults that an instructor has chosen from the list")
     collecting_since = models.FloatField(null=True, help_text="wall-clock start of a collection that has not finished")
     told = JSONField(default=dict, blank=True, help_text="step id → how much of its poll the class sees")
     revealed = JSONField(

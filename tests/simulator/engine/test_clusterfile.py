@@ -33,6 +33,7 @@ from tests.support.machine import ROOT
 from tests.support.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+from core.models import TimedFault
 
 
 @pytest.fixture
@@ -81,13 +82,13 @@ def test_header_alone_agrees_with_the_whole_file(lines):
 
 @pytest.mark.consistency
 def test_every_part_of_a_cluster_is_in_the_file():
-    assert set(PARTS.values()) == set(checkpoint.PARTS) - {ChaosExperiment, Prediction}
+    assert set(PARTS.values()) == set(checkpoint.PARTS) - {ChaosExperiment, Prediction, TimedFault}
     kept_by_reset = {"revision", "compacted", "journal_seq", "leniencies"}
     assert set(OF_THE_CLUSTER) - kept_by_reset == set(checkpoint.RESTORED_COLUMNS) - {"signing_key"}
 
 
 def test_what_was_written_is_read_again(world):
-    found = checkpoint.take(world.cluster, without=frozenset({ChaosExperiment, Prediction}))
+    found = checkpoint.take(world.cluster, without=frozenset({ChaosExperiment, Prediction, TimedFault}))
     header, again = read(io.BytesIO(write(found, Header("test", "because"))))
     assert header == Header("test", "because")
     assert again.time == found.time

@@ -30,6 +30,7 @@ from core.models import (
     Revision,
     RoleState,
     Sandbox,
+    TimedFault,
     VolumeContent,
     maker,
 )
@@ -40,7 +41,7 @@ from core.simulator.engine.clock import wall_time
 
 PARTS: tuple[type[Model], ...] = (
     *(Revision, ClusterObject, JournalEntry, Container, Sandbox, Image, KernelTable, VolumeContent, LogChunk),
-    *(ImageRecord, EtcdMember, Component, Fault, ChaosExperiment, Prediction),
+    *(ImageRecord, EtcdMember, Component, Fault, ChaosExperiment, TimedFault, Prediction),
 )
 """The models whose rows a cluster consists of, the big ones first. The others that belong to it say who may come in, and who
 of our own machine drives it: of these a copy gets its own."""

@@ -1,0 +1,88 @@
+"""The faults that an instructor can choose, and the action that each stands for in one cluster."""
+
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from core.lib.impairments import NODES
+from core.lib.language import marked, tr
+from core.models import Cluster, ClusterObject
+from core.web.common.errors import BadRequest
+
+NODE, SERVICE, COMPONENT = "node", "service", "component"
+DELAY = "1s"  # in each direction, so a request outlasts the timeout of its users
+LOAD = 2000  # requests per second
+
+
+class Kind(NamedTuple):
+    """`title` names the fault of one target, and `group` is the heading of its targets in the list."""
+
+    title: str
+    group: str
+
+
+KINDS = {
+    ("kill", NODE): Kind(marked("Kill the node {name}"), marked("A node crashes, and its Pods stop")),
+    ("partition", NODE): Kind(
+        marked("Partition the node {name}"), marked("A node keeps running, but loses its network")
+    ),
+    ("delay", SERVICE): Kind(marked("Delay the Service {name}"), marked("A Service responds 2 seconds late")),
+    ("load", SERVICE): Kind(
+        marked("Send load to the Service {name}"), marked("A Service gets 2,000 more requests per second")
+    ),
+    ("kill", COMPONENT): Kind(marked("Kill {name}"), marked("A component of the control plane crashes")),
+    ("pause", COMPONENT): Kind(marked("Pause {name}"), marked("A component of the control plane hangs")),
+}
+"""By the verb and the type of its target, in the order of the list."""
+
+
+@dataclass(frozen=True, slots=True)
+class FaultChoice:
+    """One entry of the list. A Service is `service/NAME`, unless a cluster has that name in several namespaces."""
+
+    verb: str
+    target: str
+
+    @classmethod
+    def parse(cls, value: str) -> "FaultChoice":
+        """Return the choice whose `value` a form has sent. Raises BadRequest."""
+        verb, _, target = value.partition(" ")
+        choice = cls(verb, target)
+        if (verb, choice.target_type) not in KINDS or not choice.name:
+            raise BadRequest(tr("choose a fault from the list"))
+        return choice
+
+    @property
+    def value(self) -> str:
+        """The value of its option in a form."""
+        return f"{self.verb} {self.target}"
+
+    @property
+    def target_type(self) -> str:
+        """NODE, SERVICE or COMPONENT."""
+        prefix = self.target.partition("/")[0]
+        return prefix if prefix in (NODE, SERVICE) else COMPONENT
+
+    @property
+    def name(self) -> str:
+        """The target without its type."""
+        return self.target.removeprefix(f"{self.target_type}/")
+
+    @property
+    def title(self) -> str:
+        """What it does, in the reader's language."""
+        return tr(KINDS[self.verb, self.target_type].title, name=self.name)
+
+    def action_in(self, cluster: Cluster) -> tuple[str, str, str]:
+        """Return the fault verb, its target and its argument. The target need not exist."""
+        if self.verb == "partition":
+            return "split", NODES, self.name
+        if self.target_type == SERVICE:
+            return self.verb, _service_in(cluster, self.name), DELAY if self.verb == "delay" else str(LOAD)
+        return self.verb, self.target, ""
+
+
+def _service_in(cluster: Cluster, name: str) -> str:
+    """The variants of a drill have the same Service in different namespaces."""
+    services = ClusterObject.objects.filter(cluster=cluster, resource="services", name=name)
+    namespace = services.order_by("pk").values_list("namespace", flat=True).first()
+    return f"{SERVICE}/{namespace}/{name}" if namespace else f"{SERVICE}/{name}"
