@@ -295,6 +295,11 @@ class AssignmentWork(models.Model):
         """The person's access or recovery word."""
         return self.enrollment.word
 
+    @property
+    def can_ask_for_help(self) -> bool:
+        """Whether the student can ask for help, which an exam and a class that has ended do not allow."""
+        return self.classroom.kind != "exam" and not self.classroom.closed
+
     def clusters(self) -> list[Cluster]:
         """Return every cluster of the run."""
         return [*Cluster.objects.filter(student=self), *self.other_clusters.all()]

@@ -113,3 +113,8 @@ class TeamMember(models.Model):
 
     def __str__(self) -> str:
         return f"{self.enrollment.name} in {self.team}"
+
+    @property
+    def can_ask_for_help(self) -> bool:
+        """Whether the student can ask for help, which ends with the live drill."""
+        return not self.live_drill.is_over

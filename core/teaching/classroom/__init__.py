@@ -19,6 +19,7 @@
     progress, answers, actions                  the live console of the current assignment
     exam_progress, stuck_students               the console's rows for an exam, and its groups for a lab
     cluster_health, pauses                      a row's main incident and failed requests, and its time without pauses
+    help_requests, help_views                   a student's request for help, and the staff's answer
     exam_statistics                             how the class did on each task and topic
     room/                                       the room view for the projector, and its polls
     live/                                       live drills, which the class handles in teams

@@ -9,6 +9,7 @@ from core.teaching.classroom import (
     exam_views,
     grade_views,
     gradebook_views,
+    help_views,
     image_views,
     kit_views,
     load_views,
@@ -53,6 +54,7 @@ urlpatterns = [
     route(f"{CLASS}/", views.console, "class", ASSISTANTS_READ, "classroom/#use-the-console"),
     route(f"{CLASS}/load", load_views.warning, "class-load", ASSISTANTS_READ),
     route(f"{CLASS}/stuck", views.stuck, "class-stuck", ASSISTANTS_READ),
+    route(f"{CLASS}/help-answered", help_views.help_answered, "help-answered", ASSISTANTS_WRITE),
     route(f"{CLASS}/projector/", views.projector, "projector", ASSISTANTS_READ),
     route(f"{CLASS}/room/", room_views.room_view, "room-view", ASSISTANTS_READ),
     route(f"{CLASS}/polls/new", room_views.new_poll, "new-poll", TEACH, "classroom/#ask-your-own-question"),
@@ -116,5 +118,6 @@ urlpatterns = [
     route("me/assignments/<int:number>/wait", student_views.wait, "wait-for-cluster", WAITING),
     route("me/assignments/<int:number>/hand-in", student_views.hand_in, "hand-in-assignment", OWN_ASSIGNMENT),
     route("me/poll/<slug:code>/", ballot, "ballot", POLLED),
+    route("me/help/<slug:code>/", help_views.ask_for_help, "ask-for-help", POLLED),
     route("me/word", student_views.word, "word", POLLED),
 ]
