@@ -4,7 +4,8 @@ from django.db.models import Q
 
 from core.lib.kube.requests import SERVICE_ACCOUNT
 from core.lib.language import noted
-from core.models import AssignmentWork, Cluster, LabRun
+from core.models import Cluster, LabRun
+from core.models.cluster_ownership import is_for_students
 from core.models.turns import turn
 
 STUDENT = "student"
@@ -43,9 +44,9 @@ SENT_FROM_OUTSIDE = SENT_BY_PERSON & ~Q(actor__startswith=SERVICE_ACCOUNT)
 def author(cluster: Cluster, by: str) -> str:
     """Return the actor to journal for an action by the user `by`.
 
-    If anyone but the student acts in a student's lab cluster, return TEACHER, and flag the lab run for grading.
+    If anyone but a student acts in the lab cluster of a student or a team, return TEACHER, and flag the lab run for grading.
     """
-    if not cluster.guest or by == STUDENT or AssignmentWork.owning(cluster.pk) is None:
+    if not cluster.guest or by == STUDENT or not is_for_students(cluster.pk):
         return by
     runs = LabRun.objects.filter(cluster=cluster)
     if runs.filter(has_teacher_faults=True).exists():

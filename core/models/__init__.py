@@ -20,7 +20,7 @@
 - `WatchedCommand` is a command that a student's teammates and the staff can read. `Projection` shows them to the room.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
-`limits.py` sets the resource limits of one cluster.
+`limits.py` sets the resource limits of one cluster. `cluster_ownership.py` finds its class, student or team.
 
 Start with: `cluster.py`.
 """

@@ -8,6 +8,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
 from core.models import AssignmentWork, Cluster, Exam, ExamTask, FrozenSubmission, latest_submission
+from core.models.cluster_ownership import Ownership
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import dates, gradebook
 from core.teaching.classroom.lookup import course_with
@@ -61,6 +62,15 @@ def allow_changes(request: HttpRequest, code: str, number: int) -> HttpResponse:
         if cluster.name == request.POST.get("cluster"):
             return redirect("lab" if hasattr(cluster, "run") else "stage", cluster.name)
     return redirect("review-run", code, number)
+
+
+@require_POST
+def allow_team_changes(request: HttpRequest, code: str, number: int) -> HttpResponse:
+    """Turn the terminal and the buttons in one team's cluster on or off, for this browser."""
+    course = course_with(code)
+    cluster = get_object_or_404(Cluster, team__live_drill__course=course, team=number)
+    request.session[EDITING] = Ownership(course, team=cluster.team).editing_key if "allow" in request.POST else None
+    return redirect("lab" if hasattr(cluster, "run") else "stage", cluster.name)
 
 
 def _graded_cards(work: AssignmentWork, submissions: list[FrozenSubmission]) -> list[Card]:

@@ -104,6 +104,7 @@ urlpatterns = [
     route(f"{CLASS}/students/add", roster_views.add_student, "add-student", TEACH),
     route(f"{RUN}/review/", review_views.page, "review-run", ASSISTANTS_READ, SUBMISSIONS_HELP),
     route(f"{RUN}/changes", review_views.allow_changes, "allow-changes", TEACH),
+    route(f"{CLASS}/teams/<int:number>/changes", review_views.allow_team_changes, "allow-team-changes", TEACH),
     route(f"{SUBMISSION}/", submission_views.page, "submission", ASSISTANTS_READ, SUBMISSIONS_HELP),
     route(f"{SUBMISSION}/cluster.cvz", submission_views.download, "submission-file", TEACH),
     route(f"{SUBMISSION}/copy", submission_views.open_copy, "submission-copy", TEACH),

@@ -26,7 +26,12 @@ from core.web.common.policies import (
 
 LAB_ZIP = BodyLimit(PACKED_MAX, ZIP_TOO_LARGE, FORM_OVERHEAD)
 ANSWER = replace(WORK, student_only=True)
-LAB_ACTION = replace(ANSWER, clock_actions=("over", "prepare", "supply", "rewind", "start-experiment"))
+LAB_ACTION = replace(
+    ANSWER,
+    clock_actions=("over", "prepare", "supply", "rewind", "start-experiment"),
+    team_actions=("hint", "check"),
+    debrief_actions=("debrief",),
+)
 
 urlpatterns = [
     # The first two views also require a login or a class.

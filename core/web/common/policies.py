@@ -35,6 +35,10 @@ class RoutePolicy:
     pause_redirect         the route to which a student is sent while the exam `exam_id` is paused
     moves_clock            a POST can start, step or set back the clock, so a paused class refuses it
     clock_actions          the same, but only for these values of the parameter `deed`
+    open_to_teams          a team can write to its cluster while its live drill runs; other writes are refused
+    team_actions           the same, but only for these values of the parameter `deed`
+    debrief_actions        the values of `deed` that a team can still send after the end of its live drill
+    deletes_cluster        a POST deletes the cluster, which a live drill still needs
     reveals_seed           a student cannot download it while the seed is worth points
     is_terminal            it is a socket that runs commands, so it counts as a write
     is_costly              it takes noticeable CPU time and needs no login, so each client has a rate limit
@@ -56,6 +60,10 @@ class RoutePolicy:
     pause_redirect: str = ""
     moves_clock: bool = False
     clock_actions: tuple[str, ...] = ()
+    open_to_teams: bool = False
+    team_actions: tuple[str, ...] = ()
+    debrief_actions: tuple[str, ...] = ()
+    deletes_cluster: bool = False
     reveals_seed: bool = False
     is_terminal: bool = False
     is_costly: bool = False

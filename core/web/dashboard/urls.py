@@ -44,7 +44,7 @@ from core.web.dashboard.views.sharing import share
 from core.web.dashboard.views.text import text
 
 PANEL = replace(LOOK, closed_in_pause=True)
-BUTTON = replace(WORK, closed_in_exam=True)
+BUTTON = replace(WORK, closed_in_exam=True, open_to_teams=True)
 SEND_MANIFEST = replace(BUTTON, body_limit=MANIFEST)
 BY_HAND = replace(WORK_UNLESS_DRILL, closed_in_pause=True)
 
@@ -57,7 +57,7 @@ urlpatterns = [
     route("job-position", job_position, "job-position", POLLED),
     route("trouble", trouble.banner, "trouble", POLLED),
     route(f"{CLUSTER}/", dashboard, "stage", LOOK, "dashboard/"),
-    route(f"{CLUSTER}/delete", commands.delete, "delete", KEEP),
+    route(f"{CLUSTER}/delete", commands.delete, "delete", replace(KEEP, deletes_cluster=True)),
     route(f"{CLUSTER}/do/fault", commands.fault, "do-fault", WORK),
     route(f"{CLUSTER}/do/clock/<slug:action>", commands.clock, "do-clock", MOVE_CLOCK),
     route("compare/<cluster:one>/<cluster:other>/", compare, "compare", WORK, "time-travel/#fork-a-cluster"),
@@ -77,7 +77,7 @@ urlpatterns = [
     route(f"{CLUSTER}/by-hand/", by_hand_page.page, "by-hand", BY_HAND, "by-hand/"),
     route(f"{CLUSTER}/do/apply", editor.apply, "do-apply", SEND_MANIFEST),
     route(f"{CLUSTER}/do/save", editor.save, "do-save", SEND_MANIFEST),
-    route(f"{CLUSTER}/editor/check", editor.checked, "cluster-check", WORK),
+    route(f"{CLUSTER}/editor/check", editor.checked, "cluster-check", replace(WORK, open_to_teams=True)),
     route(f"{CLUSTER}/editor/schema/", editor.kinds, "cluster-kinds", WORK),
     route(f"{CLUSTER}/editor/schema/<path:version>/<str:kind>", editor.schema, "cluster-schema", WORK),
     route("editor/check", editor.checked, "check", replace(COSTLY, body_limit=MANIFEST)),

@@ -25,14 +25,14 @@ class Rates:
         self._lock = threading.Lock()
         self._buckets = SharedBuckets(name)
 
-    def allow(self, cluster: Cluster) -> bool:
-        """Take a token from the cluster's bucket, and return whether the request is within the rate limit."""
+    def allow(self, cluster: Cluster, bucket: object = None) -> bool:
+        """Take a token from a bucket, by default the cluster's, and return whether the request is within its limit."""
         if not cluster.guest:
             return True
-        limits, now = cluster.limits, self._now()
+        limits, now, bucket = cluster.limits, self._now(), bucket or cluster.pk
         with self._lock:
-            full_at = self._buckets.full_at(cluster.pk, now) + 1 / limits.requests
+            full_at = self._buckets.full_at(bucket, now) + 1 / limits.requests
             is_allowed = round(full_at - now, 6) <= limits.burst / limits.requests
             if is_allowed:
-                self._buckets.set_full_at(cluster.pk, full_at)
+                self._buckets.set_full_at(bucket, full_at)
         return is_allowed

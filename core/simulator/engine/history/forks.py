@@ -15,7 +15,8 @@ from core.journal import announce
 from core.journal.events import Continued
 from core.kubernetes.etcd import Group, Transaction
 from core.lib.language import noted
-from core.models import AssignmentWork, Cluster, SavedCheckpoint
+from core.models import Cluster, SavedCheckpoint
+from core.models.cluster_ownership import ownership_of
 from core.models.turns import turn
 from core.simulator.engine import pacing
 from core.simulator.engine.clock import WallClock
@@ -112,7 +113,7 @@ def activate(cluster: Cluster, how: Continued, origin: Cluster | None = None) ->
 
 def restrict_older_forks() -> None:
     """Give the forks of 0.1.0 the class of their original. The oldest go first, so that forks of forks get it too."""
-    unassigned = Cluster.objects.filter(forked_from__isnull=False, forked_in=None, student=None)
+    unassigned = Cluster.objects.filter(forked_from__isnull=False, forked_in=None, student=None, team=None)
     with turn():
         for cluster in unassigned.select_related("forked_from").order_by("pk"):
             assert cluster.forked_from is not None, "the query selects forks"
@@ -121,8 +122,9 @@ def restrict_older_forks() -> None:
 
 def _keep_within_class(cluster: Cluster, origin: Cluster) -> None:
     """A fork stays within the staff of its class, even if the original is deleted."""
-    work = AssignmentWork.owning(origin.pk)
-    cluster.forked_in.add(*([work.classroom.course] if work else origin.forked_in.all()))
+    ownership = ownership_of(origin.pk)
+    if ownership and ownership.course:
+        cluster.forked_in.add(ownership.course)
     cluster.instructors.add(*origin.instructors.all())
     Cluster.read(origin.pk)  # raises if it was deleted, because the lookups may then have found nothing
 

@@ -153,11 +153,11 @@ def step_digest(cluster: Cluster, visitor: Visitor) -> str:
 
 def _cluster(request: HttpRequest, name: str) -> Cluster:
     """Return the cluster, awake. The permission check has just read that of a student."""
-    work = visitor_of(request).work
-    if work is None or work.cluster is None or work.cluster.name != name:
+    own = visitor_of(request).own_cluster
+    if own is None or own.name != name:
         return cluster_named(name)
-    suspension.touch(work.cluster)
-    return work.cluster
+    suspension.touch(own)
+    return own
 
 
 def _etag(request: HttpRequest, digest: str) -> str:

@@ -7,10 +7,12 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from core.lib.language import phrase
-from core.models import Assignment, AssignmentWork, Cluster
+from core.models import Assignment, AssignmentWork, Cluster, LiveDrill
+from core.models.cluster_ownership import ownership_of
 from core.teaching.labs.steps import Diagnose, Predict, Step, Write
 
 MINUTE = 60
+ALREADY = 0.0  # a closing time that has passed
 
 CLOSED = phrase("This assignment is closed, so you cannot earn more points.")
 NO_ANSWERS_LEFT = phrase("You have used all your attempts at this question.")
@@ -39,7 +41,10 @@ class Grants(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class Policy:
-    """The defaults are those of private practice. Times are wall-clock seconds."""
+    """The defaults are those of private practice. Times are wall-clock seconds.
+
+    `is_live` marks a team's run in a live drill. It has no diagnosis, and the team can neither give up nor start over.
+    """
 
     closes: float | None = None
     debriefs_open: float | None = None
@@ -49,6 +54,7 @@ class Policy:
     is_graded: bool = False
     holds_without_date: bool = False
     refuses_preparation: bool = False
+    is_live: bool = False
 
     def is_closed(self, now: float) -> bool:
         """Return whether it is too late to start, and to earn points outside a running exam."""
@@ -115,6 +121,23 @@ def policy_of(work: AssignmentWork | None) -> Policy:
     return policy_in(work.classroom, work) if work else Policy()
 
 
+def policy_of_live_drill(live: LiveDrill) -> Policy:
+    """Return the policy of a team's run. It closes when the live drill ends, and only then does its debrief open."""
+    return Policy(
+        closes=ALREADY if live.is_over else None,
+        holds_without_date=not live.is_over,
+        refuses_preparation=True,
+        is_live=True,
+    )
+
+
 def policy_of_cluster(cluster: Cluster) -> Policy:
-    """Return the policy of the run in a cluster."""
-    return policy_of(AssignmentWork.owning(cluster.pk) if cluster.guest else None)
+    """Return the policy of the run in a cluster. A run whose student or team is gone is closed."""
+    ownership = ownership_of(cluster.pk) if cluster.guest else None
+    if ownership is None or not ownership.is_for_students:
+        return Policy()
+    if ownership.live_drill is not None:
+        return policy_of_live_drill(ownership.live_drill)
+    if ownership.work is not None:
+        return policy_of(ownership.work)
+    return Policy(closes=ALREADY, holds_without_date=True, refuses_preparation=True)

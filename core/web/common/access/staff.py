@@ -10,7 +10,8 @@ from django.contrib.auth.models import User
 from django.db.models import QuerySet
 
 from core.models import AssignmentWork, Cluster, Course
-from core.models.class_clusters import clusters_in as clusters_in
+from core.models.cluster_ownership import clusters_in as clusters_in
+from core.models.cluster_ownership import ownership_named
 from core.models.prepared import prepared
 from core.models.staff import Staffed
 
@@ -55,30 +56,10 @@ def is_closed_fork(cluster: str, user: User) -> bool:
 
 def work_with(cluster: str) -> AssignmentWork | None:
     """Return the student who works in the cluster with this name."""
-    return next(iter(_with_current(cluster) or _with_earlier(cluster)), None)
-
-
-def course_of(cluster: str) -> Course | None:
-    """Return the class of a student's cluster, or of a fork of one."""
-    work = work_with(cluster)
-    return work.classroom.course if work else next(iter(_with_fork(cluster)), None)
+    ownership = ownership_named(cluster)
+    return ownership.work if ownership else None
 
 
 @prepared
 def _instructors_of(cluster: str) -> QuerySet[User]:
     return User.objects.filter(private_clusters__name=cluster)
-
-
-@prepared
-def _with_fork(cluster: str) -> QuerySet[Course]:
-    return Course.objects.filter(forks__name=cluster)
-
-
-@prepared
-def _with_current(cluster: str) -> QuerySet[AssignmentWork]:
-    return AssignmentWork.objects.filter(cluster__name=cluster)
-
-
-@prepared
-def _with_earlier(cluster: str) -> QuerySet[AssignmentWork]:
-    return AssignmentWork.objects.filter(other_clusters__name=cluster)

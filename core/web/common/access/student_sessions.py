@@ -11,7 +11,8 @@ from django.http import HttpRequest
 from django.middleware.csrf import rotate_token
 from django.utils.crypto import salted_hmac
 
-from core.models import AssignmentWork, Cluster, Enrollment, Identity
+from core.models import AssignmentWork, Cluster, Enrollment, Identity, TeamMember
+from core.models.cluster_ownership import member_in
 from core.models.prepared import prepared
 from core.models.refusals import NotWritable
 from core.models.running_exams import RunningExam, running_exams
@@ -63,12 +64,15 @@ def exams_of(session: SessionBase) -> tuple[RunningExam, ...]:
     return running_exams((each.pk for each in enrollments_of(session)), WallClock().wall())
 
 
-def identify(session: SessionBase, cluster: str = "") -> tuple[Enrollment | None, AssignmentWork | None]:
-    """Return the session's person and student who own `cluster`; otherwise, those who were active last."""
+def identify(session: SessionBase, cluster: str = "") -> tuple[Enrollment | None, AssignmentWork | TeamMember | None]:
+    """Return the session's person who works in `cluster`, and how; otherwise, the person and the work used last."""
     enrollments = enrollments_of(session)
     for enrollment in enrollments if cluster else ():
-        for work in _working_in(enrollment.pk, cluster) or enrollment.students.filter(other_clusters__name=cluster):
+        for work in _working_in(enrollment.pk, cluster) or _worked_in(enrollment.pk, cluster):
             return enrollment, _complete(work, enrollment)
+        if member := member_in(cluster, enrollment.pk):
+            member.enrollment = enrollment
+            return enrollment, member
     for enrollment in enrollments:
         return enrollment, next((_complete(work, enrollment) for work in _used_last(enrollment.pk)), None)
     return None, None
@@ -97,6 +101,11 @@ def _identity(number: int) -> QuerySet[Identity]:
 @prepared
 def _working_in(enrollment_id: int, cluster: str) -> QuerySet[AssignmentWork]:
     return AssignmentWork.objects.filter(enrollment_id=enrollment_id, cluster__name=cluster)
+
+
+@prepared
+def _worked_in(enrollment_id: int, cluster: str) -> QuerySet[AssignmentWork]:
+    return AssignmentWork.objects.filter(enrollment_id=enrollment_id, other_clusters__name=cluster)
 
 
 @prepared

@@ -13,7 +13,8 @@ from django.http import HttpRequest
 
 from core.journal.actors import STUDENT, TEACHER
 from core.lib.language import trc
-from core.models import AssignmentWork, Cluster, Enrollment, ViewLink
+from core.models import AssignmentWork, Cluster, Enrollment, TeamMember, ViewLink
+from core.models.cluster_ownership import Ownership, ownership_named, unclaimed_clusters
 from core.models.running_exams import RunningExam, closing_exam
 from core.simulator.jobs.protocol import Requester
 from core.web.common.access import staff
@@ -30,7 +31,8 @@ class Visitor:
     """At most one of `user`, `enrollment` and `link` is set.
 
     `work` is the enrolled student's work on the assignment that the request is about, or else on the one used last.
-    `editing` is the ID of the work in whose clusters an instructor has selected *Allow changes*.
+    `member` replaces `work` if the request is about the cluster of the student's team.
+    `editing` is the `Ownership.editing_key` of the clusters in which an instructor has selected *Allow changes*.
     `exams` are the class exams that the browser's student is taking.
     """
 
@@ -38,12 +40,20 @@ class Visitor:
     work: AssignmentWork | None = None
     link: ViewLink | None = None
     enrollment: Enrollment | None = None
-    editing: int | None = field(default=None, compare=False)
+    editing: int | str | None = field(default=None, compare=False)
     exams: tuple[RunningExam, ...] = ()
+    member: TeamMember | None = None
+
+    @property
+    def own_cluster(self) -> Cluster | None:
+        """The cluster of `member` or of `work`, as the permission check has read it."""
+        if self.member is not None:
+            return self.member.team.cluster
+        return self.work.cluster if self.work else None
 
     @property
     def exam_closing_work(self) -> RunningExam | None:
-        """The exam during which the visitor has no rights in the clusters of `work` or `link`."""
+        """The exam during which the visitor has no rights in the clusters of `work`, `member` or `link`."""
         return closing_exam(self.exams, self.work.pk if self.work else None) if self.exams else None
 
     @property
@@ -66,8 +76,9 @@ class Visitor:
         role = self._role_outside_classes(name)
         if role != Role.HOST or not self.user or not name:
             return role
-        if course := staff.course_of(name):
-            return IN_STUDENT_CLUSTER.get(staff.role_in(course, self.user), role)
+        if ownership := ownership_named(name):
+            in_class = staff.role_in(ownership.course, self.user) if ownership.course else staff.StaffRole.NONE
+            return IN_STUDENT_CLUSTER.get(in_class, role)
         return Role.MEMBER if staff.is_closed_fork(name, self.user) else role
 
     def _role_outside_classes(self, name: str) -> Role:
@@ -77,6 +88,9 @@ class Visitor:
             return Role.STRANGER
         if self.link is not None:
             return Role.VIEWER if self.link.cluster.name == name else Role.STRANGER
+        if self.member is not None:
+            own = self.own_cluster
+            return Role.STUDENT if own is not None and own.name == name else Role.STRANGER
         if self.work is not None and name:
             own = self.work.cluster
             is_own = (own is not None and own.name == name) or self.work.other_clusters.filter(name=name).exists()
@@ -94,14 +108,15 @@ class Visitor:
         """Return the permissions in the cluster `name`, or the site-wide ones if `name` is empty."""
         return MAY[self.role(name)]
 
-    def reviewed(self, name: str) -> AssignmentWork | None:
-        """Return the student who works in the cluster `name`, unless that is the visitor."""
-        return None if self.enrollment or self.work or self.link else staff.work_with(name)
+    def reviewed(self, name: str) -> Ownership | None:
+        """Return the student or the team that works in the cluster `name`, if the visitor is there as an instructor."""
+        ownership = None if self.enrollment or self.work or self.link else ownership_named(name)
+        return ownership if ownership and ownership.is_for_students else None
 
     def is_read_only(self, name: str) -> bool:
-        """Return whether the cluster is a student's, and the visitor has not chosen to change it."""
-        work = self.reviewed(name)
-        return work is not None and work.pk != self.editing
+        """Return whether the cluster is a student's or a team's, and the visitor has not chosen to change it."""
+        ownership = self.reviewed(name)
+        return ownership is not None and (self.editing is None or ownership.editing_key != self.editing)
 
     def may_change(self, name: str) -> bool:
         """Return whether the visitor may change the cluster now."""
@@ -115,6 +130,8 @@ class Visitor:
     def clusters(self) -> QuerySet[Cluster]:
         """Return the clusters that the visitor may open, ordered by name."""
         every = Cluster.objects.select_related("owner", "forked_from", "student").order_by("name")
+        if self.user:
+            every = every.exclude(pk__in=unclaimed_clusters())
         if closed := staff.closed_courses(self.user):
             every = every.exclude(pk__in=staff.clusters_in(closed))
         if self.is_host and self.user:
@@ -127,6 +144,8 @@ class Visitor:
         """Return the name of the cluster's owner. Empty if it has none, or if the visitor owns it."""
         if getattr(cluster, "student", None) is not None:
             return "" if self.work is not None else trc("whose a cluster is", "a student")
+        if cluster.guest and cluster.owner_id is None and hasattr(cluster, "team"):
+            return "" if self.member is not None else trc("whose a cluster is", "a team")
         return cluster.owner.get_username() if cluster.owner is not None and cluster.owner != self.user else ""
 
 

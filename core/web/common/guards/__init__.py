@@ -7,6 +7,7 @@ Each route has a policy (`core.web.common.policies`), and `core.web.common.acces
 `class_pause.py` enforces *Pause all clusters*.
 `staff_routes.py` checks an instructor's role in a class, and `downloads.py` keeps the seed from students.
 `exam_access.py` enforces the campus login of an exam, and records its browsers.
+`team_routes.py` limits what teams and instructors can do to the clusters of a live drill.
 `closed_book.py` closes a student's other work during an exam.
 
 Start with: `middleware.py`.

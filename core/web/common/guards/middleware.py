@@ -16,7 +16,7 @@ from django.shortcuts import redirect, render
 from django.urls import ResolverMatch, reverse
 
 from core.lib.language import marked, tr
-from core.models import maker
+from core.models import TeamMember, maker
 from core.web.common import hooks
 from core.web.common.access.rights import LOOKS_ON, Permission
 from core.web.common.access.student_sessions import exams_of, identify, record_seen
@@ -29,6 +29,7 @@ from core.web.common.guards import (
     exam_access,
     rate_limits,
     staff_routes,
+    team_routes,
 )
 from core.web.common.guards.permissions import CLUSTERS, required
 from core.web.common.guards.responses import conflict
@@ -57,6 +58,8 @@ def is_allowed(visitor: Visitor, found: ResolverMatch, method: str = "GET") -> b
 def visitor_with(session: SessionBase, user: AbstractBaseUser | AnonymousUser, cluster: str = "") -> Visitor:
     """Return the session's visitor. A browser that is in several classes acts as the student who owns `cluster`."""
     enrollment, work = identify(session, cluster)
+    if isinstance(work, TeamMember):
+        return Visitor(member=work, enrollment=enrollment, exams=exams_of(session))
     if enrollment is not None:
         return Visitor(work=work, enrollment=enrollment, exams=exams_of(session))
     return Visitor(user if isinstance(user, User) else None, editing=session.get(EDITING))
@@ -82,7 +85,7 @@ def check_permissions(get_response: Callable[[HttpRequest], HttpResponse]) -> Ca
             if not route_policy(found).is_polled:
                 is_working = Permission.WORK in visitor.rights(cluster_in(found))
                 record_seen(visitor.enrollment, visitor.work if is_working else None)
-            if visitor.work and (too_many := rate_limits.refusal(visitor.work)):
+            if too_many := rate_limits.refusal(visitor):
                 return too_many
         if refused := _refused(request, visitor, found):
             return refused
@@ -128,6 +131,8 @@ def _refused(request: HtmxHttpRequest, visitor: Visitor, found: ResolverMatch | 
         return frozen
     if visitor.work and (held := downloads.refusal(request, found, visitor.work)):
         return held
+    if why := team_routes.refusal(visitor, found, request.method or ""):
+        return conflict(request, tr(why))
     if staff_routes.needs_changes_allowed(visitor, found, request.method or ""):
         return conflict(request, tr(staff_routes.READ_ONLY))
     is_limited = route_policy(found).is_costly and not visitor.is_host

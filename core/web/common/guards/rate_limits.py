@@ -11,7 +11,6 @@ from core.kubernetes.apiserver.http.rates import RETRY_AFTER, Rates
 from core.lib.instance.usage import SharedBuckets
 from core.lib.kube.errors import TooManyRequests
 from core.lib.language import marked, tr
-from core.models import AssignmentWork
 from core.web.common import read_shares
 from core.web.common.access.visitor import Visitor
 from core.web.common.read_shares import TOO_COSTLY
@@ -44,9 +43,10 @@ class Allowances:
 rates, allowances = Rates(name="page-requests"), Allowances()
 
 
-def refusal(work: AssignmentWork) -> HttpResponse | None:
-    """Return a 429 if the student has exceeded the cluster's request rate, or None."""
-    if work.cluster is None or rates.allow(work.cluster):
+def refusal(visitor: Visitor) -> HttpResponse | None:
+    """Return a 429 if the student has exceeded the cluster's request rate, or None. Teammates count separately."""
+    bucket = f"member {visitor.member.pk}" if visitor.member else None
+    if visitor.own_cluster is None or rates.allow(visitor.own_cluster, bucket):
         return None
     return HttpResponse(tr(TOO_MANY), "text/plain", TooManyRequests.code, headers={"Retry-After": RETRY_AFTER})
 

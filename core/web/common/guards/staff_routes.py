@@ -7,9 +7,10 @@ from django.urls import ResolverMatch
 
 from core.lib.language import marked
 from core.models import Course, Exam, Upload
+from core.models.cluster_ownership import ownership_named
 from core.models.staff import Staffed
 from core.web.common.access.rights import Permission
-from core.web.common.access.staff import role_in, work_with
+from core.web.common.access.staff import role_in
 from core.web.common.access.visitor import Visitor
 from core.web.common.guards.permissions import required
 from core.web.common.policies import route_policy
@@ -59,7 +60,8 @@ def _names_class(found: ResolverMatch) -> bool:
 
 
 def _belongs_to_student(found: ResolverMatch) -> bool:
-    """Return whether the exam or the cluster in the path is a student's."""
+    """Return whether the exam or the cluster in the path is a student's or a team's."""
     if "exam_id" in found.kwargs:
         return Exam.objects.filter(pk=found.kwargs["exam_id"]).exclude(student=None).exists()
-    return work_with(found.kwargs["name"]) is not None
+    ownership = ownership_named(found.kwargs["name"])
+    return ownership is not None and ownership.is_for_students

@@ -38,7 +38,7 @@ def make(request: HttpRequest) -> JsonResponse:
 
 def one(request: HttpRequest, name: str) -> JsonResponse:
     """Its clock and links. A student gets no seed, because it would reproduce the variant elsewhere."""
-    hidden = {"seed": None} if visitor_of(request).work else {}
+    hidden = {"seed": None} if visitor_of(request).enrollment else {}
     return JsonResponse(summary(cluster_named(name)) | hidden)
 
 

@@ -54,7 +54,7 @@ def context_of(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
         "whose": visitor.whose(cluster),
         "may": visitor.offered(cluster.name),
         "kubectl": may_work,
-        "editable_work": visitor.reviewed(cluster.name) if may_work else None,
+        "editable": visitor.reviewed(cluster.name) if may_work else None,
         "teaches": Permission.TEACH in visitor.rights(),
         "beside": "beside" in request.GET,
         "tries": suggestions(request.GET.get("start", ""), cluster.name),

@@ -23,7 +23,7 @@ from core.hosting import bodies
 from core.models import Cluster, Course, Exam, LabRun, Upload
 from core.teaching.classroom import access_views
 from core.web.common import hooks
-from core.web.common.access import links, staff, student_sessions
+from core.web.common.access import links, student_sessions, visitor
 from core.web.common.access.visitor import EDITING, Visitor
 from core.web.common.guards import (
     class_pause,
@@ -34,6 +34,7 @@ from core.web.common.guards import (
     middleware,
     rate_limits,
     staff_routes,
+    team_routes,
 )
 from core.web.dashboard import socket_guard
 from core.web.dashboard.routing import SOCKETS
@@ -186,7 +187,9 @@ class Site:
             (middleware, "identify"),
             (middleware, "exams_of"),
             (Visitor, "role"),
-            (staff, "work_with"),
+            (visitor, "ownership_named"),
+            (staff_routes, "ownership_named"),
+            (team_routes, "ownership_named"),
             (staff_routes, "role_in"),
             (staff_routes, "_resource_of"),
             (exam_access, "admit"),
@@ -202,7 +205,7 @@ class Site:
             (class_pause, "messages", Mock()),
             (middleware, "record_seen", lambda *_: setattr(self, "was_seen", True)),
             (hooks, "holds_download", lambda _: self.is_held),
-            (rate_limits.rates, "allow", lambda _: True),
+            (rate_limits.rates, "allow", lambda *_: True),
             (rate_limits.allowances, "take", lambda *_: self.is_limited),
             (socket_guard, "in_thread", lambda function, _: sync_to_async(function)()),
         ]
@@ -232,8 +235,8 @@ class Site:
             cookies[links.COOKIE] = links.key_of(self.link.door)
         for name, path in self.paths(SOCKETS).items():
             scope = {"path": path, "cookies": cookies}
-            if visitor := socket_guard.admitted(scope):
-                can_pause = async_to_sync(socket_guard._pausable)(scope, visitor, None)
+            if admitted := socket_guard.admitted(scope):
+                can_pause = async_to_sync(socket_guard._pausable)(scope, admitted, None)
                 yield name, "WebSocket", "allowed, input can pause" if can_pause else "allowed"
             else:
                 yield name, "WebSocket", "denied"
