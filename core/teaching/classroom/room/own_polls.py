@@ -72,7 +72,11 @@ def vote(poll_id: int, enrollment: Enrollment, choice: int) -> bool:
 
 def own_chart(poll: OwnPoll, phase: str) -> Chart:
     """Return the part of a poll that a phase shows."""
-    counts = Counter(each.choice for each in poll.votes.all())
+    return counted_chart(poll, phase, Counter(each.choice for each in poll.votes.all()))
+
+
+def counted_chart(poll: OwnPoll, phase: str, counts: Counter[int]) -> Chart:
+    """Return the same for a poll that need not be saved. `counts` has the votes for each choice."""
     total = counts.total()
     if phase not in (Phase.RESPONSES, Phase.ANSWER):
         return Chart(poll.translated_question, total, tuple(map(Bar, labels_of(poll))))

@@ -17,19 +17,20 @@ def filter_of(submission: FrozenSubmission) -> SecretFilter:
     if submission.cluster:
         with suppress(BadFile):
             return CheckpointFilter(read(io.BytesIO(submission.cluster))[1])
-    return _live_filter(submission.source_id)
+    return live_filter(submission.source_id)
 
 
 def filter_of_run(run: LabRun | ArchivedRun) -> SecretFilter:
     """Return the filter for the answers of a run. Once its cluster is deleted, the last submission has the Secrets."""
     if isinstance(run, LabRun):
-        return _live_filter(run.cluster_id)
+        return live_filter(run.cluster_id)
     submissions = FrozenSubmission.objects.filter(student=run.student_id, source_id=run.source_id)
     submission = submissions.exclude(cluster=None).order_by("pk").last()
     return filter_of(submission) if submission else CheckpointFilter(None)
 
 
-def _live_filter(cluster_id: int | None) -> SecretFilter:
+def live_filter(cluster_id: int | None) -> SecretFilter:
+    """Return the filter for a cluster as it is now. If the cluster is deleted, the filter knows no Secret."""
     if cluster := Cluster.objects.filter(pk=cluster_id or 0).first():
         server_of(cluster.pk).cache.catch_up()
         return SecretFilter(cluster.pk)

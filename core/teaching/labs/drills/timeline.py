@@ -3,9 +3,10 @@
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import partial
+from typing import Any
 
 import orjson
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
 from core.analysis.readmodel.history import written
 from core.journal.events import Continued, Intervened
@@ -26,6 +27,7 @@ from core.teaching.labs.records import record_of
 from core.terminal.workstation.command_log import commands_of
 
 WRITES_MAX = 200
+WRITE_COLUMNS = ("revision", "time", "actor", "resource", "key", "version", "ends")  # after the time, as for `written`
 WAITS = ("run ", "within ", "let ")
 TITLES = {
     "injection": marked("The fault was injected"),
@@ -111,6 +113,12 @@ def read_timeline(run: LabRun) -> Callable[[], list[Entry]]:
     return lambda: [Entry(kind, time - opened.time, _render(text)) for _, kind, time, text in found]
 
 
+def client_writes(cluster_id: int) -> QuerySet[Any]:
+    """Return the writes of people, from any client, oldest first. The rows have the `WRITE_COLUMNS`."""
+    writes = Revision.objects.filter(OF_CLIENTS, cluster_id=cluster_id).exclude(resource__in=CHATTER).exclude(actor="")
+    return writes.annotate(ends=Q(value__contains='"deletionTimestamp"')).order_by("revision")
+
+
 def _render(text: Text) -> str:
     return text if isinstance(text, str) else text()
 
@@ -128,10 +136,8 @@ def _kind_of(event: DrillEvent) -> str:
 def _history(run: LabRun, opened: Mark, ended: Mark) -> Iterator[tuple[int, str, float, Text]]:
     """Yield the writes of people, from any client, the fault buttons that they used, and the last reset."""
     during = {"cluster_id": run.cluster_id, "revision__gt": opened.revision, "revision__lte": ended.revision}
-    writes = Revision.objects.filter(**during).exclude(resource__in=CHATTER).exclude(actor="")
-    rows = writes.filter(OF_CLIENTS).annotate(ends=Q(value__contains='"deletionTimestamp"'))
-    columns = "revision", "time", "actor", "resource", "key", "version", "ends"
-    for revision, time, *write in rows.order_by("revision").values_list(*columns)[:WRITES_MAX]:
+    rows = client_writes(run.cluster_id).filter(**during)
+    for revision, time, *write in rows.values_list(*WRITE_COLUMNS)[:WRITES_MAX]:
         yield revision, "write", time, partial(sentence, written(*write))
     for entry in JournalEntry.objects.filter(**during, kind=Continued.kind):
         yield entry.revision, "reset", entry.time, ""

@@ -1,0 +1,78 @@
+"""Runs an outage without a learner, once for the room, and stores its chain as the result of *Doing nothing*."""
+
+from functools import partial
+from typing import Any
+
+from core.models import LiveDrill, Team
+from core.models.live_drills import DOING_NOTHING
+from core.models.turns import turn
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobFailed, JobStalled
+from core.simulator.jobs.requesters import requester_of
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.outage_debrief import do_nothing
+from core.teaching.labs.runner import checks
+
+NO_LINKS: dict[str, Any] = {"times": {}, "links": {}}
+
+
+def stored_chain(live: LiveDrill) -> dict[str, Any]:
+    """Return the job's `percent`, or its `times` and `links`, as the debrief of an outage stores them."""
+    results = live.teams.filter(number=DOING_NOTHING).values_list("result", flat=True)
+    chain: dict[str, Any] = (results.first() or {}).get("chain", {})
+    return chain
+
+
+def is_complete(chain: dict[str, Any]) -> bool:
+    """Return whether the job has ended. If it has failed, the links have no times and no diagrams."""
+    return "times" in chain
+
+
+def request_chain(live: LiveDrill, drill: DrillLab) -> dict[str, Any]:
+    """Return the stored chain. Start its job unless that has ended or is running, so a restart only delays it."""
+    if not drill.debrief.chain:
+        return NO_LINKS
+    chain = stored_chain(live)
+    if not is_complete(chain):
+        checks.submit(_job_name(live), partial(_compute, live, drill), is_slow=True)
+    return chain
+
+
+def wait_for_chain(live: LiveDrill, drill: DrillLab) -> dict[str, Any]:
+    """Return the chain after its job has ended, or as it is now if another process runs the job."""
+    request_chain(live, drill)
+    checks.wait(_job_name(live))
+    return stored_chain(live)
+
+
+def _job_name(live: LiveDrill) -> str:
+    return f"live-chain-{live.pk}"
+
+
+def _compute(live: LiveDrill, drill: DrillLab) -> None:
+    team = live.teams.select_related("cluster").get(number=DOING_NOTHING)
+    cluster = team.cluster
+    if is_complete(team.result.get("chain", {})):
+        return
+    if cluster is None:
+        _store(team, NO_LINKS)
+        return
+    client = JobClient("background-check", requester_of(cluster))
+    try:
+        for result in client.results(lambda: (do_nothing, drill, cluster.started, 0)):
+            _store(team, _to_store(result))
+    except JobFailed as error:
+        if not isinstance(error, JobStalled):  # otherwise, the next request tries again
+            _store(team, NO_LINKS)
+
+
+def _to_store(result: dict[str, Any] | Exception) -> dict[str, Any]:
+    if isinstance(result, Exception):
+        return NO_LINKS
+    fields = ("times", "links") if is_complete(result) else ("percent",)
+    return {field: result[field] for field in fields}
+
+
+def _store(team: Team, chain: dict[str, Any]) -> None:
+    with turn():
+        Team.objects.filter(pk=team.pk).update(result={"chain": chain})
