@@ -93,6 +93,23 @@ def stop_at(cluster: Cluster, time: float | None, *, pauses: bool = False) -> No
     announce(transaction, topology=True)
 
 
+def catch_up(cluster: Cluster, time: float, wall: float) -> None:
+    """Set the clock forward, so that it read the virtual `time` at the wall-clock time `wall`.
+
+    It goes no further than `Cluster.clock_limit`, so the components see only what a late worker would cause.
+    """
+    clock = WallClock()
+    with Group(cluster.pk, clock.now).transaction() as transaction:
+        row = transaction.cluster
+        row.anchor(clock.wall())
+        since = 0.0 if row.stands else (row.clock_anchor - wall) * row.speed
+        row.clock_base = max(row.clock_base, min(time + since, row.clock_limit))
+        row.topology += 1
+        row.save(update_fields=["topology", *CLOCK_FIELDS])
+    announce(transaction, topology=True)
+    cluster.refresh_from_db()
+
+
 def schedule_pause_at_stop(agenda: Agenda[Reconciler], current_row: Callable[[], Cluster]) -> None:
     """Set the timer that pauses the clock at its stop, if `stop_at` has asked for that."""
     row = current_row()
