@@ -53,6 +53,7 @@ JOBS = {
     "freeze-submissions": Job(
         "core.teaching.classroom.submissions.closing.freeze_due", 60, (WEB,), runs_at_start=True, is_exclusive=True
     ),
+    "live-drills": Job("core.teaching.classroom.live.upkeep.sync_all", 2, (WEB,), is_leader_only=True),
     "step-checks": Job("core.teaching.classroom.step_checks.check_active", 15, (WEB,), is_leader_only=True),
     "load-monitor": Job("core.simulator.processes.load_monitor.update", 3, (WEB,)),
     "activity": Job("core.simulator.engine.lifecycle.suspension.store_activity", 2, (WEB,)),

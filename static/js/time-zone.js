@@ -9,6 +9,8 @@ const canonical = (name) => {
 };
 
 // A browser may report an old name, such as Asia/Calcutta, which the server lists only as Asia/Kolkata.
-const options = [...document.querySelector('[data-use-local-time-zone]').options];
-const match = options.find((option) => option.value === local) ?? options.find((option) => canonical(option.value) === local);
-if (match) match.selected = true;
+for (const select of document.querySelectorAll('[data-use-local-time-zone]')) {
+  const options = [...select.options];
+  const match = options.find((option) => option.value === local) ?? options.find((option) => canonical(option.value) === local);
+  if (match) match.selected = true;
+}

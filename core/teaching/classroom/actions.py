@@ -16,6 +16,8 @@ from core.models import Assignment, AssignmentWork, Course
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, courses, roster, waiting
 from core.teaching.classroom.answers import Reveal
+from core.teaching.classroom.live import lifecycle
+from core.teaching.classroom.live.lookup import current_live_drill
 from core.teaching.classroom.lookup import current_of
 from core.teaching.classroom.room.own_polls import project_step
 from core.web.common.access.visitor import TEACHER
@@ -77,19 +79,28 @@ def perform(course: Course, name: str, arguments: Arguments, by: str) -> str:
     message = action.message.format(
         who=by or ANONYMOUS, verb=arguments.verb, target=arguments.target, step=arguments.step
     )
-    rows = Course.objects.filter(pk=course.pk)
-    if arguments.seen is not None:
-        rows = rows.filter(acts=arguments.seen)
-    wall = WallClock().wall()
-    is_current = rows.update(acts=F("acts") + 1, said=message[:MESSAGE_MAX], acted=wall)
-    course.refresh_from_db()
-    if not is_current:
-        raise StalePage(tr(STALE_PAGE, said=last_action(course), ago=span(wall - course.acted)))
+    record_action(course, message, arguments.seen)
     if isinstance(action, CourseAction):
         said = last_action(course)
         action.run(course, arguments)
         return said
     return action.run(current_of(course), arguments) or last_action(course)
+
+
+def record_action(course: Course, message: str, seen: int | None = None) -> None:
+    """Count an action, and store its description for every console. Raises StalePage."""
+    rows = Course.objects.filter(pk=course.pk)
+    if seen is not None:
+        rows = rows.filter(acts=seen)
+    is_current = rows.update(acts=F("acts") + 1, said=message[:MESSAGE_MAX], acted=WallClock().wall())
+    course.refresh_from_db()
+    if not is_current:
+        raise stale_page(course)
+
+
+def stale_page(course: Course) -> StalePage:
+    """Return the error for a page that does not show the last action yet."""
+    return StalePage(tr(STALE_PAGE, said=last_action(course), ago=span(WallClock().wall() - course.acted)))
 
 
 def last_action(course: Course) -> str:
@@ -152,6 +163,12 @@ def _select(course: Course, arguments: Arguments) -> None:
         course.save(update_fields=["current"])
 
 
+def _close(course: Course, arguments: Arguments) -> None:
+    courses.close(course)
+    if live := current_live_drill(course):
+        lifecycle.sync(live)
+
+
 def _work(assignment: Assignment, arguments: Arguments) -> AssignmentWork | None:
     return None if arguments.student is None else assignment.students.filter(pk=arguments.student).first()
 
@@ -165,7 +182,7 @@ ACTIONS: dict[str, ClassAction | CourseAction] = {
     "select": CourseAction(noted("{who} selected another assignment"), _select),
     "remove": CourseAction(noted("{who} removed a student"), _remove),
     "admit": CourseAction(noted("{who} let everyone in"), lambda course, _: waiting.admit_all(course)),
-    "close": CourseAction(noted("{who} ended the class"), lambda course, _: courses.close(course)),
+    "close": CourseAction(noted("{who} ended the class"), _close),
     "delete": CourseAction(noted("{who} deleted the class"), lambda course, _: courses.delete(course)),
 }
 """By the last segment of the action's URL."""

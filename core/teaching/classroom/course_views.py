@@ -1,6 +1,5 @@
 """The instructor's pages that set up a class: the list of classes, the settings and the assignments."""
 
-import secrets
 from typing import Any
 
 from django.contrib import messages
@@ -30,6 +29,7 @@ from core.teaching.classroom import (
     week_grades,
     weeks,
 )
+from core.teaching.classroom.live.console.preparing import form_context
 from core.teaching.classroom.lookup import course_to_edit
 from core.teaching.classroom.retention import forget_the_old, kept_until
 from core.teaching.labs.course.topics import topics
@@ -68,9 +68,8 @@ def classes(request: HtmxHttpRequest) -> HttpResponse:
             if staff.role_in(course, visitor_of(request).user)
         ],
         "labs": visible(request, lab_catalog().labs).values(),
-        "time_zones": dates.time_zones(),
-        "request_key": secrets.token_hex(16),
         "problem": problem,
+        **form_context(request),
     }
     return render(request, "classroom/classes.html", context, status=400 if problem else 200)
 

@@ -16,6 +16,7 @@ from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.loop.control import pause
 from core.teaching.classroom import runs
+from core.teaching.classroom.live.deletion import delete_live_drill
 from core.teaching.classroom.orphans import delete_orphans
 from core.teaching.classroom.submissions import closing
 from core.teaching.labs.exams import ending, timing
@@ -72,6 +73,8 @@ def delete(course: Course) -> None:
     """Delete the class with all that is stored about its students. Clusters go first, so that a crash leaves no orphan."""
     for assignment in course.assignments.all():
         runs.delete_all(assignment)
+    for live in course.live_drills.all():
+        delete_live_drill(live)
     with turn(), transaction.atomic():
         _keep_forks_private(course)
         course.delete()

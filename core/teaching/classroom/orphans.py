@@ -10,6 +10,7 @@ from core.journal.reading import newest
 from core.models import AssignmentWork, Cluster, JournalEntry
 from core.simulator.engine.creation import clusters
 from core.teaching.classroom import runs
+from core.teaching.classroom.live.deletion import delete_clusters_without_team
 from core.web.common.access.visitor import STUDENT
 
 NAME = r"^class-[a-z0-9]{5}-([0-9]{1,18})"  # the number is the student's
@@ -24,6 +25,7 @@ def delete_orphans() -> None:
     for cluster in unowned.filter(guest=True, name__regex=f"{NAME}$"):  # copies that an earlier release made
         if _came_from_a_join(cluster):
             clusters.delete(cluster)
+    delete_clusters_without_team()
 
 
 def _came_from_a_join(cluster: Cluster) -> bool:

@@ -12,6 +12,7 @@ from core.models import AssignmentWork, Cluster, Enrollment, ExamTask, FrozenSub
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.clusterfile import BadFile
 from core.teaching.classroom import answers, assignments, gradebook
+from core.teaching.classroom.live.teams import memberships_of
 from core.teaching.classroom.room.own_polls import votes_of
 from core.teaching.classroom.submissions import contents
 from core.teaching.labs.runs.downloads import holds_download
@@ -48,6 +49,7 @@ def export(enrollment: Enrollment) -> dict[str, Any]:
         "answers": [row | {"assignment": title} for title, rows in answers_of(enrollment) for row in rows],
         "campus_accounts": list(enrollment.identities.values("subject", issuer=F("provider__issuer"))),
         "grades_sent_to": grade_recipients(enrollment),
+        "live_drills": memberships_of(enrollment),
         "votes": votes_of(enrollment),
         "reviews": list(enrollment.reviews.values("topic", "subjects")),
         "files": files_of_student(enrollment),

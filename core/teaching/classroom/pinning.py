@@ -10,7 +10,7 @@ from django.db.models import Q
 
 from core.lib.kube.leniencies import FIRST_RELEASE, Leniency, leniencies_named
 from core.lib.language import tr
-from core.models import ArchivedRun, Assignment, FrozenSubmission, LabRun
+from core.models import ArchivedRun, Assignment, FrozenSubmission, LabRun, LiveDrill
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.labs.loading import editions
@@ -127,7 +127,7 @@ def pin_missing() -> None:
 
 
 def delete_unused() -> None:
-    """Delete the editions that no assignment, run or frozen submission reads."""
-    tables = (Assignment.objects, LabRun.objects, ArchivedRun.objects, FrozenSubmission.objects)
+    """Delete the editions that no assignment, live drill, run or frozen submission reads."""
+    tables = (Assignment.objects, LiveDrill.objects, LabRun.objects, ArchivedRun.objects, FrozenSubmission.objects)
     used = {name for rows in tables for name in rows.order_by().values_list("edition", flat=True).distinct()}
     editions.delete_unused(used, WallClock().wall())

@@ -31,6 +31,8 @@ from core.teaching.classroom import (
 )
 from core.teaching.classroom.actions import ACTIONS, Arguments, StalePage, last_action, perform
 from core.teaching.classroom.console_rows import render_exam_tables, render_rows
+from core.teaching.classroom.live.console.exercises import finished_live_drills
+from core.teaching.classroom.live.lookup import current_live_drill
 from core.teaching.classroom.lookup import course_with, current_assignment, current_of
 from core.teaching.classroom.room import own_polls
 from core.teaching.classroom.room.views import console_context
@@ -53,12 +55,15 @@ from core.web.dashboard.templatetags.navigation import configures
 def console(request: HtmxHttpRequest, code: str) -> HttpResponse:
     """Show the instructor's console. An htmx request gets only the part that changes."""
     course, now = course_with(code), WallClock().wall()
+    if current_live_drill(course):
+        return HttpResponseClientRefresh() if request.htmx else redirect("live-console", course.code)
     if request.htmx and request.GET.get("shown") not in (None, str(course.current_id or "")):
         return HttpResponseClientRefresh()  # another instructor has selected another assignment
     context: dict[str, Any] = {"course": course, "said": last_action(course), "since": now - course.acted}
     lab = assignments.lab_of(course.current) if course.current else None
     context |= console_context(request, course, lab)
     context["can_act"] = configures(visitor_of(request), course)
+    context["earlier_live_drills"] = [] if request.htmx else finished_live_drills(course)
     if course.current is not None and course.current.kind == "exam":
         return _exam_console(request, current_of(course), context, now)
     if course.current is not None:

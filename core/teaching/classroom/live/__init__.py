@@ -1,6 +1,9 @@
 """Live drills: the whole class handles one exercise at the same time, in teams. They are never graded.
 
     lifecycle, starting             preparing, starting, pausing and ending a live drill
+    clocks, upkeep                  keeping all clusters awake and at one time, also after a crash
+    locking, deletion               one change at a time, and deleting a live drill with its clusters
+    console/                        the instructor's pages
     lookup, teams                   the live drill of a class, and who is in which team
     debrief/                        the steps in the room view after the end, and the download
 

@@ -1,30 +1,59 @@
 """Gives each team of a live drill a paused copy of one cluster."""
 
+import logging
+import secrets
+
 from django.db import transaction
 
 from core.journal.events import Continued
+from core.lib.language import retold
 from core.models import Cluster, LiveDrill, Team
 from core.models.live_drills import DOING_NOTHING
 from core.models.turns import turn
+from core.simulator.engine.creation.clusters import BadCluster
 from core.simulator.engine.history import forks
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.starting import create_run, drill_named
+from core.teaching.labs.drills.setup import BrokenCluster
+from core.teaching.labs.drills.starting import create_run, drill_named, set_up_error
+from core.teaching.labs.loading.registry import UnknownLab
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.model.requirements import check_installed
+from core.teaching.labs.runs.class_images import with_class_configmaps
+from core.web.common.errors import BadRequest
+
+logger = logging.getLogger(__name__)
 
 
 def create_clusters(live: LiveDrill) -> None:
-    """Run the set-up once, and copy its result for each team that has no cluster. Raises JobFailed."""
-    lab = drill_named(live.exercise, live.seed, live.edition)
-    broken = jobs.set_up(DrillLab(lab))
+    """Run the set-up once, and copy its result for each team. Raises BadRequest."""
+    lab, broken = _set_up(live)
     with turn():
         live.teams.get_or_create(number=DOING_NOTHING)
         live.began = broken.state.time
         live.save(update_fields=["began"])
-    for team in live.teams.filter(cluster=None):
+    for team in live.teams.all():
         with turn(), transaction.atomic():
-            run = create_run(lab, broken, f"live-{live.pk}-team-{team.number}", live.edition)
+            run = create_run(lab, broken, _cluster_name(), live.edition)
             _assign(team, run.cluster)
         forks.activate(run.cluster, Continued("drill", run.cluster.name))
+
+
+def _set_up(live: LiveDrill) -> tuple[Lab, BrokenCluster]:
+    try:
+        lab = drill_named(live.exercise, live.seed, live.edition)
+        check_installed(lab.requires, lab.name)
+        return lab, jobs.set_up(DrillLab(with_class_configmaps(lab, live.course)))
+    except (BadCluster, UnknownLab) as error:
+        raise BadRequest(retold(str(error))) from None
+    except jobs.JobFailed as error:
+        logger.warning("cannot set up the drill %s: %s", live.exercise, error)
+        raise BadRequest(set_up_error(live.exercise, error)) from None
+
+
+def _cluster_name() -> str:
+    """The name reveals neither the exercise nor the names of the other teams' clusters."""
+    return f"live-{secrets.token_hex(6)}"
 
 
 def _assign(team: Team, cluster: Cluster) -> None:

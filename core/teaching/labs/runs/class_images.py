@@ -20,6 +20,10 @@ def with_class_images(lab: Lab, work: AssignmentWork | None) -> Lab:
     """Return the exercise with the class's ConfigMaps as its first objects, and the assignment's leniencies."""
     if work is None:
         return lab
-    images = class_configmaps(work.classroom.course, is_exercise=True)
-    lab = as_assigned(lab, work.classroom.release)
+    return with_class_configmaps(as_assigned(lab, work.classroom.release), work.classroom.course)
+
+
+def with_class_configmaps(lab: Lab, course: Course) -> Lab:
+    """Return the exercise with the class's ConfigMaps as its first objects."""
+    images = class_configmaps(course, is_exercise=True)
     return replace(lab, beginning=replace(lab.beginning, objects=(*images, *lab.beginning.objects)))

@@ -1,0 +1,63 @@
+"""Describes the exercises of live drills to an instructor."""
+
+from dataclasses import dataclass
+
+from core.models import Course, LiveDrill
+from core.teaching.classroom import assignments, dates
+from core.teaching.labs.exams import class_draws
+from core.teaching.labs.loading.registry import UnknownLab, drill_catalog, lab_named
+from core.teaching.labs.model.lab import Lab
+
+
+@dataclass(frozen=True, slots=True)
+class Exercise:
+    """An entry of the form's list. Its texts are in the reader's language."""
+
+    name: str
+    title: str
+    about: str
+    minutes: int
+    is_outage: bool
+    has_users: bool
+
+
+def is_suitable(lab: Lab) -> bool:
+    """Return whether a class can run the exercise as a live drill on this server."""
+    return bool(lab.drill) and not lab.drill.is_task and lab.drill.is_available
+
+
+def offered(hidden: set[str]) -> list[Exercise]:
+    """Return the outages, then the other drills with users, then the rest."""
+    labs = [lab for lab in drill_catalog().labs.values() if is_suitable(lab) and lab.name not in hidden]
+    return sorted(map(_describe, labs), key=lambda each: (not each.is_outage, not each.has_users))
+
+
+def _describe(lab: Lab) -> Exercise:
+    say = lab.translations.say
+    is_outage = lab.drill.is_outage
+    has_users = is_outage or lab.drill.sets_up_users
+    return Exercise(lab.name, say(lab.title), say(lab.about), lab.minutes, is_outage, has_users)
+
+
+def title_of(live: LiveDrill) -> str:
+    """Return the title of the exercise, or its name if it cannot be read."""
+    try:
+        lab = lab_named(live.exercise, edition=live.edition)
+    except UnknownLab:
+        return live.exercise
+    return lab.translations.say(lab.title)
+
+
+def graded_uses(live: LiveDrill) -> list[str]:
+    """Return the titles of the class's assignments and exams in which the exercise earns points."""
+    return [
+        assignments.choice_of(each).title
+        for each in assignments.in_order(live.course)
+        if live.exercise in (class_draws.names_of(each) if each.kind == "exam" else [each.lab])
+    ]
+
+
+def finished_live_drills(course: Course) -> list[tuple[LiveDrill, str, str]]:
+    """Return the finished live drills with their titles and local times, the newest first."""
+    finished = course.live_drills.filter(state=LiveDrill.State.FINISHED).order_by("-pk")
+    return [(live, title_of(live), dates.as_text(live.created, course.time_zone)) for live in finished]

@@ -1,0 +1,91 @@
+"""The form for a new live drill, which also creates a class if the instructor has none."""
+
+import secrets
+from typing import Any
+
+from django.http import HttpResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.http import require_http_methods
+
+from core.lib.language import marked, noted, tr
+from core.models import Course
+from core.teaching.classroom import courses, dates
+from core.teaching.classroom.actions import ANONYMOUS, record_action
+from core.teaching.classroom.live import lifecycle
+from core.teaching.classroom.live.console import exercises
+from core.teaching.classroom.live.console.forms import TEAM_SIZES, NewLiveDrillForm
+from core.teaching.labs.drills.starting import drill_named
+from core.teaching.labs.loading.private_uploads import hidden_from
+from core.teaching.labs.loading.registry import UnknownLab
+from core.web.common.access.visitor import visitor_of
+from core.web.common.errors import BadRequest
+from core.web.common.security import HtmxHttpRequest
+from core.web.dashboard.actions import person
+from core.web.dashboard.templatetags.navigation import configures
+
+PREPARED = noted("{who} prepared a live drill")
+UNKNOWN_EXERCISE = marked("choose an exercise from the list")
+
+
+@require_http_methods(["GET", "POST"])
+def new_live_drill(request: HtmxHttpRequest) -> HttpResponse:
+    """Show the form, or prepare a live drill. An htmx request gets the list of exercises, which is slow to read."""
+    problem = ""
+    if request.method == "POST":
+        try:
+            return redirect("live-console", _prepare(request).code)
+        except BadRequest as error:
+            problem = str(error)
+    context = {"exercises": exercises.offered(hidden_from(request)), "values": request.POST or request.GET}
+    if request.htmx:
+        return render(request, "classroom/live/console/exercises.html", context)
+    context |= form_context(request)
+    return render(
+        request, "classroom/live/console/new.html", context | {"problem": problem}, status=400 if problem else 200
+    )
+
+
+def form_context(request: HtmxHttpRequest) -> dict[str, Any]:
+    """Return what `classroom/live/console/form.html` needs, apart from the exercises."""
+    return {
+        "open_classes": _open_classes(request),
+        "team_sizes": TEAM_SIZES,
+        "time_zones": dates.time_zones(),
+        "request_key": secrets.token_hex(16),
+    }
+
+
+def _open_classes(request: HtmxHttpRequest) -> list[Course]:
+    not_ended = Course.objects.filter(closed=None).order_by("-opened")
+    return [course for course in not_ended if configures(visitor_of(request), course)]
+
+
+def _prepare(request: HtmxHttpRequest) -> Course:
+    fields = NewLiveDrillForm.read(request.POST)
+    _check_exercise(request, fields["exercise"])
+    course = _existing_class(request, fields["course"]) if fields["course"] else _new_class(request, fields)
+    lifecycle.prepare(course, fields["exercise"], fields["team_size"])
+    record_action(course, PREPARED.format(who=person(request) or ANONYMOUS))
+    return course
+
+
+def _check_exercise(request: HtmxHttpRequest, name: str) -> None:
+    try:
+        is_offered = bool(name) and name not in hidden_from(request) and exercises.is_suitable(drill_named(name))
+    except UnknownLab:
+        is_offered = False
+    if not is_offered:
+        raise BadRequest(tr(UNKNOWN_EXERCISE))
+
+
+def _existing_class(request: HtmxHttpRequest, code: str) -> Course:
+    course = courses.find(code)
+    if course is None or not configures(visitor_of(request), course):
+        raise BadRequest(tr("choose a class from the list"))
+    return course
+
+
+def _new_class(request: HtmxHttpRequest, fields: dict[str, Any]) -> Course:
+    user = request.user if request.user.is_authenticated else None
+    key = repr(fields) if fields["request_key"] else ""
+    return courses.create(fields["name"], fields["time_zone"], user, request_key=key)

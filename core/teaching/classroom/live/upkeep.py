@@ -1,0 +1,37 @@
+"""The periodic job of live drills. It reads only stored state, so it also completes what a crash has interrupted."""
+
+import logging
+
+from django.db.models import QuerySet
+
+from core.lib.language import noted
+from core.models import LiveDrill
+from core.models.prepared import prepared
+from core.teaching.classroom.actions import record_action
+from core.teaching.classroom.live import lifecycle
+
+PAUSED_ITSELF = noted("the live drill paused itself after two hours")
+
+logger = logging.getLogger(__name__)
+
+
+def sync_all() -> None:
+    """Keep the clusters of every live drill awake and at one time, and pause the live drills that are unattended."""
+    for live in _before_debrief():
+        try:
+            _sync(live)
+        except LiveDrill.DoesNotExist:
+            continue
+        except Exception:  # one class must not hold back the others
+            logger.exception("Cannot sync live drill %s", live.pk)
+
+
+def _sync(live: LiveDrill) -> None:
+    if live.state == LiveDrill.State.RUNNING and lifecycle.pause_if_unattended(live):
+        record_action(live.course, PAUSED_ITSELF)
+    lifecycle.sync(live)
+
+
+@prepared
+def _before_debrief() -> QuerySet[LiveDrill]:
+    return LiveDrill.objects.exclude(state=LiveDrill.State.DEBRIEF).exclude(state=LiveDrill.State.FINISHED)
