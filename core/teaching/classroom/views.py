@@ -21,6 +21,7 @@ from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import (
     answers,
     assignments,
+    drill_results,
     exam_progress,
     exam_results,
     exam_statistics,
@@ -37,6 +38,7 @@ from core.teaching.classroom.lookup import course_with, current_assignment, curr
 from core.teaching.classroom.room import own_polls
 from core.teaching.classroom.room.views import console_context
 from core.teaching.classroom.submissions.views import is_assistant
+from core.teaching.labs.drills.activity import DrillActivity
 from core.teaching.labs.game_days.activity import GameDayActivity, ranking
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.runs.policy import holds_debriefs
@@ -126,14 +128,14 @@ def stuck(request: HtmxHttpRequest, code: str) -> HttpResponse:
 
 @require_GET
 def class_results(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
-    """Show how the class did on each task and topic of an exam."""
+    """Show how the class did on each task and topic of an exam, or how each student did in a drill."""
     course = course_with(code)
-    assignment = get_object_or_404(course.assignments, pk=number, kind="exam")
+    assignment = get_object_or_404(course.assignments, pk=number, kind__in=("exam", DrillActivity.kind))
+    context = {"course": course, "assignment": assignment, "title": assignments.choice_of(assignment).title}
+    if assignment.kind == DrillActivity.kind:
+        return render(request, "classroom/drill-results.html", context | drill_results.page_context(assignment))
     tasks = exam_statistics.counted_tasks(assignment)
-    context = {
-        "course": course,
-        "assignment": assignment,
-        "title": assignments.choice_of(assignment).title,
+    context |= {
         "students": exam_statistics.count_students(tasks),
         "tasks": exam_statistics.by_task(tasks, assignment.edition),
         "without_results": sorted(exam_statistics.without_results(assignment, tasks).items()),
@@ -181,6 +183,8 @@ def results(request: HtmxHttpRequest, code: str, form: str) -> HttpResponse:
     assignment = _exported(request, code)
     if assignment.kind == "exam":
         fields, rows = list(exam_results.FIELDS), list(exam_results.table(assignment))
+    elif assignment.kind == DrillActivity.kind:
+        fields, rows = list(drill_results.FIELDS), list(drill_results.table(assignment))
     else:
         hides_secrets = is_assistant(request, assignment.course)
         fields, rows = list(answers.FIELDS), list(answers.table(assignment, hides_secrets=hides_secrets))
