@@ -5,6 +5,7 @@
     locking, deletion               one change at a time, and deleting a live drill with its clusters
     console/                        the instructor's pages
     lookup, teams                   the live drill of a class, and who is in which team
+    board/                          each team's failed requests over time, for the room view
     debrief/                        the steps in the room view after the end, and the download
 
 Start with: `lifecycle.py`.

@@ -1,0 +1,15 @@
+"""The board of a live drill: each team's failed requests over time, beside those of *Doing nothing*.
+
+    series, reading     what a team's journal has recorded so far, and how it is continued and stored
+    comparison, status  the failures of a team, measured against the requests that *Doing nothing* gets
+    rows, chart         the board and its charts, for the room view, the console and the debrief
+
+Start with: `rows.py`.
+"""
+
+from core.teaching.classroom.live.board.chart import Mark
+from core.teaching.classroom.live.board.reading import store_series
+from core.teaching.classroom.live.board.rows import Board, Row, read_board
+from core.teaching.classroom.live.board.status import Status
+
+__all__ = ["Board", "Mark", "Row", "Status", "read_board", "store_series"]

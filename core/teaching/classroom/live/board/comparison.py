@@ -1,0 +1,117 @@
+"""Measures a team's failures against the requests that *Doing nothing* gets. Pure.
+
+The users' requests are those from outside to the targets that *Doing nothing* has. A team cannot gain by sending users
+away, because a missing request counts as failed. It cannot gain from more load either, because only failures count.
+"""
+
+from itertools import islice, zip_longest
+from math import ceil, log10
+from typing import NamedTuple
+
+from core.teaching.classroom.live.board.series import BUCKET, Rates, Series
+
+JITTER = 2.0  # seconds of traffic by which the counts of identical clusters can differ
+
+
+class Bucket(NamedTuple):
+    """The users' requests in `BUCKET` seconds, or in less at the end. `requests` is 0 if they are unknown."""
+
+    requests: float
+    failed: float
+
+    @property
+    def share(self) -> float:
+        """The share of the requests that failed, from 0 to 1."""
+        return self.failed / self.requests if self.requests else 0.0
+
+
+class Expected:
+    """The requests that every team should have had. `lost` are the periods that count for no team."""
+
+    def __init__(self, untouched: Series, lost: list[tuple[float, float]]) -> None:
+        self.untouched = untouched
+        self._lost = {index for start, end in lost for index in range(int(start // BUCKET), ceil(end / BUCKET))}
+        self._jitter = {target: _jitter(requests) for target, requests in untouched.requests.items()}
+
+    def compare(self, series: Series, seconds: float) -> list[Bucket]:
+        """Return a team's buckets up to a time that both it and *Doing nothing* have counted."""
+        count = ceil(seconds / BUCKET)
+        requests, failed = [0.0] * count, [0.0] * count
+        for target in self.untouched.requests:
+            expected = cut_off(self.untouched.requests[target], self.untouched.counted, seconds)
+            requests = [sum(pair) for pair in zip(requests, expected, strict=True)]
+            own = self._failures(series, target, expected, seconds)
+            failed = [sum(pair) for pair in zip(failed, own, strict=True)]
+        for index in self._lost.intersection(range(count)):
+            requests[index] = failed[index] = 0.0
+        return list(map(Bucket, requests, failed))
+
+    def _failures(self, series: Series, target: str, expected: list[float], seconds: float) -> list[float]:
+        arrived = cut_off(series.requests.get(target, []), series.counted, seconds)
+        failed = cut_off(series.failed.get(target, []), series.counted, seconds)
+        jitter = cut_off(self._jitter[target], len(expected) * BUCKET, len(expected) * BUCKET)
+        factors = self._factors(series, target, len(expected))
+        return list(map(_failed_in_bucket, expected, arrived, failed, jitter, factors))
+
+    def _factors(self, series: Series, target: str, count: int) -> list[float]:
+        """Return `users_factor` for each bucket. A bucket in which it has changed gets its mean."""
+        factors = [1.0] * count
+        if target not in self.untouched.users:
+            return factors
+        original = self.untouched.users[target][0][1]
+        before = 1.0
+        for time, rates in series.users.get(target, ()):
+            first, factor = int(time // BUCKET), users_factor(original, rates)
+            if first < count and factor != before:
+                factors[first] += (factor - before) * (first + 1 - time / BUCKET)
+                factors[first + 1 :] = [factor] * (count - first - 1)
+            before = factor
+        return factors
+
+
+def users_factor(original: Rates, changed: Rates) -> float:
+    """Return the share of the original users that remains, or, if all do, by how much each rate has at least grown.
+
+    The counts have no paths. Without this, a team could send the users to a page that never fails.
+    """
+    growth = min(changed.get(path, 0.0) / rate for path, rate in original.items())
+    if growth >= 1:
+        return growth
+    return sum(min(rate, changed.get(path, 0.0)) for path, rate in original.items()) / sum(original.values())
+
+
+def total_of(buckets: list[Bucket]) -> Bucket:
+    """Add up buckets."""
+    return Bucket(*map(sum, zip(Bucket(0.0, 0.0), *buckets, strict=True)))
+
+
+def rounding_unit(requests: float, seconds: float) -> int:
+    """Return the power of ten that is closest to what chance adds to a total."""
+    noise = JITTER * requests / seconds if seconds else 0.0
+    return int(10 ** round(log10(max(noise, 1.0))))
+
+
+def _failed_in_bucket(expected: float, arrived: float, failed: float, jitter: float, factor: float) -> float:
+    is_complete = arrived > 0 and expected - arrived <= jitter
+    missing = 0.0 if is_complete else max(0.0, expected - arrived)
+    if factor > 1:
+        failed /= factor
+    elif factor < 1:
+        missing = max(missing, expected * (1 - factor))
+    return min(expected, failed + missing)
+
+
+def _jitter(requests: list[int]) -> list[float]:
+    """A rate that changes near the end of a bucket shows in full only in the next one."""
+    neighbors = zip_longest(requests, islice(requests, 1, None), [0, *requests[:-1]], fillvalue=0)
+    return [max(three) * JITTER / BUCKET for three in neighbors]
+
+
+def cut_off(numbers: list[int] | list[float], counted: float, seconds: float) -> list[float]:
+    """Cut off buckets that are filled up to the time `counted` at the time `seconds`."""
+    count = ceil(seconds / BUCKET)
+    buckets: list[float] = [*numbers[:count], *[0] * (count - len(numbers))]
+    if buckets:
+        start = (count - 1) * BUCKET
+        buckets[-1] *= (seconds - start) / (min(counted, start + BUCKET) - start)
+    return buckets
