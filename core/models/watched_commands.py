@@ -1,5 +1,7 @@
 """The commands of students that their teammates and the staff of their class can read, and the projected terminal."""
 
+from datetime import UTC, datetime
+
 from django.db import models
 
 from core.models.classroom import Course, Enrollment
@@ -28,6 +30,11 @@ class WatchedCommand(models.Model):
 
     def __str__(self) -> str:
         return f"command {self.pk} in cluster {self.cluster_id}"
+
+    @property
+    def entered(self) -> datetime:
+        """When the shell read it."""
+        return datetime.fromtimestamp(self.wall, UTC)
 
     @property
     def has_failed(self) -> bool:

@@ -61,6 +61,8 @@ JOBS = {
     "caches": Job("core.simulator.engine.memory.trim_caches", 10, (WEB, WORKER)),
     "memory": Job("core.simulator.engine.memory.give_back", 60, (WEB, WORKER)),
     "request-totals": Job("core.simulator.processes.request_totals.send_all", 2),
+    "command-output": Job("core.terminal.workstation.watched_output.send_all", 1),
+    "expired-commands": Job("core.terminal.workstation.watched_log.delete_expired", 600, (WEB,), is_leader_only=True),
     "claims": Job("core.simulator.processes.shared_state.renew_claims", 2),
 }
 

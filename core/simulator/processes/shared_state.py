@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Mapping
 from functools import cache
 from math import ceil
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.conf import settings
 from django.utils.module_loading import import_string
@@ -19,6 +19,14 @@ from core.simulator import periodic
 TIMEOUT = 1.0  # wall seconds, like the other times here
 RETRY_AFTER = 2.0  # after a failure, so that requests do not each wait for the timeout
 CLAIM_SECONDS = 6  # for which a claim outlives its process
+
+
+class RankedMember(NamedTuple):
+    """A member of the sorted set at `key`."""
+
+    key: str
+    rank: float
+    value: bytes
 
 
 class SharedState:
@@ -76,6 +84,21 @@ class SharedState:
     def members(self, key: str) -> set[bytes]:
         """Return a set."""
         return set((self._run(lambda commands: commands.smembers(key)) or [()])[0])
+
+    def put_ranked(self, members: list[RankedMember], seconds: int, most: int) -> None:
+        """Replace the member at each rank. A set keeps its `most` highest ranks, and expires after `seconds`."""
+
+        def put(commands: Any) -> None:
+            for key, rank, value in members:
+                commands.zremrangebyscore(key, rank, rank).zadd(key, {value: rank})
+            for key in {member.key for member in members}:
+                commands.zremrangebyrank(key, 0, -most - 1).expire(key, seconds)
+
+        self._run(put)
+
+    def ranked(self, key: str) -> list[bytes]:
+        """Return a sorted set, lowest rank first."""
+        return list((self._run(lambda commands: commands.zrange(key, 0, -1)) or [()])[0])
 
     def claim(self, key: str) -> bool:
         """Claim a job until `release` or the end of this process. Return False if a process already has it."""

@@ -1,4 +1,7 @@
-"""Records a learner's commands, for the debrief of a drill and for submissions. The learner cannot edit this log."""
+"""Records a learner's commands, for the debrief of a drill and for submissions. The learner cannot edit this log.
+
+A team's cluster has only `watched_log.py`, which knows the authors, so that a removed student's commands are deleted.
+"""
 
 from collections import Counter
 from contextlib import suppress
@@ -8,10 +11,11 @@ from typing import Any
 from django.db import DatabaseError
 from django.db.models import Count, QuerySet
 
-from core.models import Cluster, DrillEvent, LabRun, StudentCommand, StudentHome
+from core.models import Cluster, DrillEvent, LabRun, StudentCommand, StudentHome, Team
 from core.models.prepared import prepared
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
+from core.terminal.workstation import watched_log
 from core.terminal.workstation.pending_lines import CLUSTER_KEY, Line, read_with
 from core.terminal.workstation.screen import printable
 
@@ -58,12 +62,23 @@ def store(lines: list[Line]) -> None:
 
 def commands_of(cluster_id: int, run_id: int | None = None) -> list[Any]:
     """Return the log of a student's cluster, or of a drill's run, including the lines that wait for their batch."""
+    for (ended,) in _ends_of_live_drill(cluster_id):
+        return _team_commands(cluster_id, ended)
     rows, lines = read_with(CLUSTER_KEY.format(cluster_id), lambda: list(_rows(cluster_id, run_id)))
     for line in map(resolve, lines):
         row = _row_with(line, len(rows), rows[-1] if rows else None) if line.run == run_id else None
         if row and not line.is_continuation:
             rows.append(row)
     return rows
+
+
+def _team_commands(cluster_id: int, ended: float | None) -> list[DrillEvent]:
+    """Like the log of any drill, it ends with the debrief."""
+    return [
+        DrillEvent(kind=DrillEvent.Kind.COMMAND, time=each.time, revision=each.revision, text=each.text)
+        for each in watched_log.commands_in(cluster_id)
+        if ended is None or each.wall <= ended
+    ]
 
 
 def _append(table: QuerySet[Any], column: str, lines: list[tuple[int, Line]]) -> None:
@@ -85,7 +100,13 @@ def _append(table: QuerySet[Any], column: str, lines: list[tuple[int, Line]]) ->
 
 @prepared
 def _drills(cluster_id: int) -> QuerySet[LabRun]:
-    return LabRun.objects.filter(cluster_id=cluster_id, events__kind=DrillEvent.Kind.INJECTION).only("fog")
+    runs = LabRun.objects.filter(cluster_id=cluster_id, cluster__team=None)
+    return runs.filter(events__kind=DrillEvent.Kind.INJECTION).only("fog")
+
+
+@prepared
+def _ends_of_live_drill(cluster_id: int) -> QuerySet[Team, tuple[float | None]]:
+    return Team.objects.filter(cluster_id=cluster_id).order_by().values_list("live_drill__ended")
 
 
 @prepared

@@ -6,7 +6,7 @@ from contextlib import suppress
 from django.db import DatabaseError, connection, transaction
 
 from core.models import Cluster, Home, LabRun
-from core.terminal.workstation import command_log, pending_lines, user_log
+from core.terminal.workstation import command_log, pending_lines, user_log, watched_log
 from core.terminal.workstation.home import store_history
 from core.terminal.workstation.pending_lines import HOME_KEY, Line
 
@@ -27,19 +27,22 @@ def store(home_id: int | None = None) -> None:
 @transaction.atomic
 def _store(lines: list[Line]) -> None:
     """Lock clusters, then runs, then home directories, as other writers do. Skip whatever was deleted."""
-    clusters = _lock(
-        Cluster, {line.cluster for line in lines if line.user_entry or (line.log_text is not None and not line.run)}
-    )
+    clusters = _lock(Cluster, {line.cluster for line in lines if _writes_row_of_cluster(line)})
     runs = _lock(LabRun, {line.run for line in lines if line.run})
     homes = Home.objects.select_for_update().in_bulk({line.home for line in lines})
     lines = [line for line in lines if line.home in homes and line.is_new(homes[line.home].stored_lines)]
     store_history(lines)
     command_log.store([line for line in lines if (line.run in runs if line.run else line.cluster in clusters)])
     user_log.store([line for line in lines if line.user_entry and line.cluster in clusters])
+    watched_log.store([line for line in lines if line.watched_entry and line.cluster in clusters])
     for line in lines:
         numbers = homes[line.home].stored_lines | {line.process: line.number}
         homes[line.home].stored_lines = dict(sorted(numbers.items(), key=lambda item: item[1])[-PROCESSES_MAX:])
     Home.objects.bulk_update(homes.values(), ["stored_lines"])
+
+
+def _writes_row_of_cluster(line: Line) -> bool:
+    return bool(line.user_entry or line.watched_entry) or (line.log_text is not None and not line.run)
 
 
 def _lock(model: type[Cluster] | type[LabRun], ids: set[int]) -> set[int]:

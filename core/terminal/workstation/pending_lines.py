@@ -40,6 +40,7 @@ class Line:
     process: str = ""
     number: int = 0  # wall-clock microseconds, which strictly increase within a process
     user_entry: str = ""  # the fields of a `UserCommand`, or its `result`, as JSON
+    watched_entry: str = ""  # a `watched_log.Entry`, as JSON
 
     @property
     def keys(self) -> tuple[str, str]:

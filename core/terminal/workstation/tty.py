@@ -21,6 +21,7 @@ from core.terminal.workstation.limits import PASTED_MAX
 from core.terminal.workstation.remote import Remote, requests
 from core.terminal.workstation.screen import Screen, printable, with_colors
 from core.terminal.workstation.typeahead import Typeahead, clean
+from core.terminal.workstation.watched_shell import WatchedShell
 
 OUTPUT_BYTES = 8 << 10  # of one event: little, so that the page is never far behind when you press Ctrl-C
 BUSY, RAW = ModeChanged(Mode.BUSY), ModeChanged(Mode.RAW)
@@ -43,8 +44,10 @@ class Tty:
         is_held: Callable[[], bool] = lambda: False,
         on_local_line: Callable[[str, bool, FileSystem], None] | None = None,
         results: CommandResults | None = None,
+        watched: WatchedShell | None = None,
     ) -> None:
         self._results = results or CommandResults()
+        self._watched = watched or WatchedShell()
         self.on_line, self._is_held, self._on_local_line = on_line, is_held, on_local_line
         self.kernel, self.task = kernel, kernel.task
         self.events: list[Event] = []
@@ -152,6 +155,7 @@ class Tty:
         """Return what has happened since the last call. Raises Blocked if that is nothing."""
         text = self._screen.show(self._command.stdout.read(OUTPUT_BYTES), is_raw=self._has_raw_output)
         self._results.see_output(text)
+        self._watched.see_output(text)
         if self._command.stdout.file.buffer:
             return [Output(text)]
         self._has_raw_output = self._is_raw()
@@ -195,7 +199,9 @@ class Tty:
             return BUSY
         self._bashrc_notice = ""
         if not prompt.is_continuation:
-            self._results.end(self.task.processes[prompt.pid].state.get("status", 0), is_on_node=False)
+            status = self.task.processes[prompt.pid].state.get("status", 0)
+            self._results.end(status, is_on_node=False)
+            self._watched.end(status, is_remote=False)
         if self._is_held():
             return BUSY
         if not self._typeahead:
@@ -207,6 +213,7 @@ class Tty:
         else:
             history.add(self.files, text, is_continuation=prompt.is_continuation)
             self.on_line(text, prompt.is_continuation)
+        self._watched.read_line(text, "", is_continuation=prompt.is_continuation)
         self._send(f"{text}\n")
         return BUSY
 
@@ -216,12 +223,15 @@ class Tty:
             return RAW
         if remote.mode == Mode.COMMAND and not remote.is_container:
             self._results.end(remote.status, is_on_node=True)
+        if remote.mode == Mode.COMMAND:
+            self._watched.end(remote.status, is_remote=True)
         if remote.mode == Mode.COMMAND and self._is_held():
             return RAW
         if self._typeahead and remote.mode in (Mode.COMMAND, Mode.CONTINUATION):
             is_continuation = remote.mode == Mode.CONTINUATION
             text = self._take_line(remote.place, is_continuation=is_continuation, expands=remote.expands)
             remote.remember(text, is_continuation=is_continuation)
+            self._watched.read_line(text, remote.place, is_continuation=is_continuation)
             if remote.is_container and not is_continuation:
                 self._results.see_container_line(text)
             self._send(f"{text}\n")

@@ -24,7 +24,7 @@ from core.simulator.processes.streams.attributed import open_stream_as
 from core.terminal.kits.attachment import current_kit, missing_kit_notice
 from core.terminal.kubectl.downloads import Downloads
 from core.terminal.kubectl.threads import in_thread
-from core.terminal.workstation import line_batches, network, pending_lines, web_hosts
+from core.terminal.workstation import line_batches, network, pending_lines, watched_log, web_hosts
 from core.terminal.workstation.buckets import TokenBucket
 from core.terminal.workstation.command_log import with_log_entry
 from core.terminal.workstation.command_results import CommandResults
@@ -41,6 +41,7 @@ from core.terminal.workstation.ssh.session import open_session
 from core.terminal.workstation.task_files import decode_files
 from core.terminal.workstation.tty import Tty
 from core.terminal.workstation.user_log import with_result, with_user_entry
+from core.terminal.workstation.watched_shell import WatchedShell
 
 logger = logging.getLogger(__name__)
 
@@ -169,8 +170,9 @@ class Workstation:
             self.reload_home()
             results = CommandResults(self._record_result)
             record_line = partial(self._record_line, results)
+            watched = WatchedShell(self.cluster.pk, self._find_author, self._record_watched)
             with speaking(code):
-                tty = Tty(self._kernel, record_line, self._is_prompt_held, record_line, results)
+                tty = Tty(self._kernel, record_line, self._is_prompt_held, record_line, results, watched)
             if notice:
                 tty.notify(notice)
             return tty
@@ -221,6 +223,16 @@ class Workstation:
     def _record_result(self, shell: str, values: dict[str, Any]) -> None:
         line = pending_lines.Line(self.home_id, self.cluster.pk, False, WallClock().wall())
         self._add_line(with_result(line, shell, values))
+
+    def _find_author(self) -> int | None:
+        return None if self._is_exam or self._is_of_user else watched_log.author_of(self.home_id, self.cluster.pk)
+
+    def _record_watched(self, entry: watched_log.Entry) -> None:
+        """An exit status is not worth a request to Redis, so other processes learn of it from the batch."""
+        line = pending_lines.Line(self.home_id, self.cluster.pk, False, WallClock().wall())
+        pending_lines.add(watched_log.with_entry(line, entry))
+        self._has_new_lines |= "status" not in entry
+        self._needs_batch = True
 
     def _add_line(self, line: pending_lines.Line) -> None:
         pending_lines.add(line)
