@@ -23,6 +23,7 @@
     exam_statistics                             how the class did on each task and topic
     room/                                       the room view for the projector, and its polls
     live/                                       live drills, which the class handles in teams
+    watching/                                   who reads a student's commands: teammates, the staff and the room
     retention, orphans, personal_data           deleting and exporting what is stored
 
 `core.teaching.labs.runs.activities` starts and scores the runs, and

@@ -61,6 +61,7 @@ urlpatterns = [
     route(f"{CLASS}/polls/new", room_views.new_poll, "new-poll", TEACH, "classroom/#ask-your-own-question"),
     route(f"{CLASS}/polls/do", room_views.do_poll, "do-poll", TEACH),
     path("", include("core.teaching.classroom.live.console.urls")),
+    path("", include("core.teaching.classroom.watching.urls")),
     path("", include("core.teaching.classroom.live.debrief.urls")),
     route(f"{CLASS}/do/<slug:deed>", views.do, "do-class", TEACH),
     route(f"{CLASS}/results.<slug:form>", views.results, "results", ASSISTANTS_READ),

@@ -1,0 +1,78 @@
+"""Reads the commands that others may watch. A command appears about a second after a shell has read it.
+
+The author of a command is its `enrollment`. Pass `is_masked` for an assistant and for the projector, and never save the
+rows that you then get.
+"""
+
+import re
+from collections.abc import Callable, Collection
+from typing import Any
+
+from django.db.models import Max
+
+from core.lib.kube.masking import MASK
+from core.models import Enrollment, WatchedCommand
+from core.models.watched_commands import STOPPED_BY_KEY
+from core.teaching.classroom.submissions.read_only import live_filter
+from core.terminal.workstation.watched_log import kept_commands
+from core.terminal.workstation.watched_output import outputs_of
+
+RECENT = 20
+CREATES_SECRET = re.compile(r"\bcreate\s+secret\b")
+LITERAL = re.compile(r"""(--from-literal[= ]+["']?[\w.-]*=|--docker-password[= ])(?:"[^"]*"|'[^']*'|\S)+""")
+
+
+def recent_commands(
+    cluster_id: int, *, enrollment_id: int | None = None, limit: int = RECENT, is_masked: bool = False
+) -> list[WatchedCommand]:
+    """Return the last commands in a cluster, or only those of one student, oldest first."""
+    log = kept_commands().filter(cluster=cluster_id)
+    if enrollment_id is not None:
+        log = log.filter(enrollment=enrollment_id)
+    found = list(log.select_related("enrollment").reverse()[:limit])[::-1]
+    return _masked(found) if is_masked else found
+
+
+def last_failed(cluster_ids: Collection[int], *, is_masked: bool = False) -> dict[tuple[int, int], WatchedCommand]:
+    """Return each student's last failed command, by the IDs of the cluster and the enrollment, in one query."""
+    failed = kept_commands().filter(cluster__in=cluster_ids, status__gt=0).exclude(status__in=STOPPED_BY_KEY)
+    last_ids = failed.order_by().values("cluster", "enrollment").annotate(last=Max("pk")).values("last")
+    found = list(WatchedCommand.objects.filter(pk__in=last_ids))
+    return {(each.cluster_id, each.enrollment_id): each for each in (_masked(found) if is_masked else found)}
+
+
+def command_times(cluster_ids: Collection[int]) -> dict[int, list[float]]:
+    """Return the virtual times of the commands in each cluster, oldest first."""
+    times: dict[int, list[float]] = {cluster_id: [] for cluster_id in cluster_ids}
+    for cluster_id, time in kept_commands().filter(cluster__in=cluster_ids).values_list("cluster", "time"):
+        times[cluster_id].append(time)
+    return times
+
+
+def with_output(
+    cluster_id: int, enrollment_id: int, *, limit: int = RECENT, is_masked: bool = False
+) -> list[tuple[WatchedCommand, str]]:
+    """Return a student's last commands, oldest first, each with the end of its output."""
+    found = recent_commands(cluster_id, enrollment_id=enrollment_id, limit=limit, is_masked=is_masked)
+    outputs = outputs_of(enrollment_id) if found else {}
+    shown: Callable[[str], str] = live_filter(cluster_id).text if is_masked else str
+    return [(command, shown(outputs.get(command.key, ""))) for command in found]
+
+
+def export(enrollment: Enrollment) -> list[dict[str, Any]]:
+    """Return the student's own commands as JSON."""
+    outputs = outputs_of(enrollment.pk)
+    return [
+        {"time": each.wall, "text": each.text, "status": each.status, "output": outputs.get(each.key)}
+        for each in kept_commands().filter(enrollment=enrollment)
+    ]
+
+
+def _masked(commands: list[WatchedCommand]) -> list[WatchedCommand]:
+    """The filter does not know the values of a Secret that a command has failed to create, so they are masked first."""
+    filters = {cluster_id: live_filter(cluster_id) for cluster_id in {each.cluster_id for each in commands}}
+    for command in commands:
+        if CREATES_SECRET.search(command.text):
+            command.text = LITERAL.sub(rf"\1{MASK}", command.text)
+        command.text = filters[command.cluster_id].text(command.text)
+    return commands

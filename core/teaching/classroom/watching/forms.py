@@ -1,0 +1,22 @@
+"""What the buttons for projecting a terminal send."""
+
+from core.models import Projection
+from core.teaching.classroom.forms import Button, Count
+from core.web.common.forms import CommandForm
+
+LEVELS = "overview", "components", "internals", "application", "traffic", "connections", "permissions"
+"""The views of the diagram, as in static/js/level.js."""
+
+
+class ProjectionForm(CommandForm):
+    """The enrollment of the student to ask. Without one, projecting stops."""
+
+    student = Count()
+
+
+class ConsentForm(CommandForm):
+    """A student's answer to a request, or the view of the diagram that the student has selected."""
+
+    projection = Count()
+    answer = Button(Projection.Consent.UNNAMED, Projection.Consent.NAMED, Projection.Consent.REFUSED)
+    level = Button(*LEVELS)

@@ -1,0 +1,110 @@
+"""Shows a student's terminal in the room view, only while that student agrees, and always with Secrets masked."""
+
+from dataclasses import dataclass
+from urllib.parse import urlencode
+
+from django.db.models import QuerySet
+from django.urls import reverse
+
+from core.models import Course, Enrollment, Projection, WatchedCommand
+from core.models.changes import announce_change
+from core.models.prepared import prepared
+from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
+from core.teaching.classroom import courses
+from core.teaching.classroom.watching import commands, following
+from core.teaching.classroom.watching.following import Workplace
+from core.terminal.workstation.watched_log import CUT
+
+Consent = Projection.Consent
+
+VALID_SECONDS = 2 * 3600  # so that a forgotten projection does not reappear in the next lesson
+COMMANDS_SHOWN = 8
+LINES_SHOWN = 12  # of one output, so that its command stays on the screen
+
+
+@dataclass(frozen=True, slots=True)
+class ProjectedTerminal:
+    """All that the room view knows about it. `student_name` and `diagram_url` can be empty."""
+
+    student_name: str
+    commands: list[tuple[WatchedCommand, str]]
+    diagram_url: str
+
+
+def projection_in(course_id: int) -> Projection | None:
+    """Return the request of a class, whether or not the student has answered it."""
+    return next((each for each in _of_course(course_id) if is_valid(each.requested, WallClock().wall())), None)
+
+
+def is_valid(requested: float, now: float) -> bool:
+    """Return whether a request, and any consent to it, still holds."""
+    return now < requested + VALID_SECONDS
+
+
+def ask(enrollment: Enrollment, workplace: Workplace) -> None:
+    """Ask a student for consent, in place of any other request. Repeating an open request changes nothing."""
+    with courses.locked(enrollment.course) as course:
+        current = projection_in(course.pk)
+        is_same = current and (current.enrollment_id, current.cluster_id) == (enrollment.pk, workplace.cluster.pk)
+        if current and is_same and current.consent != Consent.REFUSED:
+            return
+        Projection.objects.filter(course=course).delete()
+        enrollment.projections.create(course=course, cluster=workplace.cluster, requested=WallClock().wall())
+        announce_change(course)
+
+
+def stop(course: Course) -> None:
+    """End the projection, or take back the request."""
+    with turn():
+        Projection.objects.filter(course=course).delete()
+    announce_change(course)
+
+
+def answer(enrollment: Enrollment, projection_id: int, consent: str) -> None:
+    """Store a student's answer to the request that their page showed. After a refusal, the instructor must ask again."""
+    with turn():
+        _open_request(enrollment, projection_id).update(consent=consent)
+    announce_change(enrollment.course)
+
+
+def set_level(enrollment: Enrollment, projection_id: int, level: str) -> None:
+    """Have the room view show the same view of the diagram as the student's page."""
+    with turn():
+        _open_request(enrollment, projection_id).update(level=level)
+
+
+def projected_terminal(course: Course) -> ProjectedTerminal | None:
+    """Return what the room may see of a student's terminal now."""
+    projection = projection_in(course.pk)
+    if projection is None or not projection.has_consent or course.closed:
+        return None
+    student = projection.enrollment
+    workplace = following.workplace_in(projection.cluster_id, student)
+    if workplace is None or following.is_taking_exam(student):
+        return None
+    found = commands.with_output(projection.cluster_id, student.pk, limit=COMMANDS_SHOWN, is_masked=True)
+    return ProjectedTerminal(
+        student_name=student.name if projection.consent == Consent.NAMED else "",
+        commands=[(command, _last_lines(output)) for command, output in found],
+        diagram_url=_diagram_url(workplace, projection.level),
+    )
+
+
+def _last_lines(output: str) -> str:
+    lines = output.split("\n")
+    return output if len(lines) <= LINES_SHOWN else "\n".join([CUT, *lines[1 - LINES_SHOWN :]])
+
+
+def _diagram_url(workplace: Workplace, level: str) -> str:
+    query = {"beside": "1", "level": level} if level else {"beside": "1"}
+    return f"{reverse('stage', args=[workplace.cluster.name])}?{urlencode(query)}"
+
+
+def _open_request(enrollment: Enrollment, projection_id: int) -> QuerySet[Projection]:
+    return enrollment.projections.filter(pk=projection_id).exclude(consent=Consent.REFUSED)
+
+
+@prepared
+def _of_course(course_id: int) -> QuerySet[Projection]:
+    return Projection.objects.filter(course_id=course_id)
