@@ -16,7 +16,7 @@ from core.analysis.readmodel.secrecy import EXPLANATIONS, INTERNALS, hidden_etcd
 from core.journal.events import ComponentChanged, Intervened
 from core.journal.events.base import JournalEvent
 from core.lib.kube.controlplane import CONTROLLER_MANAGER, CONTROLLER_PREFIX, DISABLED_LOOPS, kind_of
-from core.models import Cluster, State
+from core.models import Cluster, State, TimedFault
 from core.models.prepared import prepared
 from core.simulator.engine.lifecycle.status import Status, cluster_status, etcd_status
 
@@ -24,16 +24,24 @@ NODE = "node/"
 
 
 def hidden_in(cluster_id: int) -> dict[str, str]:
-    """Map each hidden component to the reason why it cannot be opened. The reason is empty in a blind drill."""
-    by_drill, by_lab = next(iter(_hidden(cluster_id)), (None, None))
-    return dict.fromkeys(by_drill or (), "") | (by_lab or {})
+    """Map each hidden component to the reason why it cannot be opened. The reason is empty in a blind drill,
+    and for the target of an instructor's hidden fault.
+    """
+    rows = list(_hidden(cluster_id))
+    by_drill, by_lab, _ = rows[0] if rows else (None, None, None)
+    hidden = dict.fromkeys(by_drill or (), "") | (by_lab or {})
+    if INTERNALS in hidden:  # no fault is shown, and another key would change the page when the fault starts
+        return hidden
+    return {target: "" for *_, undo in rows for _, target, _ in undo or ()} | hidden
 
 
 @prepared
 def _hidden(cluster_id: int) -> QuerySet[Cluster, Any]:
     running = FilteredRelation("programmes", condition=Q(programmes__ended=None))
-    rows = Cluster.objects.filter(pk=cluster_id).alias(running=running).order_by("running__id")
-    return rows.values_list("running__hides", "run__fog")
+    is_hidden_fault = Q(timed_faults__state=TimedFault.State.ACTIVE, timed_faults__is_hidden=True)
+    timed = FilteredRelation("timed_faults", condition=is_hidden_fault)
+    rows = Cluster.objects.filter(pk=cluster_id).alias(running=running, timed=timed).order_by("running__id")
+    return rows.values_list("running__hides", "run__fog", "timed__undo")
 
 
 def status_shown(cluster: Cluster, *, nodes: bool = True) -> Status:
@@ -72,6 +80,10 @@ def is_hidden(target: str, hidden: Collection[str]) -> bool:
 
 
 def is_told(event: JournalEvent, hidden: Collection[str]) -> bool:
-    """Return whether the event can be shown without revealing a hidden component."""
-    is_about_hidden = isinstance(event, Intervened | ComponentChanged) and is_hidden(event.target, hidden)
-    return not is_about_hidden and is_disclosed(event, hidden)
+    """Return whether the event can be shown without revealing a hidden component or an instructor's hidden fault.
+
+    Such a fault is revealed once nothing is hidden: in a drill by the debrief, and in a lab by its own end.
+    """
+    if hidden and isinstance(event, Intervened | ComponentChanged):
+        return not event.is_hidden and not is_hidden(event.target, hidden)
+    return is_disclosed(event, hidden)

@@ -25,7 +25,8 @@ class Effect(NamedTuple):
 @dataclass(frozen=True, slots=True)
 class Intervened(JournalEvent):
     """A user or a chaos experiment injected or undid a fault. `effects` lists each fault that this started or ended, as
-    `[kind, target, peer, is_active, amount]`. Entries from earlier releases have no `effects`."""
+    `[kind, target, peer, is_active, amount]`. Entries from earlier releases have no `effects`. `is_hidden` marks an
+    instructor's hidden fault."""
 
     kind = "fault"
     BY_POOL = "node-pool-controller"  # the author when a node pool deletes a machine that has faults
@@ -36,16 +37,19 @@ class Intervened(JournalEvent):
     by: str = ""
     message: str = ""
     effects: tuple[Effect, ...] | None = field(default=None, metadata={EACH: lambda row: Effect(*row)})
+    is_hidden: bool | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class ComponentChanged(JournalEvent):
-    """A component or an etcd member was started, stopped, paused or resumed."""
+    """A component or an etcd member was started, stopped, paused or resumed. `is_hidden` marks an instructor's hidden
+    fault."""
 
     kind = "component"
     author = "target"
     target: str
     state: str
+    is_hidden: bool | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from core.journal.events import ComponentChanged
 from core.kubernetes.etcd import Transaction
 from core.kubernetes.etcd.members import Member
 from core.models import Cluster
@@ -13,13 +14,19 @@ class NothingToDo(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class Act:
-    """A request to inject or heal a fault, and the transaction in which it runs."""
+    """A request to inject or heal a fault, and the transaction in which it runs.
+
+    is_hidden   an exercise withholds its journal events from students
+    is_brief    its message names only the action, and not the state that the cluster is in afterward
+    """
 
     transaction: Transaction
     verb: str
     target: str
     peer: str
     by: str = ""
+    is_hidden: bool = False
+    is_brief: bool = False
 
     @property
     def section(self) -> Transaction:
@@ -42,6 +49,10 @@ class Act:
         member = self.transaction.member(self.target)
         assert member is not None
         return member
+
+    def record_state(self, state: str) -> None:
+        """Journal the new state of the target."""
+        self.transaction.record(ComponentChanged(self.target, state, self.is_hidden or None))
 
     def refuse(self, text: str) -> NothingToDo:
         """The exception to raise, with target and peer put into `text`."""

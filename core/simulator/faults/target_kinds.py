@@ -3,7 +3,7 @@
 from core.lib.impairments import ETCD, IMPAIRMENTS, NODES
 from core.lib.kube.node_pools import NODE_POOLS
 from core.lib.language import noted
-from core.models import Cluster, ClusterObject, Component, Fault
+from core.models import LOAD, Cluster, ClusterObject, Component, Fault
 
 POD, SERVICE, POOL = "pod", "service", "nodepool"
 OBJECTS = {POD: "pods", SERVICE: "services"}  # targets that are objects, as `pod/NAMESPACE/NAME` → their resource
@@ -47,7 +47,7 @@ def kind_of(cluster: Cluster, target: str) -> str:
         objects = ClusterObject.objects.filter(cluster=cluster, resource=OBJECTS[kind])
         if objects.filter(namespace=namespace, name=name).exists():
             return kind
-        if Fault.open(cluster.pk).filter(target=target, kind__in=IMPAIRMENTS).exists():
+        if Fault.open(cluster.pk).filter(target=target, kind__in=(*IMPAIRMENTS, LOAD)).exists():
             return kind  # the object was deleted, and its fault can still be cleared
         there = objects.order_by("key")[:20]
         raise UnknownTarget(target, [f"{kind}/{obj.namespace}/{obj.name}" for obj in there] or targets(cluster))

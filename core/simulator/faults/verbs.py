@@ -12,7 +12,7 @@ import orjson
 from django.db.models import Q
 
 from core.journal import announce
-from core.journal.events import Before, ComponentChanged, Intervened
+from core.journal.events import Before, Effect, Intervened
 from core.journal.reading import Rows
 from core.kubernetes.etcd import Group
 from core.kubernetes.etcd.connectivity import committed_configuration
@@ -61,6 +61,7 @@ class Done:
     """What an act did, as a sentence for a person: `etcd-0 was killed: 2 of 3 members run, a quorum needs 2 …`."""
 
     message: str
+    effects: tuple[Effect, ...] = ()
 
 
 class Turn(NamedTuple):
@@ -79,12 +80,19 @@ TURNS = {
 
 
 def act(
-    cluster: Cluster, verb: str, target: str, peer: str = "", *more: str, by: str = "", now: Callable[[Cluster], float]
+    cluster: Cluster,
+    verb: str,
+    target: str,
+    peer: str = "",
+    *more: str,
+    by: str = "",
+    now: Callable[[Cluster], float],
+    is_brief: bool = False,
 ) -> Done:
     """Do `verb` (one of VERBS) to `target`. Raises UnknownTarget, NothingToDo.
 
     `peer` is the verb's argument: the other end of a link, an amount, or both separated by a space. `more`
-    are further words of it.
+    are further words of it. `Act` describes `is_brief`.
     """
     peer = " ".join(" ".join((peer, *more)).split())
     if len(peer) > ARGUMENT_MAX:
@@ -98,28 +106,38 @@ def act(
         named, target = target, loop_target(verb, target, peer)
         kind_of(cluster, named)  # raises UnknownTarget for a standby that does not exist
     with Group(cluster.pk, now).transaction() as transaction:
-        kind = MACHINE if verb == ADD else kind_of(transaction.cluster, target)
-        handler = TABLE[kind].get(verb) or (API_SERVER_LINKS.get(verb) if target == APISERVER else None)
-        if handler is None:
-            message = noted("{verb} does not apply to this {kind}; choose from: {verbs}")
-            raise NothingToDo(message.format(kind=kind, verb=verb, verbs=", ".join(TABLE[kind])))
-        if verb not in ROLE_VERBS and manual_roles.is_taken(transaction, target):
-            raise NothingToDo(controllers.IS_TAKEN_OVER.format(target=controlplane.SCHEDULER))
-        before, faults = rows_about(transaction.cluster, target), active_faults(transaction)
-        try:
-            with stacked_etcd.following_nodes(wanted := Act(transaction, verb, target, peer, by)):
-                message = handler(wanted)
-        except BadArgument as error:
-            raise NothingToDo(str(error)) from None
-        if changed := differing(before, rows_about(transaction.cluster, target)):
-            transaction.record(Before("component", changed))
-        transaction.cluster.increment_topology()
-        if handler is not kill_pod:
-            effects = effects_of(verb, target, peer, faults, active_faults(transaction))
-            transaction.record(Intervened(verb, target, peer, by, message, effects))
+        done = apply(Act(transaction, verb, target, peer, by, is_brief=is_brief))
     announce(transaction, topology=True)
     cluster.refresh_from_db()
-    return Done(message)
+    return done
+
+
+def apply(action: Act) -> Done:
+    """Perform an action in its transaction, which the caller must announce. Raises UnknownTarget and NothingToDo."""
+    transaction, verb, target, peer = action.transaction, action.verb, action.target, action.peer
+    kind = MACHINE if verb == ADD else kind_of(transaction.cluster, target)
+    handler = TABLE[kind].get(verb) or (API_SERVER_LINKS.get(verb) if target == APISERVER else None)
+    if handler is None:
+        message = noted("{verb} does not apply to this {kind}; choose from: {verbs}")
+        raise NothingToDo(message.format(kind=kind, verb=verb, verbs=", ".join(TABLE[kind])))
+    if verb not in ROLE_VERBS and manual_roles.is_taken(transaction, target):
+        raise NothingToDo(controllers.IS_TAKEN_OVER.format(target=controlplane.SCHEDULER))
+    before, faults = rows_about(transaction.cluster, target), active_faults(transaction)
+    try:
+        with stacked_etcd.following_nodes(action):
+            message = handler(action)
+    except BadArgument as error:
+        raise NothingToDo(str(error)) from None
+    if action.is_brief:
+        message = message.partition(": ")[0]
+    if changed := differing(before, rows_about(transaction.cluster, target)):
+        transaction.record(Before("component", changed))
+    transaction.cluster.increment_topology()
+    if handler is kill_pod:
+        return Done(message)
+    effects = effects_of(verb, target, peer, faults, active_faults(transaction))
+    transaction.record(Intervened(verb, target, peer, action.by, message, effects, action.is_hidden or None))
+    return Done(message, effects)
 
 
 def loop_target(verb: str, target: str, argument: str) -> str:
@@ -162,7 +180,7 @@ def turn_member(act: Act) -> str:
     if act.verb == "restart" and member.state == State.PAUSED:
         member.set_state(State.STOPPED)
     member.set_state(turn.result)
-    act.transaction.record(ComponentChanged(act.target, turn.result))
+    act.record_state(turn.result)
     if act.verb == "restart" and member.hard_state.blank:
         return f"{_said(act)}; {wordings.WIPED_RESTART}"
     if static_pods.is_static(act) and (note := static_pods.after(act)):
@@ -209,7 +227,7 @@ def turn_component(act: Act) -> str:
     if turn.result == State.STOPPED:
         forget(act, row)
     row.save(update_fields=["state", "since", "starts"])
-    act.transaction.record(ComponentChanged(act.target, turn.result))
+    act.record_state(turn.result)
     if row.kind == "node" and static_pods.follow_machine(act, row.node):
         return _said(act)
     message = wordings.PAST[act.verb].format(target=act.target)
@@ -272,7 +290,7 @@ def switch_mode(act: Act) -> str:
     if row.state != State.STOPPED:
         row.starts, row.state, row.since = row.starts + 1, State.RUNNING, act.now
     row.save(update_fields=["mode", "starts", "state", "since"])
-    act.transaction.record(ComponentChanged(act.target, row.state))
+    act.record_state(row.state)
     message = wordings.SWITCHED if row.state == State.RUNNING else wordings.SWITCHES
     return message.format(target=act.target, peer=act.peer)
 

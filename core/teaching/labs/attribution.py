@@ -82,6 +82,7 @@ class Attribution:
         """
         since = min([seq + 1, *(override.seq for override in self.faults.active.values())])
         faults = [entry for entry in self.faults.faults if entry.seq >= since and is_told(entry.event, hidden)]
+        faults = [entry for entry in faults if not entry.event.is_hidden]
         messages = {entry.event.message: entry.time for entry in faults}
         for write in self.writes.direct:
             if write.revision > revision or write.name in self.writes.edited:

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from dataclasses import replace
 from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -12,7 +13,7 @@ from core.kubernetes.apiserver.admission.switching import switch
 from core.lib.kube.errors import NotFound
 from core.lib.kube.objects import Obj, controller_of, is_deleting
 from core.lib.kube.requests import APISERVER, PatchType, Request
-from core.models import ChaosExperiment, Cluster, JournalEntry, LabRun
+from core.models import ChaosExperiment, Cluster, JournalEntry, LabRun, TimedFault
 from core.simulator.engine.history.past import Then
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
@@ -57,12 +58,14 @@ def without_instructor(run: LabRun, state: Checkpoint, call: Callable[..., Undon
     if later.filter(kind=Continued.kind, data__how="reset").exists():
         raise JobFailed("a reset has removed the history of the instructor's actions")
     has_experiment = any(each["ended"] is None for each in state.parts.get(ChaosExperiment, ()))
-    return call(apply_undo, state, undo) if any(undo) or has_experiment else (state, [])
+    is_scheduled = any(each["state"] == TimedFault.State.SCHEDULED for each in state.parts.get(TimedFault, ()))
+    return call(apply_undo, state, undo) if any(undo) or has_experiment or is_scheduled else (state, [])
 
 
 def apply_undo(state: Checkpoint, undo: Undo) -> Undone:
     """Undo the actions in a copy, and let it recover. This runs in a child process."""
-    with VirtualCluster.restore(state) as copy:
+    parts = {model: table for model, table in state.parts.items() if model is not TimedFault}
+    with VirtualCluster.restore(replace(state, parts=parts)) as copy:
         experiment = ChaosExperiment.running(copy.cluster.pk)
         if experiment is not None and any(step.is_instructors for step in steps_of(experiment.agenda)):
             chaos.cancel(copy.cluster, experiment, copy.clock.now)

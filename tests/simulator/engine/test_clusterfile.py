@@ -16,7 +16,7 @@ from hypothesis import strategies as st
 from core.journal.events import CallTyped
 from core.lib.kube.errors import ApiError
 from core.lib.kube.failed_calls import FailedCall
-from core.models import ApiToken, ChaosExperiment, Cluster, Prediction, Revision
+from core.models import ApiToken, ChaosExperiment, Cluster, Prediction, Revision, TimedFault
 from core.simulator.engine.history.clusterfile import BadFile, Header, examine, read, read_header, write
 from core.simulator.engine.history.clusterfile.layout import OF_THE_CLUSTER, PARTS, VERSION, fields_of
 from core.simulator.engine.history.forks import pack, unpack
@@ -33,7 +33,6 @@ from tests.support.machine import ROOT
 from tests.support.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
-from core.models import TimedFault
 
 
 @pytest.fixture

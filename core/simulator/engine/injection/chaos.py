@@ -22,10 +22,11 @@ from core.lib.kube.objects import labels_of
 from core.lib.kube.requests import ADMIN, PatchType, Request
 from core.lib.kube.wellknown import ZONE
 from core.lib.language import noted, retold
-from core.models import ChaosExperiment, Cluster, ClusterObject, Component, EtcdMember
+from core.models import ChaosExperiment, Cluster, ClusterObject, Component, EtcdMember, TimedFault
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.files import normalize_text
+from core.simulator.engine.injection import timed_faults
 from core.simulator.engine.injection.chaos_mesh import files
 from core.simulator.engine.injection.node_drain import drain, sent_by
 from core.simulator.engine.lifecycle.status import Status
@@ -125,7 +126,7 @@ def experiment_status(cluster_id: int) -> Status | None:
 
 
 class ExperimentRunner:
-    """Runs the experiments of one cluster in its driver, with a timer for the next step."""
+    """Runs the experiments and the timed faults of one cluster in its driver, with a timer for the next step."""
 
     def __init__(self, server: ApiServer, agenda: Agenda[Reconciler], now: Now) -> None:
         self._server = server
@@ -135,9 +136,12 @@ class ExperimentRunner:
         self._due: float | None = None
 
     def follow(self) -> None:
-        """Set the timer for the next step of the running experiment, if there is one."""
+        """Set the timer for the next step of the running experiment or of a timed fault, if there is one."""
+        times = [fault.due for fault in TimedFault.unfinished(self._cluster_id) if fault.due is not None]
         row = ChaosExperiment.running(self._cluster_id)
-        due = steps_of(row.agenda)[0].at if row is not None and row.agenda else None
+        if row is not None and row.agenda:
+            times.append(steps_of(row.agenda)[0].at)
+        due = min(times, default=None)
         if due is not None and (self._due is None or due < self._due):
             self._due = due
             self._agenda.at(due, self._on_timer)
@@ -147,6 +151,7 @@ class ExperimentRunner:
         row, cluster = ChaosExperiment.running(self._cluster_id), Cluster.read(self._cluster_id)
         if row is not None:
             run_due_steps(self._server, cluster, row, self._now)
+        timed_faults.run_due(cluster, self._now)
         self._agenda.at(self._agenda.now, self.follow)  # after the driver has applied the faults
 
 

@@ -19,11 +19,13 @@ DRAIN, STOP, NODE = "drain", "stop", "node/"
 VERBS = (*FAULTS, DRAIN)
 
 
-def do(cluster: Cluster, verb: str, target: str, peer: str = "", *more: str, by: str = "") -> str:
+def do(
+    cluster: Cluster, verb: str, target: str, peer: str = "", *more: str, by: str = "", is_brief: bool = False
+) -> str:
     """Apply the verb, and return a message. Raises `core.simulator.faults.UnknownTarget` and NothingToDo."""
     if verb != DRAIN:
         before = checkpoints.present(cluster) if verb in FAULT_VERBS and FAULT_VERBS[verb].effect == BREAKS else None
-        message = act(cluster, verb, target, peer, *more, by=by, now=WallClock().now).message
+        message = act(cluster, verb, target, peer, *more, by=by, now=WallClock().now, is_brief=is_brief).message
         if before is not None:
             checkpoints.keep(cluster, checkpoints.Why.FAULT, message.partition(":")[0], found=before)
         return message
