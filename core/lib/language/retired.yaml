@@ -344,3 +344,4 @@
 - You deleted the {kind} {name}. This goal is still open.
 - This goal is still open. It depends on {target} in the {kind} {name}.
 - The {kind} {name} has {target} set to “{found}”, and this goal is still open.
+- '{who} applied “{verb} {target}” to all clusters'

@@ -5,24 +5,25 @@ request includes the count that its page displayed. If that count is out of date
 other instructor's action. The count and the last action are stored in the class's row, so they survive a restart.
 """
 
-from collections import Counter
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.db.models import F
 
-from core.lib.language import marked, noted, retold, tr, trn
+from core.lib.language import marked, noted, retold, tr
 from core.models import Assignment, AssignmentWork, Course
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, courses, roster, waiting
 from core.teaching.classroom.answers import Reveal
+from core.teaching.classroom.faults import assignment_faults
+from core.teaching.classroom.faults.choices import FaultChoice
+from core.teaching.classroom.faults.outcomes import Outcome
 from core.teaching.classroom.live import lifecycle
 from core.teaching.classroom.live.lookup import current_live_drill
 from core.teaching.classroom.lookup import current_of
 from core.teaching.classroom.room.own_polls import project_step
-from core.web.common.access.visitor import TEACHER
-from core.web.common.errors import REFUSALS
-from core.web.dashboard.actions import break_or_heal
+from core.web.common.errors import BadRequest
+from core.web.common.forms import FaultForm
 from core.web.dashboard.templatetags.formatting import span
 
 ANONYMOUS = noted("an instructor")
@@ -41,7 +42,9 @@ class Arguments:
     """The validated fields of a request. Each action uses only some of them.
 
     seen                the number of actions that the page displayed; None skips the check
-    verb, target, peer  a fault
+    fault               a fault from the list, with its `duration`, `is_hidden`, and the seconds for `latecomers`
+    verb, target, peer  any other fault verb, which is applied once
+    key                 a fault that was added earlier
     step, shown         the id of a step, and how much of its poll to display (a value of `Reveal`)
     student             the ID of an `AssignmentWork` to project, or of an `Enrollment` to remove
     assignment          the ID of an assignment
@@ -55,14 +58,22 @@ class Arguments:
     shown: str = Reveal.HIDDEN
     student: int | None = None
     assignment: int | None = None
+    fault: str = ""
+    duration: int | None = None
+    is_hidden: bool = False
+    latecomers: int | None = None
+    key: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class ClassAction:
-    """`message` appears on every console. `run` can return a different message for the instructor who acted."""
+    """`message` appears on every console. `run` can return a different message for the instructor who acted, or the
+    outcome of a fault, which then replaces `message`. `check` runs first: it completes the arguments, or raises BadRequest.
+    """
 
     message: str
-    run: Callable[[Assignment, Arguments], str | None]
+    run: Callable[[Assignment, Arguments], str | Outcome | None]
+    check: Callable[[Assignment, Arguments], Arguments] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,8 +85,13 @@ class CourseAction:
 
 
 def perform(course: Course, name: str, arguments: Arguments, by: str) -> str:
-    """Run one of ACTIONS and return a message about the result. Raises StalePage, or Http404 without an assignment."""
+    """Run one of ACTIONS and return a message about the result.
+
+    Raises StalePage and BadRequest, or Http404 without an assignment.
+    """
     action = ACTIONS[name]
+    if isinstance(action, ClassAction) and action.check:
+        arguments = action.check(current_of(course), arguments)
     message = action.message.format(
         who=by or ANONYMOUS, verb=arguments.verb, target=arguments.target, step=arguments.step
     )
@@ -84,7 +100,12 @@ def perform(course: Course, name: str, arguments: Arguments, by: str) -> str:
         said = last_action(course)
         action.run(course, arguments)
         return said
-    return action.run(current_of(course), arguments) or last_action(course)
+    result = action.run(current_of(course), arguments)
+    if not isinstance(result, Outcome):
+        return result or last_action(course)
+    entry = result.log_entry(by or ANONYMOUS, arguments.verb, arguments.target, MESSAGE_MAX)
+    Course.objects.filter(pk=course.pk, acts=course.acts).update(said=entry[:MESSAGE_MAX])
+    return result.message()
 
 
 def record_action(course: Course, message: str, seen: int | None = None) -> None:
@@ -116,20 +137,37 @@ def last_action(course: Course) -> str:
     return message
 
 
-def _inject_fault(assignment: Assignment, arguments: Arguments) -> str:
+def _check_fault(assignment: Assignment, arguments: Arguments) -> Arguments:
+    """Return the arguments with the verb and the target that the log names."""
+    has_options = arguments.duration or arguments.is_hidden or arguments.latecomers
+    if arguments.fault or has_options or not arguments.verb:
+        if arguments.verb or arguments.target or arguments.peer:
+            raise BadRequest(tr("`verb`, `target` and `peer` cannot be combined with the other fields of a fault"))
+        choice = FaultChoice.parse(arguments.fault)
+        assignment_faults.check(assignment, choice, is_hidden=arguments.is_hidden, latecomers=arguments.latecomers or 0)
+        return replace(arguments, verb=choice.verb, target=choice.target)
+    FaultForm.read({"verb": arguments.verb})
+    if not arguments.target:
+        raise BadRequest(tr("name the target of the fault"))
+    return arguments
+
+
+def _inject_fault(assignment: Assignment, arguments: Arguments) -> Outcome:
     """Apply the same fault to every cluster. In a suspended cluster, it takes effect when the cluster resumes."""
-    fault = {"verb": arguments.verb, "target": arguments.target, "peer": arguments.peer}
-    refused: Counter[str] = Counter()
-    works = list(assignment.students.exclude(cluster=None).select_related("cluster"))
-    for work in works:
-        assert work.cluster is not None
-        try:
-            break_or_heal(work.cluster, fault, by=TEACHER)
-        except REFUSALS as error:  # this cluster already has the fault, or lacks the target
-            refused[str(error)] += 1
-    done = trn("applied to {count} cluster", "applied to {count} clusters", len(works) - refused.total())
-    others = (tr("skipped {number}: {why}", number=number, why=retold(why)) for why, number in refused.most_common())
-    return "; ".join([done, *others])
+    if not arguments.fault:
+        return assignment_faults.apply_verb(assignment, arguments.verb, arguments.target, arguments.peer)
+    choice, latecomers = FaultChoice(arguments.verb, arguments.target), arguments.latecomers or 0
+    return assignment_faults.apply_choice(
+        assignment, choice, arguments.duration, is_hidden=arguments.is_hidden, latecomers=latecomers
+    )
+
+
+def _find_fault(assignment: Assignment, arguments: Arguments) -> Arguments:
+    """Return the arguments with the verb and the target of the fault `key`."""
+    for status in assignment_faults.statuses(assignment):
+        if status.fault.key == arguments.key:
+            return replace(arguments, verb=status.fault.verb, target=status.fault.target)
+    raise BadRequest(tr("this fault has already ended"))
 
 
 def _reveal(assignment: Assignment, arguments: Arguments) -> None:
@@ -176,7 +214,17 @@ def _work(assignment: Assignment, arguments: Arguments) -> AssignmentWork | None
 ACTIONS: dict[str, ClassAction | CourseAction] = {
     "freeze": ClassAction(noted("{who} paused all clusters"), lambda room, _: assignments.freeze(room, frozen=True)),
     "thaw": ClassAction(noted("{who} resumed all clusters"), lambda room, _: assignments.freeze(room, frozen=False)),
-    "fault": ClassAction(noted("{who} applied “{verb} {target}” to all clusters"), _inject_fault),
+    "fault": ClassAction(noted("{who} started to apply “{verb} {target}”"), _inject_fault, _check_fault),
+    "end-fault": ClassAction(
+        noted("{who} ended “{verb} {target}”"),
+        lambda assignment, arguments: assignment_faults.end(assignment, arguments.key),
+        _find_fault,
+    ),
+    "withdraw-fault": ClassAction(
+        noted("{who} withdrew “{verb} {target}” for latecomers"),
+        lambda assignment, arguments: assignment_faults.withdraw(assignment, arguments.key),
+        _find_fault,
+    ),
     "tell": ClassAction(noted("{who} changed the visibility of the poll “{step}”"), _reveal),
     "mirror": ClassAction(noted("{who} changed what the projector shows"), _project),
     "select": CourseAction(noted("{who} selected another assignment"), _select),

@@ -12,6 +12,7 @@ from core.lib.language import marked, tr
 from core.models import AssignmentWork
 from core.teaching.classroom import dates, names
 from core.teaching.classroom.answers import Reveal
+from core.teaching.classroom.faults.choices import DURATIONS
 from core.teaching.labs.course.topics import Topic, topic_named, topics
 from core.teaching.labs.runs.activities import activities
 from core.web.common.forms import Choice, CommandForm, Text
@@ -260,10 +261,31 @@ class JoinForm(CommandForm):
     word = ShortText()
 
 
-class ClassActionForm(CommandForm):
+class FaultDuration(Count):
+    """One of the durations of an added fault, in seconds."""
+
+    def clean(self, value: str) -> int | None:
+        """Return the number, or None for an empty field. Raises ValidationError."""
+        seconds = super().clean(value)
+        if seconds is not None and seconds not in DURATIONS:
+            raise forms.ValidationError(tr("choose a duration from the list"))
+        return seconds
+
+
+class AddedFaultForm(CommandForm):
+    """A fault from the list, for all clusters of a live drill or an assignment."""
+
+    fault = ShortText()
+    duration = FaultDuration()
+    is_hidden = forms.BooleanField(required=False)
+
+
+class ClassActionForm(AddedFaultForm):
     """The fields of `core.teaching.classroom.actions.Arguments`."""
 
     seen = Count()
+    latecomers = Count()
+    key = ShortText()
     verb = ShortText()
     target = ShortText()
     peer = ShortText()

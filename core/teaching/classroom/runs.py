@@ -19,6 +19,7 @@ from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle import suspension
 from core.simulator.engine.loop.control import pause
 from core.teaching.classroom import dates, scores, step_checks, waiting
+from core.teaching.classroom.faults import assignment_faults
 from core.teaching.classroom.submissions import freezing
 from core.teaching.labs.drills.jobs import JobFailed
 from core.teaching.labs.exams import timing
@@ -138,6 +139,7 @@ def _start(work: AssignmentWork) -> None:
     with turn():
         work.save(update_fields=["joined", "seen"])
         scores.record(work)
+    assignment_faults.apply_pending(work)
     if Assignment.objects.filter(pk=assignment.pk, frozen=True).exists():
         timing.set_paused(Exam.objects.filter(student=work), is_paused=assignment.closed is None)
         for cluster in work.clusters():

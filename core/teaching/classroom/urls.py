@@ -23,6 +23,7 @@ from core.teaching.classroom import (
     written_views,
 )
 from core.teaching.classroom.access_views import Login, embedded, shared
+from core.teaching.classroom.faults import views as fault_views
 from core.teaching.classroom.room import views as room_views
 from core.teaching.classroom.room.ballot import ballot
 from core.teaching.classroom.submissions import views as submission_views
@@ -63,6 +64,8 @@ urlpatterns = [
     path("", include("core.teaching.classroom.live.console.urls")),
     path("", include("core.teaching.classroom.watching.urls")),
     path("", include("core.teaching.classroom.live.debrief.urls")),
+    path("", include("core.teaching.classroom.live.faults.urls")),
+    route(f"{CLASS}/fault-fields", fault_views.fields, "class-fault-fields", TEACH),
     route(f"{CLASS}/do/<slug:deed>", views.do, "do-class", TEACH),
     route(f"{CLASS}/results.<slug:form>", views.results, "results", ASSISTANTS_READ),
     route(

@@ -32,6 +32,7 @@ from core.teaching.classroom import (
 )
 from core.teaching.classroom.actions import ACTIONS, Arguments, StalePage, last_action, perform
 from core.teaching.classroom.console_rows import render_exam_tables, render_rows
+from core.teaching.classroom.faults import assignment_faults
 from core.teaching.classroom.live.console.exercises import finished_live_drills
 from core.teaching.classroom.live.lookup import current_live_drill
 from core.teaching.classroom.lookup import course_with, current_assignment, current_of
@@ -66,6 +67,7 @@ def console(request: HtmxHttpRequest, code: str) -> HttpResponse:
     context |= console_context(request, course, lab)
     context["can_act"] = configures(visitor_of(request), course)
     context["earlier_live_drills"] = [] if request.htmx else finished_live_drills(course)
+    context["faults"] = assignment_faults.statuses(course.current) if course.current else []
     if course.current is not None and course.current.kind == "exam":
         return _exam_console(request, current_of(course), context, now)
     if course.current is not None:

@@ -1,15 +1,18 @@
 """The faults that an instructor can choose, and the action that each stands for in one cluster."""
 
+import re
 from dataclasses import dataclass
 from typing import NamedTuple
 
 from core.lib.impairments import NODES
 from core.lib.language import marked, tr
-from core.models import Cluster, ClusterObject
+from core.models import Cluster, ClusterObject, TimedFault
 from core.web.common.errors import BadRequest
 
 NODE, SERVICE, COMPONENT = "node", "service", "component"
+NAME = re.compile(r"[a-z0-9][a-z0-9./-]{0,119}")
 DELAY = "1s"  # in each direction, so a request outlasts the timeout of its users
+DURATIONS = (60, 120, 300, 600)  # seconds
 LOAD = 2000  # requests per second
 
 
@@ -47,7 +50,7 @@ class FaultChoice:
         """Return the choice whose `value` a form has sent. Raises BadRequest."""
         verb, _, target = value.partition(" ")
         choice = cls(verb, target)
-        if (verb, choice.target_type) not in KINDS or not choice.name:
+        if (verb, choice.target_type) not in KINDS or not NAME.fullmatch(choice.name):
             raise BadRequest(tr("choose a fault from the list"))
         return choice
 
@@ -72,8 +75,17 @@ class FaultChoice:
         """What it does, in the reader's language."""
         return tr(KINDS[self.verb, self.target_type].title, name=self.name)
 
-    def action_in(self, cluster: Cluster) -> tuple[str, str, str]:
-        """Return the fault verb, its target and its argument. The target need not exist."""
+    def timed_fault(
+        self, cluster: Cluster, key: str, starts: float, duration: float | None, *, is_hidden: bool
+    ) -> TimedFault:
+        """Return the unsaved row for one cluster. Its target need not exist."""
+        verb, target, peer = self._action_in(cluster)
+        ends = None if duration is None else starts + duration
+        return TimedFault(
+            cluster=cluster, key=key, verb=verb, target=target, peer=peer, starts=starts, ends=ends, is_hidden=is_hidden
+        )
+
+    def _action_in(self, cluster: Cluster) -> tuple[str, str, str]:
         if self.verb == "partition":
             return "split", NODES, self.name
         if self.target_type == SERVICE:
