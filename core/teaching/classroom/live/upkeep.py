@@ -1,7 +1,5 @@
 """The periodic job of live drills. It reads only stored state, so it also completes what a crash has interrupted."""
 
-import logging
-
 from django.db.models import QuerySet
 
 from core.lib.language import noted
@@ -12,18 +10,19 @@ from core.teaching.classroom.live import lifecycle
 
 PAUSED_ITSELF = noted("the live drill paused itself after two hours")
 
-logger = logging.getLogger(__name__)
-
 
 def sync_all() -> None:
     """Keep the clusters of every live drill awake and at one time, and pause the live drills that are unattended."""
+    errors = []
     for live in _before_debrief():
         try:
             _sync(live)
         except LiveDrill.DoesNotExist:
             continue
-        except Exception:  # one class must not hold back the others
-            logger.exception("Cannot sync live drill %s", live.pk)
+        except Exception as error:  # one class must not hold back the others
+            errors.append(error)
+    if errors:
+        raise errors[0]  # the job's thread logs an error only once while it repeats
 
 
 def _sync(live: LiveDrill) -> None:
