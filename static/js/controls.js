@@ -108,7 +108,7 @@ export function bind(page, play, inspector, zoom, room) {
     PageDown: () => zoom.tour(1),
     PageUp: () => zoom.tour(-1),
     '`': () => togglePane('terminal'),
-    s: () => document.querySelector('[data-may~="work"] #skip-ahead')?.click(),
+    s: () => document.querySelector('[data-may~="work"]:not([data-team]) #skip-ahead')?.click(),
     c: () => play.catchUp(),
     t: () => { location.href = page.dataset.text; },
     Escape: escape,

@@ -132,8 +132,11 @@ export class Guide {
   }
 }
 
-/** As a click on the clock's button, also while it is disabled: the answer says why. */
-export const press = (action) => window.htmx.trigger(document.querySelector(`.top [data-clock="${action}"]`), 'click');
+/** Clicks a button of the clock, even a disabled one: the response says why. A team's page has no such buttons. */
+export function press(action) {
+  const button = document.querySelector(`.top [data-clock="${action}"]`);
+  if (button) window.htmx.trigger(button, 'click');
+}
 
 const SIGN = 18; // pixels of the sign before a row
 const KEYS = { ArrowRight: 'next', ArrowLeft: 'back' };

@@ -67,6 +67,11 @@ export class TopBar {
     const counts = [`etcd ${gauge.say}`, `etcd ${gauge.say.split(':')[0]}`, tr('etcd {together} of {total}', { together: gauge.together, total: gauge.total })];
     this.quorumTexts = gauge.fog ? [tr('{name}: hidden', { name: 'etcd' }), 'etcd: ?', 'etcd'] : counts;
     this.quorum.title = gauge.say; // where there is no room for all of it
+    if (this.pace.querySelector('#speeds')) this.drawClockButtons(state); // a team's page has none
+    this.fitTexts();
+  }
+
+  drawClockButtons(state) {
     for (const button of this.pace.querySelectorAll('[data-clock]')) {
       const { clock: action, speed } = button.dataset;
       if (action === 'pause' || action === 'resume') button.hidden = (action === 'pause') === state.paused;
@@ -82,7 +87,6 @@ export class TopBar {
       dataset.controls = group;
       document.dispatchEvent(new Event('controls:changed'));
     }
-    this.fitTexts();
   }
 
   /** Returns whether the health menu's label changed in length. */

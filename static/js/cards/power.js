@@ -18,8 +18,8 @@ const LABELS = {
 
 /** Whether the user may inject faults on this page, at the time and the lab step that it shows. */
 function isOffered() {
-  const { may = '', was, hiddenControls = '' } = globalThis.document?.body?.dataset ?? {};
-  return may.split(' ').includes('work') && was !== 'true' && !hiddenControls.split(' ').includes('power');
+  const { may = '', was, team, hiddenControls = '' } = globalThis.document?.body?.dataset ?? {};
+  return may.split(' ').includes('work') && was !== 'true' && team === undefined && !hiddenControls.split(' ').includes('power');
 }
 
 /**
@@ -77,7 +77,8 @@ export function bindPowerButtons(sender, diagram, redraw) {
   const presses = new PowerPresses();
   let sent = Promise.resolve(); // the server must get the presses in their order
   const send = (/** @type {SVGElement | null} */ source) => {
-    if (!source || document.body.dataset.was === 'true' || source.closest('[data-reconciliation="past"]')) return;
+    if (!source || 'team' in document.body.dataset) return;
+    if (document.body.dataset.was === 'true' || source.closest('[data-reconciliation="past"]')) return;
     const { faultVerb = '', faultTarget: target = '' } = source.dataset;
     const verb = presses.press(target, faultVerb, performance.now());
     sent = sent.then(async () => {
