@@ -16,10 +16,12 @@ from django_htmx.http import HttpResponseClientRedirect
 
 from core.lib.language import ENGLISH, marked, speaking, tr
 from core.models import Assignment, AssignmentWork, Cluster, Enrollment
-from core.models.running_exams import closing_exam
+from core.models.running_exams import closing_exam, running_exams
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses, forms, personal_data, roster, runs, scores, waiting
 from core.teaching.classroom.grade_labels import work_of
+from core.teaching.classroom.live import teams
+from core.teaching.classroom.live.students import memberships
 from core.teaching.classroom.lookup import enrollment_in, find_work
 from core.teaching.classroom.next_assignment import next_assignment
 from core.teaching.classroom.retention import kept_until
@@ -94,7 +96,12 @@ def _admit(request: HtmxHttpRequest, code: str, name: str, word: str) -> Enrollm
 
 
 def _enter(request: HtmxHttpRequest, enrollment: Enrollment) -> HttpResponse:
-    """A class with one lab leads straight to it. Nothing else starts by itself, because an exam has a time limit."""
+    """A live drill or a class's only lab opens at once. Nothing else starts by itself, because an exam has a time limit."""
+    if not student_sessions.exams_of(request.session):
+        if live := memberships.joinable_drill(enrollment):
+            teams.join(live, enrollment)
+        if memberships.is_in_current_drill(enrollment):
+            return redirect("live-drill", enrollment.course.code)
     found = list(enrollment.course.assignments.all()[:2])
     if len(found) == 1 and found[0].kind == "lab" and runs.is_open(found[0], WallClock().wall()):
         return open_or_wait(request, found[0], enrollment)
@@ -115,7 +122,8 @@ def my_assignments(request: HtmxHttpRequest) -> HttpResponse:
         pending = [work for work in works if work.is_pending]
         to_do = [work for work in pending if work.is_open]
         later = [work for work in pending if not work.is_open]
-        classes.append((enrollment, overview, week, to_do, later, [work for work in works if not work.is_pending]))
+        done = [work for work in works if not work.is_pending]
+        classes.append((enrollment, overview, week, to_do, later, done, memberships.past_drills(enrollment)))
     exams = student_sessions.exams_of(request.session)
     only_open = [exam.assignment_id for exam in exams] if closing_exam(exams) else []
     context = {"classes": classes, "only_open": only_open}
@@ -287,6 +295,8 @@ def _enrollment(request: HtmxHttpRequest) -> Enrollment | None:
 
 
 def home_url(enrollment: Enrollment, cluster: Cluster | None) -> str:
-    """Return the URL of the student's lab if it is the only assignment, and otherwise that of the assignments."""
+    """Return the URL of the student's live drill, or of their lab if it is the only assignment, or of the assignments."""
+    if memberships.is_in_current_drill(enrollment) and not running_exams([enrollment.pk], WallClock().wall()):
+        return reverse("live-drill", args=[enrollment.course.code])
     is_one_lab = list(enrollment.course.assignments.values_list("kind", flat=True)) == ["lab"]
     return reverse("lab", args=[cluster.name]) if cluster and is_one_lab else reverse("my-labs")

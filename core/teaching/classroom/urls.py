@@ -125,6 +125,7 @@ urlpatterns = [
     route("me/assignments/<int:number>/open", student_views.open_assignment, "open-assignment", OWN_ASSIGNMENT),
     route("me/assignments/<int:number>/wait", student_views.wait, "wait-for-cluster", WAITING),
     route("me/assignments/<int:number>/hand-in", student_views.hand_in, "hand-in-assignment", OWN_ASSIGNMENT),
+    path("", include("core.teaching.classroom.live.students.urls")),
     route("me/poll/<slug:code>/", ballot, "ballot", POLLED),
     route("me/help/<slug:code>/", help_views.ask_for_help, "ask-for-help", POLLED),
     route("me/word", student_views.word, "word", POLLED),

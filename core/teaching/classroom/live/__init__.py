@@ -7,6 +7,7 @@
     lookup, teams                   the live drill of a class, and who is in which team
     board/                          each team's failed requests over time, for the room view
     debrief/                        the steps in the room view after the end, and the download
+    students/                       what a student sees: the invitation, the waiting page and the team's bar
 
 Start with: `lifecycle.py`.
 """

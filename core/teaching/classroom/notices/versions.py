@@ -5,9 +5,9 @@ from functools import cache
 from itertools import cycle, islice
 from typing import Any, NamedTuple
 
-from django.db.models import Q, QuerySet, Sum
+from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Sum
 
-from core.models import AssignmentWork, DemoRun, ExamTask, LabRun, OwnPoll, Vote
+from core.models import AssignmentWork, DemoRun, ExamTask, LabRun, LiveDrill, OwnPoll, TeamMember, Vote
 from core.models.prepared import prepared
 
 Row = dict[str, Any]
@@ -17,6 +17,7 @@ SCENE = "act", "line", "problem", "acts", "request", "left_at", "is_off_script",
 TASK = "flags", "is_dropped", "awarded", "exam__ended"
 TIMER = "exam__is_paused", "exam__deadline", "exam__stopped_seconds"
 WORD = "shown", "classroom__frozen", "classroom__course__closed"
+TEAM = "team", "size", "teammates", "live_drill__state"
 GRADING = (
     "override",
     "is_excused",
@@ -33,10 +34,11 @@ GRADING = (
 
 
 class PageKey(NamedTuple):
-    """The cluster of a lab page, and the work if its student has opened the page."""
+    """The cluster of a lab page, and the work or the team member if a student has opened the page."""
 
     cluster_id: int
     work_id: int | None
+    member_id: int | None = None
 
 
 def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[str, Any]]:
@@ -46,10 +48,11 @@ def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[
     demos = _by("cluster", clusters, DemoRun.objects.all, *SCENE)
     tasks = _by("run__cluster", clusters, _tasks, *TASK, *TIMER)
     own = [key.work_id for key in keys if key.work_id]
-    works = _by(
-        "pk", own, AssignmentWork.objects.all, "enrollment", "classroom__course", "classroom__mirrored", *WORD, *GRADING
-    )
+    works = _by("pk", own, _works, "enrollment", "classroom__course", "classroom__mirrored", "invited", *WORD, *GRADING)
+    in_teams = [key.member_id for key in keys if key.member_id]
+    members = _by("pk", in_teams, _members, "enrollment", "live_drill__course", "invited", *TEAM)
     courses = {work["classroom__course"] for work in works.values()}
+    courses |= {member["live_drill__course"] for member in members.values()}
     polls = _by("course", courses, _active_polls, "pk", "phase", "question", "choices", "correct")
     voted = Vote.objects.filter(poll__in=[poll["pk"] for poll in polls.values()]) if polls else ()
     votes = {vote.enrollment_id: vote.choice for vote in voted}
@@ -66,6 +69,12 @@ def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[
             step["is_debrief_due"] = wall >= (work["classroom__debriefs_open"] or 0)
             parts["word"] = _only(work, WORD), work["classroom__mirrored"] == key.work_id
             parts["ballot"] = polls.get(work["classroom__course"]), votes.get(work["enrollment"])
+            parts["invitation"] = work["invited"]
+        if member := members.get(key.member_id):
+            step["live_state"] = member["live_drill__state"]
+            parts["team"] = _only(member, TEAM)
+            parts["ballot"] = polls.get(member["live_drill__course"]), votes.get(member["enrollment"])
+            parts["invitation"] = member["invited"]
         versions[key] = parts
     return versions
 
@@ -79,6 +88,22 @@ def _timer(task: Row) -> tuple[object, ...]:
 def _tasks() -> QuerySet[Any]:
     flags = Sum("exam__tasks__number", filter=Q(exam__tasks__is_flagged=True))  # a page shows those of all tasks
     return ExamTask.objects.annotate(flags=flags)
+
+
+def _works() -> QuerySet[Any]:
+    return AssignmentWork.objects.annotate(invited=_joinable_drill("classroom__course"))
+
+
+def _members() -> QuerySet[Any]:
+    """The number of teammates and the sum of their IDs change when a student joins or leaves."""
+    return TeamMember.objects.order_by().annotate(
+        invited=_joinable_drill("live_drill__course"), size=Count("team__members"), teammates=Sum("team__members")
+    )
+
+
+def _joinable_drill(course: str) -> Subquery:
+    not_over = LiveDrill.objects.exclude(state__in=[LiveDrill.State.DEBRIEF, LiveDrill.State.FINISHED])
+    return Subquery(not_over.filter(course=OuterRef(course), course__closed=None).values("pk"))
 
 
 def _active_polls() -> QuerySet[OwnPoll]:

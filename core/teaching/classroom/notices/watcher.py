@@ -34,6 +34,7 @@ logger = logging.getLogger(__name__)
 # All in wall seconds.
 ROUND_SECONDS = 0.25
 COMPARE_SECONDS = 5.0
+TEAM_COMPARE_SECONDS = 1.0  # a teammate's hint or check is not announced
 STORAGE_SECONDS = 10.0
 BUSY_STEP_SECONDS, QUIET_STEP_SECONDS = 0.75, 1.75  # for a step that any change can affect; a round adds to them
 SPACING = 0.02  # between the notices of two pages, so that a class does not send its requests at once
@@ -90,7 +91,7 @@ class Watcher:
 
     def __init__(self) -> None:
         self.pages: set[Page] = set()
-        self._compared_at = monotonic()
+        self._compared_at = self._teams_compared_at = monotonic()
         rounds = (self.compare, ROUND_SECONDS), (self.judge, ROUND_SECONDS), (self.check_storage, STORAGE_SECONDS)
         self.tasks = [asyncio.create_task(_repeat(*each)) for each in rounds]
 
@@ -98,7 +99,9 @@ class Watcher:
         """Notify the pages whose rows have changed."""
         if is_periodic := monotonic() - self._compared_at >= COMPARE_SECONDS:
             self._compared_at = monotonic()
-        due = [page for page in self.pages if page.is_due or is_periodic]
+        if are_teams_due := monotonic() - self._teams_compared_at >= TEAM_COMPARE_SECONDS:
+            self._teams_compared_at = monotonic()
+        due = [page for page in self.pages if page.is_due or is_periodic or (are_teams_due and page.key.member_id)]
         if not due:
             return
         for page in due:
@@ -150,12 +153,13 @@ _watchers: dict[asyncio.AbstractEventLoop, Watcher] = {}
 @contextmanager
 def watching(socket: NoticeConsumer, cluster_id: int) -> Iterator[None]:
     """Send notices to a socket. The watcher ends with its last page."""
-    loop, work = asyncio.get_running_loop(), socket.visitor.work
+    loop, visitor = asyncio.get_running_loop(), socket.visitor
+    work, member = visitor.work, visitor.member
     if loop not in _watchers:
         _watchers[loop] = Watcher()
-    page = Page(socket, PageKey(cluster_id, work.pk if work else None), language())
+    page = Page(socket, PageKey(cluster_id, work.pk if work else None, member.pk if member else None), language())
     _watchers[loop].pages.add(page)
-    classes = [f"class/{work.enrollment.course_id}"] if work else []
+    classes = [f"class/{visitor.enrollment.course_id}"] if visitor.enrollment else []
     try:
         with listening([f"demo/{cluster_id}", *classes], page.invalidate):
             yield

@@ -49,12 +49,13 @@ class DrillPage(Page):
         return page.column_context(DrillSession(session.run, session.lab)) | {"teacher_faults": faults}
 
     def poll(self, session: LabSession) -> tuple[object, ...]:
-        """Return the place of the run's check, the instructor's actions, whether the debrief is held, and the flags."""
+        """Return the place of the run's check, the instructor's actions, what the policy allows now, and the flags."""
         if DrillSession(session.run, session.lab).is_comparing:
             checks.submit(f"comparison-{session.run.pk}", lambda: compare(session.run.pk), is_slow=True)
-        is_held = session.policy.holds_debrief(WallClock().wall())
+        now = WallClock().wall()
+        is_held, is_closed = session.policy.holds_debrief(now), session.policy.is_closed(now)
         exam = flagged_tasks(session.run), correction_of(session.run)
-        return page.poll(session.run), announced_faults(session), is_held, exam
+        return page.poll(session.run), announced_faults(session), is_held, is_closed, exam
 
 
 class DrillRules(Result):

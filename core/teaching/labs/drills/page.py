@@ -6,6 +6,7 @@ from typing import Any
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import retold, tr
 from core.models import LabRun
+from core.simulator.engine.clock import WallClock
 from core.teaching.labs.drills import jobs, lost_checks
 from core.teaching.labs.drills.debrief_focus import fault_presentation
 from core.teaching.labs.drills.drill import DIFFICULTIES, DOMAINS
@@ -43,8 +44,10 @@ def column_context(session: DrillSession) -> dict[str, Any]:
     position = poll(session.run)
     session.open_exam_debrief()
     drill, result = session.drill, session.result
-    say = drill.lab.translations.say
+    say, is_live = drill.lab.translations.say, session.policy.is_live
     return {
+        "is_live": is_live,
+        "has_live_ended": is_live and session.policy.is_closed(WallClock().wall()),
         "cluster": session.run.cluster,
         "lab": drill.lab,
         "heading": _heading(session),
@@ -55,7 +58,7 @@ def column_context(session: DrillSession) -> dict[str, Any]:
         "ticket": html(say(drill.ticket.text), _pictures(session)),
         "hints": [html(say(hint), _pictures(session)) for hint in drill.ticket.hints[: result.hints]],
         "has_more_hints": result.hints < len(drill.ticket.hints),
-        "diagnosis": _diagnosis(session) if session.has_diagnosis else None,
+        "diagnosis": _diagnosis(session) if session.has_diagnosis and not is_live else None,
         "repair": _repair(session) | {"is_checking": position is not None, "position": position},
         "debrief": _debrief(session) if result.has_debrief else None,
         "outage": outage_context(session, lambda text: inline_html(say(text))),
@@ -78,7 +81,7 @@ def _presentation(session: DrillSession) -> Presentation:
 def _needs_study(session: DrillSession) -> bool:
     """The links hint at the solution, so graded work gets them only when nothing is left to earn."""
     result = session.result
-    if result.is_repaired or session.is_debrief_held:
+    if result.is_repaired or session.is_debrief_held or session.policy.is_live:
         return False
     if session.exam_task:
         return result.has_debrief
