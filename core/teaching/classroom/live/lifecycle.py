@@ -14,6 +14,7 @@ from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses, pinning
 from core.teaching.classroom.live import clocks, teams
+from core.teaching.classroom.live.board import store_series
 from core.teaching.classroom.live.debrief import navigation
 from core.teaching.classroom.live.debrief.results import store_results
 from core.teaching.classroom.live.deletion import delete_clusters, delete_locked
@@ -159,6 +160,7 @@ def _complete_end(live: LiveDrill) -> None:
     if live.seconds is None:
         slowest = min((WallClock().now(cluster) for cluster in clusters_of(live)), default=live.began)
         _save(live, seconds=slowest - live.began)
+    store_series(live)
     store_results(live)
     _save(live, state=State.DEBRIEF)
 

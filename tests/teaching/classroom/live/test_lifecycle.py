@@ -122,7 +122,9 @@ def test_an_interrupted_pause_resume_or_end_is_completed_at_one_cluster_time(mon
     upkeep.sync_all()
     assert (seconds_in(room), paused_in(room)) == ([3, 3, 3], {True})
     assert (room.live.state, room.live.seconds) == ("debrief", 3)
-    assert room.live.teams.get(number=1).result
+    team = room.live.teams.get(number=1)
+    assert team.result
+    assert team.series["clock"] == pytest.approx(3)
 
 
 def test_a_cluster_whose_worker_has_stalled_catches_up_with_the_others(wall_clock):

@@ -382,6 +382,24 @@ def test_two_endings_home_and_a_script(visit: Visit) -> None:
     one.judge("labs/showing.html")
 
 
+def test_the_console_of_a_live_drill(visit: Visit) -> None:
+    teacher, student = visit("laptop"), visit("phone")
+    teacher.page.goto("live-drills/new")
+    teacher.judge("classroom/live/console/new.html")
+    teacher.press("#new-live-drill button", ".typed-code")
+    code = teacher.page.inner_text(".typed-code")
+    student.page.goto(f"join/{code}")
+    student.page.fill("[name=name]", "Student 1")
+    student.page.locator("main button").first.click()
+    teacher.press("#change-teams summary", "[name=team_size]")
+    teacher.see(".live-teams a")
+    teacher.judge("the teams of a live drill")
+    teacher.page.click("#start")
+    teacher.page.wait_for_selector(".live-rows")
+    teacher.judge("classroom/live/console.html")
+    teacher.press("#pause", "#resume")
+
+
 def test_a_class(visit: Visit) -> None:
     teacher, student = visit("laptop"), visit("phone")
     teacher.page.goto("class/")

@@ -16,9 +16,10 @@ from core.models import Course, LiveDrill
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom.actions import ANONYMOUS, StalePage, last_action, record_action, stale_page
 from core.teaching.classroom.live import lifecycle, teams
+from core.teaching.classroom.live.board import read_board
 from core.teaching.classroom.live.console import exercises
 from core.teaching.classroom.live.console.forms import TEAM_SIZES, LiveActionForm, MoveForm, TeamSizeForm
-from core.teaching.classroom.live.console.rows import rows_of
+from core.teaching.classroom.live.console.rows import lineups_of, rows_of
 from core.teaching.classroom.live.debrief.controls import controls_context
 from core.teaching.classroom.live.deletion import delete_live_drill
 from core.teaching.classroom.live.lookup import clusters_of, current_live_drill
@@ -68,20 +69,25 @@ def _layout_of(live: LiveDrill) -> str:
 def _status_context(request: HtmxHttpRequest, live: LiveDrill) -> dict[str, Any]:
     course = live.course
     can_act = configures(visitor_of(request), course)
-    rows = rows_of(live)
-    context = console_context(request, course, None) | (controls_context(live) if live.is_over else {})
-    return context | {
+    lineups = lineups_of(live)
+    context = console_context(request, course, None) | {
         "course": course,
         "live": live,
         "can_act": can_act,
         "is_secret": False,
         "said": last_action(course),
         "since": WallClock().wall() - course.acted,
-        "rows": rows,
-        "student_count": sum(len(row.members) for row in rows),
-        "clusters_created": clusters_of(live).count() if live.state == State.STARTING else 0,
-        "clusters_needed": len(rows) + 1,
+        "lineups": lineups,
+        "student_count": sum(len(lineup.members) for lineup in lineups),
     }
+    if live.state == State.STARTING:
+        context |= {"clusters_created": clusters_of(live).count(), "clusters_needed": len(lineups) + 1}
+    if live.is_in_progress or live.is_over:
+        board = read_board(live)
+        context |= {"board": board, "rows": rows_of(live, board.rows, is_masked=not can_act)}
+    if live.is_over:
+        context |= controls_context(live)
+    return context
 
 
 @require_GET
@@ -91,7 +97,7 @@ def change_teams(request: HtmxHttpRequest, code: str) -> HttpResponse:
     live = current_live_drill(course)
     if live is None:
         return HttpResponseClientRefresh()
-    context = {"course": course, "live": live, "rows": rows_of(live), "team_sizes": TEAM_SIZES}
+    context = {"course": course, "live": live, "lineups": lineups_of(live), "team_sizes": TEAM_SIZES}
     return render(request, "classroom/live/console/change_teams.html", context)
 
 
@@ -103,12 +109,17 @@ def do(request: HtmxHttpRequest, code: str, action: str) -> HttpResponse:
         raise Http404(tr(UNKNOWN_ACTION, name=action, names=", ".join(ACTIONS)))
     message, run = ACTIONS[action]
     try:
-        run(_displayed_live_drill(course, request.POST), request.POST)
+        live = _displayed_live_drill(course, request.POST)
+        run(live, request.POST)
         record_action(course, message.format(who=person(request) or ANONYMOUS))
     except (BadRequest, StalePage) as error:
         messages.error(request, str(error))
     except (LiveDrill.DoesNotExist, Course.DoesNotExist):
         messages.error(request, tr(lifecycle.WRONG_STATE))
+    else:
+        if request.htmx and action in ("pause", "resume"):
+            live.course = course
+            return render(request, "classroom/live/console/status.html", _status_context(request, live))
     return HttpResponseClientRefresh() if request.htmx else redirect("class", course.code)
 
 
