@@ -1,4 +1,4 @@
-"""Decides what the room view shows: a poll, else a projected cluster, else how to join and the progress.
+"""Decides what the room view shows: a poll, else a live drill, else a projected cluster, else how to join and the progress.
 
 Only a lab shows its title, steps, polls and clusters. For a drill, an exam or a game day, any of them could give the cause
 or the repair away, so the room view only counts the students.
@@ -11,6 +11,8 @@ from core.lib.language import tr
 from core.models import Assignment, AssignmentWork, Course, LabRun
 from core.teaching.classroom.answers import Reveal
 from core.teaching.classroom.assignments import lab_of
+from core.teaching.classroom.live.board.room import LiveContent, live_content, live_title
+from core.teaching.classroom.live.lookup import current_live_drill
 from core.teaching.classroom.progress import seats_of
 from core.teaching.classroom.room.chart import Bar, Chart, counted_bar
 from core.teaching.classroom.room.lab_polls import lab_chart
@@ -33,6 +35,7 @@ class Content:
     student_name: str = ""
     joined: int = 0
     progress: tuple[Bar, ...] = ()
+    live: LiveContent | None = None
 
 
 def content_of(course: Course) -> Content:
@@ -40,8 +43,12 @@ def content_of(course: Course) -> Content:
     assignment = course.current
     lab = public_lab(assignment, lab_of(assignment)) if assignment else None
     title = " · ".join(filter(None, (course.name, _title(assignment, lab) if assignment else ""))) or course.code
+    if live := current_live_drill(course):
+        title = live_title(live)
     if poll := active_poll(course):
         return Content(title, chart=own_chart(poll, poll.phase))
+    if live:
+        return Content(title, live=live_content(live))
     if assignment and lab:
         if chart := _projected_chart(assignment, lab):
             return Content(title, chart=chart)

@@ -41,10 +41,11 @@ def last_failed(cluster_ids: Collection[int], *, is_masked: bool = False) -> dic
     return {(each.cluster_id, each.enrollment_id): each for each in (_masked(found) if is_masked else found)}
 
 
-def command_times(cluster_ids: Collection[int]) -> dict[int, list[float]]:
-    """Return the virtual times of the commands in each cluster, oldest first."""
+def command_times(cluster_ids: Collection[int], since: float = 0.0) -> dict[int, list[float]]:
+    """Return the virtual times of the commands in each cluster from the virtual time `since`, oldest first."""
     times: dict[int, list[float]] = {cluster_id: [] for cluster_id in cluster_ids}
-    for cluster_id, time in kept_commands().filter(cluster__in=cluster_ids).values_list("cluster", "time"):
+    commands = kept_commands().filter(cluster__in=cluster_ids, time__gte=since)
+    for cluster_id, time in commands.values_list("cluster", "time"):
         times[cluster_id].append(time)
     return times
 

@@ -20,7 +20,8 @@ from core.models.prepared import prepared
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import retention
-from core.teaching.classroom.live.board.series import BUCKET, Rates, Series
+from core.teaching.classroom.live.board.series import BUCKET, LATE, Rates, Series, add_second
+from core.teaching.classroom.watching.commands import command_times
 from core.teaching.labs.attribution import OF_CLIENTS
 from core.teaching.labs.drills.results import result_of
 from core.teaching.labs.drills.steps import Repair
@@ -41,6 +42,8 @@ def read_series(live: LiveDrill, *, is_final: bool = False) -> dict[Team, Series
         return found
     runs = {run.cluster_id: run for run in _runs_of(live.pk)}
     clusters = {cluster.pk: cluster for cluster in _clusters_of(live.pk)}
+    read_until = min((series.clock for team, series in found.items() if team.cluster_id), default=0.0)
+    commands = command_times(clusters, since=live.began + max(0.0, read_until - LATE))
     due = []
     for team, series in found.items():
         if (cluster := clusters.get(team.cluster_id or 0)) is None:
@@ -49,6 +52,8 @@ def read_series(live: LiveDrill, *, is_final: bool = False) -> dict[Team, Series
         if team.number == DOING_NOTHING and not series.version:
             _read_initial_users(series, cluster)
         _read_cluster(series, cluster, live.began)
+        for time in commands[cluster.pk]:
+            add_second(series.commands, time - live.began)
         if run := runs.get(cluster.pk):
             _read_checks(series, run, live.began)
         if is_final or not series.version or series.clock // BUCKET != stored_bucket:
@@ -118,7 +123,7 @@ def _note_lost_counts(series: Series, cluster: Cluster, began: float, clock: flo
 def _read_writes(series: Series, cluster: Cluster, began: float) -> None:
     for (time,) in _student_writes(cluster.pk, series.revision, cluster.revision):
         if time >= began:
-            series.add_change(time - began)
+            add_second(series.changes, time - began)
     for time, resource, value in _writes_of_targets(cluster.pk, series.revision, cluster.revision):
         if time >= began and value:
             target, rates = _users_in(resource, value)

@@ -1,5 +1,6 @@
 """The board: one row for each team, in the order of their numbers. It holds nothing that could reveal the solution."""
 
+from bisect import bisect_right
 from dataclasses import dataclass
 from functools import cached_property
 
@@ -150,6 +151,11 @@ class Board:
         """Such as `8:40`."""
         return clock_text(self.seconds)
 
+    @property
+    def span_text(self) -> str:
+        """The time at the right end of the charts."""
+        return clock_text(self.span)
+
     def mark(self, seconds: float, label: str = "", kind: str = "fault") -> Mark:
         """Return an item for the `marks` of `classroom/live/board/chart.html`."""
         return mark_at(seconds, self.span, label, kind)
@@ -165,7 +171,7 @@ def read_board(live: LiveDrill) -> Board:
     expected = Expected(untouched, [period for series in started for period in series.lost])
     compared = min(seconds, min((series.counted for series in started), default=0.0))
     builder = _RowBuilder(expected, seconds, compared, span)
-    rows = [builder.row_of(team, series, []) for team, series in found.items()]
+    rows = [builder.row_of(team, series) for team, series in found.items()]
     doing_nothing = next((row for row in rows if row.is_doing_nothing and row.has_users), None)
     return Board([row for row in rows if not row.is_doing_nothing], doing_nothing, seconds, span)
 
@@ -187,7 +193,7 @@ class _RowBuilder:
         self.untouched = expected.compare(untouched, self.counted)
         self.unit = rounding_unit(total_of(self.untouched).requests, self.counted)
 
-    def row_of(self, team: Team, series: Series, commands: list[int]) -> Row:
+    def row_of(self, team: Team, series: Series) -> Row:
         counted = min(self.counted, series.counted)
         buckets = self.expected.compare(series, counted)
         judged = latest(buckets, counted)
@@ -203,8 +209,8 @@ class _RowBuilder:
             unit=self.unit,
             percent=failed_percent(Totals(round(now.requests), round(now.failed), 0.0)),
             status=status_of(judged, self.untouched, has_passed=series.repaired is not None),
-            commands=commands,
-            changes=[second for second in series.changes if second <= self.seconds],
+            commands=series.commands[: bisect_right(series.commands, self.seconds)],
+            changes=series.changes[: bisect_right(series.changes, self.seconds)],
             checks=series.checks,
             repaired=series.repaired,
             span=self.span,

@@ -27,7 +27,7 @@ class Series:
     requests, failed  for each target, the number in each bucket
     users             for each target, the time and the rates of each version of its users annotation
     lost              the start and end of each period whose counts the journal had deleted before they were read
-    changes           the seconds in which a student wrote an object
+    commands, changes the seconds in which a student entered a command, and those in which one wrote an object
     checks, repaired  how many checks the team has requested, and the time of the one that passed
     """
 
@@ -40,6 +40,7 @@ class Series:
     failed: dict[str, list[int]] = field(default_factory=dict)
     users: dict[str, list[tuple[float, Rates]]] = field(default_factory=dict)
     lost: list[tuple[float, float]] = field(default_factory=list)
+    commands: list[int] = field(default_factory=list)
     changes: list[int] = field(default_factory=list)
     checks: int = 0
     repaired: float | None = None
@@ -57,18 +58,19 @@ class Series:
                 buckets.extend([0] * (index + 1 - len(buckets)))
                 buckets[index] += number
 
-    def add_change(self, time: float) -> None:
-        """Note a student's write."""
-        second = int(time)
-        index = bisect_left(self.changes, second)
-        if self.changes[index : index + 1] != [second]:
-            self.changes.insert(index, second)
-
     def add_users(self, target: str, time: float, rates: Rates) -> None:
         """Note the users annotation of a target, if it has changed."""
         versions = self.users.setdefault(target, [])
         if not versions or versions[-1][1] != rates:
             versions.append((time, rates))
+
+
+def add_second(seconds: list[int], time: float) -> None:
+    """Insert the second of a time into a sorted list, unless the list has it."""
+    second = int(time)
+    index = bisect_left(seconds, second)
+    if seconds[index : index + 1] != [second]:
+        seconds.insert(index, second)
 
 
 def _spread(total: int, start: float, end: float) -> Iterator[tuple[int, int]]:
