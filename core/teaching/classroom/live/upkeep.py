@@ -7,6 +7,7 @@ from core.models import LiveDrill
 from core.models.prepared import prepared
 from core.teaching.classroom.actions import record_action
 from core.teaching.classroom.live import lifecycle
+from core.teaching.classroom.live.board.reading import read_series
 
 PAUSED_ITSELF = noted("the live drill paused itself after two hours")
 
@@ -29,6 +30,8 @@ def _sync(live: LiveDrill) -> None:
     if live.state == LiveDrill.State.RUNNING and lifecycle.pause_if_unattended(live):
         record_action(live.course, PAUSED_ITSELF)
     lifecycle.sync(live)
+    if live.state == LiveDrill.State.RUNNING:
+        read_series(live)  # a board that opens late then has little to read
 
 
 @prepared

@@ -6,7 +6,7 @@ import pytest
 
 from core.models import LabRun, TeamMember, WatchedCommand
 from core.simulator.engine.clock import WallClock
-from core.teaching.classroom.live import lifecycle
+from core.teaching.classroom.live import lifecycle, upkeep
 from core.teaching.labs.drills.steps import Repair
 from tests.support.teaching.classroom.live import LiveRoom
 from tests.support.teaching.classroom.live_clusters import LiveClusters
@@ -76,3 +76,13 @@ def test_a_drill_without_users_has_no_row_for_doing_nothing():
     text = text_of(projected(LiveRoom("service-unreachable", students=1)))
     assert "Checks Now Team 1 Students 1 0 Working" in text
     assert "Doing nothing" not in text
+
+
+@pytest.mark.long
+def test_the_series_continue_while_no_page_is_open():
+    room = LiveRoom(students=1)
+    clusters = LiveClusters(room)
+    clusters.run_to(25)
+    clusters.close()
+    upkeep.sync_all()
+    assert [team.series["clock"] for team in room.live.teams.all()] == pytest.approx([25, 25])

@@ -121,7 +121,7 @@ class Row:
         failures = tr(
             "Between {start} and {end}, up to {percent}% of the requests failed.",
             start=clock_text(failing[0] * BUCKET),
-            end=clock_text(min(self.counted, (failing[-1] + 1) * BUCKET)),
+            end=clock_text(min(round(self.counted), (failing[-1] + 1) * BUCKET)),
             percent=max(1, round(100 * worst)),
         )
         return f"{failures} {activity}"
@@ -205,7 +205,7 @@ class _RowBuilder:
             has_users=self.has_users,
             buckets=buckets,
             counted=counted,
-            failed=round(_failed_by(buckets, counted, self.compared)),
+            failed=round(_failed_by(buckets, counted, min(counted, self.compared))),
             unit=self.unit,
             percent=failed_percent(Totals(round(now.requests), round(now.failed), 0.0)),
             status=status_of(judged, self.untouched, has_passed=series.repaired is not None),
