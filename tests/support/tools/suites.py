@@ -44,7 +44,7 @@ def parse_shard(text: str) -> tuple[int, int]:
     return int(match[1]), int(match[2])
 
 
-@pytest.hookimpl(tryfirst=True)
+@pytest.hookimpl(tryfirst=True, optionalhook=True)
 def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
     """Resolve `-n auto`. The quick tests and the soak rarely wait, so a spare worker would only slow them down."""
     rarely_waits = config.option.suite == "quick" or IS_SOAK
