@@ -21,6 +21,13 @@
 
 - lab: intro-how-kubernetes-works
   step: start
+  name: start, another node
+  do:
+    - by-hand bind default/web-* worker-1
+  shows: You chose another node
+
+- lab: intro-how-kubernetes-works
+  step: start
   name: start, a stopped runtime
   do:
     - kill runtime/worker-3
