@@ -75,16 +75,20 @@ const IS_NEEDED = {
 
 /**
  * Returns the names that are left out. Whatever fails, is hidden by an exercise, or is selected or highlighted stays.
- * An open part of the control plane, and a reconciliation, need all of its cards.
+ * An open part of the control plane, and a reconciliation, need all of its cards. A reconciliation on a node also needs
+ * the components there.
  *
  * @param {State} state
  * @param {View} view
  * @returns {Set<string>}
  */
 export function omittedOf(state, { omit = [], isPinned = () => false, highlights = [], open = [], reconciliation }) {
-  if (reconciliation) return new Set();
   const names = omit.includes('etcd') ? [...omit, 'etcd-members'] : omit;
   const isInControlPlane = (/** @type {string} */ name) => name === 'etcd-members' || CONTROL_CARDS.includes(name);
-  const possible = names.filter((name) => Object.hasOwn(IS_NEEDED, name) && !(open.length && isInControlPlane(name)));
+  const needsControlPlane = open.length > 0 || Boolean(reconciliation);
+  const needsNodeComponents = Boolean(reconciliation?.place.startsWith('node/'));
+  const isInUse = (/** @type {string} */ name) =>
+    name === 'node-components' ? needsNodeComponents : needsControlPlane && isInControlPlane(name);
+  const possible = names.filter((name) => Object.hasOwn(IS_NEEDED, name) && !isInUse(name));
   return new Set(possible.filter((name) => !IS_NEEDED[name](state, isPinned, highlights)));
 }

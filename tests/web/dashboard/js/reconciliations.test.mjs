@@ -97,3 +97,13 @@ test('a message to a node takes no detour', () => {
     }
   }
 });
+
+test('a reconciliation omits what a lab omits on the nodes, except the components of an actor', () => {
+  const state = fromSnapshot(snapshot({ nodes: 3 }), 0);
+  const omit = ['etcd', 'scheduler', 'node-components', 'node-usage', 'system-pods'];
+  const planAt = (place) => layout(state, 1010, 600, { ...WHOLE, omit, reconciliation: reconciliationAt(place) });
+  assert.deepEqual([...planAt('controllers').omitted], ['node-components', 'node-usage', 'system-pods']);
+  assert.deepEqual(planAt('controllers').nodes[0].parts, []);
+  assert.deepEqual([...planAt('node/worker-1').omitted], ['node-usage', 'system-pods']);
+  assert.equal(planAt('node/worker-1').nodes[0].parts.length, 3);
+});
