@@ -42,5 +42,6 @@ class NoticeConsumer(ReportingConsumer):
         """A page reports the step that it shows, and whether any change can affect it."""
         await super().receive(text_data=text_data, bytes_data=bytes_data)
         if shown := SHOWN_STEP.fullmatch(text_data or ""):
+            has_changed = self.step_digest not in (None, shown[2])
             self.is_step_volatile, self.step_digest = shown[1] == "volatile", shown[2]
-            self.on_step()
+            self.on_step(has_changed=has_changed)

@@ -126,6 +126,22 @@ async def test_the_report_of_a_paused_lab_expires_only_with_a_step_that_its_page
         assert reporter._pause == ROUTINE
 
 
+async def test_a_changed_step_renews_the_line_above_the_diagram_at_once(monkeypatch):
+    world = await sync_to_async(web_cluster)()
+    await sync_to_async(inject)(world, "kill scheduler")
+    reporter = Reporter(SimpleNamespace(server=SimpleNamespace(cluster_id=world.cluster.pk)))
+    reporter.task.cancel()
+    socket = NoticeConsumer()
+    socket.broadcast, socket.viewer = object(), Viewer(Subscriber(), frozenset)
+    monkeypatch.setitem(consumer._reporters, socket.broadcast, reporter)
+    reporter.viewers.add(socket.viewer)
+    with in_virtual_time(world):
+        await reporter._report()
+    for digest, pause in (("a", ROUTINE), ("a", ROUTINE), ("b", URGENT)):
+        await socket.receive(f"step tracked {digest}")
+        assert reporter._pause == pause
+
+
 async def test_notices_appear_when_a_step_stops_hiding_its_cause(monkeypatch):
     world = await sync_to_async(ignored_volume)()
     experiment = await ChaosExperiment.objects.acreate(cluster=world.cluster, began=world.now, hides=[CAUSES])

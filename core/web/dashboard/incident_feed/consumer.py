@@ -32,12 +32,14 @@ class ReportingConsumer(ClusterConsumer):
         if self.broadcast and self.viewer and text_data == HERE:
             _reporters[self.broadcast].invalidate(URGENT)
 
-    def on_step(self) -> None:
-        """The page has loaded a lab's step, which can hide or reveal causes."""
+    def on_step(self, *, has_changed: bool) -> None:
+        """The page has loaded a lab's step, which can hide or reveal causes, and expect the incident that is shown."""
         if self.broadcast and self.viewer:
             self.viewer.reports_steps = True
             reporter, shown = _reporters[self.broadcast], self.viewer.last_message
-            if reporter.hides_causes or '"problems":' in shown or '"notices":' in shown:
+            if has_changed and '"headline":' in shown:
+                reporter.invalidate(URGENT)
+            elif reporter.hides_causes or '"problems":' in shown or '"notices":' in shown:
                 reporter.invalidate(ROUTINE)
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
