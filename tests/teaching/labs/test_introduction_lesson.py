@@ -77,9 +77,20 @@ def test_no_step_has_a_command_a_manifest_or_a_terminal():
 
 @pytest.mark.long
 @pytest.mark.django_db(transaction=True)
-def test_a_learner_who_killed_the_api_server_can_get_a_working_cluster():
+@pytest.mark.parametrize("component", ["apiserver", "controller-manager"])
+def test_each_set_up_restarts_a_component_that_the_learner_killed(component):
     with played(FOLDER) as player:
-        shown(player, "kill apiserver")
+        for step in (each for each in player.lab.steps if each.setup):
+            shown(player, f"kill {component}", "run 5s", f"open {step.id}")
+            assert "could not prepare your cluster" not in lesson_of(player.session), step.id
+            assert player.cluster.look().parts[component].runs, step.id
+
+
+@pytest.mark.long
+@pytest.mark.django_db(transaction=True)
+def test_a_learner_who_stopped_etcd_can_get_a_working_cluster():
+    with played(FOLDER) as player:
+        shown(player, "kill etcd-0", "kill etcd-1")
         session = LabSession(player.session.run, player.lab)
         session.go_on()
         assert "could not prepare your cluster" in lesson_of(session)

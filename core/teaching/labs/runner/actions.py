@@ -33,6 +33,7 @@ NAME = re.compile(r"\{([a-z]+)\}")
 TIME = re.compile(r"(\d+(?:\.\d+)?)s")
 PATH = re.compile(r"(?:\.?\w[\w.-]*/)*\.?\w[\w.-]*")
 PATH_MAX = 255
+OR_TRUE = "|| true"
 SHOWN_MAX = 1500  # characters of output in a message
 NOT_FOUND = 127
 
@@ -231,12 +232,20 @@ def _shell(line: str, given: str) -> Do:
     return do
 
 
-def _fault(verb: str, targets: str, given: str) -> Do:
+def _fault(verb: str, text: str, given: str) -> Do:
+    targets = text.removesuffix(OR_TRUE).strip()
+    may_be_declined = text.endswith(OR_TRUE)
+
     def do(context: ActionContext) -> str:
         if not targets:
             raise ActionFailed(NO_TARGET.format(verb=verb))
         words = context.expand(targets).split()
-        return "" if _is_role_so_already(context, verb, words) else context.driver.turn(verb, *words)
+        try:
+            return "" if _is_role_so_already(context, verb, words) else context.driver.turn(verb, *words)
+        except Declined as error:
+            if may_be_declined:
+                return str(error)
+            raise
 
     return do
 
