@@ -18,7 +18,7 @@ from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.solutions.proofs import read_solution
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.preparing import prepare_now
-from tests.support.teaching.labs.small_lessons import played, shown
+from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
 
 FOLDER = CATALOGUE / INTRODUCTION
 WORDS_MAX = 1200
@@ -96,3 +96,16 @@ def test_a_learner_who_stopped_etcd_can_get_a_working_cluster():
         assert "could not prepare your cluster" in lesson_of(session)
         prepare_now(session)
         assert "could not prepare your cluster" not in lesson_of(session)
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize(("layout", "has_files"), [("diagram", False), ("terminal", True)])
+def test_only_a_lab_with_a_terminal_mentions_files_before_it_starts_over(layout, has_files, tmp_path):
+    (tmp_path / "solution.txt").write_text("> begin\nStep 1\n")
+    folder = write_steps(tmp_path, task("objects.pods.size() == 1"), layout=layout, prepare=True)
+    with played(folder) as player:
+        dialogs = re.findall(r'<div class="preparation-dialog".*?</div>', lesson_of(player.session), re.DOTALL)
+    assert len(dialogs) == 2
+    for dialog in dialogs:
+        assert "replaces yours" in dialog
+        assert [word in dialog.lower() for word in ("files", "checkpoint")] == [has_files] * 2

@@ -75,6 +75,11 @@ class Lab:
         return not is_at_least(self.release, "0.5.0")
 
     @property
+    def has_terminal(self) -> bool:
+        """Whether a step can show more than the diagram, so that the student may have files."""
+        return any(step.presentation.layout != "diagram" for step in self.steps)
+
+    @property
     def installation_advice(self) -> str:
         """What the server must install before the lab can start, or an empty string. Show it with `retold`."""
         return installation_advice(self.requires, self.name)
