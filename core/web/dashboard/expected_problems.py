@@ -17,6 +17,12 @@ def split_expected(view: ClusterView, problems: Sequence[Problem]) -> tuple[list
     return [problem for problem in problems if problem not in expected], expected
 
 
+def needs_no_repair(view: ClusterView, subject: str) -> bool:
+    """Return whether the cluster's lab shows the subject's failure only for the student to watch."""
+    failures = hooks.expected_failures(view.cluster)
+    return bool(failures and failures.needs_no_repair(subject))
+
+
 def without_expected(view: ClusterView, ended: Sequence[Ended]) -> Iterator[Ended]:
     """Yield the incidents that have ended, without the problems that the cluster's lab expected."""
     failures = hooks.expected_failures(view.cluster) if ended else None

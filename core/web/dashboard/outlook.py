@@ -25,7 +25,7 @@ from core.lib.language import tr
 from core.linux.network.objects import POLICIES
 from core.simulator.engine.history.skips import active_skip
 from core.simulator.engine.loop.clock_changes import SKIP_SECONDS_MAX
-from core.web.dashboard.expected_problems import split_expected
+from core.web.dashboard.expected_problems import needs_no_repair, split_expected
 from core.web.dashboard.incident_reports import (
     diagram_fields,
     explained_incidents,
@@ -165,6 +165,9 @@ def outlook_fields(view: ClusterView, found: Sequence[Incident] | None = None) -
         return {}
     fields: dict[str, Any] = {"subject": outlook.subject, "headline": outlook.headline, "detail": outlook.detail}
     if outlook.next is None:
+        return fields
+    is_advice = outlook.seconds is None
+    if is_advice and needs_no_repair(view, outlook.subject):
         return fields
     fields["next"] = outlook.next.said
     if outlook.seconds is None or view.is_past:

@@ -180,6 +180,15 @@ def test_a_step_can_ask_for_the_incident_of_a_failure_that_the_lab_expects(write
         assert incidents_after(player, "next") == set()
 
 
+@pytest.mark.parametrize(("fields", "has_advice"), [("", True), ("expected_failures: [node/worker-*]", False)])
+def test_the_line_advises_no_repair_for_a_subject_in_both_lists(fields, has_advice, write):
+    with playing(write(f"expected_incidents: [node/worker-1]\n{fields}")) as player:
+        assert "skip_to" in report_after(player, "run 30s", "kill node/worker-1", "run 20s")
+        report = report_after(player, "run 400s")
+    assert "worker-1 is stopped" in report["headline"]
+    assert ("next" in report) == has_advice
+
+
 @pytest.mark.parametrize(("fields", "has_report"), [("", True), (f"expected_failures: [{WEB}]", False)])
 def test_an_expected_failure_leaves_no_impact_report(write, fields, has_report):
     with playing(write(fields)) as player:

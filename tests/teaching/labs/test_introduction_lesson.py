@@ -16,9 +16,12 @@ from core.teaching.labs.pages.views import column
 from core.teaching.labs.parsing.commands import commands_in
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.solutions.proofs import read_solution
+from core.web.dashboard.outlook import report_of
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.preparing import prepare_now
 from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
+from tests.support.teaching.labs.words import PlayedWorld
+from tests.support.traffic.clusters import view_of
 
 FOLDER = CATALOGUE / INTRODUCTION
 WORDS_MAX = 1200
@@ -109,3 +112,18 @@ def test_only_a_lab_with_a_terminal_mentions_files_before_it_starts_over(layout,
     for dialog in dialogs:
         assert "replaces yours" in dialog
         assert [word in dialog.lower() for word in ("files", "checkpoint")] == [has_files] * 2
+
+
+@pytest.mark.long
+@pytest.mark.django_db(transaction=True)
+def test_the_line_counts_down_and_never_advises_repairing_the_node():
+    def report_after(*commands):
+        shown(player, *commands)
+        return report_of(view_of(PlayedWorld(player.cluster)), may_work=True)
+
+    with played(FOLDER) as player:
+        assert "skip_to" in report_after("open node", "kill node/worker-2", "run 5s")
+        report = report_after("run 80s")
+        assert "was evicted" in report["detail"]
+        assert "next" not in report
+        assert "headline" not in report_after("next")

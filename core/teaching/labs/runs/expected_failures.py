@@ -34,7 +34,9 @@ class ExpectedFailures:
     """The declarations of the steps that a student has opened."""
 
     def __init__(self, lab: Lab, run: LabRun) -> None:
-        self._reported = lab.steps[run.step].expected_incidents if run.step < len(lab.steps) else ()
+        step = lab.steps[run.step] if run.step < len(lab.steps) else None
+        self._reported = step.expected_incidents if step else ()
+        self._intended = step.expected_failures if step else ()
         self._declarations = [each for each in _declarations(lab, run) if each.patterns]
 
     def among(self, view: ClusterView, problems: Iterable[Problem]) -> list[Problem]:
@@ -52,6 +54,10 @@ class ExpectedFailures:
             step_end is None or all(time > start + SLACK for time in log.times_after(step_end.revision, step_end.seq))
             for step_end in self._ends(problem, end)
         )
+
+    def needs_no_repair(self, subject: str) -> bool:
+        """Return whether the current step both reports a subject's failure and expects it."""
+        return all(any(_names(each, subject) for each in patterns) for patterns in (self._reported, self._intended))
 
     def _ends(self, problem: Problem, now: float) -> list[Mark | None]:
         """Return the end of each step that declares the problem and has started by `now`, newest first."""
