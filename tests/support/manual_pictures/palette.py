@@ -26,8 +26,9 @@ def with_one_palette(images: list[Image.Image]) -> list[Image.Image]:
 
 
 def _representatives(colors: list[tuple[int, ...]], count: int) -> list[tuple[int, ...]]:
+    """A median cut would merge a rare color, such as that of a status dot, with a different one."""
     strip = Image.frombytes("RGB", (len(colors), 1), bytes(part for color in colors for part in color))
-    parts = strip.quantize(count).getpalette()
+    parts = strip.quantize(count, Image.Quantize.MAXCOVERAGE).getpalette()
     return [tuple(parts[start : start + 3]) for start in range(0, len(parts), 3)]
 
 
