@@ -5,7 +5,7 @@ from typing import Any
 from django.apps import AppConfig
 from django.conf import settings
 from django.db.models import Model
-from django.db.models.signals import post_delete
+from django.db.models.signals import post_delete, pre_delete, pre_save
 
 from core.lib.kube.unreadable import guard
 from core.lib.kubeadm import keys
@@ -32,11 +32,13 @@ class CoreConfig(AppConfig):
         return super().get_model(RENAMED_MODELS.get(model_name.lower(), model_name), require_ready)
 
     def ready(self) -> None:
-        """Register the engine's hooks, and the receivers that free a deleted cluster's disk space and announce changes."""
+        """Register the engine's hooks, and the receivers that free disk space, revoke credentials and announce changes."""
         from core.models.changes import connect_signals
         from core.models.space import reclaim_after_delete
 
         post_delete.connect(reclaim_after_delete, sender="core.Cluster")
+        pre_save.connect(_revoke_on_leaving, sender="core.TeamMember")
+        pre_delete.connect(_revoke_on_leaving, sender="core.TeamMember")
         connect_signals()
         keys.use(settings.KEYS)
         guard.is_strict = settings.STRICT
@@ -46,6 +48,13 @@ class CoreConfig(AppConfig):
 
 
 # Most processes never call these, so each imports its package on first use.
+
+
+def _revoke_on_leaving(instance: Any, signal: object, raw: bool = False, **arguments: object) -> None:
+    from core.simulator.engine.lifecycle.revocation import revoke_on_leaving
+
+    if instance.pk is not None and not raw:
+        revoke_on_leaving(instance, is_deleted=signal is pre_delete)
 
 
 def _find_kit(digest: str) -> KitFiles | None:

@@ -28,6 +28,7 @@ SUBJECTS: dict[str, Callable[[Any], str]] = {
     "core.Assignment": lambda row: f"class/{row.course_id}",
     "core.OwnPoll": lambda row: f"class/{row.course_id}",
     "core.Enrollment": lambda row: f"student/{row.pk}",
+    "core.TeamMember": lambda row: f"student/{row.enrollment_id}",
     "core.DemoRun": lambda row: f"demo/{row.cluster_id}",
     "core.ViewLink": lambda row: f"link/{row.pk}",
     "auth.User": lambda row: f"user/{row.pk}",

@@ -129,7 +129,7 @@ def disconnect_claims(enrollment: Enrollment) -> None:
     """Disconnect the campus accounts that have only an editable claim to an entry whose owner has now given proof."""
     deleted, _ = enrollment.identities.filter(basis=Identity.Basis.CLAIM).delete()
     if deleted:
-        runs.revoke_credentials(enrollment.students.all())
+        runs.revoke_all_credentials(enrollment)
 
 
 def _named(course: Course, key: str) -> list[Enrollment]:
@@ -205,7 +205,7 @@ def reset_word(enrollment: Enrollment) -> None:
     enrollment.browser = "" if enrollment.is_on_roster else enrollment.browser
     enrollment.save(update_fields=["word", "browser"])
     if enrollment.is_on_roster or enrollment.identities.exists():
-        runs.revoke_credentials(enrollment.students.all())
+        runs.revoke_all_credentials(enrollment)
 
 
 def rename(enrollment: Enrollment, name: str, student_id: str) -> None:

@@ -5,18 +5,17 @@ The cluster's name is derived from the student, so the next start finds what a c
 
 from contextlib import AbstractContextManager, suppress
 
-from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.http import Http404
 from django.utils.crypto import salted_hmac
 
 from core.lib.language import retold, tr
-from core.models import ApiToken, Assignment, AssignmentWork, Cluster, Enrollment, Exam
+from core.models import Assignment, AssignmentWork, Cluster, Enrollment, Exam
 from core.models.refusals import NotWritable
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
-from core.simulator.engine.lifecycle import suspension
+from core.simulator.engine.lifecycle import revocation, suspension
 from core.simulator.engine.loop.control import pause
 from core.teaching.classroom import dates, scores, step_checks, waiting
 from core.teaching.classroom.faults import assignment_faults
@@ -149,11 +148,13 @@ def _start(work: AssignmentWork) -> None:
 
 def revoke_credentials(works: QuerySet[AssignmentWork]) -> None:
     """End access to these students' clusters from outside. A student who is signed in can get new credentials."""
-    owned = Cluster.objects.filter(Q(student__in=works) | Q(other_students__in=works))
-    cluster_ids = set(owned.values_list("pk", flat=True))
-    with turn(), transaction.atomic():
-        Cluster.note(cluster_ids, credentials_revoked=WallClock().wall())
-        ApiToken.objects.filter(cluster__in=cluster_ids).delete()
+    revocation.revoke_credentials(Cluster.objects.filter(Q(student__in=works) | Q(other_students__in=works)))
+
+
+def revoke_all_credentials(enrollment: Enrollment) -> None:
+    """Do the same for all clusters of one person, including those of their teams."""
+    revoke_credentials(enrollment.students.all())
+    revocation.revoke_credentials(Cluster.objects.filter(team__members__enrollment=enrollment))
 
 
 def delete(work: AssignmentWork) -> None:
