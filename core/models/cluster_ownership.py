@@ -76,6 +76,21 @@ def is_for_students(cluster_id: int) -> bool:
     return ownership is not None and ownership.is_for_students
 
 
+def is_held(cluster: str) -> bool:
+    """Return whether the cluster with this name is a team's, and its live drill does not run now."""
+    return live_drill_state(cluster) not in (None, LiveDrill.State.RUNNING)
+
+
+def is_in_paused_live_drill(cluster: str) -> bool:
+    """Return whether the cluster with this name is a team's, and its live drill waits to start or to resume."""
+    return live_drill_state(cluster) in (LiveDrill.State.STARTING, LiveDrill.State.PAUSED)
+
+
+def live_drill_state(cluster: str) -> str | None:
+    """Return the state of the live drill in which a team has the cluster with this name, or None."""
+    return next((state for (state,) in _state(cluster)), None)
+
+
 def member_in(cluster: str, enrollment_id: int) -> TeamMember | None:
     """Return the student's place in the team whose cluster has this name, with the team and its live drill."""
     for member in _membership(cluster, enrollment_id):
@@ -147,6 +162,11 @@ def _links_named(name: str) -> QuerySet[Cluster, tuple[Any, ...]]:
 @prepared
 def _membership(cluster: str, enrollment_id: int) -> QuerySet[TeamMember]:
     return TeamMember.objects.filter(enrollment_id=enrollment_id, team__cluster__name=cluster)
+
+
+@prepared
+def _state(cluster: str) -> QuerySet[LiveDrill, tuple[str]]:
+    return LiveDrill.objects.filter(teams__cluster__name=cluster).values_list("state")
 
 
 @prepared

@@ -11,6 +11,7 @@ from django.db.models import Q, QuerySet
 from core.models.classroom import AssignmentWork, Enrollment
 from core.models.drills import Exam
 from core.models.homes import StudentHome
+from core.models.live_drills import TeamMember
 from core.models.prepared import prepared
 
 
@@ -41,8 +42,9 @@ def closing_exam(exams: Sequence[RunningExam], work_id: int | None = None) -> Ru
 
 
 def is_closed_by_exam(cluster_id: int, wall: float) -> bool:
-    """Return whether the cluster belongs to work that its student's exam closes."""
-    owners = _owner(cluster_id) or _owner_of_other(cluster_id)
+    """Return whether the cluster belongs to work that its student's exam closes, or to the team of such a student."""
+    owners: Sequence[tuple[int | None, int]] = _owner(cluster_id) or _owner_of_other(cluster_id)
+    owners = owners or [(None, enrollment_id) for (enrollment_id,) in _members(cluster_id)]
     return any(closing_exam(running_exams([enrollment_id], wall), work_id) for work_id, enrollment_id in owners)
 
 
@@ -54,6 +56,11 @@ def _unended(enrollment_id: int) -> QuerySet[Exam, tuple[Any, ...]]:
     return Exam.objects.filter(student__enrollment__in=person, ended=None).values_list(
         "deadline", "heartbeat", "is_paused", "pk", "student", "student__classroom", "student__classroom__is_open_book"
     )
+
+
+@prepared
+def _members(cluster_id: int) -> QuerySet[TeamMember, tuple[int]]:
+    return TeamMember.objects.filter(team__cluster=cluster_id).values_list("enrollment")
 
 
 @prepared

@@ -12,11 +12,13 @@ from typing import Any
 from django.db import DatabaseError, close_old_connections
 
 from core import background
+from core.journal.actors import STUDENT
 from core.lib.language import language, marked, speaking, tr
 from core.linux.kernel.encoding import from_text
 from core.linux.kernel.filesystem import FileSystem
 from core.linux.network.addresses import WEB_HOST
 from core.models import Cluster, Component, DemoRun, Home
+from core.models.cluster_ownership import is_held, live_drill_state
 from core.models.exam_pause import TASK_INFIX, is_exam_task, is_home_locked, is_in_locked_exam
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -49,6 +51,7 @@ NOT_STORED = marked("the database does not respond, so the changes to your files
 BATCH_SECONDS = RETRY_SECONDS = 1.0
 PAUSE_POLL_SECONDS = 1.0
 WAITING = marked("this command waits until the exam resumes or has been collected")
+WAITING_FOR_LIVE_DRILL = marked("this command waits until your instructor resumes the live drill")
 READ_ONLY = marked(
     "your home directory is read-only while your exam is paused or being collected, so your changes were discarded"
 )
@@ -93,6 +96,7 @@ class Workstation:
         self._terminals = 0  # including those that are starting
         self._batches: asyncio.Task[None] | None = None
         self._is_exam = TASK_INFIX in cluster.name  # until the database says otherwise
+        self._is_of_team = False
         self._has_new_lines = self._needs_batch = False
         self.save_error = ""  # why the changes of the last slice were not stored
         self._not_stored = tr(NOT_STORED)
@@ -103,10 +107,12 @@ class Workstation:
         """Start a shell, and the workstation if it does not run yet. Raises TooManyTerminals or Stopped."""
         nodes, kit = await in_thread(lambda: (node_names(cluster), current_kit(cluster)))
         notice = "" if kit else await in_thread(partial(missing_kit_notice, cluster))
+        is_in_live_drill = cluster.guest and await in_thread(partial(live_drill_state, cluster.name)) is not None
         found = _workstations.get((home_id, cluster.pk))
         if found is None or found.runner.is_stopped:
             found = _workstations[home_id, cluster.pk] = cls(cluster, login, home_id, nodes)
         found.downloads.kit = kit
+        found._is_of_team = is_in_live_drill and login == STUDENT
         return found, await found._start_shell(notice)
 
     async def detach(self, tty: Tty) -> None:
@@ -313,11 +319,12 @@ class Workstation:
             self._start(self._connect(kernel.new_connections.pop(0)))
 
     async def _run_client(self, client: ClientProcess) -> None:
-        """A script needs no input, so it could otherwise change the cluster while the exam's timer is stopped."""
-        is_locked = partial(is_in_locked_exam, self.cluster.name)
-        if TASK_INFIX in self.cluster.name and await in_thread(is_locked):
+        """A script needs no input, so it could otherwise change the cluster while an exam or a live drill is paused."""
+        check, why = (is_held, WAITING_FOR_LIVE_DRILL) if self._is_of_team else (is_in_locked_exam, WAITING)
+        is_locked = partial(check, self.cluster.name)
+        if (self._is_of_team or TASK_INFIX in self.cluster.name) and await in_thread(is_locked):
             with suppress(OSError):
-                await client.write_error(f"cluster-viz: {tr(WAITING)}\n".encode())
+                await client.write_error(f"cluster-viz: {tr(why)}\n".encode())
             while await in_thread(is_locked):
                 await asyncio.sleep(PAUSE_POLL_SECONDS)
         await run_client(client)

@@ -37,7 +37,7 @@ class RoutePolicy:
     clock_actions          the same, but only for these values of the parameter `deed`
     open_to_teams          a team can write to its cluster while its live drill runs; other writes are refused
     team_actions           the same, but only for these values of the parameter `deed`
-    debrief_actions        the values of `deed` that a team can still send after the end of its live drill
+    debrief_actions        the values of `deed` that a team can send only after the end of its live drill
     deletes_cluster        a POST deletes the cluster, which a live drill still needs
     reveals_seed           a student cannot download it while the seed is worth points
     is_terminal            it is a socket that runs commands, so it counts as a write

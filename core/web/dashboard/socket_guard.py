@@ -3,6 +3,7 @@
 After a share link is revoked, a user logs out or a student leaves, messages pass for at most `RECHECK_SECONDS`.
 If the announcement of that change arrives (`core.models.changes`), the next message is checked.
 During a student's exam, the feeds of other work close. Its terminals only wait, so that they keep unsaved files.
+A team's terminals wait while its live drill is paused, and close when it ends.
 """
 
 import asyncio
@@ -26,6 +27,7 @@ from django.utils.module_loading import import_string
 
 from core import background
 from core.models import changes
+from core.models.cluster_ownership import is_in_paused_live_drill
 from core.models.exam_pause import is_in_locked_exam
 from core.models.running_exams import RunningExam
 from core.web.common.access.links import COOKIE, embedded_link_at, link_at
@@ -45,6 +47,8 @@ RECHECK_SECONDS = 5.0  # the next message after this time triggers a new permiss
 WAIT_SECONDS = 1.0  # for which a message sleeps at a time during an exam
 FORBIDDEN = 4403  # close code
 CLOSE = {"type": "websocket.close", "code": FORBIDDEN}
+LIVE_DRILL_ENDED = 4410  # close code
+CLOSE_AFTER_LIVE_DRILL = {"type": "websocket.close", "code": LIVE_DRILL_ENDED}
 SHUT = {"type": "websocket.send", "text": '{"t": "shut"}'}  # so the page does not try again
 
 # Separate from the feed's threads, where a handshake would time out behind the snapshots of a whole class.
@@ -65,7 +69,10 @@ def guarded(application: Application) -> Any:
         visitor = await in_thread(lambda: admitted(scope), _threads)
         exam = await in_thread(lambda: _access(scope)[1], _threads) if visitor is None else None
         if exam and not route_policy(_route_of(scope)).is_terminal:
-            await same_origin_only(partial(_announce_exam, exam))(scope, receive, send)
+            await same_origin_only(partial(_explain_and_close, _shut_during(exam), CLOSE))(scope, receive, send)
+            return
+        if visitor and await in_thread(partial(_is_after_live_drill, scope, visitor), _threads):
+            await same_origin_only(partial(_explain_and_close, SHUT, CLOSE_AFTER_LIVE_DRILL))(scope, receive, send)
             return
         if visitor is None:
             await receive()  # "websocket.connect": ASGI allows no reply before it
@@ -89,25 +96,38 @@ def _is_read_only(scope: Scope, visitor: Visitor) -> bool:
 
 def _subjects(scope: Scope, visitor: Visitor) -> list[str]:
     session = changes.session_subject(scope["cookies"].get(settings.SESSION_COOKIE_NAME, ""))
-    return [session, *(changes.subject_of(row) for row in (visitor.user, visitor.enrollment, visitor.link) if row)]
+    rows = visitor.user, visitor.enrollment, visitor.link, visitor.member and visitor.member.live_drill.course
+    return [session, *(changes.subject_of(row) for row in rows if row)]
 
 
-async def _announce_exam(exam: RunningExam, scope: Scope, receive: Receive, send: Send) -> None:
-    """Accept a feed only to say why it closes. A page cannot read the reason for a refused handshake."""
+def _is_after_live_drill(scope: Scope, visitor: Visitor) -> bool:
+    """Return whether the socket is a terminal in a cluster whose results are final."""
+    found = _route_of(scope)
+    if not route_policy(found).is_terminal:
+        return False
+    holder = visitor.member or visitor.reviewed(cluster_in(found))
+    return holder is not None and holder.live_drill is not None and holder.live_drill.is_over
+
+
+async def _explain_and_close(reason: Message, close: Message, scope: Scope, receive: Receive, send: Send) -> None:
+    """Accept a socket only to say why it closes. A page cannot read the reason for a refused handshake."""
     await receive()
     with suppress(Disconnected):
-        for message in ({"type": "websocket.accept"}, _shut_during(exam), CLOSE):
+        for message in ({"type": "websocket.accept"}, reason, close):
             await send(message)
 
 
 async def _pausable(scope: Scope, visitor: Visitor, receive: Receive) -> Receive:
-    """Only the terminals of an exam pay for the checks."""
+    """Only the terminals of an exam or a team pay for the checks."""
     found, work = _route_of(scope), visitor.work
-    if work is None or not route_policy(found).is_terminal:
+    if not route_policy(found).is_terminal:
         return receive
-    if not await in_thread(work.exams.exists, _threads):
+    if visitor.member is not None:
+        is_paused = partial(is_in_paused_live_drill, cluster_in(found))
+    elif work is not None and await in_thread(work.exams.exists, _threads):
+        is_paused = partial(is_in_locked_exam, cluster_in(found))
+    else:
         return receive
-    is_paused = partial(is_in_locked_exam, cluster_in(found))
     return PausedInput(receive, lambda: in_thread(is_paused, _threads)).receive
 
 
@@ -156,6 +176,9 @@ class GuardedSocket:
                 self.is_shut = True
                 await self.ends[1](_shut_during(exam) if exam else SHUT)
                 await self.ends[1](CLOSE)
+            elif visitor and await in_thread(partial(_is_after_live_drill, self.scope, visitor), _threads):
+                self.is_shut = True
+                await self.ends[1](CLOSE_AFTER_LIVE_DRILL)
         return not self.is_shut
 
     def _recheck(self) -> tuple[Visitor | None, RunningExam | None]:

@@ -9,6 +9,7 @@ const wellFormed = (key, value) => (typeof value === 'string' ? value.toWellForm
 const refusal = (code) => ({
   4403: tr('You no longer have access to this cluster.'),
   4404: tr('The cluster no longer exists.'),
+  4410: tr('The live drill has ended, so its terminals are closed.'),
   4429: tr('Too many terminals are open. Close one, and press Enter.'),
 })[code];
 

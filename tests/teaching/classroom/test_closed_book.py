@@ -98,7 +98,7 @@ def quick_checks(monkeypatch):
 
 def test_every_other_route_explains_and_links_to_the_exam(settings, monkeypatch):
     allow_embedding(settings)
-    monkeypatch.setattr(rate_limits.rates, "allow", lambda _: True)
+    monkeypatch.setattr(rate_limits.rates, "allow", lambda *_: True)
     site = Site()
     exam, browser, paths = start_exam(site.student.enrollment), site.browsers["student"], site.http_paths()
     for name in {route.name for route in HTTP_ROUTES} - OPEN_ROUTES:

@@ -43,6 +43,11 @@ def find(digest: str) -> ApiToken | None:
     return ApiToken(**fields) if revocation == _last_revocation(fields["cluster_id"]) else None
 
 
+def is_of_running_command(token: str) -> bool:
+    """Return whether a command in one of this host's terminals has the token."""
+    return bool(_read(_folder() / hashlib.sha256(token.encode()).hexdigest()))
+
+
 def digests() -> set[str]:
     """Return the digests of this host's tokens."""
     return {path.name for path in _folder().glob("*")}

@@ -32,6 +32,7 @@ class Incoming:
     accepts_chunks: bool = False  # whether a long list can be a stream
     delay: float = 0.0  # wall seconds that its response waits for an overloaded API server; set after authentication
     student_cluster: int | None = None  # the ID of the cluster, if its student's exam can refuse or end this request
+    credentials_revoked: float | None = None  # that cluster's field when the request arrived
 
     def header(self, name: bytes) -> str:
         """The first header of that name, or an empty string."""

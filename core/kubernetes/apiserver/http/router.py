@@ -13,6 +13,7 @@ from typing import NamedTuple, TypeVar
 from django.conf import settings
 from django.db import InterfaceError, OperationalError, connection
 
+from core.kubernetes.apiserver.access import command_tokens
 from core.kubernetes.apiserver.access.authentication import home_of
 from core.kubernetes.apiserver.access.authorization import Attributes, authorize
 from core.kubernetes.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
@@ -30,7 +31,8 @@ from core.kubernetes.apiserver.processing.batcher import Batcher
 from core.kubernetes.apiserver.processing.trace import Stage
 from core.lib.kube.errors import ApiError, Forbidden, NotFound, TooManyRequests, Unauthorized, Unavailable
 from core.lib.kube.requests import Request, User
-from core.models import Cluster
+from core.models import Cluster, LiveDrill
+from core.models.cluster_ownership import live_drill_state
 from core.models.exam_pause import is_in_ending_exam, is_in_paused_exam
 from core.models.refusals import NotWritable
 from core.models.running_exams import is_closed_by_exam
@@ -41,6 +43,9 @@ NO_DATABASE = "the cluster database is not responding; try again"
 EXAM_ENDING = "cluster-viz: the exam has ended; wait until your work is saved"
 EXAM_PAUSED = "cluster-viz: your instructor has paused the exam; wait until it resumes"
 EXAM_RUNNING = "cluster-viz: your other work is closed until your exam ends; return to the exam in your browser"
+TEAMMATE_IN_EXAM = "cluster-viz: a member of your team is taking an exam; until it ends, use the terminal on the page"
+LIVE_DRILL_PAUSED = "cluster-viz: your instructor has paused the live drill; wait until it resumes"
+LIVE_DRILL_ENDED = "cluster-viz: the live drill has ended"
 HEALTH_CHECKS = (("healthz",), ("livez",), ("readyz",))
 WHERE = "this port serves the Kubernetes API; the API of each cluster is at /clusters/NAME"
 
@@ -129,27 +134,47 @@ class Router:
         entry = self.directory.find(name)
         if entry.cluster.guest:  # Pods call `ask_cluster` directly, so they keep working during an exam
             incoming.student_cluster = entry.cluster.pk
+            incoming.credentials_revoked = entry.cluster.credentials_revoked
         return self.ask_cluster(entry, parts, incoming, pretty)
 
     def must_end(self, incoming: Incoming) -> bool:
-        """Return whether an exam now closes the cluster of an open stream. A database error ends no stream."""
-        return self._guarded(incoming, partial(self._is_closed, incoming)) is True
+        """Return whether an exam or a revocation now closes an open stream. A database error ends no stream."""
+        return self._guarded(incoming, partial(self._has_lost_access, incoming)) is True
 
-    def _is_closed(self, incoming: Incoming) -> bool:
-        cluster_id = incoming.student_cluster
-        return cluster_id is not None and is_closed_by_exam(cluster_id, self.identities.wall())
+    def _has_lost_access(self, incoming: Incoming) -> bool:
+        if incoming.student_cluster is None:
+            return False
+        cluster = Cluster.read(incoming.student_cluster)
+        is_revoked = cluster.credentials_revoked != incoming.credentials_revoked and not _is_from_terminal(incoming)
+        return is_revoked or bool(self._closed_by_exam(cluster, incoming))
+
+    def _closed_by_exam(self, cluster: Cluster, incoming: Incoming) -> str:
+        """A team's kubeconfigs name no student, so one member's exam closes all. Terminals have their own guard."""
+        if incoming.student_cluster is None or not is_closed_by_exam(cluster.pk, self.identities.wall()):
+            return ""
+        if live_drill_state(cluster.name) is None:
+            return EXAM_RUNNING
+        return "" if _is_from_terminal(incoming) else TEAMMATE_IN_EXAM
+
+    def _check_live_drill(self, cluster: Cluster, incoming: Incoming) -> None:
+        """Raise Forbidden unless the live drill runs. An instructor can always read, and can write until the end."""
+        state = live_drill_state(cluster.name)
+        is_over = state in (LiveDrill.State.DEBRIEF, LiveDrill.State.FINISHED)
+        if state in (None, LiveDrill.State.RUNNING):
+            return
+        if not _has_staff_token(incoming) or (is_over and incoming.method != "GET"):
+            raise Forbidden(LIVE_DRILL_ENDED if is_over else LIVE_DRILL_PAUSED)
 
     def _check_exams(self, cluster: Cluster, user: User, incoming: Incoming) -> None:
         """Raise Forbidden if an exam closes this cluster of a student."""
-        has_staff_token = incoming.header(b"authorization").startswith(f"Bearer {INSTRUCTOR_PREFIX}")
-        if has_staff_token and not incoming.certificate:  # `user.is_instructor` needs a lab run
+        if _has_staff_token(incoming):
             incoming.student_cluster = None
         if cluster.paused and not user.is_instructor and is_in_paused_exam(cluster.name):
             raise Forbidden(EXAM_PAUSED)
         if is_in_ending_exam(cluster.name):
             raise Forbidden(EXAM_ENDING)
-        if self._is_closed(incoming):
-            raise Forbidden(EXAM_RUNNING)
+        if why := self._closed_by_exam(cluster, incoming):
+            raise Forbidden(why)
 
     def ask_cluster(self, entry: Entry, parts: tuple[str, ...], incoming: Incoming, pretty: bool) -> Answer | Write:
         """Authenticate, rate-limit and route a request to one cluster. `parts` is the path below `/clusters/NAME`."""
@@ -163,6 +188,8 @@ class Router:
             raise
         if not self.rates.allow(entry.cluster):  # after authentication, so rejected clients use no tokens
             return too_many_requests()
+        if entry.cluster.paused and incoming.student_cluster is not None:
+            self._check_live_drill(entry.cluster, incoming)
         if entry.cluster.guest:
             self._check_exams(entry.cluster, user, incoming)
         if entry.queue_wait and parts[:1] not in HEALTH_CHECKS:
@@ -210,3 +237,13 @@ def too_many_requests() -> Response:
     refusal.headers.append((b"retry-after", str(RETRY_AFTER).encode()))
     refusal.held = HELD
     return refusal
+
+
+def _has_staff_token(incoming: Incoming) -> bool:
+    """Unlike `User.is_instructor`, this needs no lab run. A certificate would have authenticated the request instead."""
+    return incoming.header(b"authorization").startswith(f"Bearer {INSTRUCTOR_PREFIX}") and not incoming.certificate
+
+
+def _is_from_terminal(incoming: Incoming) -> bool:
+    token = incoming.header(b"authorization").removeprefix("Bearer ")
+    return not incoming.certificate and command_tokens.is_of_running_command(token)

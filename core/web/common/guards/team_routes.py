@@ -12,7 +12,7 @@ from core.models.live_drills import DOING_NOTHING
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import Visitor
 from core.web.common.guards.permissions import moves_clock, required
-from core.web.common.policies import RoutePolicy, route_policy
+from core.web.common.policies import route_policy
 
 NOT_FOR_TEAMS = marked("this is unavailable in a live drill")
 ONLY_FROM_CONSOLE = marked("this cluster belongs to a live drill; use the class console to control all teams together")
@@ -37,15 +37,12 @@ def _refusal_for_member(live: LiveDrill, found: ResolverMatch, method: str) -> s
     policy = route_policy(found)
     if method in READS:
         return NOT_FOR_TEAMS if policy.reveals_seed else ""
-    if not _is_open_to_teams(policy, found):
-        return NOT_FOR_TEAMS
+    action = found.kwargs.get("deed")
     if live.is_over:
-        return "" if found.kwargs.get("deed") in policy.debrief_actions else ENDED
+        return "" if action in policy.debrief_actions else ENDED
+    if not policy.open_to_teams and action not in policy.team_actions:
+        return NOT_FOR_TEAMS
     return "" if live.state == LiveDrill.State.RUNNING else PAUSED
-
-
-def _is_open_to_teams(policy: RoutePolicy, found: ResolverMatch) -> bool:
-    return policy.open_to_teams or found.kwargs.get("deed") in (*policy.team_actions, *policy.debrief_actions)
 
 
 def _refusal_for_staff(team: Team, found: ResolverMatch, method: str) -> str:
