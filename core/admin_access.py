@@ -9,6 +9,7 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 
 from core.models import Cluster, Course, Upload
+from core.models.cluster_ownership import unclaimed_clusters
 from core.web.common.access import staff
 
 TO_COURSE = {
@@ -26,14 +27,15 @@ def visible_rows(request: HttpRequest, rows: QuerySet[Any]) -> QuerySet[Any]:
     """Leave out the classes that the user does not teach, with their students and clusters."""
     assert isinstance(request.user, User), "Django admin requires a login"
     courses = staff.closed_courses(request.user, staff.StaffRole.CO_TEACHER)
-    forks = staff.closed_forks(request.user)
-    if not courses and not forks.exists():
+    forks, unclaimed = staff.closed_forks(request.user), unclaimed_clusters()
+    if not courses and not forks.exists() and not unclaimed.exists():
         return rows
     keys = {field.name for field in rows.model._meta.concrete_fields if field.is_relation}
     rules = (
         (Course, TO_COURSE, courses),
         (Cluster, TO_CLUSTER, staff.clusters_in(courses)),
         (Cluster, TO_CLUSTER, forks),
+        (Cluster, TO_CLUSTER, unclaimed),
     )
     for model, lookups, closed in rules:
         for lookup in ["pk"] if rows.model is model else [lookups[key] for key in keys & lookups.keys()]:

@@ -8,7 +8,7 @@ from django.core.management.base import CommandError
 
 from core.lib.kube.errors import ApiError
 from core.management.commands._command import ClusterCommand, named, save
-from core.models import AssignmentWork
+from core.models.cluster_ownership import is_for_students
 from core.simulator.processes.wakeups import line
 from core.teaching.classroom import courses
 from core.teaching.kit_check.report import check_kit
@@ -82,7 +82,7 @@ class Command(ClusterCommand):
             attach_to_class(course, store(kit))
         else:
             line()
-            if AssignmentWork.owning((cluster := named(name)).pk):
+            if is_for_students((cluster := named(name)).pk):
                 raise CommandError(f"{name} is a student's cluster, which has the kit of its class; use --class")
             attach_to_cluster(cluster, store(kit))
         for notice in notices_of(kit):

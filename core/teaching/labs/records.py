@@ -57,6 +57,7 @@ class Record:
     preparation   the unfinished request to prepare the step; `preparation_error` says why the last one failed
     prepared      the journal position of the step's last preparation, or 0
     old_files     of the first step: the modification time of each goal's file that existed before the run
+    homes    of a team's ticket: the home directories that have received its files
     supplied_files, backups  what the run's last preparation did in the home directory
     """
 
@@ -87,6 +88,7 @@ class Record:
     files: dict[str, str] = field(default_factory=dict)
     baseline: list[list[str]] = field(default_factory=list)
     home: int | None = None
+    homes: list[int] = field(default_factory=list)
     follows_repair: bool = False
     is_abandoned: bool = False
     notes: list[str] = field(default_factory=list)

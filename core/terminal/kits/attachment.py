@@ -7,7 +7,7 @@ A student's cluster follows its class.
 from contextlib import suppress
 
 import orjson
-from django.db.models import ProtectedError, Q, QuerySet
+from django.db.models import ProtectedError, QuerySet
 
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.runtime.descriptions.configmaps import DIGEST_KEY, KIT, SHARED_NAMESPACE, shared_configmaps
@@ -16,7 +16,8 @@ from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import APISERVER, Request
 from core.lib.language import marked, tr
-from core.models import AssignmentWork, Cluster, ClusterObject, Course, HomeFile, StoredKit
+from core.models import Cluster, ClusterObject, Course, HomeFile, StoredKit
+from core.models.cluster_ownership import ownership_of
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.terminal.kits.aliases import for_exercise
@@ -48,7 +49,9 @@ def attach_to_class(course: Course, digest: str | None) -> None:
 
 def attach_to_cluster(cluster: Cluster, digest: str | None) -> None:
     """Replace or remove the kit of a cluster. Raises ApiError."""
-    is_exercise = _works_of(cluster).exclude(classroom__kind=EMPTY_CLUSTER).exists()
+    ownership = ownership_of(cluster.pk)
+    is_empty_cluster = ownership and ownership.work and ownership.work.classroom.kind == EMPTY_CLUSTER
+    is_exercise = ownership is not None and ownership.is_for_students and not is_empty_cluster
     configmaps = kit_configmaps(digest, is_exercise=is_exercise)
     requests = [Request("create", "configmaps", SHARED_NAMESPACE, body=body, user=APISERVER) for body in configmaps]
     if _configmaps().filter(cluster=cluster).exists():
@@ -61,8 +64,10 @@ def attach_to_cluster(cluster: Cluster, digest: str | None) -> None:
 def current_kit(cluster: Cluster) -> Kit | None:
     """Return a cluster's kit. If the class has changed its kit, also update the cluster's image descriptions."""
     digest = next(iter(_digests(_configmaps().filter(cluster=cluster))), None)
-    for of_class in _works_of(cluster).values_list("classroom__course__kit", flat=True)[:1]:
-        if of_class != digest:
+    ownership = ownership_of(cluster.pk)
+    if ownership and ownership.course and ownership.is_for_students:
+        of_class = ownership.course.kit_id
+        if of_class != digest and ownership.team is None:  # teams keep the images with which they all started
             with suppress(ApiError):  # without a quorum, the files still work
                 attach_to_cluster(cluster, of_class)
         digest = of_class
@@ -83,10 +88,6 @@ def delete_unused_kits() -> None:
     if unused.exists():
         with suppress(ProtectedError), turn():
             unused.exclude(pk__in=_digests(_configmaps())).delete()
-
-
-def _works_of(cluster: Cluster) -> QuerySet[AssignmentWork]:
-    return AssignmentWork.objects.filter(Q(cluster=cluster) | Q(other_clusters=cluster))
 
 
 def _configmaps() -> QuerySet[ClusterObject]:

@@ -1,6 +1,7 @@
 """Copies the files of a drill's set-up into the learner's home directory, and reads that directory for a check.
 
 The record of the run's ticket has the set-up's `files`, and the id of the `home` that received them.
+In a team's run, `homes` has the id of each member's.
 """
 
 from base64 import b64decode, b64encode
@@ -11,7 +12,8 @@ from django.db.models import Q
 
 from core.linux.kernel.encoding import from_bytes, to_bytes
 from core.linux.kernel.inodes import DIRECTORY, Inode, Tree
-from core.models import AssignmentWork, Cluster, Exam, ExamTask, Home, LabRun, StudentHome
+from core.models import AssignmentWork, Cluster, Exam, ExamTask, Home, LabRun, StudentHome, Team
+from core.models.cluster_ownership import ownership_of
 from core.models.turns import turn
 from core.terminal.workstation.home import HomeDirectory, home_of_student, home_of_user
 from core.terminal.workstation.image import UID
@@ -37,9 +39,12 @@ def decode_files(encoded: Mapping[str, str]) -> Tree:
 
 
 def learner_files(run: LabRun) -> Tree:
-    """Return the learner's home directory as it is now."""
-    home_id = _home_of(run)
-    return {} if home_id is None else _load(home_id).files()
+    """Return the learner's home directory as it is now. Of each file in a team's homes, the newest version counts."""
+    if (home_id := _home_of(run)) is not None:
+        return _load(home_id).files()
+    members = StudentHome.objects.filter(student__memberships__team__cluster=run.cluster_id).order_by("home")
+    files = [each for home_id in members.values_list("home", flat=True) for each in _load(home_id).files().items()]
+    return dict(sorted(files, key=lambda each: each[1].mtime))
 
 
 def home_revision(run: LabRun) -> tuple[int, int] | None:
@@ -55,8 +60,8 @@ def learner_home_id(run: LabRun) -> int | None:
 def learner_home(run: LabRun, *, creates: bool) -> HomeDirectory | None:
     """Return the learner's home directory. A student who has opened no terminal has none, unless this `creates` it."""
     home_id = _home_of(run)
-    if home_id is None and creates and (work := AssignmentWork.owning(run.cluster_id)):
-        home_id = home_of_student(work.enrollment)
+    if home_id is None and creates and (ownership := ownership_of(run.cluster_id)) and ownership.work:
+        home_id = home_of_student(ownership.work.enrollment)
     return None if home_id is None else _load(home_id)
 
 
@@ -131,16 +136,37 @@ def attach_home(cluster: Cluster, home_id: int) -> None:
     run = LabRun.objects.filter(cluster=cluster).first()
     if run is None or run.steps.get(TICKET, {}).get("home", home_id) == home_id:
         return
-    has_owner = cluster.owner_id is not None or AssignmentWork.owning(cluster.pk) is not None
-    if not has_owner or _home_of(run) == home_id:
+    ownership = ownership_of(cluster.pk)
+    has_owner = cluster.owner_id is not None or (ownership is not None and ownership.is_for_students)
+    if ownership is not None and ownership.team is not None:
+        _provide_to_member(run, ownership.team, home_id)
+    elif not has_owner or _home_of(run) == home_id:
         provide_files(run, home_id)
+
+
+def _provide_to_member(run: LabRun, team: Team, home_id: int) -> None:
+    """A student gets the files once in a live drill, so that a change of team overwrites no work."""
+    files = run.steps[TICKET].get("files")
+    is_member = StudentHome.objects.filter(home=home_id, student__memberships__team=team).exists()
+    if not files or not is_member or are_used_by_exam(files, home_id):
+        return
+    with turn(), transaction.atomic():
+        run.steps = LabRun.objects.select_for_update().get(pk=run.pk).steps
+        runs = LabRun.objects.filter(cluster__team__live_drill=team.live_drill_id)
+        if any(home_id in each.steps[TICKET].get("homes", ()) for each in runs):
+            return
+        home = _load(home_id)
+        home.add(decode_files(files))
+        home.save()
+        run.steps[TICKET].setdefault("homes", []).append(home_id)
+        run.save(update_fields=["steps"])
 
 
 def _home_of(run: LabRun) -> int | None:
     if (exam_home := Home.objects.filter(exam__tasks__run=run).first()) is not None:
         return exam_home.pk
-    if (work := AssignmentWork.owning(run.cluster_id)) is not None:
-        return existing_home(work)
+    if (ownership := ownership_of(run.cluster_id)) is not None and ownership.is_for_students:
+        return existing_home(ownership.work) if ownership.work else None
     attached = Home.objects.filter(pk=run.steps.get(TICKET, {}).get("home"), exam=None).first()
     return attached.pk if attached else home_of_user(run.cluster.owner)
 

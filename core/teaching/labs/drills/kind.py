@@ -4,10 +4,13 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 
 from core.analysis.readmodel.secrecy import BUTTONS, EXPLANATIONS, INTERNALS, TERMINAL_ONLY, UNTIL_DEBRIEF
-from core.models import AssignmentWork, ExamTask, LabRun
+from core.models import ExamTask, LabRun
+from core.models.cluster_ownership import is_for_students
+from core.models.prepared import prepared
 from core.simulator.engine.clock import WallClock
 from core.teaching.labs.authoring.check import Check
 from core.teaching.labs.drills import jobs, page, views
@@ -73,10 +76,13 @@ class DrillRules(Result):
         return result_of(run).is_finished
 
     def hidden_parts(self, run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
-        """Hide the internals until the diagnosis, and the explanations until the debrief."""
+        """Hide the internals until the diagnosis, and the explanations until the debrief. A team has no diagnosis."""
         result = result_of(run)
-        if run.pk and not result.has_debrief and ExamTask.objects.filter(run=run, exam__has_diagnosis=False).exists():
-            return {EXPLANATIONS: UNTIL_DEBRIEF, INTERNALS: UNTIL_DEBRIEF, BUTTONS: TERMINAL_ONLY}
+        for exam_has_diagnosis, team_id in _exam_and_team(run.pk) if run.pk and not result.has_debrief else ():
+            if exam_has_diagnosis is False:
+                return {EXPLANATIONS: UNTIL_DEBRIEF, INTERNALS: UNTIL_DEBRIEF, BUTTONS: TERMINAL_ONLY}
+            if team_id is not None:
+                return {EXPLANATIONS: UNTIL_DEBRIEF, INTERNALS: UNTIL_DEBRIEF}
         internals = {} if result.is_answered else {INTERNALS: UNTIL_DEBRIEF if result.is_task else WHY_HIDDEN}
         is_wrong = result.is_answered and not result.is_diagnosed
         if is_wrong and not result.is_repair_decided and _can_withhold_buttons(run):
@@ -103,10 +109,15 @@ class DrillRules(Result):
         return not isinstance(step, Cause) or bool(record.given and step.is_correct(record.given, seed))
 
 
+@prepared
+def _exam_and_team(run_id: int) -> QuerySet[LabRun, tuple[bool | None, int | None]]:
+    return LabRun.objects.filter(pk=run_id).values_list("exam_task__exam__has_diagnosis", "cluster__team")
+
+
 def _can_withhold_buttons(run: LabRun) -> bool:
     """The repair must be possible without them. In an exam, their absence would reveal that the diagnosis is wrong."""
     has_terminal_repair = run.steps[Cause.kind].get("follows_repair")
-    is_assigned = AssignmentWork.owning(run.cluster_id) is not None
+    is_assigned = is_for_students(run.cluster_id)
     return bool(has_terminal_repair) and is_assigned and not ExamTask.objects.filter(run=run).exists()
 
 

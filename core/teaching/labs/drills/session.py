@@ -11,7 +11,8 @@ from django.dispatch import Signal
 
 from core.lib.language import noted, phrase, tr
 from core.linux.kernel.inodes import Tree
-from core.models import AssignmentWork, Cluster, DrillEvent, ExamTask, LabRun, SavedCheckpoint
+from core.models import Cluster, DrillEvent, ExamTask, LabRun, SavedCheckpoint
+from core.models.cluster_ownership import is_for_students
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints, forks
@@ -50,6 +51,7 @@ PASSED, NOT_EVALUATED = "passed", "not evaluated"
 TOO_LATE = phrase("You have opened the debrief, which names the cause.")
 NOT_IN_EXAM = phrase("Hints, checks and the debrief are unavailable until the exam ends.")
 NO_DIAGNOSIS = phrase("A task has no diagnosis.")
+NOT_IN_LIVE_DRILL = phrase("This is unavailable in a live drill.")
 TIME_IS_UP = phrase("The exam has ended.")
 UNAVAILABLE = phrase("the drill {name!r} was removed or has an error; your results are kept")
 
@@ -109,8 +111,8 @@ class DrillSession:
 
     @cached_property
     def is_assigned(self) -> bool:
-        """Whether the run is a student's work for a class."""
-        return AssignmentWork.owning(self.run.cluster_id) is not None
+        """Whether the run is the work of a student or a team in a class."""
+        return is_for_students(self.run.cluster_id)
 
     def store_files(self, home: Tree | None = None) -> None:
         """Keep the learner's files for a check that runs later, such as after an exam."""
@@ -141,6 +143,7 @@ class DrillSession:
 
     def diagnose(self, text: str) -> None:
         """Store the one diagnosis of the run. Sending the same one again does nothing. Raises BadAnswer."""
+        self._refuse_in_live_drill()
         if not self.has_diagnosis:
             raise BadAnswer(NO_DIAGNOSIS)
         cause, seed, now = self.drill.cause, self.drill.card.seed, self._mark().time
@@ -204,6 +207,7 @@ class DrillSession:
 
     def abandon_repair(self) -> None:
         """Give up the points of the repair, to see the choices of the diagnosis. Raises BadAnswer."""
+        self._refuse_in_live_drill()
         self._refuse_in_exam()
         self._refuse_if_closed()
         with self._locked():
@@ -241,6 +245,7 @@ class DrillSession:
 
     def start_over(self) -> None:
         """Restore the cluster and the set-up's files. The diagnosis and the points stay. Raises CheckpointGone."""
+        self._refuse_in_live_drill()
         try:
             forks.go_back(self.run.cluster)
         except forks.NoCheckpoint:
@@ -337,6 +342,10 @@ class DrillSession:
             raise BadAnswer(NOT_IN_EXAM)
         if self.exam_task and self.is_debrief_held:
             raise BadAnswer(DEBRIEF_HELD)
+
+    def _refuse_in_live_drill(self) -> None:
+        if self.policy.is_live:
+            raise BadAnswer(NOT_IN_LIVE_DRILL)
 
     def _refuse_if_closed(self) -> None:
         """An exam has its own deadline, and nothing counts after the debrief."""

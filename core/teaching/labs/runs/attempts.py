@@ -86,7 +86,7 @@ def _owned_by(visitor: Visitor) -> Q:
 def _in_own_cluster(visitor: Visitor) -> Q:
     if visitor.enrollment:
         return Q(cluster__student__enrollment=visitor.enrollment)
-    return Q(cluster__owner=visitor.user, cluster__student=None, cluster__other_students=None)
+    return Q(cluster__owner=visitor.user, cluster__student=None, cluster__other_students=None, cluster__team=None)
 
 
 def _last_step_time(archived: ArchivedRun) -> float:

@@ -1,6 +1,7 @@
 """When a student can download a cluster. The file has the seed and every hidden fault, and `lab grade` needs both."""
 
-from core.models import AssignmentWork, Cluster, LabRun
+from core.models import Cluster, LabRun
+from core.models.cluster_ownership import ownership_of
 from core.simulator.engine.clock import WallClock
 from core.teaching.labs.loading.registry import UnknownLab
 from core.teaching.labs.runs.policy import policy_of
@@ -10,8 +11,12 @@ from core.teaching.labs.steps import Diagnose
 
 def holds_download(cluster: Cluster) -> bool:
     """Return whether the file could still help the student to earn points. A drill closes its own routes."""
-    work, run = AssignmentWork.owning(cluster.pk), LabRun.of(cluster)
-    if work is None or run is None:
+    ownership, run = ownership_of(cluster.pk), LabRun.of(cluster)
+    if ownership is None or not ownership.is_for_students:
+        return False
+    if (work := ownership.work) is None:  # a live drill can run again with the same seed
+        return True
+    if run is None:
         return False
     try:
         lab = lab_of(run)

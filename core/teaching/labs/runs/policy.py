@@ -122,10 +122,10 @@ def policy_of(work: AssignmentWork | None) -> Policy:
 
 
 def policy_of_live_drill(live: LiveDrill) -> Policy:
-    """Return the policy of a team's run. It closes when the live drill ends, and only then does its debrief open."""
+    """Return the policy of a team's run. It closes when the live drill ends. Its debrief opens with the room's solution."""
     return Policy(
         closes=ALREADY if live.is_over else None,
-        holds_without_date=not live.is_over,
+        holds_without_date=not live.is_solution_shown,
         refuses_preparation=True,
         is_live=True,
     )
