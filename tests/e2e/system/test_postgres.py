@@ -27,7 +27,14 @@ DELETE = "from core.simulator.engine import clusters; clusters.delete(Cluster.ob
 def test_any_text_can_be_stored_and_slices_commit_once():
     files = ["tests/models/test_fields.py", "tests/models/test_store.py", "tests/simulator/processes/test_slices.py"]
     files.append("tests/analysis/references/test_table.py::test_a_closed_port_is_broken_only_for_a_known_image")
-    files.append(ONLY_ON_POSTGRESQL)
+    run_on_postgresql(*files, ONLY_ON_POSTGRESQL)
+
+
+def test_every_route_of_a_live_drill_has_the_same_guards():
+    run_on_postgresql("tests/teaching/classroom/live/test_every_route.py")
+
+
+def run_on_postgresql(*files):
     with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
         migrate(url)
         run("createdb", f"--maintenance-db={url}", "--template=viz", "test_viz")
