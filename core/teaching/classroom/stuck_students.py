@@ -1,4 +1,4 @@
-"""Groups the students who may need help by their step, their first unmet goal, and their cluster's main problem.
+"""Groups the students who may need help by their step, their first unmet goal, and their cluster's main incident.
 
 A drill stores the goals of its last check. A lab has to be judged, so each call examines only the few clusters whose
 results are oldest. A student whose cluster has not had its turn is grouped by the step alone.
@@ -10,10 +10,9 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import NamedTuple
 
-from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import language
 from core.models import Assignment, Cluster, LabRun
-from core.teaching.classroom import progress
+from core.teaching.classroom import cluster_health, progress
 from core.teaching.classroom.progress import Row, Seat
 from core.teaching.labs.clauses import FileGoal, Must
 from core.teaching.labs.drills.drill_lab import DrillLab
@@ -43,13 +42,20 @@ class Obstacle(NamedTuple):
 class _Result:
     examined: float = 0
     goal: str = ""
-    incident: str = ""
+
+
+def examine_clusters(assignment: Assignment, now: float) -> None:
+    """Update the incidents and failed requests of a few running clusters. An exam shows neither."""
+    if assignment.kind != "exam":
+        running = Cluster.objects.filter(student__classroom=assignment, asleep=None).order_by("pk")
+        cluster_health.examine_oldest(list(running.values_list("pk", flat=True)), now)
 
 
 def groups_of(assignment: Assignment, lab: Lab, now: float) -> list[tuple[Obstacle, list[Row]]]:
     """Return the groups, the largest first. It changes no run and resumes no cluster."""
     seats = {seat.work_id: seat for seat in progress.seats_of(assignment)}
-    rows = [each.row for each in progress.progress_of(assignment, lab, list(seats.values()), now) if each.row.is_stuck]
+    students = progress.progress_of(assignment, lab, list(seats.values()), now, masks_commands=False)
+    rows = [each.row for each in students if each.row.is_stuck]
     if not lab.drill:
         _examine_oldest([seats[row.work_id] for row in rows], lab, now)
     groups, shown = defaultdict(list), dict[Obstacle, Obstacle]()
@@ -64,9 +70,8 @@ def _obstacle(lab: Lab, row: Row, seat: Seat) -> Obstacle:
     if lab.drill:
         failures = seat.records.get(Repair.kind, {}).get("failures", {})
         unmet = (name for index, name in enumerate(goal_names(DrillLab(lab))) if str(index) in failures)
-        return Obstacle(lab.translations.say(lab.title), next(map(inline_html, unmet), ""))
-    result = _result_of(seat)
-    return Obstacle(f"{row.place} · {row.title}", result.goal, result.incident)
+        return Obstacle(lab.translations.say(lab.title), next(map(inline_html, unmet), ""), row.health.incident)
+    return Obstacle(f"{row.place} · {row.title}", _result_of(seat).goal, row.health.incident)
 
 
 def _result_of(seat: Seat) -> _Result:
@@ -79,9 +84,6 @@ def _cache_entry(*key: object) -> _Result:
 
 
 def _examine_oldest(seats: list[Seat], lab: Lab, now: float) -> None:
-    from core.analysis.incidents.detection import failing  # with the explanations, it would delay the start
-    from core.web.dashboard.expected_problems import split_expected
-
     outdated = [seat for seat in seats if seat.asleep is None and now - _result_of(seat).examined > MAX_AGE]
     for seat in sorted(outdated, key=lambda seat: _result_of(seat).examined)[:EXAMINED_MAX]:
         result = _result_of(seat)
@@ -89,9 +91,6 @@ def _examine_oldest(seats: list[Seat], lab: Lab, now: float) -> None:
         try:
             run = LabRun.objects.select_related("cluster").get(cluster=seat.cluster)
             result.goal = _unmet_goal(LabSession(run, lab, is_read_only=True))
-            view = ClusterView.of(run.cluster)
-            unexpected, _ = split_expected(view, failing(view))
-            result.incident = next((problem.text for problem in unexpected), "")
         except (LabRun.DoesNotExist, Cluster.DoesNotExist):  # it has just been deleted
             continue
 

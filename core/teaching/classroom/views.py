@@ -101,10 +101,11 @@ def _exam_console(request: HtmxHttpRequest, assignment: Assignment, shared: dict
 
 def _progress(assignment: Assignment, lab: Lab | None, now: float, *, can_act: bool) -> dict[str, Any]:
     seats = progress.seats_of(assignment)
+    students = progress.progress_of(assignment, lab, seats, now, masks_commands=not can_act)
     return {
         "assignment": assignment,
         "lab": lab,
-        "rows": render_rows(progress.progress_of(assignment, lab, seats, now), can_act=can_act),
+        "rows": render_rows(students, can_act=can_act),
         "seated": len(seats),
         "ranking": ranking(assignment) if assignment.kind == GameDayActivity.kind else None,
         "without_cluster": _without_cluster(assignment.course_id, assignment.pk),
@@ -121,9 +122,11 @@ def _without_cluster(course_id: int, assignment_id: int) -> QuerySet[Enrollment]
 
 @require_GET
 def stuck(request: HtmxHttpRequest, code: str) -> HttpResponse:
-    """Return the groups of students who may need help, for htmx."""
+    """Examine some students' clusters for their rows, and return the groups of students who may need help, for htmx."""
     course = course_with(code)
     lab = assignments.lab_of(course.current) if course.current else None
+    if course.current:
+        stuck_students.examine_clusters(course.current, WallClock().wall())
     groups = stuck_students.groups_of(current_of(course), lab, WallClock().wall()) if lab else []
     return render(request, "classroom/stuck-students.html", {"groups": groups})
 

@@ -48,6 +48,7 @@ def test_students_are_grouped_by_their_first_unmet_goal_and_their_incident(lab, 
     ada, *_ = (roster.join(lab, name) for name in ("Ada", "Bob", "Cy"))
     assert groups(client, lab) == []
     act(ada.cluster, "kill", "scheduler", by=STUDENT, now=WallClock().now)
+    wall_clock.advance(6)
     make_stuck(wall_clock)
     assert groups(client, lab) == [
         ("The scheduler is down.", "", ["Bob", "Cy"]),
@@ -66,7 +67,8 @@ def test_a_request_examines_only_a_few_clusters_and_keeps_the_result(lab, client
 
     for number in range(4):
         roster.join(lab, f"Student {number}")
-    _, idle = examined()
+    first, _, (_, idle) = examined(), examined(), examined()
+    assert first[1] > idle
     make_stuck(wall_clock)
     assert [examined()[0], examined()[0], examined()] == [3, 4, (4, idle)]
 
