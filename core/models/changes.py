@@ -43,13 +43,8 @@ def subject_of(row: Any) -> str:
 
 def announce_change(instance: Any, **signal: object) -> None:
     """Notify the listeners of a row's subject after the commit. Call it after `QuerySet.update`, which sends no signal."""
-    announce_subject(subject_of(instance))
-
-
-def announce_subject(subject: str) -> None:
-    """Notify the listeners of a subject after the commit."""
     for send in (deliver, *publishers):
-        transaction.on_commit(partial(send, subject))
+        transaction.on_commit(partial(send, subject_of(instance)))
 
 
 def deliver(subject: str) -> None:

@@ -11,7 +11,6 @@ import orjson
 from django.db.models import Count, Q, QuerySet
 
 from core.models import AssignmentWork, Cluster, Enrollment, StudentHome, TeamMember, WatchedCommand
-from core.models.changes import announce_subject
 from core.models.prepared import prepared
 from core.models.running_exams import running_exams
 from core.models.watched_commands import KEPT_SECONDS
@@ -22,7 +21,6 @@ from core.terminal.workstation.screen import printable
 COMMANDS_MAX = 500  # of one student in one cluster; older ones are deleted
 LENGTH_MAX = 2000  # characters of one command, with its continuation lines
 CUT = "…"  # where a text is shortened; the filter for Secrets looks for part of a value there
-SUBJECT = "commands/{}"  # for `core.models.changes`, with the ID of a cluster
 REORDERING = re.compile("[\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]")  # bidi controls and line separators
 
 Entry = dict[str, Any]
@@ -87,8 +85,6 @@ def store(lines: list[Line]) -> None:
         update_fields=["text", "status"],
     )
     _delete_oldest(clusters)
-    for cluster_id in clusters:
-        announce_subject(SUBJECT.format(cluster_id))
 
 
 def commands_in(cluster_id: int) -> list[WatchedCommand]:
