@@ -88,7 +88,7 @@ class LabPage:
         self.files.load_page(form)
         for poll in polls_of(form):
             self._send(poll)
-        self.path = self.browser.press("/join/", code=code, name=name)
+        self.path = self.browser.press("/join/", code=code, name=name, notice="shown")
 
     def load(self) -> None:
         """Load the page and its files, follow the feed, and send the requests that the page starts with."""

@@ -32,7 +32,7 @@ class Student:
         began = time.monotonic()
         self.browser = Browser(url, source)
         self.browser.look(f"/join/{code}")
-        self.desk = self.browser.press("/join/", code=code, name=name)  # the path of the lab page
+        self.desk = self.browser.press("/join/", code=code, name=name, notice="shown")  # the path of the lab page
         self.cluster = self.desk.split("/")[2]
         self.join_seconds = time.monotonic() - began
         self.rollout_seconds = inf  # until a list showed all Pods of the first rollout as Ready

@@ -15,6 +15,7 @@ from core.teaching.classroom import answers, assignments, gradebook
 from core.teaching.classroom.live.teams import memberships_of
 from core.teaching.classroom.room.own_polls import votes_of
 from core.teaching.classroom.submissions import contents
+from core.teaching.classroom.watching import commands as watched_commands
 from core.teaching.labs.runs.downloads import holds_download
 from core.teaching.labs.runs.policy import policy_of
 from core.terminal.workstation.command_log import commands_of
@@ -50,6 +51,9 @@ def export(enrollment: Enrollment) -> dict[str, Any]:
         "campus_accounts": list(enrollment.identities.values("subject", issuer=F("provider__issuer"))),
         "grades_sent_to": grade_recipients(enrollment),
         "live_drills": memberships_of(enrollment),
+        "watching_explained": enrollment.watching_explained,
+        "watched_commands": watched_commands.export(enrollment),
+        "projections": list(enrollment.projections.values("requested", "consent")),
         "votes": votes_of(enrollment),
         "reviews": list(enrollment.reviews.values("topic", "subjects")),
         "files": files_of_student(enrollment),

@@ -26,6 +26,7 @@ from core.teaching.classroom.lookup import enrollment_in, find_work
 from core.teaching.classroom.next_assignment import next_assignment
 from core.teaching.classroom.retention import kept_until
 from core.teaching.classroom.roster import NotJoined
+from core.teaching.classroom.watching import notice
 from core.teaching.classroom.week_grades import student_url
 from core.teaching.classroom.week_labels import overview_of
 from core.teaching.labs.learn.continue_views import redirect_to_review
@@ -55,7 +56,10 @@ def join(request: HtmxHttpRequest, code: str = "") -> HttpResponse:
         try:
             fields = forms.JoinForm.read({"code": code} | request.POST.dict())
             code, name = fields["code"], fields["name"]
-            return _enter(request, _admit(request, code, name, fields["word"]))
+            enrollment = _admit(request, code, name, fields["word"])
+            if "notice" in request.POST:  # a script, or a form of an earlier release, has not shown it
+                notice.explain(enrollment)
+            return _enter(request, enrollment)
         except (BadRequest, NotJoined) as error:
             problem = str(error)
     context = {"code": code, "name": name, "problem": problem}

@@ -52,6 +52,11 @@ class Visitor:
         return self.work.cluster if self.work else None
 
     @property
+    def is_watchable(self) -> bool:
+        """Whether others can read the commands that the visitor runs in `own_cluster`. An exam is never watched."""
+        return self.member is not None or (self.work is not None and self.work.classroom.kind != "exam")
+
+    @property
     def exam_closing_work(self) -> RunningExam | None:
         """The exam during which the visitor has no rights in the clusters of `work`, `member` or `link`."""
         return closing_exam(self.exams, self.work.pk if self.work else None) if self.exams else None
