@@ -16,6 +16,8 @@ from core.teaching.classroom.submissions import contents
 from core.teaching.classroom.submissions.points import earning
 from core.teaching.classroom.submissions.read_only import filter_of, filtered_card
 from core.teaching.classroom.submissions.views import is_assistant, work_context
+from core.teaching.classroom.watching.following import workplace_in
+from core.teaching.classroom.watching.staff_views import last_commands_context
 from core.teaching.labs.drills.page import review_context
 from core.teaching.labs.drills.session import DrillSession
 from core.teaching.labs.exams.grading import UNDECIDED
@@ -50,6 +52,8 @@ def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
         "has_clusters": bool(work.clusters()),
         "submissions": [(each, dates.as_text(each.time, course.time_zone)) for each in submissions],
     }
+    workplace = workplace_in(work.cluster_id or 0, work.enrollment)
+    context |= last_commands_context(request, course, work.enrollment, workplace)
     return render(request, "classroom/review.html", context)
 
 

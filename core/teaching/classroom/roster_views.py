@@ -18,6 +18,8 @@ from core.teaching.classroom.lookup import course_to_edit, course_with
 from core.teaching.classroom.room.views import local_host
 from core.teaching.classroom.roster_file import FILE_MAX, Columns, parse_roster
 from core.teaching.classroom.roster_file.table import ENCODING_CHOICES
+from core.teaching.classroom.watching.following import workplace_of
+from core.teaching.classroom.watching.staff_views import last_commands_context
 from core.teaching.classroom.week_labels import overview_of
 from core.web.common.errors import BadRequest
 from core.web.common.origins import absolute_url
@@ -122,6 +124,7 @@ def student(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
         return redirect("student", course.code, enrollment.pk)
     overview = overview_of(enrollment, work_of(enrollment))
     context = {"course": course, "student": enrollment, "is_shown": action == "show", "overview": overview}
+    context |= last_commands_context(request, course, enrollment, workplace_of(enrollment))
     return render(request, "classroom/student.html", context)
 
 
