@@ -1,4 +1,4 @@
-"""Decides what the room view shows: a poll, else a live drill, else a projected cluster, else how to join and the progress.
+"""Decides what the room view shows: a projected terminal, a poll, a live drill, a projected cluster, or else the progress.
 
 Only a lab shows its title, steps, polls and clusters. For a drill, an exam or a game day, any of them could give the cause
 or the repair away, so the room view only counts the students.
@@ -17,6 +17,7 @@ from core.teaching.classroom.progress import seats_of
 from core.teaching.classroom.room.chart import Bar, Chart, counted_bar
 from core.teaching.classroom.room.lab_polls import lab_chart
 from core.teaching.classroom.room.own_polls import active_poll, own_chart
+from core.teaching.classroom.watching.projection import ProjectedTerminal, projected_terminal
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.runs.activities import LabActivity, activities
 from core.teaching.labs.runs.result import is_finished
@@ -36,6 +37,7 @@ class Content:
     joined: int = 0
     progress: tuple[Bar, ...] = ()
     live: LiveContent | None = None
+    terminal: ProjectedTerminal | None = None
 
 
 def content_of(course: Course) -> Content:
@@ -45,6 +47,8 @@ def content_of(course: Course) -> Content:
     title = " · ".join(filter(None, (course.name, _title(assignment, lab) if assignment else ""))) or course.code
     if live := current_live_drill(course):
         title = live_title(live)
+    if terminal := projected_terminal(course):
+        return Content(course.name or course.code, terminal=terminal)
     if poll := active_poll(course):
         return Content(title, chart=own_chart(poll, poll.phase))
     if live:

@@ -19,6 +19,7 @@ from core.teaching.classroom.room import own_polls
 from core.teaching.classroom.room.content import content_of, public_lab
 from core.teaching.classroom.room.forms import PollActionForm, QuestionForm
 from core.teaching.classroom.room.own_polls import POLLS_MAX, Phase
+from core.teaching.classroom.watching.projection import projection_in
 from core.teaching.labs.model.lab import Lab
 from core.web.common.errors import BadRequest
 from core.web.common.origins import absolute_url, is_loopback
@@ -56,6 +57,7 @@ def console_context(request: HtmxHttpRequest, course: Course, lab: Lab | None) -
         "local_host": "" if course.closed else local_host(request),
         "active_poll": active and (active, own_polls.own_chart(active, Phase.ANSWER)),
         "closed_polls": [(poll, own_polls.own_chart(poll, Phase.ANSWER)) for poll in polls if poll != active],
+        "projection": None if course.closed else projection_in(course.pk),
         "is_secret": course.current is not None and public_lab(course.current, lab) is None,
     }
 

@@ -19,7 +19,7 @@ from core.terminal.workstation.watched_output import outputs_of
 
 RECENT = 20
 CREATES_SECRET = re.compile(r"\bcreate\s+secret\b")
-LITERAL = re.compile(r"""(--from-literal[= ]+["']?[\w.-]*=|--docker-password[= ])(?:"[^"]*"|'[^']*'|\S)+""")
+LITERAL = re.compile(r"""(--(?:from-literal|docker-password)[= ]+)(?:"[^"]*"|'[^']*'|\S)+""")
 
 
 def recent_commands(

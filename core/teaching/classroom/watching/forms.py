@@ -1,4 +1,4 @@
-"""What the buttons for projecting a terminal send."""
+"""What a student's page sends about projecting the terminal."""
 
 from core.models import Projection
 from core.teaching.classroom.forms import Button, Count
@@ -6,12 +6,6 @@ from core.web.common.forms import CommandForm
 
 LEVELS = "overview", "components", "internals", "application", "traffic", "connections", "permissions"
 """The views of the diagram, as in static/js/level.js."""
-
-
-class ProjectionForm(CommandForm):
-    """The enrollment of the student to ask. Without one, projecting stops."""
-
-    student = Count()
 
 
 class ConsentForm(CommandForm):

@@ -14,7 +14,6 @@ from core.teaching.classroom.lookup import course_to_edit, course_with
 from core.teaching.classroom.submissions.views import is_assistant
 from core.teaching.classroom.watching import commands, following, projection
 from core.teaching.classroom.watching.following import Workplace
-from core.teaching.classroom.watching.forms import ProjectionForm
 from core.web.common.access.visitor import visitor_of
 from core.web.common.security import HtmxHttpRequest
 
@@ -53,13 +52,10 @@ def _followed_commands(workplace: Workplace, student: Enrollment, *, is_masked: 
 
 
 @require_POST
-def project(request: HttpRequest, code: str) -> HttpResponse:
-    """Ask a student for consent to project their terminal. Without a student, stop projecting."""
+def ask_to_project(request: HttpRequest, code: str, number: int) -> HttpResponse:
+    """Ask a student for consent to project their terminal."""
     course = course_to_edit(request, code)
-    student_id = ProjectionForm.read(request.POST)["student"]
-    if student_id is None:
-        return _stop(course)
-    student = get_object_or_404(course.enrollments, pk=student_id)
+    student = get_object_or_404(course.enrollments, pk=number)
     workplace = following.workplace_of(student)
     if workplace is None or following.is_taking_exam(student) or course.closed:
         messages.warning(request, tr("This student has no terminal that you can project now."))
@@ -68,10 +64,15 @@ def project(request: HttpRequest, code: str) -> HttpResponse:
     return redirect("follow-student", course.code, student.pk)
 
 
-def _stop(course: Course) -> HttpResponse:
+@require_POST
+def stop_projecting(request: HttpRequest, code: str) -> HttpResponse:
+    """Stop projecting, and return to the console. With `follow`, return to the page that follows the student."""
+    course = course_to_edit(request, code)
     stopped = projection.projection_in(course.pk)
     projection.stop(course)
-    return redirect("follow-student", course.code, stopped.enrollment_id) if stopped else redirect("class", course.code)
+    if stopped and "follow" in request.POST:
+        return redirect("follow-student", course.code, stopped.enrollment_id)
+    return redirect("class", course.code)
 
 
 def last_commands_context(

@@ -1,0 +1,174 @@
+"""The staff follow a student, and the room sees that student's terminal only with consent."""
+
+import pytest
+from django.test import Client
+
+from core.models import AssignmentWork, Cluster, Enrollment, Projection
+from core.teaching.classroom import roster
+from core.teaching.classroom.watching import commands, following, projection
+from core.terminal.workstation.watched_output import cleaned
+from tests.support.teaching.classroom.assignments import Assigned, folder
+from tests.support.teaching.classroom.live import LiveRoom
+from tests.support.teaching.classroom.watching import HTMX, add_command, assistant, no_background_jobs, redis, shells_in
+from tests.support.teaching.labs.custom_lab import home
+
+__all__ = ["folder", "home", "no_background_jobs", "redis"]
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+PASSWORD = "correct-horse-9"
+
+
+class Followed(Assigned):
+    """The student has opened a lab, and a command has failed."""
+
+    def __init__(self):
+        super().__init__()
+        self.open()
+        self.student = Enrollment.objects.get()
+        self.address = f"{self.base}students/{self.student.pk}/"
+        self.review = f"{self.base}runs/{AssignmentWork.objects.get().pk}/review/"
+        self.status = f"/me/watching/{self.student.course.code}/"
+        add_command("kubectl expose deployment <hello>", 1, output="Error (AlreadyExists): <hello>")
+
+    def ask(self):
+        return self.teacher.post(f"{self.address}project", follow=True).text
+
+    def answer(self, consent, **fields):
+        form = {"projection": Projection.objects.get().pk, "answer": consent} | fields
+        return self.browser.post(self.status, form, headers=HTMX).text
+
+    def room(self):
+        return self.teacher.get(f"{self.base}room/").text
+
+    def create_secret(self):
+        with shells_in(Cluster.objects.get(), self.student) as (shell,):
+            assert shell.run(f"kubectl create secret generic db --from-literal=password={PASSWORD}").status == 0
+        add_command(f"echo {PASSWORD}", output=f"the password is {PASSWORD}")
+        add_command("kubectl create secret generik --from-literal='key=never stored' -n shop", 1)
+
+
+@pytest.fixture
+def work(redis):
+    return Followed()
+
+
+def test_an_instructor_sees_commands_statuses_and_output_as_text(work):
+    page = work.teacher.get(f"{work.address}follow/").text
+    assert "kubectl expose deployment &lt;hello&gt;" in page
+    assert "exit 1" in page
+    assert "Error (AlreadyExists): &lt;hello&gt;" in page
+    assert f'href="{work.open()}"' in page
+    assert work.browser.get(f"{work.address}follow/").status_code == 403
+
+
+def test_the_review_of_a_running_lab_and_the_students_page_list_the_last_commands(work):
+    for address in (work.review, work.address):
+        page = work.teacher.get(address).text
+        assert "kubectl expose deployment &lt;hello&gt;" in page
+        assert "exit 1" in page
+
+
+def test_an_assistant_gets_masked_commands_and_no_output_and_cannot_project(work):
+    work.create_secret()
+    browser = assistant()
+    for address in (f"{work.address}follow/", work.address, work.review):
+        page = browser.get(address).text
+        assert "echo •••" in page
+        assert not any(text in page for text in (PASSWORD, "never", "stored&", "AlreadyExists"))
+    (failed,) = commands.last_failed([Cluster.objects.get().pk], is_masked=True).values()
+    assert failed.text == "kubectl create secret generik --from-literal=••• -n shop"
+    assert PASSWORD in work.teacher.get(f"{work.address}follow/").text
+    assert browser.post(f"{work.address}project").status_code == 403
+
+
+def test_the_student_sees_who_is_following_now(work, wall_clock):
+    assert "following" not in work.browser.get(work.status).text
+    work.teacher.get(f"{work.address}follow/")
+    wall_clock.advance(following.FOLLOWING_SECONDS - 1)
+    assistant().get(f"{work.address}follow/")
+    assert "grace is following" in work.browser.get(work.status).text
+    wall_clock.advance(2)
+    status = work.browser.get(work.status).text
+    assert "assistant is following" in status
+    assert "grace" not in status
+
+
+def test_the_room_sees_a_terminal_only_while_its_student_agrees(work):
+    assert "can reveal the solution" in work.teacher.get(f"{work.address}follow/").text
+    assert "Waiting for the consent of Ada" in work.ask()
+    assert "masks Secrets, but it can miss some" in work.browser.get(work.status).text
+    assert "expose" not in work.room()
+
+    assert "without your name" in work.answer("unnamed")
+    work.ask()
+    assert "AlreadyExists" in work.room()
+    assert "Ada" not in work.room()
+    work.answer("named")
+    assert "Ada" in work.room()
+    assert "Stop projecting" in work.teacher.get(work.base).text
+
+    assert "projector" not in work.answer("refused")
+    work.answer("named")
+    assert "expose" not in work.room()
+    assert "does not want" in work.teacher.get(f"{work.address}follow/").text
+
+
+def test_consent_counts_only_for_the_request_that_its_student_saw(work):
+    work.ask()
+    earlier = Projection.objects.get().pk
+    work.teacher.post(f"{work.base}stop-projecting")
+    work.ask()
+    work.answer("named", projection=earlier)
+    classmate = Client()
+    classmate.post("/join/", {"code": work.student.course.code, "name": "Student 2"})
+    assert "projector" not in classmate.get(work.status).text
+    classmate.post(work.status, {"projection": Projection.objects.get().pk, "answer": "named"})
+    assert Projection.objects.get().consent == "asked"
+
+
+def test_a_projection_ends_by_itself_and_with_its_student(work, wall_clock):
+    work.ask()
+    work.answer("named")
+    wall_clock.advance(projection.VALID_SECONDS)
+    assert "expose" not in work.room()
+    assert "projector" not in work.browser.get(work.status).text
+    roster.forget(work.student)
+    assert not Projection.objects.exists()
+
+
+def test_the_projector_masks_secrets_even_where_an_output_is_cut(work):
+    work.create_secret()
+    long = PASSWORD + "." * 4083
+    assert cleaned(long, is_cut=False).startswith(f"…{PASSWORD[5:]}")
+    add_command("cat long", output=long)
+    work.ask()
+    work.answer("unnamed")
+    room = work.room()
+    assert "the password is •••" in room
+    assert not any(text in room for text in (PASSWORD[-6:], "never stored"))
+
+
+def test_the_room_gets_the_view_of_the_diagram_that_the_student_has(work):
+    work.ask()
+    work.answer("unnamed", level="application")
+    assert "?beside=1&amp;level=application" in work.room()
+    work.answer("", level="components")
+    assert "?beside=1&amp;level=components" in work.room()
+
+
+@pytest.mark.long
+def test_a_volunteer_debugs_a_live_drill_without_showing_a_teammate(redis):
+    room = LiveRoom()
+    volunteer, cluster = room.enrollment(1), room.cluster(1)
+    add_command("kubectl get ingress", student=volunteer, cluster=cluster)
+    add_command("kubectl get teammate", student=room.enrollment(2), cluster=cluster)
+    page = room.teacher.post(f"{room.base}students/{volunteer.pk}/project", follow=True).text
+    assert "Team 1" in page
+    form = {"projection": Projection.objects.get().pk, "answer": "unnamed"}
+    room.students[1].post(f"/me/watching/{room.course.code}/", form)
+    shown = room.teacher.get(f"{room.base}room/").text
+    assert "kubectl get ingress" in shown
+    assert "teammate" not in shown
+    volunteer.memberships.update(team=room.live.teams.get(number=2))
+    assert "kubectl get ingress" not in room.teacher.get(f"{room.base}room/").text
