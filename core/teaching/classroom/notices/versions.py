@@ -5,10 +5,23 @@ from functools import cache
 from itertools import cycle, islice
 from typing import Any, NamedTuple
 
-from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Sum
+from django.db.models import Count, Max, OuterRef, Q, QuerySet, Subquery, Sum
 
-from core.models import AssignmentWork, DemoRun, ExamTask, LabRun, LiveDrill, OwnPoll, TeamMember, Vote
+from core.models import (
+    AssignmentWork,
+    DemoRun,
+    ExamTask,
+    LabRun,
+    LiveDrill,
+    OwnPoll,
+    Projection,
+    TeamMember,
+    Vote,
+    WatchedCommand,
+)
 from core.models.prepared import prepared
+from core.teaching.classroom.watching.following import current_followers
+from core.teaching.classroom.watching.projection import is_valid
 
 Row = dict[str, Any]
 
@@ -18,6 +31,7 @@ TASK = "flags", "is_dropped", "awarded", "exam__ended"
 TIMER = "exam__is_paused", "exam__deadline", "exam__stopped_seconds"
 WORD = "shown", "classroom__frozen", "classroom__course__closed"
 TEAM = "team", "size", "teammates", "live_drill__state"
+STUDENT = "enrollment", "enrollment__followers", "invited"
 GRADING = (
     "override",
     "is_excused",
@@ -48,14 +62,17 @@ def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[
     demos = _by("cluster", clusters, DemoRun.objects.all, *SCENE)
     tasks = _by("run__cluster", clusters, _tasks, *TASK, *TIMER)
     own = [key.work_id for key in keys if key.work_id]
-    works = _by("pk", own, _works, "enrollment", "classroom__course", "classroom__mirrored", "invited", *WORD, *GRADING)
+    works = _by("pk", own, _works, "classroom__course", "classroom__mirrored", *STUDENT, *WORD, *GRADING)
     in_teams = [key.member_id for key in keys if key.member_id]
-    members = _by("pk", in_teams, _members, "enrollment", "live_drill__course", "invited", *TEAM)
+    members = _by("pk", in_teams, _members, "live_drill__course", *STUDENT, *TEAM)
     courses = {work["classroom__course"] for work in works.values()}
     courses |= {member["live_drill__course"] for member in members.values()}
     polls = _by("course", courses, _active_polls, "pk", "phase", "question", "choices", "correct")
     voted = Vote.objects.filter(poll__in=[poll["pk"] for poll in polls.values()]) if polls else ()
     votes = {vote.enrollment_id: vote.choice for vote in voted}
+    projections = _by("course", courses, Projection.objects.all, "pk", "enrollment", "requested", "consent")
+    team_clusters = {key.cluster_id for key in keys if key.member_id}
+    commands = _by("cluster", team_clusters, _command_totals, "last", "count", "ended")
 
     versions = {}
     for key in keys:
@@ -70,11 +87,14 @@ def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[
             parts["word"] = _only(work, WORD), work["classroom__mirrored"] == key.work_id
             parts["ballot"] = polls.get(work["classroom__course"]), votes.get(work["enrollment"])
             parts["invitation"] = work["invited"]
+            parts["watching"] = _watching(work, projections.get(work["classroom__course"]), wall)
         if member := members.get(key.member_id):
             step["live_state"] = member["live_drill__state"]
             parts["team"] = _only(member, TEAM)
             parts["ballot"] = polls.get(member["live_drill__course"]), votes.get(member["enrollment"])
             parts["invitation"] = member["invited"]
+            parts["watching"] = _watching(member, projections.get(member["live_drill__course"]), wall)
+            parts["commands"] = commands.get(key.cluster_id, {})
         versions[key] = parts
     return versions
 
@@ -83,6 +103,19 @@ def _timer(task: Row) -> tuple[object, ...]:
     """During a pause, each heartbeat moves the deadline, but the time that is left stays."""
     stopped = task["exam__stopped_seconds"] if task["exam__is_paused"] else 0
     return task["exam__ended"], task["exam__is_paused"], round(task["exam__deadline"] - stopped)
+
+
+def _watching(student: Row, projection: Row | None, wall: float) -> tuple[object, ...]:
+    """Who is following the student, and any request to project the terminal."""
+    is_asked = (
+        projection and projection["enrollment"] == student["enrollment"] and is_valid(projection["requested"], wall)
+    )
+    return current_followers(student["enrollment__followers"], wall), projection if is_asked else None
+
+
+def _command_totals() -> QuerySet[Any]:
+    by_cluster = WatchedCommand.objects.order_by().values("cluster")
+    return by_cluster.annotate(last=Max("pk"), count=Count("pk"), ended=Count("status"))
 
 
 def _tasks() -> QuerySet[Any]:

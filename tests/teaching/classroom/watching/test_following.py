@@ -4,7 +4,9 @@ import pytest
 from django.test import Client
 
 from core.models import AssignmentWork, Cluster, Enrollment, Projection
+from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import roster
+from core.teaching.classroom.notices.versions import PageKey, read_versions
 from core.teaching.classroom.watching import commands, following, projection
 from core.terminal.workstation.watched_output import cleaned
 from tests.support.teaching.classroom.assignments import Assigned, folder
@@ -46,6 +48,10 @@ class Followed(Assigned):
             assert shell.run(f"kubectl create secret generic db --from-literal=password={PASSWORD}").status == 0
         add_command(f"echo {PASSWORD}", output=f"the password is {PASSWORD}")
         add_command("kubectl create secret generik --from-literal='key=never stored' -n shop", 1)
+
+
+def version(key, part):
+    return read_versions([key], WallClock().wall())[key][part]
 
 
 @pytest.fixture
@@ -92,6 +98,22 @@ def test_the_student_sees_who_is_following_now(work, wall_clock):
     status = work.browser.get(work.status).text
     assert "assistant is following" in status
     assert "grace" not in status
+
+
+def test_an_open_page_is_notified_of_a_follower_and_of_a_request(work, wall_clock):
+    key = PageKey(Cluster.objects.get().pk, AssignmentWork.objects.get().pk)
+    changes = (
+        lambda: work.teacher.get(f"{work.address}follow/"),
+        work.ask,
+        lambda: work.answer("named"),
+        lambda: wall_clock.advance(following.FOLLOWING_SECONDS),
+        lambda: wall_clock.advance(projection.VALID_SECONDS),
+    )
+    for change in changes:
+        before = version(key, "watching")
+        assert version(key, "watching") == before
+        change()
+        assert version(key, "watching") != before
 
 
 def test_the_room_sees_a_terminal_only_while_its_student_agrees(work):
@@ -172,3 +194,17 @@ def test_a_volunteer_debugs_a_live_drill_without_showing_a_teammate(redis):
     assert "teammate" not in shown
     volunteer.memberships.update(team=room.live.teams.get(number=2))
     assert "kubectl get ingress" not in room.teacher.get(f"{room.base}room/").text
+
+
+@pytest.mark.long
+def test_a_teams_page_is_notified_of_its_own_commands_and_their_statuses():
+    room = LiveRoom()
+    key = PageKey(room.cluster(1).pk, None, room.enrollment(1).memberships.get().pk)
+    empty = version(key, "commands")
+    add_command("ls", student=room.enrollment(3), cluster=room.cluster(2))
+    assert version(key, "commands") == empty
+    command = add_command("sleep 5", None, student=room.enrollment(2), cluster=room.cluster(1))
+    running = version(key, "commands")
+    command.status = 0
+    command.save()
+    assert empty != running != version(key, "commands")
