@@ -42,6 +42,8 @@ def test_joining_with_the_code_leads_to_a_waiting_page_that_keeps_the_exercise_s
     assert "<li>Student 1</li><li>Student &lt;2&gt;</li>" in page
     assert Enrollment.objects.get(name="Student <2>").word in page
     assert f"/me/poll/{room.course.code}/" in page
+    assert "your team sees your commands" in page
+    assert Enrollment.objects.get(name="Student <2>").watching_explained
     assert OUTAGE not in page
     assert title_of(room.live) not in page
 
@@ -52,6 +54,7 @@ def test_a_get_joins_no_team():
     assert "Join the live drill" in work.browser.get(address(live.course)).text
     assert Client().get(address(live.course)).url == f"/join/{live.course.code}"
     assert not TeamMember.objects.exists()
+    assert Enrollment.objects.get().watching_explained is None
     for _ in range(2):
         work.browser.post(address(live.course))
     assert team_numbers() == [1]

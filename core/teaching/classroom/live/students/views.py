@@ -16,6 +16,7 @@ from core.teaching.classroom.live import teams
 from core.teaching.classroom.live.lookup import current_live_drill
 from core.teaching.classroom.live.students import memberships
 from core.teaching.classroom.lookup import enrollment_in
+from core.teaching.classroom.watching import notice
 from core.teaching.labs.pages.forms import parse_index
 from core.web.common.errors import BadRequest
 from core.web.common.security import HtmxHttpRequest
@@ -42,8 +43,12 @@ def live_drill(request: HtmxHttpRequest, code: str) -> HttpResponse:
     member = memberships.member_of(live, enrollment)
     if member is not None and (url := memberships.team_url(member)):
         return _leave(request, redirect(url))
-    template = "place.html" if request.htmx else "waiting.html"
-    return render(request, f"{TEMPLATES}/{template}", _waiting_context(live, enrollment, member))
+    context = _waiting_context(live, enrollment, member)
+    if request.htmx:
+        return render(request, f"{TEMPLATES}/place.html", context)
+    if member is not None:  # otherwise, the request may be a prefetch that the student never sees
+        notice.explain(enrollment)
+    return render(request, f"{TEMPLATES}/waiting.html", context)
 
 
 def _waiting_context(live: LiveDrill, enrollment: Enrollment, member: TeamMember | None) -> dict[str, Any]:
