@@ -29,10 +29,22 @@ def post_mortem(session: DrillSession) -> str:
 
 
 def _incident(session: DrillSession, say: Callable[[str], str]) -> Iterator[str]:
-    drill, result = session.drill, session.result
+    drill = session.drill
     yield tr("A simulated incident from the drill `{name}`, seed {seed}.", name=drill.lab.name, seed=drill.card.seed)
     yield from (f"## {tr('Ticket')}", say(drill.ticket.text))
     yield from (f"## {tr('Cause')}", f"`{drill.cause.objects[0]}`: {say(drill.cause.cause)}", say(drill.debrief.text))
+    if not session.policy.is_live:  # a class votes on the diagnosis instead
+        yield from _diagnosis(session, say)
+    if outage := outage_context(session, say):
+        yield "## " + tr("How the outage spreads if you do nothing (the ticket opens at 0:00)")
+        yield from (f"1. **{link.time}** {link.text}" for link in outage["chain"])
+        yield "{title}. {readings}.".format_map(outage["chart"]["plots"][0]) if outage["chart"] else ""
+        yield "## " + tr("The source, and what we simplified")
+        yield from (f"{outage['source'].title}: <{outage['source'].url}>", outage["simplified"])
+
+
+def _diagnosis(session: DrillSession, say: Callable[[str], str]) -> Iterator[str]:
+    drill, result = session.drill, session.result
     yield f"## {tr('Diagnosis')}"
     if (given := session.record(Cause.kind).given) is None:
         yield tr("You did not give a diagnosis.")
@@ -40,12 +52,6 @@ def _incident(session: DrillSession, say: Callable[[str], str]) -> Iterator[str]
         choice, cause = drill.cause.chosen(given, drill.card.seed)
         yield tr("Your diagnosis is correct.") if result.is_diagnosed else tr("Your diagnosis is not correct.")
         yield from (fenced(choice), say(cause))
-    if outage := outage_context(session, say):
-        yield "## " + tr("How the outage spreads if you do nothing (the ticket opens at 0:00)")
-        yield from (f"1. **{link.time}** {link.text}" for link in outage["chain"])
-        yield "{title}. {readings}.".format_map(outage["chart"]["plots"][0]) if outage["chart"] else ""
-        yield "## " + tr("The source, and what we simplified")
-        yield from (f"{outage['source'].title}: <{outage['source'].url}>", outage["simplified"])
 
 
 def _points(points: Score | GoalPoints) -> str:

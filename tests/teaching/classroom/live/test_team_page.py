@@ -75,7 +75,7 @@ def test_the_start_leads_teammates_and_a_latecomer_to_their_shared_page():
 def test_no_page_of_a_team_offers_what_only_the_instructor_does():
     room = LiveRoom(students=1)
     lab = room.students[1].get(lab_of(room, 1)).text
-    for shown in ("not graded", "Check my repair", "Ask for help", f"/me/poll/{room.course.code}/"):
+    for shown in ("not graded", "Check my repair", "Ask for help", "team-commands", f"/me/poll/{room.course.code}/"):
         assert shown in lab
     others = [room.students[1].get(f"/clusters/{room.cluster(1).name}/{page}") for page in ("", "text/")]
     assert [each.status_code for each in others] == [200, 200]
@@ -100,6 +100,7 @@ def test_the_page_follows_a_pause_a_move_and_the_debrief():
     ended = student.get(step, headers={"If-None-Match": running}).text
     assert "The solution appears here after the debrief" in ended
     assert "Check my repair" not in ended
+    assert "One way to repair it" not in student.post(f"{lab_of(room, 2)}do/debrief", follow=True).text
     assert lab_of(room, 2) not in student.get("/me/labs/").text
 
     poll = room.course.own_polls.create(question="Why?", choices=["a", "b"])
@@ -109,5 +110,8 @@ def test_the_page_follows_a_pause_a_move_and_the_debrief():
     debrief = student.get(lab_of(room, 2)).text
     assert "One way to repair it" in debrief
     assert [each for each in NOT_FOR_TEAMS if each in debrief] == []
+    post_mortem = student.get(f"{lab_of(room, 2)}post-mortem.md").text
+    assert "## Cause" in post_mortem
+    assert "## Diagnosis" not in post_mortem
     assert lab_of(room, 2) in student.get("/me/labs/").text
     assert student.get("/").url == "/me/labs/"
