@@ -32,6 +32,8 @@ def test_the_page_of_an_assignment_has_the_button(activity):
     work.browser.post(address_in(work.browser.get(path).text), {"action": "ask"})
     assert AssignmentWork.objects.get().help_requested
     assert "Help requested" in work.browser.get(path).text
+    text_view = f"/clusters/{AssignmentWork.objects.get().cluster.name}/text/"
+    assert "Help requested" in work.browser.get(text_view).text
     assert "help-button" not in work.teacher.get(path).text
 
 
