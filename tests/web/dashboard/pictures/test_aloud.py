@@ -391,13 +391,18 @@ def test_the_console_of_a_live_drill(visit: Visit) -> None:
     student.page.goto(f"join/{code}")
     student.page.fill("[name=name]", "Student 1")
     student.page.locator("main button").first.click()
+    student.see("#own-team")
+    student.judge("classroom/live/students/waiting.html")
     teacher.press("#change-teams summary", "[name=team_size]")
     teacher.see(".live-teams a")
     teacher.judge("the teams of a live drill")
     teacher.page.click("#start")
     teacher.page.wait_for_selector(".live-rows")
     teacher.judge("classroom/live/console.html")
+    student.press("#help-button", "#help-button[data-requested]")
     teacher.press("#pause", "#resume")
+    student.see("#live-paused")
+    student.judge("a team's page")
 
 
 def test_a_class(visit: Visit) -> None:
