@@ -49,11 +49,13 @@ from core.models import (
     JournalEntry,
     KernelTable,
     LabRun,
+    LiveDrill,
     LogChunk,
     OtherCluster,
     OutgoingScore,
     OwnPoll,
     Prediction,
+    Projection,
     ResilienceRun,
     ResourceLink,
     Review,
@@ -65,6 +67,8 @@ from core.models import (
     StoredKit,
     StudentCommand,
     StudentHome,
+    Team,
+    TeamMember,
     TimedFault,
     Upload,
     UserCommand,
@@ -73,6 +77,7 @@ from core.models import (
     VolumeContent,
     Vote,
     WaitingStudent,
+    WatchedCommand,
     WebhookCall,
     Week,
 )
@@ -140,7 +145,7 @@ MODELS = [
     ExperimentRun,
     *ROWS,
 ]
-MODELS += [ServerLoad, WaitingStudent]
+MODELS += [LiveDrill, ServerLoad, Team, WaitingStudent]
 CAMPUS = {
     Identity,
     IdentityProvider,
@@ -174,6 +179,8 @@ def rows() -> dict[type[Model], Model]:
     student = AssignmentWork.objects.create(classroom=classroom, enrollment=enrollment, cluster=cluster, joined=-1e18)
     made[WaitingStudent] = WaitingStudent.objects.create(student=student, polled=1e300)
     made[ServerLoad] = ServerLoad.objects.create(strained_at=1e300, page_wait=-1e18)
+    made[LiveDrill] = course.live_drills.create(exercise=HTML, seed=1, team_size=1, created=1e300)
+    made[Team] = made[LiveDrill].teams.create(number=1)
     made[OwnPoll] = OwnPoll.objects.create(course=course, question=HTML, choices=[HTML])
     return {
         Cluster: cluster,
@@ -197,7 +204,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         == set(MODELS)
         == set(apps.get_app_config(CoreConfig.name).get_models())
         - CAMPUS
-        - {Review}  # personal data without a page
+        - {Projection, Review, TeamMember, WatchedCommand}  # personal data without a page
         - {OtherCluster}  # a join table
         - {ArchivedRun, FrozenSubmission, GradeChange, Week}  # the pages of a class show them, and nobody may edit them
         - {Edition, Home, HomeFile, ResilienceRun, StoredKit, StudentCommand, StudentHome, Upload, UserCommand, Vote}
