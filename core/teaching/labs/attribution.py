@@ -179,6 +179,12 @@ def last_student_write(cluster: Cluster, after: int, address: tuple[str, str, st
     return writes.order_by("-revision").values_list("revision", flat=True).first() or 0
 
 
+def student_writes_to(view: ClusterView, resource: str) -> Iterator[Write]:
+    """Yield the student's writes to a resource up to `view`, oldest first."""
+    rows = _student_writes(view.cluster.pk).filter(resource=resource, revision__lte=view.cluster.revision)
+    return _read(view.cluster.pk, list(rows.order_by("revision")))
+
+
 def has_client_write(cluster: Cluster, revision: int) -> bool:
     """Whether the student or an instructor wrote an object after `revision`."""
     return Revision.objects.filter(OF_CLIENTS, cluster=cluster, revision__gt=revision).exists()

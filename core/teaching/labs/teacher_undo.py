@@ -51,8 +51,7 @@ def without_instructor(run: LabRun, state: Checkpoint, call: Callable[..., Undon
     if not LabRun.objects.filter(pk=run.pk, has_teacher_faults=True).exists():
         return state, []
     (row,) = state.cluster
-    view = ClusterView.then(Cluster.read(run.cluster_id), Then(state.time, row["revision"], row["journal_seq"]))
-    teacher = attribution.teacher_faults(view)
+    teacher = attribution.teacher_faults(view_at(run, state))
     undo = Undo(list(_actions(teacher.faults)), teacher.faults.plugins, _objects(teacher.writes))
     later = JournalEntry.objects.filter(cluster=run.cluster_id, seq__gt=row["journal_seq"])
     if later.filter(kind=Continued.kind, data__how="reset").exists():
@@ -60,6 +59,12 @@ def without_instructor(run: LabRun, state: Checkpoint, call: Callable[..., Undon
     has_experiment = any(each["ended"] is None for each in state.parts.get(ChaosExperiment, ()))
     is_scheduled = any(each["state"] == TimedFault.State.SCHEDULED for each in state.parts.get(TimedFault, ()))
     return call(apply_undo, state, undo) if any(undo) or has_experiment or is_scheduled else (state, [])
+
+
+def view_at(run: LabRun, state: Checkpoint) -> ClusterView:
+    """Return a view of the run's cluster at the time of one of its checkpoints."""
+    (row,) = state.cluster
+    return ClusterView.then(Cluster.read(run.cluster_id), Then(state.time, row["revision"], row["journal_seq"]))
 
 
 def apply_undo(state: Checkpoint, undo: Undo) -> Undone:

@@ -30,6 +30,7 @@ from core.teaching.labs.drills.steps import INCOMPLETE, Cause, Debrief, Repair, 
 from core.teaching.labs.drills.verdict import Expectations, Verdict
 from core.teaching.labs.home_files import checked_files
 from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.node_responses import node_responses, without_responses
 from core.teaching.labs.records import Record, gains_of, record_of, share_of
 from core.teaching.labs.runner import checks
 from core.teaching.labs.runner.jobs import with_retry
@@ -308,6 +309,9 @@ class DrillSession:
         allow = (*expectations.criteria.allow, *(f"data {name}" for name in restored))
         expectations = replace(expectations, criteria=replace(expectations.criteria, allow=allow), secret=key)
         verdict = judge_within_limit(own, expectations, self.drill)
+        if verdict.stage and (responses := node_responses(self.run, state)):  # a solution can also need a cordon
+            second = judge_within_limit(jobs.call(without_responses, own, responses), expectations, self.drill)
+            verdict = second if second.earned >= verdict.earned else verdict
         if verdict.stage and any(name.startswith("persistentvolume") for name in restored):
             if self.exam_task:
                 raise jobs.JobFailed("the instructor has deleted a volume, whose files cannot be restored")
