@@ -156,7 +156,7 @@ def _inject_fault(assignment: Assignment, arguments: Arguments) -> Outcome:
     """Apply the same fault to every cluster. In a suspended cluster, it takes effect when the cluster resumes."""
     if not arguments.fault:
         return assignment_faults.apply_verb(assignment, arguments.verb, arguments.target, arguments.peer)
-    choice, latecomers = FaultChoice(arguments.verb, arguments.target), arguments.latecomers or 0
+    choice, latecomers = FaultChoice.parse(arguments.fault), arguments.latecomers or 0
     return assignment_faults.apply_choice(
         assignment, choice, arguments.duration, is_hidden=arguments.is_hidden, latecomers=latecomers
     )

@@ -37,6 +37,7 @@ class AssignmentFault:
     key: str
     verb: str
     target: str
+    rate: int
     duration: float | None
     is_hidden: bool
     pending_until: float
@@ -44,7 +45,7 @@ class AssignmentFault:
     @property
     def choice(self) -> FaultChoice:
         """What the instructor chose from the list."""
-        return FaultChoice(self.verb, self.target)
+        return FaultChoice(self.verb, self.target, self.rate)
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +72,7 @@ def apply_choice(
 ) -> Outcome:
     """Apply a fault from the list now, and to the clusters that start in the next `latecomers` seconds."""
     pending_until = WallClock().wall() + latecomers if latecomers else 0.0
-    fault = AssignmentFault(token_hex(8), choice.verb, choice.target, duration, is_hidden, pending_until)
+    fault = AssignmentFault(token_hex(8), choice.verb, choice.target, choice.rate, duration, is_hidden, pending_until)
     with courses.locked(assignment.course):
         assignment.refresh_from_db(fields=["faults"])
         _store(assignment, [*(status.fault for status in statuses(assignment)), fault])

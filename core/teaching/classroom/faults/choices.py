@@ -5,15 +5,15 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from core.lib.impairments import NODES
+from core.lib.kube.rates import RATE_MAX
 from core.lib.language import marked, tr
-from core.models import Cluster, ClusterObject, TimedFault
+from core.models import LOAD, Cluster, ClusterObject, TimedFault
 from core.web.common.errors import BadRequest
 
 NODE, SERVICE, COMPONENT = "node", "service", "component"
-NAME = re.compile(r"[a-z0-9][a-z0-9./-]{0,119}")
+VALUE = re.compile(r"(?P<verb>[a-z]+) (?P<target>[a-z0-9][a-z0-9./-]{0,119})(?: (?P<rate>[0-9]{1,6}))?")
 DELAY = "1s"  # in each direction, so a request outlasts the timeout of its users
 DURATIONS = (60, 120, 300, 600)  # seconds
-LOAD = 2000  # requests per second
 
 
 class Kind(NamedTuple):
@@ -29,8 +29,9 @@ KINDS = {
         marked("Partition the node {name}"), marked("A node keeps running, but loses its network")
     ),
     ("delay", SERVICE): Kind(marked("Delay the Service {name}"), marked("A Service responds 2 seconds late")),
-    ("load", SERVICE): Kind(
-        marked("Send load to the Service {name}"), marked("A Service gets 2,000 more requests per second")
+    (LOAD, SERVICE): Kind(
+        marked("Send {rate} more requests per second to the Service {name}"),
+        marked("A Service gets a spike of load, which it may withstand"),
     ),
     ("kill", COMPONENT): Kind(marked("Kill {name}"), marked("A component of the control plane crashes")),
     ("pause", COMPONENT): Kind(marked("Pause {name}"), marked("A component of the control plane hangs")),
@@ -40,24 +41,29 @@ KINDS = {
 
 @dataclass(frozen=True, slots=True)
 class FaultChoice:
-    """One entry of the list. A Service is `service/NAME`, unless a cluster has that name in several namespaces."""
+    """One entry of the list. A Service is `service/NAME`, unless a cluster has that name in several namespaces.
+
+    Only load has a `rate`, in requests per second.
+    """
 
     verb: str
     target: str
+    rate: int = 0
 
     @classmethod
     def parse(cls, value: str) -> "FaultChoice":
         """Return the choice whose `value` a form has sent. Raises BadRequest."""
-        verb, _, target = value.partition(" ")
-        choice = cls(verb, target)
-        if (verb, choice.target_type) not in KINDS or not NAME.fullmatch(choice.name):
-            raise BadRequest(tr("choose a fault from the list"))
-        return choice
+        if found := VALUE.fullmatch(value):
+            choice = cls(found["verb"], found["target"], int(found["rate"] or 0))
+            has_valid_rate = 0 < choice.rate <= RATE_MAX if choice.verb == LOAD else not choice.rate
+            if (choice.verb, choice.target_type) in KINDS and has_valid_rate:
+                return choice
+        raise BadRequest(tr("choose a fault from the list"))
 
     @property
     def value(self) -> str:
         """The value of its option in a form."""
-        return f"{self.verb} {self.target}"
+        return f"{self.verb} {self.target} {self.rate}" if self.rate else f"{self.verb} {self.target}"
 
     @property
     def target_type(self) -> str:
@@ -73,7 +79,7 @@ class FaultChoice:
     @property
     def title(self) -> str:
         """What it does, in the reader's language."""
-        return tr(KINDS[self.verb, self.target_type].title, name=self.name)
+        return tr(KINDS[self.verb, self.target_type].title, name=self.name, rate=self.rate)
 
     def timed_fault(
         self, cluster: Cluster, key: str, starts: float, duration: float | None, *, is_hidden: bool
@@ -89,7 +95,7 @@ class FaultChoice:
         if self.verb == "partition":
             return "split", NODES, self.name
         if self.target_type == SERVICE:
-            return self.verb, _service_in(cluster, self.name), DELAY if self.verb == "delay" else str(LOAD)
+            return self.verb, _service_in(cluster, self.name), str(self.rate) if self.verb == LOAD else DELAY
         return self.verb, self.target, ""
 
 

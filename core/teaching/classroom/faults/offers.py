@@ -1,8 +1,9 @@
 """Lists the faults whose targets exist in a class's clusters. Those that affect users most come first."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from math import ceil
 
 import orjson
 from django.db.models import QuerySet
@@ -11,23 +12,32 @@ from core.analysis.resilience.baseline.live import ADD_ON_NAMESPACES
 from core.lib.kube import controlplane
 from core.lib.kube.objects import Obj, labels_of
 from core.lib.kube.pods import is_ready
+from core.lib.kube.rates import RATE_MAX, peak_rate
 from core.lib.kube.users import users_of
 from core.lib.language import tr, trn
-from core.models import Cluster, ClusterObject
+from core.models import LOAD, Cluster, ClusterObject, Fault
 from core.teaching.classroom.faults.choices import COMPONENT, KINDS, NODE, SERVICE, FaultChoice
 
 CLUSTERS_MAX = 8  # that are read
 TARGETS_MAX = 12  # of each kind of fault
+LOAD_FACTORS = (10, 50)  # times the rate of a Service's users; some applications withstand the smaller load
+RATE_WITHOUT_USERS = 20  # requests per second
 CONTROL_PLANE = (controlplane.APISERVER, controlplane.SCHEDULER, controlplane.CONTROLLER_MANAGER)
 
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """`pods` is the number of ready application Pods on a node or behind a Service."""
+    """A node, a Service or a component.
+
+    pods        the number of ready application Pods on it or behind it
+    rate        the requests per second of a Service's users
+    has_load    whether the exercise already sends load to it
+    """
 
     name: str
     pods: int = 0
-    has_users: bool = False
+    rate: float = 0.0
+    has_load: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,34 +48,46 @@ class Offer:
     label: str
 
 
-def offers_in(clusters: QuerySet[Cluster], *, has_control_plane: bool) -> list[tuple[str, list[Offer]]]:
+def offers_in(clusters: QuerySet[Cluster], *, is_live: bool) -> list[tuple[str, list[Offer]]]:
     """Return the heading and the options of each kind of fault that has a target."""
-    targets = _ranked([target for cluster in clusters[:CLUSTERS_MAX] for target in _targets(cluster)])
+    by_name = defaultdict(list)
+    for cluster in clusters[:CLUSTERS_MAX]:
+        for target in _targets(cluster):
+            by_name[target.name].append(target)
+    targets = sorted(map(_merged, by_name.values()), key=lambda target: (-target.rate, -target.pods))
     groups = []
     for (verb, target_type), kind in KINDS.items():
-        choices = ((FaultChoice(verb, target.name), target) for target in targets)
-        offers = [_offer(choice, target) for choice, target in choices if choice.target_type == target_type]
-        if offers and (has_control_plane or target_type != COMPONENT):
+        candidates = (target for target in targets if FaultChoice(verb, target.name).target_type == target_type)
+        offered = (target for target in candidates if _is_offered(verb, target, is_live=is_live))
+        if offers := [_offer(choice, target) for target in offered for choice in _choices(verb, target)]:
             groups.append((tr(kind.group), offers[:TARGETS_MAX]))
     return groups
 
 
-def _ranked(targets: list[Target]) -> list[Target]:
-    """Merge the targets of several clusters."""
-    pods: Counter[str] = Counter()
-    for target in targets:
-        pods[target.name] += target.pods
-    clusters = Counter(target.name for target in targets)
-    with_users = {target.name for target in targets if target.has_users}
-    names = sorted(clusters, key=lambda name: (name not in with_users, -pods[name]))
-    return [Target(name, -(-pods[name] // clusters[name]), name in with_users) for name in names]
+def _merged(versions: list[Target]) -> Target:
+    """Return one target for its versions in several clusters. The first of a live drill is *Doing nothing*."""
+    return replace(versions[0], pods=ceil(sum(version.pods for version in versions) / len(versions)))
+
+
+def _is_offered(verb: str, target: Target, *, is_live: bool) -> bool:
+    """The board of a live drill counts load as requests of users, and does not show the control plane."""
+    if verb == LOAD:
+        return not target.has_load and (bool(target.rate) or not is_live)
+    return not is_live or FaultChoice(verb, target.name).target_type != COMPONENT
+
+
+def _choices(verb: str, target: Target) -> list[FaultChoice]:
+    if verb != LOAD:
+        return [FaultChoice(verb, target.name)]
+    rates = {min(RATE_MAX, ceil(factor * (target.rate or RATE_WITHOUT_USERS))) for factor in LOAD_FACTORS}
+    return [FaultChoice(verb, target.name, rate) for rate in sorted(rates)]
 
 
 def _offer(choice: FaultChoice, target: Target) -> Offer:
     if choice.target_type == COMPONENT:
         return Offer(choice.value, choice.title)
-    if target.has_users:
-        note = tr("users call it")
+    if target.rate:
+        note = tr("users send {rate}/s", rate=round(target.rate))
     else:
         note = trn("{count} application Pod", "{count} application Pods", target.pods)
     return Offer(choice.value, f"{choice.title} ({note})")
@@ -87,6 +109,7 @@ def _targets(cluster: Cluster) -> Iterator[Target]:
 def _services(cluster: Cluster, pods: list[Obj]) -> Iterator[Target]:
     services = [service for service in _application_objects(cluster, "services") if service["spec"].get("selector")]
     names = Counter(service["metadata"]["name"] for service in services)
+    loaded = {fault.target for fault in Fault.active(cluster.pk, LOAD)}
     for service in services:
         namespace, name = service["metadata"]["namespace"], service["metadata"]["name"]
         selector = service["spec"]["selector"].items()
@@ -94,7 +117,8 @@ def _services(cluster: Cluster, pods: list[Obj]) -> Iterator[Target]:
             pod for pod in pods if pod["metadata"]["namespace"] == namespace and selector <= labels_of(pod).items()
         ]
         path = name if names[name] == 1 else f"{namespace}/{name}"
-        yield Target(f"{SERVICE}/{path}", len(selected), bool(users_of(service)))
+        rate = sum(peak_rate(users.stages) for users in users_of(service))
+        yield Target(f"{SERVICE}/{path}", len(selected), rate, f"{SERVICE}/{namespace}/{name}" in loaded)
 
 
 def _application_objects(cluster: Cluster, resource: str) -> list[Obj]:

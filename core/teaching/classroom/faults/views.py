@@ -16,7 +16,7 @@ def fields(request: HttpRequest, code: str) -> HttpResponse:
     assignment = current_assignment(code)
     context = {
         "assignment": assignment,
-        "groups": offers_in(clusters_of(assignment), has_control_plane=True),
+        "groups": offers_in(clusters_of(assignment), is_live=False),
         "durations": DURATIONS,
     }
     return render(request, "classroom/faults/assignment-fields.html", context)

@@ -16,11 +16,12 @@ class AddedFault:
     seconds: float
     duration: float
     is_hidden: bool
+    rate: int = 0
 
     @property
     def choice(self) -> FaultChoice:
         """What the instructor chose from the list."""
-        return FaultChoice(self.verb, self.target)
+        return FaultChoice(self.verb, self.target, self.rate)
 
     @property
     def title(self) -> str:

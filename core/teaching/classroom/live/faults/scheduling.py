@@ -31,7 +31,7 @@ def add_fault(live: LiveDrill, choice: FaultChoice, duration: float, *, is_hidde
         assert live.began is not None
         clusters = list(clusters_of(live).order_by("pk"))
         seconds = ceil(max(map(clock.now, clusters), default=live.began) - live.began) + LEAD
-        added = AddedFault(token_hex(8), choice.verb, choice.target, seconds, duration, is_hidden)
+        added = AddedFault(token_hex(8), choice.verb, choice.target, seconds, duration, is_hidden, choice.rate)
         _check(added, added_faults(live))
         starts = live.began + seconds
         for cluster in clusters:
@@ -49,7 +49,7 @@ def _check(new: AddedFault, earlier: list[AddedFault]) -> None:
     if len(earlier) >= FAULTS_MAX:
         raise BadRequest(tr("a live drill can have at most {most} added faults", most=FAULTS_MAX))
     for other in earlier:
-        is_same = other.choice == new.choice or other.verb == new.verb == "partition"
+        is_same = (other.verb, other.target) == (new.verb, new.target) or other.verb == new.verb == "partition"
         if is_same and new.seconds <= other.seconds + other.duration:
             raise BadRequest(
                 tr("“{fault}” has not ended yet; wait for its end, or choose another fault", fault=other.title)

@@ -21,7 +21,7 @@ from core.web.common.errors import BadRequest
 def form(request: HttpRequest, code: str) -> HttpResponse:
     """Return the form with the list of faults, for htmx."""
     live = _live_drill(code)
-    groups = offers_in(clusters_of(live), has_control_plane=False)
+    groups = offers_in(clusters_of(live), is_live=True)
     context = {"course": live.course, "groups": groups, "durations": DURATIONS}
     return render(request, "classroom/live/faults/form.html", context)
 
