@@ -17,6 +17,7 @@ ONLY_READS = re.compile(
 ONLY_TESTS = re.compile(
     r"(kubectl|k) (.* )?exec .* -- (printenv|env|cat|ls|ps|id|hostname|curl|wget|nc|nslookup|ping)\b"
 )
+API_CLIENT = re.compile(r"(?:^| )((?:kubectl|k|helm|kubeadm|sh|bash|source) .*|\./\S+.*)")
 
 
 class TypedCommand(NamedTuple):
@@ -52,6 +53,15 @@ def last_command(history: str, since: float) -> TypedCommand | None:
             elif writes_file or not ONLY_READS.match(program.text.partition(" -- ")[0]):
                 return program._replace(time=time)
     return test
+
+
+def can_write_objects(command: str) -> bool:
+    """Return whether a command runs a script, or a client of the API for more than reading."""
+    joined = command[:LENGTH_MAX].replace("\\\n", " ")
+    programs = _programs(joined) or _programs(joined.partition("\n")[0])  # a here-document can have an open quotation
+    calls = [found[1] for program in programs if (found := API_CLIENT.search(program.text))]
+    writing = [call for call in calls if "--dry-run" not in call and not ONLY_READS.match(call.partition(" -- ")[0])]
+    return any(not ONLY_TESTS.match(call) for call in writing)
 
 
 @lru_cache(1024)

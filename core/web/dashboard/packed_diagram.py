@@ -1,14 +1,14 @@
 """Packs what the diagram shows at one time, so that a page can draw it without the cluster's history."""
 
 import zlib
-from base64 import b64encode
+from base64 import b64decode, b64encode
 from collections.abc import Sequence
 from typing import Any
 
 import orjson
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.language.speech import LANGUAGES, speaking
+from core.lib.language.speech import LANGUAGES, language, speaking
 from core.simulator.engine.lifecycle.servers import server_of
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.feed.reading import lineage_of, status_of
@@ -31,6 +31,14 @@ def pack_diagram(view: ClusterView, level: str, highlight: Sequence[str]) -> str
     }
     encoded = orjson.dumps(content, option=orjson.OPT_NON_STR_KEYS)
     return b64encode(zlib.compress(encoded)).decode()
+
+
+def unpack_diagram(packed: str) -> dict[str, Any]:
+    """Return a trusted diagram in the current language, as `static/js/debrief/link-diagram.js` does in a browser."""
+    content: dict[str, Any] = orjson.loads(zlib.decompress(b64decode(packed)))
+    texts = content.pop("texts")[language()]
+    snapshot = content["snapshot"] | {"status": texts["status"]}
+    return content | {"snapshot": snapshot, "application": texts["application"]}
 
 
 def _snapshot(view: ClusterView) -> dict[str, Any]:

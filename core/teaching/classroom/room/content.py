@@ -12,6 +12,7 @@ from core.models import Assignment, AssignmentWork, Course, LabRun
 from core.teaching.classroom.answers import Reveal
 from core.teaching.classroom.assignments import lab_of
 from core.teaching.classroom.live.board.room import LiveContent, live_content, live_title
+from core.teaching.classroom.live.debrief.slides import Slide, slide_of
 from core.teaching.classroom.live.lookup import current_live_drill
 from core.teaching.classroom.progress import seats_of
 from core.teaching.classroom.room.chart import Bar, Chart, counted_bar
@@ -38,6 +39,7 @@ class Content:
     progress: tuple[Bar, ...] = ()
     live: LiveContent | None = None
     terminal: ProjectedTerminal | None = None
+    slide: Slide | None = None
 
 
 def content_of(course: Course) -> Content:
@@ -51,6 +53,8 @@ def content_of(course: Course) -> Content:
         return Content(course.name or course.code, terminal=terminal)
     if poll := active_poll(course):
         return Content(title, chart=own_chart(poll, poll.phase))
+    if live and (slide := slide_of(live)):
+        return Content(title, chart=slide) if isinstance(slide, Chart) else Content(title, slide=slide)
     if live:
         return Content(title, live=live_content(live))
     if assignment and lab:

@@ -50,9 +50,17 @@ def local_host(request: HtmxHttpRequest) -> str:
     return host if is_loopback(host) or host in ("localhost", "0.0.0.0", "::") or host.endswith(".localhost") else ""
 
 
-def console_context(request: HtmxHttpRequest, course: Course, lab: Lab | None) -> dict[str, Any]:
-    """Return what `classroom/room/controls.html` needs. `lab` is that of the current assignment."""
-    active, polls = own_polls.active_poll(course), own_polls.with_votes(course)
+def console_context(
+    request: HtmxHttpRequest, course: Course, lab: Lab | None, omitted_poll: int | None = None
+) -> dict[str, Any]:
+    """Return what `classroom/room/controls.html` needs.
+
+    `lab` is that of the current assignment. `omitted_poll` is the ID of a poll that has controls of its own.
+    """
+    polls = [poll for poll in own_polls.with_votes(course) if poll.pk != omitted_poll]
+    active = own_polls.active_poll(course)
+    if active not in polls:
+        active = None
     return {
         "local_host": "" if course.closed else local_host(request),
         "active_poll": active and (active, own_polls.own_chart(active, Phase.ANSWER)),

@@ -81,7 +81,7 @@ def outage_context(session: DrillSession, render: Callable[[str], str]) -> dict[
     stored = session.record(Debrief.kind).comparison
     pairs = list(zip(stored.get("own", ()), stored.get("untouched", ()), strict=False))
     return {
-        "chain": [_shown_link(stored, link.say, render) for link in debrief.chain],
+        "chain": [shown_link(stored, link.say, render) for link in debrief.chain],
         "source": debrief.source,
         "simplified": render(debrief.source.simplified),
         "percent": stored.get("percent", 0) if session.is_comparing else None,
@@ -89,8 +89,8 @@ def outage_context(session: DrillSession, render: Callable[[str], str]) -> dict[
     }
 
 
-def _shown_link(stored: dict[str, Any], say: str, render: Callable[[str], str]) -> ShownLink:
-    """A comparison from an earlier release has only `times`."""
+def shown_link(stored: dict[str, Any], say: str, render: Callable[[str], str]) -> ShownLink:
+    """Return the link with the text `say`. A comparison from an earlier release has only `times`."""
     seconds, diagram = stored.get("links", {}).get(say, (stored.get("times", {}).get(say), ""))
     return ShownLink("…" if seconds is None else Entry("", seconds).time, render(say), diagram)
 

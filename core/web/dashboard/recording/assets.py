@@ -38,7 +38,7 @@ def player_files(entry: str = ENTRY, styles: str = STYLES) -> dict[str, str]:
     while waiting:
         path = waiting.pop()
         if path not in files and not path.startswith(NEED_A_SERVER):
-            files[path], used = (_styles(path), []) if path.endswith(".css") else _module(path)
+            files[path], used = (inlined_styles(path), []) if path.endswith(".css") else _module(path)
             waiting += used
     return files
 
@@ -57,8 +57,9 @@ def _module(path: str) -> tuple[str, list[str]]:
     return STYLE_URL.sub(lambda found: f"import.meta.resolve('{resolve(found[1])}')", text), used
 
 
-def _styles(path: str) -> str:
-    text = STYLE_IMPORT.sub(lambda found: _styles(f"css/{found[1]}"), source_of(path))
+def inlined_styles(path: str) -> str:
+    """Return a style sheet with its imports and fonts."""
+    text = STYLE_IMPORT.sub(lambda found: inlined_styles(f"css/{found[1]}"), source_of(path))
     return FONT_URL.sub(lambda found: f'url("data:font/woff2;base64,{_base64(found[1])}")', text)
 
 

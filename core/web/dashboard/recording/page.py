@@ -72,7 +72,7 @@ def standalone_page(template: str, context: dict[str, Any], content: Any, entry:
         "base_template": "recording/base.html",
         "is_recording": True,
         "may": "look",
-        "nonce": secrets.token_hex(16),
+        "nonce": context.get("nonce") or secrets.token_hex(16),
         "payload": b64encode(gzip.compress(orjson.dumps(payload), 6, mtime=0)).decode(),
         "loader": assets.source_of("js/recording/loader.js"),
         "icons": assets.icon_sprite(),

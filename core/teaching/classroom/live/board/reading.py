@@ -27,6 +27,8 @@ from core.teaching.labs.drills.results import result_of
 from core.teaching.labs.drills.steps import Repair
 
 PAGE = 500  # journal entries in one query
+NOT_BY_TEAM = Q(cause=BY_INSTRUCTOR) | Q(actor__in=("", TEACHER, ADMIN.name))
+"""Faults, such as a drain, write as an instructor or as `ADMIN`. A tick for them could reveal a hidden fault."""
 
 
 def read_series(live: LiveDrill, *, is_final: bool = False) -> dict[Team, Series]:
@@ -173,9 +175,8 @@ def _page_of_counts(cluster_id: int, after: int, last: int) -> QuerySet[JournalE
 
 @prepared
 def _student_writes(cluster_id: int, after: int, last: int) -> QuerySet[Revision, tuple[float]]:
-    """Faults, such as a drain, write as an instructor or as `ADMIN`. A tick for them could reveal a hidden fault."""
     rows = _revisions(cluster_id, after, last).filter(OF_CLIENTS).exclude(resource__in=CHATTER)
-    return rows.exclude(cause=BY_INSTRUCTOR).exclude(actor__in=("", TEACHER, ADMIN.name)).values_list("time")
+    return rows.exclude(NOT_BY_TEAM).values_list("time")
 
 
 @prepared

@@ -43,6 +43,15 @@ def status_of(own: list[Bucket], untouched: list[Bucket], *, has_passed: bool) -
     return Status.RESTORED if is_steady and _is_failing(untouched[len(own) - 1]) else Status.HEALTHY
 
 
+def first_recovery(own: list[Bucket], untouched: list[Bucket]) -> int | None:
+    """Return the end of the first failures after which a team counted as restored, even if they came back later."""
+    for count in range(1, len(own) + 1):
+        is_restored = status_of(own[:count], untouched, has_passed=False) == Status.RESTORED
+        if is_restored and (ended := end_of_failures(own[:count])):
+            return ended
+    return None
+
+
 def end_of_failures(buckets: list[Bucket]) -> int:
     """Return the time at which the last failing bucket ends."""
     return BUCKET * max((index + 1 for index, bucket in enumerate(buckets) if _is_failing(bucket)), default=0)

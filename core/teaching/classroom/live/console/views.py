@@ -70,7 +70,7 @@ def _status_context(request: HtmxHttpRequest, live: LiveDrill) -> dict[str, Any]
     course = live.course
     can_act = configures(visitor_of(request), course)
     lineups = lineups_of(live)
-    context = console_context(request, course, None) | {
+    context = console_context(request, course, None, live.poll_id) | {
         "course": course,
         "live": live,
         "can_act": can_act,

@@ -12,6 +12,7 @@ from core.simulator.jobs.requesters import requester_of
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.outage_debrief import do_nothing
 from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.class_images import with_class_configmaps
 
 NO_LINKS: dict[str, Any] = {"times": {}, "links": {}}
 
@@ -57,6 +58,7 @@ def _compute(live: LiveDrill, drill: DrillLab) -> None:
     if cluster is None:
         _store(team, NO_LINKS)
         return
+    drill = DrillLab(with_class_configmaps(drill.lab, live.course))
     client = JobClient("background-check", requester_of(cluster))
     try:
         for result in client.results(lambda: (do_nothing, drill, cluster.started, 0)):

@@ -5,10 +5,10 @@ from core.models import LiveDrill, OwnPoll
 from core.models.changes import announce_change
 from core.teaching.classroom import courses
 from core.teaching.classroom.live.debrief import diagnosis
-from core.teaching.classroom.live.debrief.results import store_results
 from core.teaching.classroom.live.debrief.steps import POLL_KINDS, Kind, Step, current_step, drill_of, steps_of
 from core.teaching.classroom.live.debrief.team_debriefs import open_team_debriefs
 from core.teaching.classroom.room import own_polls
+from core.teaching.classroom.watching import projection
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.web.common.errors import BadRequest
 
@@ -26,7 +26,6 @@ def go_to(live: LiveDrill, key: str, shown_key: str) -> None:
             raise BadRequest(tr("The live drill is not in its debrief."))
         if current_step(live, steps).key not in (shown_key, key):
             raise BadRequest(tr("The debrief has moved to another step in the meantime."))
-        store_results(live)  # a check may have ended since
         _show(live, drill, target)
         announce_change(live.course)
 
@@ -36,6 +35,7 @@ def _show(live: LiveDrill, drill: DrillLab | None, step: Step) -> None:
         diagnosis.show_poll(live, drill, step.kind)
     elif active := own_polls.active_poll(live.course):
         own_polls.set_phase(active, OwnPoll.Phase.CLOSED)
+    projection.stop(live.course)  # a student's terminal would cover the step
     live.debrief["step"] = step.key
     if step.kind == Kind.END:
         live.debrief["is_solution_shown"] = True
@@ -51,7 +51,6 @@ def close(live: LiveDrill) -> None:
         live.refresh_from_db()
         if live.state != LiveDrill.State.DEBRIEF:
             return
-        store_results(live)
         diagnosis.remove_poll(live)
         live.debrief["is_solution_shown"] = True
         live.save(update_fields=["debrief", "poll"])

@@ -1,7 +1,8 @@
-"""The steps of a debrief, in order. They follow from the drill and the teams, so a live drill stores only the current one."""
+"""The steps of a debrief, in order. They follow from the drill and the teams, so only the current one is stored."""
 
 from dataclasses import dataclass
 from enum import StrEnum
+from math import ceil
 
 from core.lib.language import marked, tr
 from core.models import LiveDrill
@@ -19,6 +20,7 @@ class Kind(StrEnum):
     RESPONSES = "responses"
     ANSWER = "answer"
     LINK = "link"
+    CHAIN = "chain"
     CAUSE = "cause"
     REPAIR = "repair"
     OVERVIEW = "overview"
@@ -26,6 +28,7 @@ class Kind(StrEnum):
     END = "end"
 
 
+TEAMS_IN_OVERVIEW = 10  # more would be too small for the back row
 POLL_KINDS = (Kind.POLL, Kind.RESPONSES, Kind.ANSWER)
 TITLES = {
     Kind.BOARD: marked("The final board"),
@@ -33,6 +36,7 @@ TITLES = {
     Kind.RESPONSES: marked("The responses"),
     Kind.ANSWER: marked("The correct answer"),
     Kind.LINK: marked("Link {number} of the chain"),
+    Kind.CHAIN: marked("The whole chain"),
     Kind.CAUSE: marked("The cause"),
     Kind.REPAIR: marked("One way to repair it"),
     Kind.OVERVIEW: marked("All teams"),
@@ -43,7 +47,7 @@ TITLES = {
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """`number` is that of a link or a team, from 1."""
+    """`number` is that of a link, a page of the overview or a team, from 1."""
 
     kind: Kind
     number: int = 0
@@ -56,6 +60,8 @@ class Step:
     @property
     def title(self) -> str:
         """The name on the console, in the reader's language."""
+        if self.kind == Kind.OVERVIEW and self.number > 1:
+            return tr("All teams, page {number}", number=self.number)
         return tr(TITLES[self.kind], number=self.number)
 
 
@@ -72,12 +78,14 @@ def drill_of(live: LiveDrill) -> DrillLab | None:
 def steps_of(live: LiveDrill, drill: DrillLab | None) -> list[Step]:
     """Return all steps. Without a drill, the debrief only compares the teams."""
     teams = [Step(Kind.TEAM, number) for number in student_teams(live).values_list("number", flat=True)]
-    comparison = [Step(Kind.OVERVIEW), *teams]
+    pages = ceil(len(teams) / TEAMS_IN_OVERVIEW)
+    comparison = [*(Step(Kind.OVERVIEW, number) for number in range(1, pages + 1)), *teams]
     if drill is None:
         return [Step(Kind.BOARD), *comparison]
     poll = [] if drill.card.is_task else [Step(kind) for kind in POLL_KINDS]
     links = [Step(Kind.LINK, number) for number in range(1, len(drill.debrief.chain) + 1)]
-    return [Step(Kind.BOARD), *poll, *links, Step(Kind.CAUSE), Step(Kind.REPAIR), *comparison, Step(Kind.END)]
+    chain = [*links, Step(Kind.CHAIN)] if links else []
+    return [Step(Kind.BOARD), *poll, *chain, Step(Kind.CAUSE), Step(Kind.REPAIR), *comparison, Step(Kind.END)]
 
 
 def current_step(live: LiveDrill, steps: list[Step]) -> Step:

@@ -1,16 +1,27 @@
 """The instructor's requests during and after a debrief."""
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
-from django.views.decorators.http import require_POST
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_GET, require_POST
 
 from core.models import Course, LiveDrill
 from core.teaching.classroom.forms import ShortText
+from core.teaching.classroom.live.console.exercises import title_of
 from core.teaching.classroom.live.debrief import navigation
-from core.teaching.classroom.lookup import course_to_edit
+from core.teaching.classroom.live.debrief.chain import stored_chain
+from core.teaching.classroom.live.debrief.chain_page import chain_page
+from core.teaching.classroom.live.debrief.download import debrief_csv, debrief_html
+from core.teaching.classroom.live.debrief.solution import links_of
+from core.teaching.classroom.live.debrief.steps import drill_of
+from core.teaching.classroom.lookup import course_to_edit, course_with
 from core.web.common.errors import BadRequest
 from core.web.common.forms import CommandForm
+from core.web.common.pages import waits_for_job
+from core.web.common.security import framed
+
+FILES = {"html": debrief_html, "csv": debrief_csv}
 
 
 class StepForm(CommandForm):
@@ -29,9 +40,34 @@ def go_to_step(request: HttpRequest, code: str, number: int) -> HttpResponse:
         navigation.go_to(live, fields["step"], fields["shown"])
     except BadRequest as error:
         messages.warning(request, str(error))
-    return redirect("class", live.course.code)
+    return redirect("live-console", live.course.code)
+
+
+@require_GET
+def chain_diagrams(request: HttpRequest, code: str, number: int) -> HttpResponse:
+    """Return the diagrams of an outage's chain, for a frame in the room view."""
+    live = _ended_live_drill(course_with(code), number)
+    drill = drill_of(live)
+    links = links_of(drill, stored_chain(live)) if drill else []
+    if not any(link.diagram for link in links):
+        raise Http404
+    page = chain_page(title_of(live), links, has_captions=False)
+    return framed(HttpResponse(page), "frame-ancestors 'self'")  # the page has the rest of its policy
+
+
+@waits_for_job
+@never_cache
+@require_GET
+def download(request: HttpRequest, code: str, number: int, form: str) -> HttpResponse:
+    """Return the debrief as `html`, or the teams' results as `csv`."""
+    live = _ended_live_drill(course_with(code), number)
+    if form not in FILES:
+        raise Http404
+    headers = {"Content-Disposition": f'attachment; filename="{live.course.code}-{live.exercise}-debrief.{form}"'}
+    return HttpResponse(FILES[form](live), f"text/{form}; charset=utf-8", headers=headers)
 
 
 def _ended_live_drill(course: Course, number: int) -> LiveDrill:
     """Raises Http404."""
-    return get_object_or_404(course.live_drills.exclude(ended=None), pk=number)
+    states = (LiveDrill.State.DEBRIEF, LiveDrill.State.FINISHED)
+    return get_object_or_404(course.live_drills.all(), pk=number, state__in=states)

@@ -1,0 +1,216 @@
+"""The debrief of a live drill, from the instructor's console to the room view and the download."""
+
+import csv
+import io
+import json
+import re
+from dataclasses import replace
+
+import pytest
+from django.utils.html import escape
+
+from core.lib.language import speaking
+from core.models import ArchivedRun, LabRun, OwnPoll, Team, WatchedCommand
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobFailed, JobStalled
+from core.teaching.classroom.faults.choices import FaultChoice
+from core.teaching.classroom.live import lifecycle
+from core.teaching.classroom.live.debrief import diagnosis, navigation
+from core.teaching.classroom.live.debrief.chain import stored_chain
+from core.teaching.classroom.live.faults.scheduling import add_fault
+from core.teaching.classroom.room.own_polls import POLLS_MAX
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.results import result_of
+from core.teaching.labs.drills.session import DrillSession
+from core.teaching.labs.drills.starting import drill_named
+from core.teaching.labs.parsing.text import displayed_text, inline_html
+from core.terminal.workstation.watched_log import KEPT_SECONDS
+from tests.support.teaching.classroom.live import OUTAGE
+from tests.support.teaching.classroom.live_debrief import debriefing
+
+__all__ = ["debriefing"]
+
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+
+
+def opened_debriefs():
+    runs = LabRun.objects.select_related("cluster__team").order_by("cluster__team__number")
+    return [run.cluster.team.number for run in runs if result_of(run).has_debrief]
+
+
+def counts_in(page):
+    return [int(count) for count in re.findall(r"</svg>\s*<b>(\d+)</b>", page)]
+
+
+def rows_of(room):
+    return {row["team"]: row for row in csv.DictReader(io.StringIO(room.download("csv").lstrip("\ufeff")))}
+
+
+def test_the_room_votes_before_it_sees_the_cause(debriefing):
+    room = debriefing()
+    assert room.teacher.get(f"{room.url}.html").status_code == 404
+    assert room.teacher.post(f"{room.url}/step", {"step": "cause", "shown": "board"}).status_code == 404
+    room.end()
+    cause = escape(displayed_text(room.drill.cause.cause))
+    assert cause not in room.room_view()
+    assert "Next: Poll: the diagnosis" in room.console()
+
+    assert cause in room.go("open")
+    correct = room.live.poll.correct
+    assert "Your vote is saved" in room.vote(1, correct)
+    room.vote(2, (correct + 1) % 4)
+    assert counts_in(room.room_view()) == []
+    responses = room.go("responses")
+    assert sorted(counts_in(responses)) == [0, 0, 1, 1]
+    assert "correct answer" not in responses + room.ballot(1)
+    assert "Close the poll" not in room.console()
+    assert re.search(rf"{re.escape(cause)}\s*<strong>✓", room.go("answer"))
+
+    assert room.drill.cause.objects[0] in room.go("cause")
+    assert "<form" not in room.ballot(1)
+    assert "kubectl" in room.go("repair")
+    assert counts_in(room.go("answer")) == counts_in(responses)
+    assert (room.live.is_solution_shown, opened_debriefs()) == (False, [])
+    room.go("end")
+    assert (room.live.is_solution_shown, opened_debriefs()) == (True, [1, 2])
+
+    lifecycle.finish(room.live)
+    assert counts_in(room.download()) == counts_in(responses)
+    assert not OwnPoll.objects.exists()
+    assert not ArchivedRun.objects.exists()
+    assert f"{room.url}.csv" in room.console()
+
+
+def test_a_repeated_stale_or_interrupted_request_skips_no_step(debriefing, monkeypatch):
+    room = debriefing()
+    room.end()
+    room.go("open", shown="board")
+    room.go("open", shown="board")
+    assert OwnPoll.objects.count() == 1
+    room.go("cause", shown="answer")
+    assert "has moved to another step" in room.console()
+    room.go("team-9")
+    assert "no such step" in room.console()
+    assert room.live.debrief == {"step": "open"}
+
+    monkeypatch.setattr(DrillSession, "open_debrief", lambda _: 1 / 0)
+    with pytest.raises(ZeroDivisionError):
+        navigation.go_to(room.live, "end", "open")
+    room.live.refresh_from_db()
+    assert (room.live.debrief, room.live.poll.phase) == ({"step": "open"}, "open")
+
+
+def test_the_poll_works_in_a_class_with_all_its_questions_and_an_open_one(debriefing):
+    room = debriefing()
+    course = room.room.course
+    OwnPoll.objects.bulk_create(OwnPoll(course=course, question="Q", choices=["a", "b"]) for _ in range(POLLS_MAX - 1))
+    own = course.own_polls.create(question="Coffee?", choices=["a", "b"], phase="open")
+    own.votes.create(enrollment=room.room.enrollment(1), choice=0)
+    room.end()
+    assert "Another poll covers the debrief" in room.console()
+    assert "Coffee?" not in room.go("open")
+    with speaking("de"):
+        german = displayed_text(room.drill.lab.translations.say(room.drill.cause.cause))
+    assert german not in room.live.poll.choices
+    assert escape(german) in room.ballot(2, **{"Accept-Language": "de"})
+
+    room.live.poll.delete()
+    assert "What caused" in room.go("responses")
+    lifecycle.finish(room.live)
+    assert (course.own_polls.count(), own.votes.count()) == (POLLS_MAX, 1)
+    assert opened_debriefs() == [1, 2]
+
+
+@pytest.mark.parametrize("seed", range(1, 7))
+def test_the_poll_has_the_cause_of_the_seed_among_at_most_six_short_choices(seed):
+    live = lifecycle.prepare(lifecycle.courses.create(), "pod-stays-pending", 1, seed)
+    lab = drill_named(live.exercise, seed)
+    ticket, cause, *rest = lab.steps
+    many = replace(cause, others=(*cause.others, *(f"{index} {'word ' * 80}" for index in range(6))))
+    bars = diagnosis.poll_chart(live, DrillLab(replace(lab, steps=(ticket, many, *rest))), "answer").bars
+    assert [bar.label[3:] for bar in bars if bar.is_correct] == [displayed_text(cause.cause)]
+    assert len(bars) == 6
+    assert max(len(bar.label) for bar in bars) < 170
+
+
+def test_commands_stay_text_name_no_student_and_go_with_their_author(debriefing):
+    room = debriefing(teams=3)
+    room.clusters.run_to(10)
+    room.kubectl(1, "create secret generic db --from-literal=password=hunter2-xyz")
+    room.clusters.run_to(25)
+    room.kubectl(1, "create configmap student-2 --from-literal=a='<b>hunter2-xyz</b>'")
+    room.kubectl(2, "create configmap second")
+    room.log(3, "systemctl restart kubelet")
+    room.end()
+    for page in (room.go("team-1"), room.download()):
+        assert "kubectl create configmap ••• --from-literal=a=&#x27;&lt;b&gt;•••&lt;/b&gt;" in page
+        assert f"Created Secret {room.clusters.namespace}/db" in page
+        assert not re.search(r"(?i)hunter2|student.\d", page)
+    idle = room.go("team-3")
+    assert "changed no Kubernetes object" in idle
+    assert "systemctl restart kubelet" in idle
+    assert "Doing nothing" not in idle + room.go("overview-1")
+    assert not re.search("kubectl|hunter2|student", json.dumps([team.result for team in Team.objects.all()]))
+    assert [row["seconds_to_first_change"] for row in rows_of(room).values()] == ["10", "25", ""]
+
+    lifecycle.finish(room.live)
+    room.teacher.post(f"{room.room.base}do/remove", {"student": room.room.enrollment(2).pk})
+    without_student = room.download()
+    assert "kubectl create configmap second" not in without_student
+    assert "/second" in without_student
+    WatchedCommand.objects.update(wall=room.live.ended - KEPT_SECONDS - 1)
+    expired = room.download()
+    assert "--from-literal" not in expired
+    assert f"Created ConfigMap {room.clusters.namespace}/•••" in expired
+
+
+def test_an_outage_has_its_chain_and_each_team_beside_doing_nothing(debriefing):
+    room = debriefing(OUTAGE)
+    room.clusters.run_to(20)
+    room.clusters.repair(1, 1)
+    room.clusters.run_to(140)
+    add_fault(room.live, FaultChoice("kill", "node/worker-1"), 60, is_hidden=True)
+    room.clusters.run_to(150)
+    room.pass_check(1)
+    room.end()
+    assert "worker-1" not in room.room_view()
+    first, second, *_ = (inline_html(link.say) for link in room.drill.debrief.chain)
+    waiting = room.go("link-1")
+    assert (first in waiting, second in waiting, "<progress" in waiting) == (True, False, True)
+    room.wait_for_chain()
+    assert f'src="{room.url}/chain#2"' in room.go("link-2")
+    assert room.teacher.get(f"{room.url}/chain").status_code == 200
+    assert re.search(rf"<b>−0:\d\d</b> <span>{re.escape(first)}", room.go("chain"))
+
+    for page in (room.go("overview-1"), room.go("team-1"), room.download()):
+        assert [text for text in ("Hidden fault", "worker-1", "Doing nothing", "2:30") if text not in page] == []
+    assert "srcdoc=" in room.download()
+    repaired, idle, untouched = rows_of(room).values()
+    assert (repaired["seconds_to_first_change"], repaired["seconds_to_repair"]) == ("20", "150")
+    assert 20 < int(repaired["seconds_to_restore"]) <= 110
+    assert idle["api_writes"] == "0", "the outage's own drain is no change of the team"
+    assert idle["seconds_to_restore"] == idle["seconds_to_repair"] == ""
+    assert int(repaired["failed_requests"]) < int(untouched["failed_requests"]) <= int(untouched["requests"])
+
+    room.go("end")
+    own = LabRun.objects.get(cluster__team__number=1).steps["debrief"]["comparison"]
+    assert own["links"] == stored_chain(room.live)["links"]
+    assert own["own"][-1] < own["untouched"][-1]
+
+
+def test_a_stalled_chain_is_tried_again_and_a_failed_one_has_only_its_text(debriefing, monkeypatch):
+    room = debriefing(OUTAGE, teams=1)
+    room.end()
+    errors = [JobFailed("crashed"), JobStalled("no progress")]
+
+    def fail(*_):
+        raise errors.pop()
+
+    monkeypatch.setattr(JobClient, "results", fail)
+    room.go("link-1")
+    room.wait_for_chain()
+    assert "<progress" in room.room_view()
+    room.wait_for_chain()
+    assert "There is no diagram" in room.room_view()
+    assert room.teacher.get(f"{room.url}/chain").status_code == 404
+    assert inline_html(room.drill.debrief.chain[-1].say) in room.download()
