@@ -15,10 +15,17 @@ from tests.support.world import START
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
-SAMPLE = ("new-shop-kubeadm", "drill-service-unreachable", "file-6d0b96d3-why-three-run", "sparse-6", "history-0")
+SAMPLE = (
+    "new-shop-kubeadm",
+    "drill-service-unreachable",
+    "file-6d0b96d3-why-three-run",
+    "sparse-6",
+    "history-0",
+    "challenge",
+)
 QUICK = "file-6d0b96d3-why-three-run"  # for `make test`
 NEED_OTHER_EXERCISES = {"lab-commands", "lab-picture", "showing", "game-day-runs", "game-day-report"}
-READ_A_STORED_RUN = {"report-file", "report-replay"}  # and nothing of the cluster
+READ_A_STORED_RUN = {"report-file", "report-replay", "team-commands"}  # and nothing of the cluster
 
 
 def read(name):

@@ -42,6 +42,8 @@ from tests.support.teaching.classroom.routes import ROUTES
 
 CLUSTER_ROUTES = [route for route in ROUTES if set(CLUSTERS) & set(route.pattern.converters)]
 LINK = re.compile(r'(?:#|data-inspect=")([a-z-]+)/([^"<\s]*)"')
+ACTION = re.compile(r'data-action="([^"]+)"')
+ACTIONS_MAX = 6
 LINKS_PER_PANEL = 2  # of each kind, at one time
 EXPLAINED_TIMES = 12
 OK, NO_READER = 200, 405
@@ -59,6 +61,7 @@ class Readers(logging.Handler):
         self._client = Client(headers={"Accept-Language": self.random.choice(sorted(LANGUAGES))})
         self._reader = ""
         self._links: set[tuple[str, str]] = set()
+        self._actions: set[str] = set()
 
     def read_present(self, cluster: Cluster) -> None:
         """Run the readers of the live state."""
@@ -120,9 +123,19 @@ class Readers(logging.Handler):
         for index in ("0", "2", "50"):
             followed = {"follow": "latest", "index": index, "snapshot": "yes"}
             self._get("reconciliation", reverse("reconciliation", args=[cluster.name]), query | followed)
+        self._read_roles(view, query)
         new = [subject for group, subject in groups.items() if group not in self.opened_groups]
         self.opened_groups.update(groups)
         self._open_panels(cluster, new or subjects[:1], query)
+
+    def _read_roles(self, view: ClusterView, query: dict[str, str]) -> None:
+        """Ask for the advice of each role, and preview a few of the actions that the pages have offered."""
+        name = view.cluster.name
+        for role in view.manual_roles:
+            self._get("by-hand-advice", reverse("by-hand-advice", args=[name]), query | {"role": role})
+        for action in self.random.sample(sorted(self._actions), min(len(self._actions), ACTIONS_MAX)):
+            self._get("by-hand-preview", reverse("by-hand-preview", args=[name]), query | {"action": action})
+        self._actions.clear()
 
     def _explain(self, view: ClusterView) -> dict[object, str]:
         """Explain every subject, and return one of each group that is in the same state.
@@ -179,6 +192,7 @@ class Readers(logging.Handler):
             is_missing = any(str(template.name).endswith("/gone.html") for template in response.templates)
             self.succeeded[name] += response.status_code in (OK, NO_READER) and not is_missing
             if response.get("Content-Type", "").startswith("text/html"):
+                self._actions.update(map(html.unescape, ACTION.findall(response.text)))
                 links = LINK.findall(response.text)
                 self._links.update((kind, unquote(html.unescape(rest))) for kind, rest in links if kind in PANELS)
 

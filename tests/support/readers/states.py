@@ -6,10 +6,13 @@ from pathlib import Path
 from random import Random
 from typing import Any
 
+from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import key_of
 from core.models import Cluster
 from core.simulator.engine.history import forks
 from core.simulator.faults import act
+from core.teaching.labs.challenges.catalog import DEFAULT, challenge_named
+from core.teaching.labs.challenges.starting import create_challenge, set_roles
 from core.teaching.labs.drills.proofs import seeds_to_prove
 from core.teaching.labs.drills.session import DrillSession
 from core.teaching.labs.drills.starting import drill_named, start_drill
@@ -60,6 +63,15 @@ def drill(folder: Path) -> Iterator[Cluster]:
                 yield paused(run.cluster, virtual.now())
             DrillSession(run, lab).open_debrief()
             yield paused(run.cluster, virtual.now())
+
+
+def challenge() -> Iterator[Cluster]:
+    """A user has every role, and has left the first failures alone."""
+    run = create_challenge(challenge_named(DEFAULT), seed=1)
+    set_roles(run.cluster, list(ManualRole))
+    with VirtualCluster(run.cluster, run.began) as virtual:
+        virtual.run(45)
+        yield paused(run.cluster, virtual.now())
 
 
 def history(seed: int) -> Iterator[Cluster]:
@@ -149,6 +161,7 @@ def paused(cluster: Cluster, now: float) -> Cluster:
 STATES: dict[str, Callable[[], Iterator[Cluster]]] = {
     **{f"new-{start}-{layout}": partial(new_cluster, start, layout) for start in gallery.STARTS for layout in LAYOUTS},
     **{f"drill-{folder.name.partition('-')[2]}": partial(drill, folder) for folder in FOLDERS},
+    "challenge": challenge,
     **{f"history-{seed}": partial(history, seed) for seed in range(HISTORIES)},
     **{f"file-{path.stem}": partial(released_file, path) for path in sorted(FIXTURES.glob("*.cvz"))},
     **{f"odd-{seed}": partial(odd_objects, seed) for seed in range(ODD_SEEDS)},
