@@ -85,6 +85,7 @@ def _status_context(request: HtmxHttpRequest, live: LiveDrill) -> dict[str, Any]
     if live.is_in_progress or live.is_over:
         board = read_board(live)
         context |= {"board": board, "rows": rows_of(live, board.rows, is_masked=not can_act)}
+        context["asking_count"] = sum(row.asks_for_help for row in board.rows)
     if live.is_over:
         context |= controls_context(live)
     return context
