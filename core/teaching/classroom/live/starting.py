@@ -1,6 +1,5 @@
 """Gives each team of a live drill a paused copy of one cluster."""
 
-import logging
 import secrets
 
 from django.db import transaction
@@ -13,16 +12,13 @@ from core.models.turns import turn
 from core.simulator.engine.creation.clusters import BadCluster
 from core.simulator.engine.history import forks
 from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.setup import BrokenCluster
-from core.teaching.labs.drills.starting import create_run, drill_named, set_up_error
+from core.teaching.labs.drills.starting import create_run, drill_named, run_set_up, set_up_error
 from core.teaching.labs.loading.registry import UnknownLab
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.requirements import check_installed
 from core.teaching.labs.runs.class_images import with_class_configmaps
 from core.web.common.errors import BadRequest
-
-logger = logging.getLogger(__name__)
 
 
 def create_clusters(live: LiveDrill) -> None:
@@ -43,11 +39,10 @@ def _set_up(live: LiveDrill) -> tuple[Lab, BrokenCluster]:
     try:
         lab = drill_named(live.exercise, live.seed, live.edition)
         check_installed(lab.requires, lab.name)
-        return lab, jobs.set_up(DrillLab(with_class_configmaps(lab, live.course)))
+        return lab, run_set_up(with_class_configmaps(lab, live.course))
     except (BadCluster, UnknownLab) as error:
         raise BadRequest(retold(str(error))) from None
     except jobs.JobFailed as error:
-        logger.warning("cannot set up the drill %s: %s", live.exercise, error)
         raise BadRequest(set_up_error(live.exercise, error)) from None
 
 

@@ -95,11 +95,7 @@ def start_drill(
     edition = work.classroom.edition if work else ""
     lab = drill_named(name, seed, edition)
     check_installed(lab.requires, lab.name)
-    try:
-        broken = jobs.set_up(DrillLab(with_class_images(lab, work)))
-    except jobs.JobFailed as error:
-        logger.warning("cannot set up the drill %s: %s", name, error)  # a page must not show it: it may name the cause
-        raise
+    broken = run_set_up(with_class_images(lab, work))
     home_id = _home_for(work, exam)
     files = DrillLab(lab).files_for_learner(broken.files or {})
     if home_id and not is_for_exam and are_used_by_exam(files, home_id):
@@ -114,6 +110,15 @@ def start_drill(
         provide_files(run, home_id, is_for_exam=is_for_exam)
     forks.activate(run.cluster, Continued("drill", run.cluster.name))
     return run
+
+
+def run_set_up(lab: Lab) -> BrokenCluster:
+    """Return the drill's broken cluster. Raises jobs.JobFailed, whose message may name the cause: show `set_up_error`."""
+    try:
+        return jobs.set_up(DrillLab(lab))
+    except jobs.JobFailed as error:
+        logger.warning("cannot set up the drill %s: %s", lab.name, error)
+        raise
 
 
 def _home_for(work: AssignmentWork | None, exam: Exam | None) -> int | None:
