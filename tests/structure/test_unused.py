@@ -48,6 +48,12 @@ ENTRIES = {
     "core/browser/warm_up.py",  # the build runs it under Pyodide
     "core/web/dashboard/urls.py",
     "core/teaching/classroom/urls.py",
+    "core/teaching/classroom/live/console/urls.py",
+    "core/teaching/classroom/live/debrief/urls.py",
+    "core/teaching/classroom/live/faults/urls.py",
+    "core/teaching/classroom/live/students/urls.py",
+    "core/teaching/classroom/watching/urls.py",
+    "core/teaching/classroom/live/upkeep.py",  # named in the table of periodic jobs
     "core/teaching/campus/urls.py",
     "core/teaching/campus/tasks.py",  # Celery discovers it
     "core/teaching/campus/templatetags.py",  # named in the settings
