@@ -115,11 +115,11 @@ def test_class_is_taught_as_the_document_says(machine: Machine, browser: Browser
     teacher.press("Project")
     expect(students["Ada"].locator("#word")).to_contain_text("on the projector, without your name")
     with page.expect_popup() as opened:
-        teacher.press("Projector")
+        page.get_by_role("link", name="Open the room view").click()
     projector = opened.value
-    expect(projector.locator("h1").first).to_have_text("A student’s cluster")
+    expect(projector.locator("#room-mirror h2")).to_have_text("A student’s cluster")
     students["Ada"].get_by_role("button", name="Show with my name").click()
-    expect(projector.locator("h1").first).to_have_text("Ada")
+    expect(projector.locator("#room-mirror h2")).to_have_text("Ada")
 
     with page.expect_download() as download:
         teacher.press("Results as CSV")
