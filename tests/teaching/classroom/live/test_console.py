@@ -9,6 +9,7 @@ from core.models import Assignment, Cluster, Course, LiveDrill, WatchedCommand
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, pinning
 from core.teaching.classroom.live import lifecycle
+from core.teaching.classroom.live.console import exercises
 from core.teaching.labs.loading.registry import DRILLS, lab_named, outage_names
 from tests.support.teaching.classroom.live import OUTAGE, LiveRoom
 from tests.support.teaching.classroom.live_clusters import LiveClusters
@@ -33,7 +34,8 @@ def console(room, browser=None):
 
 
 def offered_to(browser):
-    return re.findall(r'name="exercise"\s+value="([^"]+)"', browser.get(NEW, headers=HTMX).text)
+    pages = browser.get("/class/").text + browser.get(NEW, headers=HTMX).text
+    return re.findall(r'name="exercise"\s+value="([^"]+)"', pages)
 
 
 def uploaded_drill():
@@ -58,8 +60,12 @@ def test_the_list_has_the_outages_first_and_only_drills_that_the_instructor_can_
     owner, other = login("owner"), login("other")
     assert upload(owner, uploaded_drill()).status_code == 302
     names = offered_to(owner)
-    assert set(names[: len(outage_names())]) == set(outage_names())
+    assert names[: len(outage_names())] == outage_names()
+    assert len(names) == len(set(names))
     assert not any(lab_named(name).drill.is_task for name in names)
+    with_users = [each.has_users for each in exercises.further_exercises(set())]
+    assert with_users == sorted(with_users, reverse=True)
+    assert with_users.count(True) >= 10
     assert set(names) - set(offered_to(other)) == {"own-drill"}
     assert other.post(NEW, FORM | {"exercise": "own-drill"}).status_code == 400
 

@@ -2,10 +2,11 @@
 
 from dataclasses import dataclass
 
+from core.lib.kube.users import users_of
 from core.models import Course, LiveDrill
 from core.teaching.classroom import assignments, dates
 from core.teaching.labs.exams import class_draws
-from core.teaching.labs.loading.registry import UnknownLab, drill_catalog, lab_named
+from core.teaching.labs.loading.registry import UnknownLab, drill_catalog, lab_named, outage_names
 from core.teaching.labs.model.lab import Lab
 
 
@@ -26,16 +27,22 @@ def is_suitable(lab: Lab) -> bool:
     return bool(lab.drill) and not lab.drill.is_task and lab.drill.is_available
 
 
-def offered(hidden: set[str]) -> list[Exercise]:
-    """Return the outages, then the other drills with users, then the rest."""
-    labs = [lab for lab in drill_catalog().labs.values() if is_suitable(lab) and lab.name not in hidden]
+def built_in_outages() -> list[Exercise]:
+    """Return the exercises that the form shows at first."""
+    return [_describe(lab) for lab in map(lab_named, outage_names()) if is_suitable(lab)]
+
+
+def further_exercises(hidden: set[str]) -> list[Exercise]:
+    """Return added outages, then the drills with users, then the rest. The first call in a process takes seconds."""
+    omitted = hidden.union(outage_names())
+    labs = [lab for lab in drill_catalog().labs.values() if is_suitable(lab) and lab.name not in omitted]
     return sorted(map(_describe, labs), key=lambda each: (not each.is_outage, not each.has_users))
 
 
 def _describe(lab: Lab) -> Exercise:
     say = lab.translations.say
     is_outage = lab.drill.is_outage
-    has_users = is_outage or lab.drill.sets_up_users
+    has_users = is_outage or lab.drill.sets_up_users or any(map(users_of, lab.beginning.objects))
     return Exercise(lab.name, say(lab.title), say(lab.about), lab.minutes, is_outage, has_users)
 
 

@@ -16,7 +16,7 @@ from core.teaching.classroom.live.console import exercises
 from core.teaching.classroom.live.console.forms import TEAM_SIZES, NewLiveDrillForm
 from core.teaching.labs.drills.starting import drill_named
 from core.teaching.labs.loading.private_uploads import hidden_from
-from core.teaching.labs.loading.registry import UnknownLab
+from core.teaching.labs.loading.registry import UnknownLab, outage_names
 from core.web.common.access.visitor import visitor_of
 from core.web.common.errors import BadRequest
 from core.web.common.security import HtmxHttpRequest
@@ -29,25 +29,28 @@ UNKNOWN_EXERCISE = marked("choose an exercise from the list")
 
 @require_http_methods(["GET", "POST"])
 def new_live_drill(request: HtmxHttpRequest) -> HttpResponse:
-    """Show the form, or prepare a live drill. An htmx request gets the list of exercises, which is slow to read."""
+    """Show the form, or prepare a live drill. An htmx request gets the further exercises, which are slow to read."""
     problem = ""
     if request.method == "POST":
         try:
             return redirect("live-console", _prepare(request).code)
         except BadRequest as error:
             problem = str(error)
-    context = {"exercises": exercises.offered(hidden_from(request)), "values": request.POST or request.GET}
     if request.htmx:
-        return render(request, "classroom/live/console/exercises.html", context)
-    context |= form_context(request)
-    return render(
-        request, "classroom/live/console/new.html", context | {"problem": problem}, status=400 if problem else 200
-    )
+        further = exercises.further_exercises(hidden_from(request))
+        return render(request, "classroom/live/console/exercises.html", {"exercises": further})
+    values = request.POST or request.GET
+    chosen = values.get("exercise")
+    context = form_context(request) | {"values": values, "problem": problem}
+    if "all" in values or (chosen and chosen not in outage_names()):
+        context["further_exercises"] = exercises.further_exercises(hidden_from(request))
+    return render(request, "classroom/live/console/new.html", context, status=400 if problem else 200)
 
 
 def form_context(request: HtmxHttpRequest) -> dict[str, Any]:
-    """Return what `classroom/live/console/form.html` needs, apart from the exercises."""
+    """Return what `classroom/live/console/form.html` needs."""
     return {
+        "outages": exercises.built_in_outages(),
         "open_classes": _open_classes(request),
         "team_sizes": TEAM_SIZES,
         "time_zones": dates.time_zones(),
