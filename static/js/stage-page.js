@@ -110,7 +110,7 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     if (outlook?.endsSkip(batch) && showsPresent()) play.catchUp();
   },
   report: (json) => reports.receive(json),
-  notice: document.querySelector('[data-notice="step"], #caption') && onNotice,
+  notice: document.querySelector('[data-notice="step"], [data-notice="invitation"], [data-notice="team"], #caption') && onNotice,
   link(link, examUrl) {
     if (examUrl) document.querySelector('#closed-book a').href = examUrl;
     if (page.dataset.link === link) return;
