@@ -127,6 +127,6 @@ urlpatterns = [
     route("me/assignments/<int:number>/hand-in", student_views.hand_in, "hand-in-assignment", OWN_ASSIGNMENT),
     path("", include("core.teaching.classroom.live.students.urls")),
     route("me/poll/<slug:code>/", ballot, "ballot", POLLED),
-    route("me/help/<slug:code>/", help_views.ask_for_help, "ask-for-help", POLLED),
+    route("me/help/<slug:code>/", help_views.ask_for_help, "ask-for-help", replace(ENTER, is_polled=True)),
     route("me/word", student_views.word, "word", POLLED),
 ]

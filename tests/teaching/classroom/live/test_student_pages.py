@@ -101,6 +101,7 @@ def test_a_live_drill_does_not_interrupt_an_exam():
     Exam.objects.create(name="cka", seed=1, student=exam_work, started=0, deadline=2**32)
     assert work.browser.get(address(live.course, "invitation")).text == ""
     assert work.browser.post(address(live.course)).status_code == 403
+    assert work.browser.post(f"/me/help/{live.course.code}/", {"action": "ask"}).status_code == 403
     rejoined = Client().post("/join/", {"code": live.course.code, "name": person.name, "word": person.word})
     assert rejoined.url == "/me/labs/"
     assert not TeamMember.objects.exists()
