@@ -94,7 +94,9 @@ class Row:
                 return tr("Restored, and it lasts")
             case Status.REPAIRED:
                 return tr("Repaired at {time}", time=clock_text(self.repaired or 0))
-        return "" if self.is_doing_nothing else tr("Working")
+        if self.is_doing_nothing:
+            return ""
+        return tr("Not repaired") if self.team.live_drill.is_over else tr("Working")
 
     @property
     def tone(self) -> str:
@@ -117,7 +119,7 @@ class Row:
             return activity
         if not failing:
             return f"{tr('No request has failed.')} {activity}"
-        worst = max(self.buckets[index].share for index in failing)
+        worst = max(failed / requests for requests, failed in self.buckets if failed >= 1)
         failures = tr(
             "Between {start} and {end}, up to {percent}% of the requests failed.",
             start=clock_text(failing[0] * BUCKET),
@@ -201,7 +203,7 @@ class _RowBuilder:
         return Row(
             team=team,
             members=team.size,
-            asks_for_help=bool(team.asking),
+            asks_for_help=bool(team.asking) and not team.live_drill.is_over,
             has_users=self.has_users,
             buckets=buckets,
             counted=counted,
