@@ -47,6 +47,19 @@ def test_load_that_starts_a_moment_later_is_not_missing():
     assert failures(series_of((100, 0), (20_000, 0)), series_of((1100, 0), (20_000, 0))) == [0, 0]
 
 
+@pytest.mark.parametrize(
+    ("target_written", "failed"),
+    [pytest.param(None, 0, id="a worker was killed"), pytest.param(24, 150, id="the team replaced its Service")],
+)
+def test_a_gap_in_the_counts_is_the_teams_only_after_a_write_to_a_target(target_written, failed):
+    own = Series(target_written=target_written)
+    for start, end in ((0, 25), (40, 60)):
+        own.add_period(start, end)
+        own.add_requests(SHOP, start, end, 10 * (end - start), 0)
+    buckets = Expected(series_of(*[(100, 0)] * 6), own.lost).compare(own, 60)
+    assert sum(bucket.failed for bucket in buckets) == failed
+
+
 def test_a_team_that_multiplies_its_users_keeps_its_share():
     own, untouched = series_of((100, 30), (1000, 300)), series_of((100, 30), (100, 30))
     untouched.add_users(SHOP, 0, {"/": 10})
@@ -82,6 +95,7 @@ def test_restored_needs_live_counts(own, untouched, has_passed, status):
 def test_the_first_seconds_of_a_bucket_do_not_decide_the_status():
     assert latest([BAD, GOOD], 14) == [BAD]
     assert latest([BAD, GOOD], 15) == [BAD, GOOD]
+    assert latest([BAD, Bucket(0, 0)], 20) == [BAD]
 
 
 @pytest.mark.parametrize(("rate", "unit"), [(0, 1), (5, 10), (30, 100), (3000, 10_000)])

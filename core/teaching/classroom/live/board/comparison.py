@@ -4,13 +4,12 @@ The users' requests are those from outside to the targets that *Doing nothing* h
 away, because a missing request counts as failed. It cannot gain from more load either, because only failures count.
 """
 
-from itertools import islice, zip_longest
+from itertools import chain, islice, repeat, zip_longest
 from math import ceil, log10
+from operator import add
 from typing import NamedTuple
 
-from core.teaching.classroom.live.board.series import BUCKET, Rates, Series
-
-JITTER = 2.0  # seconds of traffic by which the counts of identical clusters can differ
+from core.teaching.classroom.live.board.series import BUCKET, JITTER, Rates, Series
 
 
 class Bucket(NamedTuple):
@@ -39,17 +38,17 @@ class Expected:
         requests, failed = [0.0] * count, [0.0] * count
         for target in self.untouched.requests:
             expected = cut_off(self.untouched.requests[target], self.untouched.counted, seconds)
-            requests = [sum(pair) for pair in zip(requests, expected, strict=True)]
-            own = self._failures(series, target, expected, seconds)
-            failed = [sum(pair) for pair in zip(failed, own, strict=True)]
-        for index in self._lost.intersection(range(count)):
-            requests[index] = failed[index] = 0.0
-        return list(map(Bucket, requests, failed))
+            requests = list(map(add, requests, expected))
+            failed = list(map(add, failed, self._failures(series, target, expected, seconds)))
+        for index in self._lost:
+            if index < count:
+                requests[index] = failed[index] = 0.0
+        return list(map(Bucket._make, zip(requests, failed, strict=True)))
 
     def _failures(self, series: Series, target: str, expected: list[float], seconds: float) -> list[float]:
         arrived = cut_off(series.requests.get(target, []), series.counted, seconds)
         failed = cut_off(series.failed.get(target, []), series.counted, seconds)
-        jitter = cut_off(self._jitter[target], len(expected) * BUCKET, len(expected) * BUCKET)
+        jitter = chain(self._jitter[target], repeat(0.0))
         factors = self._factors(series, target, len(expected))
         return list(map(_failed_in_bucket, expected, arrived, failed, jitter, factors))
 
@@ -92,6 +91,8 @@ def rounding_unit(requests: float, seconds: float) -> int:
 
 
 def _failed_in_bucket(expected: float, arrived: float, failed: float, jitter: float, factor: float) -> float:
+    if factor == 1 and arrived == expected:  # nearly every bucket
+        return failed
     is_complete = arrived > 0 and expected - arrived <= jitter
     missing = 0.0 if is_complete else max(0.0, expected - arrived)
     if factor > 1:

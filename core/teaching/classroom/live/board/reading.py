@@ -1,13 +1,15 @@
 """Continues the series of each team from its cluster's journal and revisions, and stores them."""
 
 from collections.abc import Iterator
+from itertools import starmap
 from typing import Any
 
 import orjson
+from django.db import transaction
 from django.db.models import Count, Q, QuerySet
 
 from core.journal.actors import TEACHER
-from core.journal.events import RequestsCounted
+from core.journal.events import EdgeCount, RequestsCounted
 from core.lib.kube import users
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import key_of
@@ -60,8 +62,10 @@ def read_series(live: LiveDrill, *, is_final: bool = False) -> dict[Team, Series
             _read_checks(series, run, live.began)
         if is_final or not series.version or series.clock // BUCKET != stored_bucket:
             due.append(team)
-    for team in due:
-        _store(team, found[team], is_final=is_final)
+    if due:
+        with turn(), transaction.atomic():
+            for team in due:
+                _store(team, found[team], is_final=is_final)
     return found
 
 
@@ -76,17 +80,16 @@ def _store(team: Team, series: Series, *, is_final: bool) -> None:
     if not is_final:
         rows = rows.filter(series__version=series.version) if series.version else rows.exclude(series__has_key="seq")
     series.version += 1
-    with turn():
-        rows.update(series=vars(series))
+    rows.update(series=vars(series))
 
 
 def _read_cluster(series: Series, cluster: Cluster, began: float) -> None:
     """The cluster's row bounds both queries, so that a commit between them is left for the next call."""
     clock = WallClock().now(cluster) - began
-    if cluster.journal_seq > series.seq:
-        _read_counts(series, cluster, began, clock)
     if cluster.revision > series.revision:
         _read_writes(series, cluster, began)
+    if cluster.journal_seq > series.seq:
+        _read_counts(series, cluster, began, clock)
     series.clock = clock
 
 
@@ -95,12 +98,12 @@ def _read_counts(series: Series, cluster: Cluster, began: float, clock: float) -
         _note_lost_counts(series, cluster, began, clock)
     for entry in _counts_after(cluster, series.seq):
         start, end = entry["start"] - began, entry["end"] - began
-        if end <= 0:
+        outside = [edge for edge in starmap(EdgeCount, entry["edges"]) if not edge.source]
+        if end <= 0 or not outside:
             continue
-        for source, via, target, requests, failed, *_ in entry["edges"]:
-            if not source:
-                series.add_requests(via or target, start, end, requests, failed)
-        series.last_count = max(series.last_count, end)
+        series.add_period(start, end)
+        for edge in outside:
+            series.add_requests(edge.via or edge.target, start, end, edge.requests, edge.failed)
     series.seq = cluster.journal_seq
 
 
@@ -127,7 +130,10 @@ def _read_writes(series: Series, cluster: Cluster, began: float) -> None:
         if time >= began:
             add_second(series.changes, time - began)
     for time, resource, value in _writes_of_targets(cluster.pk, series.revision, cluster.revision):
-        if time >= began and value:
+        if time < began:
+            continue
+        series.target_written = time - began
+        if value:
             target, rates = _users_in(resource, value)
             series.add_users(target, time - began, rates)
     series.revision = cluster.revision

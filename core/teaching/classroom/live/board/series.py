@@ -10,6 +10,8 @@ from dataclasses import dataclass, field
 from math import ceil
 
 BUCKET = 10  # virtual seconds
+JITTER = 2.0  # seconds of traffic by which the counts of identical clusters can differ
+RESTART_MAX = 40.0  # virtual seconds of counts that a killed worker can lose
 LATE = 20.0  # virtual seconds after which absent counts are missing; a clock runs less than that ahead of its worker
 
 Rates = dict[str, float]
@@ -26,7 +28,8 @@ class Series:
     last_count        the time at which the newest request count ends
     requests, failed  for each target, the number in each bucket
     users             for each target, the time and the rates of each version of its users annotation
-    lost              the start and end of each period whose counts the journal had deleted before they were read
+    lost              the start and end of each period whose counts the server has lost
+    target_written    the time of the last write to any Service or Ingress
     commands, changes the seconds in which a student entered a command, and those in which one wrote an object
     checks, repaired  how many checks the team has requested, and the time of the one that passed
     """
@@ -40,6 +43,7 @@ class Series:
     failed: dict[str, list[int]] = field(default_factory=dict)
     users: dict[str, list[tuple[float, Rates]]] = field(default_factory=dict)
     lost: list[tuple[float, float]] = field(default_factory=list)
+    target_written: float | None = None
     commands: list[int] = field(default_factory=list)
     changes: list[int] = field(default_factory=list)
     checks: int = 0
@@ -49,6 +53,16 @@ class Series:
     def counted(self) -> float:
         """The time up to which the counts are complete."""
         return max(self.last_count, self.clock - LATE)
+
+    def add_period(self, start: float, end: float) -> None:
+        """Note that a journal entry has counted a period.
+
+        A killed worker loses the counts that it holds. That leaves a short gap which no write to a target explains.
+        """
+        is_explained = self.target_written is not None and self.target_written >= self.last_count - BUCKET
+        if JITTER < start - self.last_count <= RESTART_MAX and not is_explained:
+            self.lost.append((self.last_count, start))
+        self.last_count = max(self.last_count, end)
 
     def add_requests(self, target: str, start: float, end: float, requests: int, failed: int) -> None:
         """Spread the requests of a period evenly over its buckets. Those before the start do not count."""

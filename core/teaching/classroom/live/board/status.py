@@ -24,8 +24,11 @@ class Status(StrEnum):
 
 
 def latest(buckets: list[Bucket], seconds: float) -> list[Bucket]:
-    """Return the buckets without a last one that is too short to judge."""
-    return buckets[: int((seconds + BUCKET - SECONDS_MIN) // BUCKET)]
+    """Return the buckets without last ones that are too short to judge, or that have no counts."""
+    judged = buckets[: int((seconds + BUCKET - SECONDS_MIN) // BUCKET)]
+    while judged and not judged[-1].requests:
+        judged.pop()
+    return judged
 
 
 def status_of(own: list[Bucket], untouched: list[Bucket], *, has_passed: bool) -> Status:
@@ -33,13 +36,13 @@ def status_of(own: list[Bucket], untouched: list[Bucket], *, has_passed: bool) -
 
     Some outages start without failures, and some pause by themselves. So "restored" needs failures in *Doing nothing*.
     """
-    if not (own and own[-1].requests):
+    if not own:
         return Status.REPAIRED if has_passed else Status.WORKING
     if _is_failing(own[-1]):
         return Status.FAILING
     if has_passed:
         return Status.LASTING if any(map(_is_failing, untouched)) else Status.REPAIRED
-    is_steady = len(own) * BUCKET - end_of_failures(own) >= RECOVERED
+    is_steady = len(own) * BUCKET >= RECOVERED and not any(map(_is_failing, own[-RECOVERED // BUCKET :]))
     return Status.RESTORED if is_steady and _is_failing(untouched[len(own) - 1]) else Status.HEALTHY
 
 
@@ -54,7 +57,8 @@ def first_recovery(own: list[Bucket], untouched: list[Bucket]) -> int | None:
 
 def end_of_failures(buckets: list[Bucket]) -> int:
     """Return the time at which the last failing bucket ends."""
-    return BUCKET * max((index + 1 for index, bucket in enumerate(buckets) if _is_failing(bucket)), default=0)
+    newest_first = reversed(range(len(buckets)))
+    return BUCKET * next((index + 1 for index in newest_first if _is_failing(buckets[index])), 0)
 
 
 def _is_failing(bucket: Bucket) -> bool:
