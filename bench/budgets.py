@@ -143,6 +143,9 @@ BUDGETS = {
     "class_rss_mib": Budget(high=1536),
     "matrix_open_s": RATIO_ONLY,
     "gradebook_s": Budget(high=1),
+    "live_start_cpu_s": Budget(high=5),
+    "live_board_cpu_ms": Budget(high=50),
+    "live_board_hour_cpu_ms": Budget(high=50),
     "build_ten_steps_s": Budget(high=2),
     "resilience_deployment_s": Budget(high=15),
     "resilience_boutique_s": Budget(high=120),
@@ -161,6 +164,7 @@ BUDGETS = {
     "drill_verdict_cpu_s": Budget(high=1.5),  # two cores then check 40 repairs in half a minute
 }
 BUDGETS |= {f"shop_{name}": each for name, each in BUDGETS.items() if name.startswith("class_") and "rss" not in name}
+BUDGETS["live_command_p95_ms"] = BUDGETS["class_api_p95_ms"]  # as in the lesson
 
 PREPARATION_BUDGETS = {"prepare_cpu_s": Budget(high=1.5)}
 LESSON_BUDGETS = {  # `make bench` does not run the lesson

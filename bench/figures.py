@@ -81,11 +81,13 @@ REAL_SERVER = {"real_throughput_gap_percent", "real_latency_gap_percent"}
 INCIDENTS = {"incidents_healthy_ms", "incidents_shop_ms", "fix_small_s", "fix_call_s", "fix_shop_s"}
 ROLLOUTS = {name for name in BUDGETS if name.startswith("rollout_")}
 RESILIENCE = {name for name in BUDGETS if name.startswith("resilience_")}
-# These modules need no instance.
+# These modules need no instance, or start their own.
 INLINE = {
     "bench.references": {"references_shop_ms"},
     "bench.by_hand": {name for name in BUDGETS if name.startswith("by_hand_")},
     "bench.outages": {"outage_check_cpu_s"},
+    "bench.live_board": {"live_board_cpu_ms", "live_board_hour_cpu_ms"},
+    "bench.live_drill": {"live_start_cpu_s", "live_command_p95_ms"},
     "bench.incidents": INCIDENTS,
     "bench.autoscaling": {"autoscale_cpu_ratio"},
     "bench.rollouts": ROLLOUTS,

@@ -61,7 +61,7 @@ class Student:
 
     def attend(self, code: str, name: str, start: float, end: float, period: float) -> None:
         """Join at the monotonic time `start`, and type the commands that are due before `end`."""
-        _sleep_until(start)
+        sleep_until(start)
         self.page.browser.waits_until = end
         try:
             with self._timed("join"):
@@ -87,13 +87,13 @@ class Student:
         began = time.monotonic()
         at_least = 1 if self.page.browser.has_waited else COMMANDS  # after the lesson, the server is no longer full
         for number in range(max(at_least, ceil((end - began) / pause))):
-            _sleep_until(began + number * pause)
+            sleep_until(began + number * pause)
             rollouts, place = divmod(number, COMMANDS)
             if place == 0:
                 self._roll_out(terminal, rollouts + 1)
             else:
                 self._type(terminal, "command", *list(READS.items())[place - 1])
-        _sleep_until(end)
+        sleep_until(end)
 
     def _roll_out(self, terminal: Terminal, revision: int) -> None:
         manifest = deployment(REPLICAS, image="nginx:1.27", env=[{"name": "REVISION", "value": str(revision)}])
@@ -134,16 +134,21 @@ def main(budgets: Mapping[str, Budget] = LESSON_BUDGETS | PREPARATION_BUDGETS) -
 
 
 def on_new_instance(folder: Path) -> Figures:
-    """Measure the source tree in `folder`, with a real kubectl."""
+    """Measure the source tree in `folder`."""
+    with instance_with_kubectl(folder) as machine:
+        yield from join_figures(machine, min(JOINS, STUDENTS))
+        yield from figures(machine, STUDENTS)
+        yield from preparation.figures(machine)
+
+
+def instance_with_kubectl(folder: Path) -> SharedInstance:
+    """Return a class's server that has a real kubectl."""
     kubectl = shutil.which("kubectl", path=ROOT / ".venv/test-tools/bin") or shutil.which("kubectl")
     if kubectl is None:
         sys.exit("the lesson needs a real kubectl: run `make test-tools`")
     machine = SharedInstance(folder)
     machine.environment["CLUSTER_VIZ_KUBECTL"] = kubectl
-    with machine:
-        yield from join_figures(machine, min(JOINS, STUDENTS))
-        yield from figures(machine, STUDENTS)
-        yield from preparation.figures(machine)
+    return machine
 
 
 def join_figures(machine: Machine, count: int = JOINS) -> Figures:
@@ -187,7 +192,7 @@ def figures(machine: Machine, count: int, period: float = PERIOD) -> Figures:
         for work in attending:
             work.result()
         yield from _latency_figures(students)
-        yield "lesson_console_s", CONSOLE_EVERY + _p95(console.result())
+        yield "lesson_console_s", CONSOLE_EVERY + p95(console.result())
         yield "lesson_rss_mib", rss_mib(machine)
     yield "lesson_cpu_percent", rates.cpu_percent
     yield from ((f"lesson_cpu_percent_{role}", percent) for role, percent in sorted(rates.cpu_percent_by_role.items()))
@@ -205,13 +210,13 @@ def _latency_figures(students: list[Student]) -> Figures:
         print(f"a request failed: {error!r}", file=sys.stderr)
     yield "lesson_admitted", len(seconds["page"])
     yield "lesson_waited", sum(student.page.browser.has_waited for student in students)
-    yield "lesson_join_s", _p95(seconds["join"])
-    yield "lesson_page_s", _p95(seconds["page"])
-    yield "lesson_command_p95_ms", 1000 * _p95(seconds["command"])
-    yield "lesson_apply_p95_ms", 1000 * _p95(seconds["apply"])
-    yield "lesson_event_to_browser_p95_ms", 1000 * _p95(seconds["feed"])
-    yield "lesson_verdict_p95_ms", 1000 * _p95(seconds["verdict"])
-    yield "lesson_rollout_s", _p95(seconds["rollout"])
+    yield "lesson_join_s", p95(seconds["join"])
+    yield "lesson_page_s", p95(seconds["page"])
+    yield "lesson_command_p95_ms", 1000 * p95(seconds["command"])
+    yield "lesson_apply_p95_ms", 1000 * p95(seconds["apply"])
+    yield "lesson_event_to_browser_p95_ms", 1000 * p95(seconds["feed"])
+    yield "lesson_verdict_p95_ms", 1000 * p95(seconds["verdict"])
+    yield "lesson_rollout_s", p95(seconds["rollout"])
     yield "lesson_failed_requests", len(errors)
     yield "lesson_commands", len(seconds["command"]) + len(seconds["apply"])
 
@@ -238,12 +243,12 @@ def _refresh_consoles(instructor: Browser, codes: list[str], end: float) -> list
     return seconds
 
 
-def _p95(values: list[float]) -> float:
+def p95(values: list[float]) -> float:
     """Use the nearest rank, because interpolation fails on infinite values."""
     return sorted(values)[ceil(0.95 * len(values)) - 1] if values else inf
 
 
-def _sleep_until(due: float) -> None:
+def sleep_until(due: float) -> None:
     time.sleep(max(0.0, due - time.monotonic()))
 
 
