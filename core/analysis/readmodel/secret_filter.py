@@ -88,6 +88,10 @@ class SecretFilter:
         """Filter text that can quote any container of the cluster."""
         return self._output(self._any_pod_uses_secret, text)
 
+    def has_pod_with_secret(self) -> bool:
+        """Return whether a Pod that exists now may use a Secret."""
+        return any(map(_may_use_secret, self._cache.all("pods")))
+
     def masked(self, value: T) -> T:
         """Mask the text in JSON, a named tuple or a dataclass."""
         return cast("T", self._walk(value, None))

@@ -6,12 +6,13 @@ from urllib.parse import urlencode
 from django.db.models import QuerySet
 from django.urls import reverse
 
-from core.models import Course, Enrollment, Projection, WatchedCommand
+from core.models import Cluster, Course, Enrollment, Projection, WatchedCommand
 from core.models.changes import announce_change
 from core.models.prepared import prepared
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses
+from core.teaching.classroom.submissions.read_only import live_filter
 from core.teaching.classroom.watching import commands, following
 from core.teaching.classroom.watching.following import Workplace
 from core.terminal.workstation.watched_log import CUT
@@ -87,13 +88,19 @@ def projected_terminal(course: Course) -> ProjectedTerminal | None:
     return ProjectedTerminal(
         student_name=student.name if projection.consent == Consent.NAMED else "",
         commands=[(command, _last_lines(output)) for command, output in found],
-        diagram_url=_diagram_url(workplace, projection.level),
+        diagram_url=_diagram_url(workplace, projection.level) if _is_diagram_safe(workplace.cluster) else "",
     )
 
 
 def _last_lines(output: str) -> str:
     lines = output.split("\n")
     return output if len(lines) <= LINES_SHOWN else "\n".join([CUT, *lines[1 - LINES_SHOWN :]])
+
+
+def _is_diagram_safe(cluster: Cluster) -> bool:
+    """The diagram has the instructor's login, so its incidents can quote a container. A drill's diagram has none."""
+    run = getattr(cluster, "run", None)
+    return bool(run and run.fog) or not live_filter(cluster.pk).has_pod_with_secret()
 
 
 def _diagram_url(workplace: Workplace, level: str) -> str:

@@ -1,5 +1,7 @@
 """The staff follow a student, and the room sees that student's terminal only with consent."""
 
+import json
+
 import pytest
 from django.test import Client
 
@@ -179,6 +181,17 @@ def test_the_room_gets_the_view_of_the_diagram_that_the_student_has(work):
     assert "?beside=1&amp;level=components" in work.room()
 
 
+def test_the_room_gets_no_diagram_whose_incidents_could_quote_a_secret(work):
+    work.ask()
+    work.answer("unnamed")
+    container = {"name": "web", "image": "nginx", "envFrom": [{"secretRef": {"name": "db"}}]}
+    overrides = json.dumps({"spec": {"containers": [container]}})
+    with shells_in(Cluster.objects.get(), work.student) as (shell,):
+        assert shell.run(f"kubectl run web --image nginx --overrides '{overrides}'").status == 0
+    assert "AlreadyExists" in work.room()
+    assert "<iframe" not in work.room()
+
+
 @pytest.mark.long
 def test_a_volunteer_debugs_a_live_drill_without_showing_a_teammate(redis):
     room = LiveRoom()
@@ -192,6 +205,7 @@ def test_a_volunteer_debugs_a_live_drill_without_showing_a_teammate(redis):
     shown = room.teacher.get(f"{room.base}room/").text
     assert "kubectl get ingress" in shown
     assert "teammate" not in shown
+    assert "<iframe" in shown
     volunteer.memberships.update(team=room.live.teams.get(number=2))
     assert "kubectl get ingress" not in room.teacher.get(f"{room.base}room/").text
 
