@@ -2,10 +2,8 @@
 
 from core.models import Projection
 from core.teaching.classroom.forms import Button, Count
+from core.teaching.classroom.watching.projection import LEVELS
 from core.web.common.forms import CommandForm
-
-LEVELS = "overview", "components", "internals", "application", "traffic", "connections", "permissions"
-"""The views of the diagram, as in static/js/level.js."""
 
 
 class ConsentForm(CommandForm):
@@ -13,4 +11,4 @@ class ConsentForm(CommandForm):
 
     projection = Count()
     answer = Button(Projection.Consent.UNNAMED, Projection.Consent.NAMED, Projection.Consent.REFUSED)
-    level = Button(*LEVELS)
+    level = Button(*LEVELS, "closed")

@@ -1,7 +1,6 @@
 """Shows a student's terminal in the room view, only while that student agrees, and always with Secrets masked."""
 
 from dataclasses import dataclass
-from urllib.parse import urlencode
 
 from django.db.models import QuerySet
 from django.urls import reverse
@@ -22,6 +21,8 @@ Consent = Projection.Consent
 VALID_SECONDS = 2 * 3600  # so that a forgotten projection does not reappear in the next lesson
 COMMANDS_SHOWN = 8
 LINES_SHOWN = 12  # of one output, so that its command stays on the screen
+LEVELS = "overview", "components", "internals", "application", "traffic", "connections", "permissions"
+"""The views of the diagram, as in static/js/level.js."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,7 +89,7 @@ def projected_terminal(course: Course) -> ProjectedTerminal | None:
     return ProjectedTerminal(
         student_name=student.name if projection.consent == Consent.NAMED else "",
         commands=[(command, _last_lines(output)) for command, output in found],
-        diagram_url=_diagram_url(workplace, projection.level) if _is_diagram_safe(workplace.cluster) else "",
+        diagram_url=_diagram_url(workplace.cluster, projection.level),
     )
 
 
@@ -103,9 +104,11 @@ def _is_diagram_safe(cluster: Cluster) -> bool:
     return bool(run and run.fog) or not live_filter(cluster.pk).has_pod_with_secret()
 
 
-def _diagram_url(workplace: Workplace, level: str) -> str:
-    query = {"beside": "1", "level": level} if level else {"beside": "1"}
-    return f"{reverse('stage', args=[workplace.cluster.name])}?{urlencode(query)}"
+def _diagram_url(cluster: Cluster, level: str) -> str:
+    """The room gets no diagram while the student's own is closed."""
+    if level not in LEVELS or not _is_diagram_safe(cluster):
+        return ""
+    return f"{reverse('stage', args=[cluster.name])}?beside=1&level={level}"
 
 
 def _open_request(enrollment: Enrollment, projection_id: int) -> QuerySet[Projection]:

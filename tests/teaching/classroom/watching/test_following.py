@@ -179,11 +179,13 @@ def test_the_room_gets_the_view_of_the_diagram_that_the_student_has(work):
     assert "?beside=1&amp;level=application" in work.room()
     work.answer("", level="components")
     assert "?beside=1&amp;level=components" in work.room()
+    work.answer("", level="closed")
+    assert "<iframe" not in work.room()
 
 
 def test_the_room_gets_no_diagram_whose_incidents_could_quote_a_secret(work):
     work.ask()
-    work.answer("unnamed")
+    work.answer("unnamed", level="application")
     container = {"name": "web", "image": "nginx", "envFrom": [{"secretRef": {"name": "db"}}]}
     overrides = json.dumps({"spec": {"containers": [container]}})
     with shells_in(Cluster.objects.get(), work.student) as (shell,):
@@ -200,7 +202,7 @@ def test_a_volunteer_debugs_a_live_drill_without_showing_a_teammate(redis):
     add_command("kubectl get teammate", student=room.enrollment(2), cluster=cluster)
     page = room.teacher.post(f"{room.base}students/{volunteer.pk}/project", follow=True).text
     assert "Team 1" in page
-    form = {"projection": Projection.objects.get().pk, "answer": "unnamed"}
+    form = {"projection": Projection.objects.get().pk, "answer": "unnamed", "level": "overview"}
     room.students[1].post(f"/me/watching/{room.course.code}/", form)
     shown = room.teacher.get(f"{room.base}room/").text
     assert "kubectl get ingress" in shown
