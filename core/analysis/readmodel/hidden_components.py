@@ -15,7 +15,7 @@ from django.db.models import FilteredRelation, Q, QuerySet
 from core.analysis.readmodel.secrecy import EXPLANATIONS, INTERNALS, hidden_etcd, is_disclosed, without_internals
 from core.journal.events import ComponentChanged, Intervened
 from core.journal.events.base import JournalEvent
-from core.lib.kube.controlplane import CONTROLLER_MANAGER, CONTROLLER_PREFIX, DISABLED_LOOPS, kind_of
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, CONTROLLER_PREFIX, DISABLED_LOOPS, KUBE_PROXY, kind_of
 from core.models import Cluster, State, TimedFault
 from core.models.prepared import prepared
 from core.simulator.engine.lifecycle.status import Status, cluster_status, etcd_status
@@ -32,7 +32,9 @@ def hidden_in(cluster_id: int) -> dict[str, str]:
     hidden = dict.fromkeys(by_drill or (), "") | (by_lab or {})
     if INTERNALS in hidden:  # no fault is shown, and another key would change the page when the fault starts
         return hidden
-    return {target: "" for *_, undo in rows for _, target, _ in undo or ()} | hidden
+    targets = [target for *_, undo in rows for _, target, _ in undo or ()]
+    proxies = [f"{KUBE_PROXY}/{target.removeprefix(NODE)}" for target in targets if target.startswith(NODE)]
+    return dict.fromkeys((*targets, *proxies), "") | hidden
 
 
 @prepared
@@ -83,7 +85,10 @@ def is_told(event: JournalEvent, hidden: Collection[str]) -> bool:
     """Return whether the event can be shown without revealing a hidden component or an instructor's hidden fault.
 
     Such a fault is revealed once nothing is hidden: in a drill by the debrief, and in a lab by its own end.
+    With kubeadm, kube-proxy stops and starts with its node, so its events would reveal a fault of that node.
     """
+    if INTERNALS in hidden and isinstance(event, ComponentChanged) and event.target.startswith(KUBE_PROXY):
+        return False
     if hidden and isinstance(event, Intervened | ComponentChanged):
         return not event.is_hidden and not is_hidden(event.target, hidden)
     return is_disclosed(event, hidden)

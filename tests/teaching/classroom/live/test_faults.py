@@ -105,8 +105,8 @@ def test_a_crash_between_two_clusters_leaves_no_team_with_the_fault(room, monkey
             raise SystemError
         schedule(fault, now)
 
-    with monkeypatch.context() as patch, pytest.raises(SystemError):
-        patch.setattr(timed_faults, "schedule", crash_at_the_second)
+    monkeypatch.setattr(timed_faults, "schedule", crash_at_the_second)
+    with pytest.raises(SystemError):
         add(room, KILL)
     room.live.refresh_from_db()
     assert (added_faults(room.live), TimedFault.objects.count()) == ([], 0)
@@ -215,3 +215,15 @@ def test_the_check_judges_the_ticket_although_the_team_has_cordoned_the_dead_nod
     clusters.kubectl(1, "scale deployment router --replicas=4")
     run = room.cluster(1).run
     assert DrillSession(run, lab_of(run)).evaluate(clusters.clusters[1].state()).stage == stage
+
+
+def test_a_hidden_fault_leaves_no_event_about_the_components_of_a_kubeadm_node():
+    room = LiveRoom("backend-not-found", students=1)
+    clusters, seq = LiveClusters(room), room.cluster(1).journal_seq
+    add(room, "kill node/worker-1", is_hidden="on")
+    add(room, "partition node/worker-2", is_hidden="on")
+    clusters.run_to(100, teams=[1])
+    clusters.close()
+    timeline = room.students[1].get(f"/clusters/{room.cluster(1).name}/timeline.json").json()
+    assert ("restart", added_faults(room.live)[0].seconds + 60) in fault_times(room, 1)
+    assert [mark["say"] for mark in timeline["journal"] if mark["s"] > seq] == []
