@@ -4,6 +4,7 @@ from collections import defaultdict
 from dataclasses import dataclass
 
 from core.models import LiveDrill, Team, TimedFault
+from core.teaching.classroom.live.board.rows import clock_text
 from core.teaching.classroom.live.faults.added import AddedFault, added_faults
 from core.teaching.classroom.live.teams import name_of
 
@@ -18,6 +19,11 @@ class AddedFaultStatus:
     state: str
     applied: int
     skipped: list[tuple[str, list[str]]]
+
+    @property
+    def start(self) -> str:
+        """When it starts, on the board's clock."""
+        return clock_text(self.fault.seconds)
 
 
 def statuses(live: LiveDrill) -> list[AddedFaultStatus]:
