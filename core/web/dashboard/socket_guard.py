@@ -71,12 +71,12 @@ def guarded(application: Application) -> Any:
         if exam and not route_policy(_route_of(scope)).is_terminal:
             await same_origin_only(partial(_explain_and_close, _shut_during(exam), CLOSE))(scope, receive, send)
             return
-        if visitor and await in_thread(partial(_is_after_live_drill, scope, visitor), _threads):
-            await same_origin_only(partial(_explain_and_close, SHUT, CLOSE_AFTER_LIVE_DRILL))(scope, receive, send)
-            return
         if visitor is None:
             await receive()  # "websocket.connect": ASGI allows no reply before it
             await send(CLOSE)
+            return
+        if await in_thread(partial(_is_after_live_drill, scope, visitor), _threads):
+            await same_origin_only(partial(_explain_and_close, SHUT, CLOSE_AFTER_LIVE_DRILL))(scope, receive, send)
             return
         socket = GuardedSocket(scope, await _pausable(scope, visitor, receive), send)
         guarded_scope = {**scope, "visitor": visitor, "is_still_allowed": socket.is_still_allowed}
@@ -169,23 +169,24 @@ class GuardedSocket:
         now = time.monotonic()
         if not self.is_shut and now - self.checked_at > RECHECK_SECONDS:
             self.checked_at = now
-            visitor, exam = await in_thread(self._recheck, _threads)
+            visitor, exam, has_ended = await in_thread(self._recheck, _threads)
             self.rechecked_visitor = visitor
             self.is_waiting = exam is not None and route_policy(_route_of(self.scope)).is_terminal
             if visitor is None and not self.is_waiting:
                 self.is_shut = True
                 await self.ends[1](_shut_during(exam) if exam else SHUT)
                 await self.ends[1](CLOSE)
-            elif visitor and await in_thread(partial(_is_after_live_drill, self.scope, visitor), _threads):
+            elif has_ended:
                 self.is_shut = True
                 await self.ends[1](CLOSE_AFTER_LIVE_DRILL)
         return not self.is_shut
 
-    def _recheck(self) -> tuple[Visitor | None, RunningExam | None]:
+    def _recheck(self) -> tuple[Visitor | None, RunningExam | None, bool]:
         """A socket that gets the unfiltered feed closes when its visitor can no longer change the cluster."""
         visitor, exam = _access(self.scope)
         is_demoted = visitor is not None and not self.is_read_only and _is_read_only(self.scope, visitor)
-        return (None if is_demoted else visitor), exam
+        has_ended = visitor is not None and _is_after_live_drill(self.scope, visitor)
+        return (None if is_demoted else visitor), exam, has_ended
 
     async def _must_wait(self) -> bool:
         return await self.is_still_allowed() and self.is_waiting

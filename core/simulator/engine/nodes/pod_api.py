@@ -157,6 +157,6 @@ class TokenIdentities(Identities):
 class Unlimited(Rates):
     """`PodDoor` limits the rate in virtual time instead."""
 
-    def allow(self, cluster: Cluster) -> bool:
+    def allow(self, cluster: Cluster, bucket: object = None) -> bool:
         """Allow every request."""
         return True
