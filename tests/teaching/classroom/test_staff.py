@@ -48,12 +48,14 @@ def test_every_class_route_checks_the_role():
     work, colleague, assistant, outsider = staffed()
     code = Course.objects.get().code
     samples = {"code": f"{code.lower()}-", "deed": "thaw", "form": "csv", "number": 0, "assignment_id": 0, "week_id": 0}
+    samples["action"] = "pause"
     assert open_routes(outsider, "class/<", samples) == set()
     assert open_routes(login("member", teaches=False), "class/<", samples) == set()
     owners = open_routes(work.teacher, "class/<", samples)
     assert owners - open_routes(colleague, "class/<", samples) == {("POST", "class-staff")}
     assistants = open_routes(assistant, "class/<", samples)
-    assert {name for method, name in assistants if method == "POST"} == {"grade", "week-grade", "written-answers"}
+    posts = {name for method, name in assistants if method == "POST"}
+    assert posts == {"grade", "help-answered", "week-grade", "written-answers"}
     assert ("GET", "access-words") in owners - assistants
     assert [code in each.get("/class/").text for each in (assistant, outsider)] == [True, False]
     assistant.post(work.page, {"action": "override", "points": "1", "note": "Oral exam"})

@@ -49,7 +49,8 @@ CONFIGMAPS = "/api/v1/namespaces/default/configmaps"
 
 
 @pytest.fixture
-def room():
+def room(settings):
+    settings.KUBECTL = ""  # a real one would need a server on the API port
     return VisitedRoom()
 
 
