@@ -10,6 +10,7 @@ from django.db import models
 from core.lib.language import marked
 from core.models.cluster import Cluster
 from core.models.fields import JSONField
+from core.models.help_requests import WithHelpRequest
 from core.models.prepared import prepared
 from core.models.staff import Staffed
 
@@ -230,7 +231,7 @@ class Enrollment(models.Model):
         return f"{self.name} in {self.course}"
 
 
-class AssignmentWork(models.Model):
+class AssignmentWork(WithHelpRequest):
     """One person's work on one assignment. The row is created by the first opening, or by an extension.
 
     The score is stored here, so that it outlives the cluster and the gradebook needs no lab run.
@@ -274,8 +275,6 @@ class AssignmentWork(models.Model):
     is_excused = models.BooleanField(default=False, help_text="the assignment does not count for this student")
     needs_review = models.BooleanField(default=False, help_text="a check is undecided")
     frozen_closing = models.FloatField(null=True, help_text="the closing time for which the work was last frozen")
-    help_requested = models.FloatField(null=True, help_text="wall-clock seconds; null without an open request")
-    help_answered = models.FloatField(null=True, help_text="wall-clock time at which staff answered the last request")
 
     class Meta:
         db_table = "core_student"

@@ -5,6 +5,7 @@ from django.db import models
 from core.models.classroom import Course, Enrollment
 from core.models.cluster import Cluster
 from core.models.fields import JSONField
+from core.models.help_requests import WithHelpRequest
 from core.models.polls import OwnPoll
 
 TEAM_SIZE_MAX = 4
@@ -97,14 +98,12 @@ class Team(models.Model):
         return f"team {self.number} of {self.live_drill}"
 
 
-class TeamMember(models.Model):
+class TeamMember(WithHelpRequest):
     """A student in a team. A student has at most one team in each live drill."""
 
     live_drill = models.ForeignKey(LiveDrill, on_delete=models.CASCADE, related_name="members")
     team = models.ForeignKey(Team, on_delete=models.CASCADE, related_name="members")
     enrollment = models.ForeignKey(Enrollment, on_delete=models.CASCADE, related_name="memberships")
-    help_requested = models.FloatField(null=True, help_text="wall-clock seconds; null without an open request")
-    help_answered = models.FloatField(null=True, help_text="wall-clock time at which staff answered the last request")
     manual_roles = JSONField(default=list, blank=True, help_text="in a challenge, the roles that the student has")
 
     class Meta:
