@@ -24,9 +24,14 @@ from core.teaching.classroom import (
 )
 from core.teaching.classroom.access_views import Login, embedded, shared
 from core.teaching.classroom.faults import views as fault_views
+from core.teaching.classroom.live.console import urls as live_console_urls
+from core.teaching.classroom.live.debrief import urls as debrief_urls
+from core.teaching.classroom.live.faults import urls as fault_urls
+from core.teaching.classroom.live.students import urls as live_student_urls
 from core.teaching.classroom.room import views as room_views
 from core.teaching.classroom.room.ballot import ballot
 from core.teaching.classroom.submissions import views as submission_views
+from core.teaching.classroom.watching import urls as watching_urls
 from core.terminal.kits.folders import ZIP_MAX
 from core.web.common.access.staff import StaffRole
 from core.web.common.body_limits import DEFAULT, FORM_OVERHEAD, MIB, ZIP_TOO_LARGE, BodyLimit
@@ -61,10 +66,10 @@ urlpatterns = [
     route(f"{CLASS}/room/", room_views.room_view, "room-view", ASSISTANTS_READ),
     route(f"{CLASS}/polls/new", room_views.new_poll, "new-poll", TEACH, "classroom/#ask-your-own-question"),
     route(f"{CLASS}/polls/do", room_views.do_poll, "do-poll", TEACH),
-    path("", include("core.teaching.classroom.live.console.urls")),
-    path("", include("core.teaching.classroom.watching.urls")),
-    path("", include("core.teaching.classroom.live.debrief.urls")),
-    path("", include("core.teaching.classroom.live.faults.urls")),
+    path("", include(live_console_urls)),
+    path("", include(watching_urls)),
+    path("", include(debrief_urls)),
+    path("", include(fault_urls)),
     route(f"{CLASS}/fault-fields", fault_views.fields, "class-fault-fields", TEACH),
     route(f"{CLASS}/do/<slug:deed>", views.do, "do-class", TEACH),
     route(f"{CLASS}/results.<slug:form>", views.results, "results", ASSISTANTS_READ),
@@ -125,7 +130,7 @@ urlpatterns = [
     route("me/assignments/<int:number>/open", student_views.open_assignment, "open-assignment", OWN_ASSIGNMENT),
     route("me/assignments/<int:number>/wait", student_views.wait, "wait-for-cluster", WAITING),
     route("me/assignments/<int:number>/hand-in", student_views.hand_in, "hand-in-assignment", OWN_ASSIGNMENT),
-    path("", include("core.teaching.classroom.live.students.urls")),
+    path("", include(live_student_urls)),
     route("me/poll/<slug:code>/", ballot, "ballot", POLLED),
     route("me/help/<slug:code>/", help_views.ask_for_help, "ask-for-help", replace(ENTER, is_polled=True)),
     route("me/word", student_views.word, "word", POLLED),
