@@ -31,8 +31,8 @@ def statuses(live: LiveDrill) -> list[AddedFaultStatus]:
     faults = added_faults(live)
     rows = TimedFault.objects.filter(cluster__team__live_drill=live).order_by("cluster__team__number")
     by_key = defaultdict(list)
-    for key, *row in rows.values_list("key", "state", "refusal", "cluster__team__number") if faults else ():
-        by_key[key].append(tuple(row))
+    for key, state, refusal, number in rows.values_list("key", "state", "refusal", "cluster__team__number"):
+        by_key[key].append((state, refusal, number))
     return [_status(fault, by_key[fault.key]) for fault in faults]
 
 
