@@ -43,7 +43,7 @@ def author_of(home_id: int, cluster_id: int) -> int | None:
     """Return the ID of the student's enrollment, or None if others may not watch what this shell reads now."""
     for (enrollment_id,) in _informed_students(home_id, cluster_id):
         if not running_exams([enrollment_id], WallClock().wall()):
-            return enrollment_id
+            return int(enrollment_id)
     return None
 
 
@@ -123,7 +123,7 @@ def _delete_oldest(cluster_ids: set[int]) -> None:
 
 
 @prepared
-def _informed_students(home_id: int, cluster_id: int) -> QuerySet[StudentHome, tuple[int]]:
+def _informed_students(home_id: int, cluster_id: int) -> QuerySet[StudentHome, tuple[Any, ...]]:
     in_assignment = AssignmentWork.objects.filter(cluster=cluster_id).exclude(classroom__kind="exam")
     in_team = TeamMember.objects.filter(team__cluster=cluster_id)
     works_here = Q(student__in=in_assignment.values("enrollment")) | Q(student__in=in_team.values("enrollment"))

@@ -20,7 +20,7 @@ Consent = Projection.Consent
 
 VALID_SECONDS = 2 * 3600  # so that a forgotten projection does not reappear in the next lesson
 COMMANDS_SHOWN = 8
-LINES_SHOWN = 12  # of one output, so that its command stays on the screen
+LINES_SHOWN = 16  # of one output, so that its command stays on the screen
 LEVELS = "overview", "components", "internals", "application", "traffic", "connections", "permissions"
 """The views of the diagram, as in static/js/level.js."""
 
