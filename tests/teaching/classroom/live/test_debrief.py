@@ -7,12 +7,14 @@ import re
 from dataclasses import replace
 
 import pytest
+from django.urls import reverse
 from django.utils.html import escape
 
 from core.lib.language import speaking
 from core.models import ArchivedRun, LabRun, OwnPoll, Team, WatchedCommand
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed, JobStalled
+from core.teaching.classroom import courses
 from core.teaching.classroom.faults.choices import FaultChoice
 from core.teaching.classroom.live import lifecycle
 from core.teaching.classroom.live.debrief import diagnosis, navigation
@@ -123,7 +125,7 @@ def test_the_poll_works_in_a_class_with_all_its_questions_and_an_open_one(debrie
 
 @pytest.mark.parametrize("seed", range(1, 7))
 def test_the_poll_has_the_cause_of_the_seed_among_at_most_six_short_choices(seed):
-    live = lifecycle.prepare(lifecycle.courses.create(), "pod-stays-pending", 1, seed)
+    live = lifecycle.prepare(courses.create(), "pod-stays-pending", 1, seed)
     lab = drill_named(live.exercise, seed)
     ticket, cause, *rest = lab.steps
     many = replace(cause, others=(*cause.others, *(f"{index} {'word ' * 80}" for index in range(6))))
@@ -196,6 +198,9 @@ def test_an_outage_has_its_chain_and_each_team_beside_doing_nothing(debriefing):
     own = LabRun.objects.get(cluster__team__number=1).steps["debrief"]["comparison"]
     assert own["links"] == stored_chain(room.live)["links"]
     assert own["own"][-1] < own["untouched"][-1]
+    team_page = room.room.students[1].get(reverse("lab", args=[room.room.cluster(1).name])).text
+    assert f"Your run: {own['own'][-1]}" in team_page
+    assert "Running a copy" not in team_page
 
 
 def test_a_stalled_chain_is_tried_again_and_a_failed_one_has_only_its_text(debriefing, monkeypatch):

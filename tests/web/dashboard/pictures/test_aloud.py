@@ -412,6 +412,49 @@ def test_the_console_of_a_live_drill(visit: Visit) -> None:
     student.judge("a team's page")
 
 
+def test_the_debrief_of_a_live_drill(visit: Visit, tmp_path: Path) -> None:
+    teacher, student, room = visit("laptop"), visit("phone"), visit("screen")
+    teacher.page.goto("live-drills/new")
+    teacher.press("#new-live-drill button", ".typed-code")
+    code = teacher.page.inner_text(".typed-code")
+    student.page.goto(f"join/{code}")
+    student.page.fill("[name=name]", "Student 1")
+    student.press("main button", "#own-team")
+    teacher.page.click("#start")
+    teacher.page.wait_for_selector(".live-rows")
+    teacher.press("#ending summary", "#ending button")
+    teacher.press("#ending button", "#debrief-controls")
+    teacher.press("#debrief-next", "#debrief-next[value=responses]")
+    teacher.judge("the controls of a debrief")
+    student.press(".ballot button[value='1']", ".ballot [aria-pressed=true]")
+
+    room.page.goto(f"class/{code}/room/")
+    diagram = room.page.frame_locator("#chain-diagram")
+    for step in ("link-1", "link-2", "overview-1", "team-1"):
+        teacher.press("#debrief-steps summary", f"#debrief-steps [value={step}]")
+        teacher.press(f"#debrief-steps [value={step}]", f"[name=shown][value={step}] ~ p")
+        kind, number = step.split("-")
+        room.see(f".slide-{kind}")
+        if kind == "link":
+            expect(diagram.locator("body")).to_have_attribute("data-scene", number)
+        room.judge(f"the step {step}")
+
+    with teacher.page.expect_download() as started:
+        teacher.page.click("[href$='/debrief.html']")
+    started.value.save_as(tmp_path / "debrief.html")
+    teacher.page.goto((tmp_path / "debrief.html").as_uri())
+    teacher.page.frame_locator("iframe").locator("[data-turn=on]").click()
+    expect(teacher.page.frame_locator("iframe").locator("body")).to_have_attribute("data-scene", "2")
+    teacher.judge("classroom/live/debrief/file.html")
+
+    teacher.page.goto(f"class/{code}/assignments/")
+    teacher.page.select_option("[name=activity]", "drill/service-unreachable")
+    teacher.press("form:has([name=activity]) button.first", "#assignments a")
+    teacher.press("#assignments a", ".heading [href$='/results/']")
+    teacher.press(".heading [href$='/results/']", ".heading [href*='results.csv']")
+    teacher.judge("classroom/drill-results.html")
+
+
 def test_a_class(visit: Visit) -> None:
     teacher, student = visit("laptop"), visit("phone")
     teacher.page.goto("class/")

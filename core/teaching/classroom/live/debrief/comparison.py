@@ -1,5 +1,6 @@
 """Puts each team's changes and times on its row of the board."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import cycle
@@ -69,10 +70,12 @@ class Comparison:
         ]
         self.teams = [TeamReport(self, row, result_of(row.team)) for row in self.board.rows]
 
-    def marks(self, changes: list[ShownChange]) -> list[Mark]:
-        """Return the marks of the faults and of some changes, from left to right."""
+    def marks(self, changes: Sequence[ShownChange] = (), passed: float | None = None) -> list[Mark]:
+        """Return the marks of the faults, of some changes, and of a check that passed, from left to right."""
         points = [(fault.seconds, fault.letter, "fault") for fault in self.faults]
         points += [(change.seconds, str(change.number), "change") for change in changes]
+        if passed is not None:
+            points.append((passed, "✓", "check"))
         return [self.board.mark(*point) for point in sorted(points)]
 
 

@@ -68,7 +68,7 @@ def slide_of(live: LiveDrill) -> Slide | Chart | None:
 
 def overview_context(comparison: Comparison, teams: list[TeamReport], faults_max: int) -> dict[str, Any]:
     """Return the context of `classroom/live/debrief/slides/overview.html`."""
-    marks = comparison.marks([])
+    marks = comparison.marks()
     return {
         "board": comparison.board,
         "faults": comparison.faults[:faults_max],
@@ -82,7 +82,7 @@ def overview_context(comparison: Comparison, teams: list[TeamReport], faults_max
 def team_context(team: TeamReport, most: int) -> dict[str, Any]:
     """Return the context of `classroom/live/debrief/slides/team.html`, with at most so many numbered changes."""
     comparison, changes = team.comparison, team.shown_changes(most)
-    marks = comparison.marks(changes)
+    marks = comparison.marks(changes, team.row.repaired)
     return {
         "board": comparison.board,
         "faults": comparison.faults if len(comparison.faults) <= FAULTS_BESIDE_TEAM else [],
@@ -91,7 +91,7 @@ def team_context(team: TeamReport, most: int) -> dict[str, Any]:
         "omitted": len(team.changes) - len(changes),
         "last_commands": [] if changes else team.last_commands(most),
         "marks": marks,
-        "fault_marks": comparison.marks([]),
+        "fault_marks": comparison.marks(),
         "labels": labels_of(marks),
     }
 
