@@ -6,7 +6,7 @@ from typing import Any
 
 import orjson
 from django.db import transaction
-from django.db.models import Count, Q, QuerySet
+from django.db.models import QuerySet
 
 from core.journal.actors import TEACHER
 from core.journal.events import EdgeCount, RequestsCounted
@@ -34,13 +34,11 @@ NOT_BY_TEAM = Q(cause=BY_INSTRUCTOR) | Q(actor__in=("", TEACHER, ADMIN.name))
 
 
 def read_series(live: LiveDrill, *, is_final: bool = False) -> dict[Team, Series]:
-    """Return the current series of all teams. Each team has the annotations `size` and `asking`.
+    """Return the current series of all teams.
 
     A series is stored once for each bucket, so most calls write nothing.
     """
-    asking = Count("members", filter=Q(members__help_requested__isnull=False))
-    teams = list(live.teams.annotate(size=Count("members"), asking=asking).order_by("number"))
-    found = {team: Series(**team.series) for team in teams}
+    found = {team: Series(**team.series) for team in live.teams.all()}
     has_started = live.is_in_progress or live.is_over  # an interrupted start replaces the clusters
     if not has_started or live.began is None:
         return found

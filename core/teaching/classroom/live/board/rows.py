@@ -1,6 +1,7 @@
 """The board: one row for each team, in the order of their numbers. It holds nothing that could reveal the solution."""
 
 from bisect import bisect_right
+from collections import Counter
 from dataclasses import dataclass
 from functools import cached_property
 
@@ -172,7 +173,7 @@ def read_board(live: LiveDrill) -> Board:
     untouched = next((series for team, series in found.items() if team.number == DOING_NOTHING), Series())
     expected = Expected(untouched, [period for series in started for period in series.lost])
     compared = min(seconds, min((series.counted for series in started), default=0.0))
-    builder = _RowBuilder(expected, seconds, compared, span)
+    builder = _RowBuilder(live, expected, seconds, compared, span)
     rows = [builder.row_of(team, series) for team, series in found.items()]
     doing_nothing = next((row for row in rows if row.is_doing_nothing and row.has_users), None)
     return Board([row for row in rows if not row.is_doing_nothing], doing_nothing, seconds, span)
@@ -187,7 +188,10 @@ def clock_text(seconds: float) -> str:
 class _RowBuilder:
     """`compared` is the time up to which all teams have their counts."""
 
-    def __init__(self, expected: Expected, seconds: float, compared: float, span: float) -> None:
+    def __init__(self, live: LiveDrill, expected: Expected, seconds: float, compared: float, span: float) -> None:
+        members = list(live.members.values_list("team", "help_requested"))
+        self.sizes = Counter(team for team, _ in members)
+        self.asking = {team for team, requested in members if requested is not None and not live.is_over}
         self.expected, self.seconds, self.compared, self.span = expected, seconds, compared, span
         untouched = expected.untouched
         self.has_users = bool(untouched.requests or untouched.users)
@@ -202,8 +206,8 @@ class _RowBuilder:
         now = total_of(judged[-1:])
         return Row(
             team=team,
-            members=team.size,
-            asks_for_help=bool(team.asking) and not team.live_drill.is_over,
+            members=self.sizes[team.pk],
+            asks_for_help=team.pk in self.asking,
             has_users=self.has_users,
             buckets=buckets,
             counted=counted,
