@@ -164,6 +164,12 @@ def test_a_drill_that_has_no_failures_yet_is_not_restored(start):
     assert clusters.board().rows[0].status_text == "Repaired at 1:00"
 
 
+def test_the_writes_of_an_exercises_own_workload_are_no_changes(start):
+    clusters = start("sessions-no-longer-start")
+    clusters.run_to(15)
+    assert clusters.board().rows[0].changes == []
+
+
 def test_a_drill_without_users_shows_progress(start):
     clusters = start("service-unreachable", teams=2)
     clusters.run_to(15)

@@ -6,7 +6,7 @@ from typing import Any
 
 import orjson
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from core.journal.actors import TEACHER
 from core.journal.events import EdgeCount, RequestsCounted
@@ -14,7 +14,7 @@ from core.lib.kube import users
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import key_of
 from core.lib.kube.rates import peak_rate
-from core.lib.kube.requests import ADMIN, BY_INSTRUCTOR
+from core.lib.kube.requests import ADMIN, BY_INSTRUCTOR, SERVICE_ACCOUNT
 from core.lib.kube.resources import CHATTER
 from core.models import Cluster, ClusterObject, JournalEntry, LabRun, LiveDrill, Revision, Team
 from core.models.live_drills import DOING_NOTHING
@@ -29,8 +29,10 @@ from core.teaching.labs.drills.results import result_of
 from core.teaching.labs.drills.steps import Repair
 
 PAGE = 500  # journal entries in one query
-NOT_BY_TEAM = Q(cause=BY_INSTRUCTOR) | Q(actor__in=("", TEACHER, ADMIN.name))
-"""Faults, such as a drain, write as an instructor or as `ADMIN`. A tick for them could reveal a hidden fault."""
+NOT_BY_TEAM = Q(cause=BY_INSTRUCTOR) | Q(actor__in=("", TEACHER, ADMIN.name)) | Q(actor__startswith=SERVICE_ACCOUNT)
+"""Faults, such as a drain, write as an instructor or as `ADMIN`. A tick for them could reveal a hidden fault.
+An exercise's own workloads write as a ServiceAccount.
+"""
 
 
 def read_series(live: LiveDrill, *, is_final: bool = False) -> dict[Team, Series]:
