@@ -36,6 +36,20 @@ def events_of(experiment: str) -> list[Step]:
     return steps_of_round(parse(experiment), 0, 0)
 
 
+def short_title(event: Step) -> str:
+    """Return a few words for the legend of a chart, in the reader's language."""
+    match event.verb, event.target.split("/")[0]:
+        case "load", _:
+            return tr("Load of {rate}/s", rate=round(peak_rate(parse_rate(event.peer))))
+        case "scale", _:
+            return tr("Scaled to {count}", count=event.peer)
+        case "kill", "pod":
+            return tr("Pod crashed")
+        case "kill", "node":
+            return tr("Node failed")
+    return str(event)
+
+
 def announcement(event: Step) -> str:
     """Return what has happened, in the reader's language."""
     kind, name = event.target.split("/")[0], event.target.split("/")[-1]

@@ -4,6 +4,9 @@ from typing import NamedTuple
 
 from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import key_of
+from core.lib.kube.requests import component, service_account
+from core.linux.network.objects import SLICES
+from core.models import Cluster
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.teaching.labs.challenges.catalog import Challenge
 from core.teaching.labs.challenges.counts import Counts, read_counts
@@ -12,6 +15,13 @@ from core.teaching.labs.drills.setup import NODES_READY, create_objects
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 
 ALIGNMENT = 600  # seconds; periodic timers follow the clock, and would change the counts of a seed
+LOOPS = {
+    ManualRole.REPLICA_SET: (service_account("kube-system", "replicaset-controller"), "pods"),
+    ManualRole.SCHEDULER: (component("kube-scheduler"), "pods"),
+    ManualRole.ENDPOINT_SLICE: (service_account("kube-system", "endpointslice-controller"), SLICES),
+    ManualRole.NODE_LIFECYCLE: (service_account("kube-system", "node-controller"), "nodes"),
+}
+"""The user of each real loop, and the resource that it writes. Evictions have the user of the nodes' loop too."""
 
 
 class Simulation(NamedTuple):
@@ -20,11 +30,13 @@ class Simulation(NamedTuple):
     state        the player's cluster: paused, with all roles taken, before the first event
     experiment   the text of that chaos experiment
     kubernetes   the counts of the copy
+    writes       for each role, the seconds in which its real loop wrote on the copy
     """
 
     state: Checkpoint
     experiment: str
     kubernetes: Counts
+    writes: dict[str, list[int]]
 
 
 def simulate(challenge: Challenge, seed: int, now: float) -> Simulation:
@@ -43,10 +55,18 @@ def simulate(challenge: Challenge, seed: int, now: float) -> Simulation:
         cluster.cluster.paused = True
         cluster.cluster.save(update_fields=["paused"])
         state = cluster.state()
-    return Simulation(state, experiment, _run_copy(challenge, untouched))
+    return Simulation(state, experiment, *_run_copy(challenge, untouched))
 
 
-def _run_copy(challenge: Challenge, state: Checkpoint) -> Counts:
+def _run_copy(challenge: Challenge, state: Checkpoint) -> tuple[Counts, dict[str, list[int]]]:
     with VirtualCluster.restore(state) as copy:
         copy.run(challenge.seconds)
-        return read_counts(copy.cluster.pk, challenge, state.time)
+        return read_counts(copy.cluster.pk, challenge, state.time), _writes_of_loops(copy.cluster, state.time)
+
+
+def _writes_of_loops(cluster: Cluster, began: float) -> dict[str, list[int]]:
+    writes = {}
+    for role, (user, resource) in LOOPS.items():
+        revisions = cluster.revisions.filter(time__gt=began, actor=user.name, resource=resource)
+        writes[role.value] = sorted({int(time - began) for time in revisions.values_list("time", flat=True)})
+    return writes
