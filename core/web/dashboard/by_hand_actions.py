@@ -20,6 +20,7 @@ from core.lib.kube.errors import ApiError
 from core.lib.kube.manual_roles import ManualRole
 from core.lib.language import tr
 from core.models import Cluster
+from core.models.team_roles import team_roles
 from core.simulator.faults import NothingToDo
 from core.terminal.kubectl.client import Client
 from core.terminal.workstation import line_batches, user_log
@@ -56,6 +57,7 @@ def perform_action(cluster: Cluster, data: Mapping[str, Any], visitor: Visitor) 
     view = ClusterView.of(cluster)
     with _as_bad_request():
         action = _action_in(view, data)
+        _require_own_role(visitor, by_hand.role_of(action))
         with _logged(view, action, visitor):
             return by_hand.perform(view, action, Client.of(cluster, visitor.name))
 
@@ -101,6 +103,13 @@ def _require_role(view: ClusterView, role: ManualRole) -> None:
     """Without this check, a preview or the advice could reveal a cause that an exercise hides."""
     if role not in view.manual_roles:
         raise NothingToDo(tr("take over {target} first", target=role.target))
+
+
+def _require_own_role(visitor: Visitor, role: ManualRole) -> None:
+    team = team_roles(visitor.member)
+    if team is not None and role not in team.own:
+        message = tr("this is a job of {name}; ask them to do it, or take over the role", name=team.teammates[role])
+        raise NothingToDo(message)
 
 
 @contextmanager

@@ -47,6 +47,7 @@ PANEL = replace(LOOK, closed_in_pause=True)
 BUTTON = replace(WORK, closed_in_exam=True, open_to_teams=True)
 SEND_MANIFEST = replace(BUTTON, body_limit=MANIFEST)
 BY_HAND = replace(WORK_UNLESS_DRILL, closed_in_pause=True)
+DO_BY_HAND = replace(BY_HAND, open_to_teams=True)
 
 urlpatterns = [
     route("", home, "home", replace(MAKE, open_during_exam=True), "first-failure/"),
@@ -70,11 +71,11 @@ urlpatterns = [
     route(f"{CLUSTER}/recording.html", recording.download, "recording", WORK_UNLESS_DRILL),
     route(f"{CLUSTER}/do/admission", commands.admission, "do-admission", WORK_UNLESS_DRILL),
     route(f"{CLUSTER}/do/deed", commands.deed, "do-deed", BUTTON),
-    route(f"{CLUSTER}/do/by-hand", by_hand.act, "do-by-hand", BY_HAND),
+    route(f"{CLUSTER}/do/by-hand", by_hand.act, "do-by-hand", DO_BY_HAND),
     route(f"{CLUSTER}/do/hand-back", by_hand.hand_back, "do-hand-back", BY_HAND),
     route(f"{CLUSTER}/by-hand/preview", by_hand.preview, "by-hand-preview", BY_HAND),
     route(f"{CLUSTER}/by-hand/advice", by_hand.advice, "by-hand-advice", BY_HAND),
-    route(f"{CLUSTER}/by-hand/", by_hand_page.page, "by-hand", BY_HAND, "by-hand/"),
+    route(f"{CLUSTER}/by-hand/", by_hand_page.page, "by-hand", DO_BY_HAND, "by-hand/"),
     route(f"{CLUSTER}/do/apply", editor.apply, "do-apply", SEND_MANIFEST),
     route(f"{CLUSTER}/do/save", editor.save, "do-save", SEND_MANIFEST),
     route(f"{CLUSTER}/editor/check", editor.checked, "cluster-check", replace(WORK, open_to_teams=True)),

@@ -52,6 +52,7 @@ function followCluster(play, source) {
   };
   on('partschange', selectRole);
   on('feed:snapshot', () => source.refresh());
+  on('roles:changed', () => source.hurry());
   on('time:moved', () => source.time() !== source.at && source.refresh());
   on('feed:batch', (batch) => source.time() === null && isRelevant(batch) && source.refresh());
   on('told', () => {

@@ -9,11 +9,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.language import retold
+from core.lib.language import retold, tr
 from core.models import Cluster
+from core.models.team_roles import team_roles
 from core.web.common.access.visitor import visitor_of
-from core.web.common.errors import REFUSALS, refusal
+from core.web.common.errors import REFUSALS, NotNow, refusal
 from core.web.common.found import cluster_named
+from core.web.common.guards.team_routes import NOT_FOR_TEAMS
 from core.web.dashboard.actions import break_or_heal, person
 
 ROLE_VERBS = ("take-over", "hand-back")
@@ -45,6 +47,8 @@ def _perform(request: HttpRequest, cluster: Cluster) -> str:
     from core.web.dashboard.by_hand_actions import hand_back_all, perform_action, role_in
 
     by = person(request)
+    if visitor_of(request).member and any(verb in request.POST for verb in ROLE_VERBS):
+        raise NotNow(tr(NOT_FOR_TEAMS))
     if request.POST.get("hand-back") == ALL:
         return hand_back_all(cluster, by=by)
     for verb in ROLE_VERBS:
@@ -68,12 +72,13 @@ def _roles(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
     from core.web.dashboard.parts.by_hand.card import cards_of
 
     view = ClusterView.of(cluster)
-    may_act = visitor_of(request).may_change(cluster.name)
+    visitor = visitor_of(request)
+    may_act, team = visitor.may_change(cluster.name), team_roles(visitor.member)
     paged_role = request.GET.get("role", "")
     number = request.GET.get("page", "")[:9]
     page = int(number) if number.isdecimal() else 1
     return {
         "cluster": cluster,
-        "work_cards": cards_of(view, may_act=may_act, paged_role=paged_role, page=page),
-        "offers": [(role, WORDS[role]) for role in free_roles(view) if may_act],
+        "work_cards": cards_of(view, may_act=may_act, paged_role=paged_role, page=page, team=team),
+        "offers": [(role, WORDS[role]) for role in free_roles(view) if may_act and team is None],
     }

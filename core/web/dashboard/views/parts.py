@@ -5,6 +5,7 @@ from django.views.decorators.http import require_GET
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import retold
+from core.models.team_roles import team_roles
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
@@ -42,5 +43,6 @@ def part(request: HttpRequest, name: str) -> HttpResponse:
 def _role_html(request: HttpRequest, view: ClusterView, role: str, version: str) -> str:
     from core.web.dashboard.parts.by_hand.rendering import card_html  # on first use
 
-    may_act = visitor_of(request).may_change(view.cluster.name)
-    return card_html(view, role, may_act=may_act, known_version=version)
+    visitor = visitor_of(request)
+    may_act = visitor.may_change(view.cluster.name)
+    return card_html(view, role, may_act=may_act, known_version=version, team=team_roles(visitor.member))

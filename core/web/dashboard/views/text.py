@@ -11,6 +11,7 @@ from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.lib.kube import unreadable
 from core.lib.language import retold
 from core.models import Cluster
+from core.models.team_roles import team_roles
 from core.simulator.engine.history.past import Forgotten
 from core.simulator.faults.manual_roles import offers_manual_roles
 from core.web.common.access.rights import Permission
@@ -115,4 +116,5 @@ def _context(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[
 def _work_cards(request: HttpRequest, view: ClusterView) -> "list[WorkCard]":
     from core.web.dashboard.parts.by_hand.card import cards_of
 
-    return cards_of(view, may_act=visitor_of(request).may_change(view.cluster.name))
+    visitor = visitor_of(request)
+    return cards_of(view, may_act=visitor.may_change(view.cluster.name), team=team_roles(visitor.member))
