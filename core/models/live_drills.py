@@ -69,6 +69,11 @@ class LiveDrill(models.Model):
         return self.state in (self.State.RUNNING, self.State.PAUSED)
 
     @property
+    def awaits_clock(self) -> bool:
+        """Whether the teams have their clusters, but the clocks have never run. A challenge starts in this way."""
+        return self.state == self.State.PAUSED and self.resumed is None and self.ended is None
+
+    @property
     def is_over(self) -> bool:
         """Whether the results are final."""
         return self.state in (self.State.DEBRIEF, self.State.FINISHED)

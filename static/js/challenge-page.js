@@ -2,6 +2,7 @@
 // The page of a challenge. The server renders its panel. This module decides when to request it,
 // and pauses the clock when you leave the page or have lost the connection.
 import { token } from './commands.js';
+import { chooseRole } from './parts/open.js';
 import { present } from './presentation.js';
 
 const INTERVAL = 1000; // milliseconds
@@ -13,9 +14,12 @@ const phone = matchMedia('(max-width: 699px)'); // as in challenge.css
 let isStale = false;
 let wasDisconnected = false;
 let shownPhase = '';
+/** @type {string[]} */
+let ownRoles = [];
 
 function refresh() {
-  if (document.hidden || !(isStale || phase() === 'running')) return;
+  const canRolesChange = 'roles' in form().dataset && phase() !== 'finished';
+  if (document.hidden || !(isStale || canRolesChange || phase() === 'running')) return;
   isStale = false;
   panel.dispatchEvent(new Event('refresh'));
 }
@@ -28,6 +32,16 @@ function followPhase() {
   const pauseButton = hasLostFocus && panel.querySelector('#challenge-pause');
   const target = panel.querySelector('h2') ?? pauseButton;
   if (target instanceof HTMLElement) target.focus();
+}
+
+/** In a team, the card opens at your first role, and then at each role that you get. */
+function followRoles() {
+  const roles = (form().dataset.roles ?? '').split(' ').filter(Boolean);
+  if (String(roles) === String(ownRoles)) return;
+  const next = roles.find((role) => !ownRoles.includes(role)) ?? roles[0];
+  ownRoles = roles;
+  if (next) chooseRole(next);
+  document.dispatchEvent(new Event('roles:changed'));
 }
 
 function pause() {
@@ -63,6 +77,7 @@ document.addEventListener('visibilitychange', () => document.hidden && pause());
 new MutationObserver(pauseIfReconnected).observe(document.body, { attributeFilter: ['data-link'] });
 const observer = new MutationObserver(followPhase);
 observer.observe(panel, { subtree: true, childList: true, attributeFilter: ['data-phase'] });
+new MutationObserver(followRoles).observe(panel, { subtree: true, childList: true, attributeFilter: ['data-roles'] });
 setInterval(refresh, INTERVAL);
 
 fitDiagram();
@@ -70,3 +85,4 @@ present({ level: 'components' });
 document.dispatchEvent(new CustomEvent('pane:layout', { detail: { layout: 'diagram' } }));
 document.dispatchEvent(new CustomEvent('pane:close', { detail: { name: 'inspector' } }));
 followPhase();
+followRoles();

@@ -24,6 +24,7 @@ from core.teaching.classroom import (
 )
 from core.teaching.classroom.access_views import Login, embedded, shared
 from core.teaching.classroom.faults import views as fault_views
+from core.teaching.classroom.live.challenge import urls as live_challenge_urls
 from core.teaching.classroom.live.console import urls as live_console_urls
 from core.teaching.classroom.live.debrief import urls as debrief_urls
 from core.teaching.classroom.live.faults import urls as fault_urls
@@ -131,6 +132,7 @@ urlpatterns = [
     route("me/assignments/<int:number>/wait", student_views.wait, "wait-for-cluster", WAITING),
     route("me/assignments/<int:number>/hand-in", student_views.hand_in, "hand-in-assignment", OWN_ASSIGNMENT),
     path("", include(live_student_urls)),
+    path("", include(live_challenge_urls)),
     route("me/poll/<slug:code>/", ballot, "ballot", POLLED),
     route("me/help/<slug:code>/", help_views.ask_for_help, "ask-for-help", replace(ENTER, is_polled=True)),
     route("me/word", student_views.word, "word", POLLED),

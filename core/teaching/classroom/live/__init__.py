@@ -3,6 +3,7 @@
     lifecycle, starting             preparing, starting, pausing and ending a live drill
     clocks, upkeep                  keeping all clusters awake and at one time, also after a crash
     locking, deletion               one change at a time, and deleting a live drill with its clusters
+    challenge/                      *Be the control plane* as a live exercise, with a role for each teammate
     console/                        the instructor's pages
     lookup, teams                   the live drill of a class, and who is in which team
     board/                          each team's failed requests over time, for the room view

@@ -11,23 +11,23 @@ from core.models import Cluster
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle import suspension
 from core.simulator.engine.loop import control
-from core.simulator.engine.loop.clock_changes import catch_up, stop_at
+from core.simulator.engine.loop.clock_changes import catch_up, is_at_stop, stop_at
 
 DRIFT_MAX = 0.25  # virtual seconds that a running clock can be behind before it is corrected
 
 
-def run_together(clusters: Sequence[Cluster]) -> None:
-    """Keep all clusters awake, and run their clocks at 1×."""
+def run_together(clusters: Sequence[Cluster], end: float | None = None) -> None:
+    """Keep all clusters awake, and run their clocks at 1×. With an `end`, each pauses at that virtual time."""
     is_resuming = any(cluster.paused for cluster in clusters)
     for cluster in clusters:
         suspension.touch(cluster)
-        if cluster.clock_stop is not None:
-            stop_at(cluster, None)
+        if cluster.clock_stop != end:
+            stop_at(cluster, end, pauses=end is not None)
             cluster.refresh_from_db()
         if cluster.speed != 1:
             control.set_speed(cluster, 1, by=TEACHER)
-        if cluster.paused:
-            control.resume(cluster, by=TEACHER)
+        if cluster.paused and not is_at_stop(cluster):
+            control.resume(cluster, by=TEACHER, keeps_stop=True)
     wall = WallClock().wall()
     latest = _latest_time(clusters, wall)
     tolerance = 0.0 if is_resuming else DRIFT_MAX
@@ -37,10 +37,15 @@ def run_together(clusters: Sequence[Cluster]) -> None:
             catch_up(cluster, latest, wall)
 
 
-def stop_together(clusters: Sequence[Cluster]) -> None:
+def have_ended(clusters: Sequence[Cluster], end: float | None) -> bool:
+    """Return whether the workers have paused all clocks at the `end` of `run_together`."""
+    return end is not None and all(cluster.paused and cluster.clock_base >= end for cluster in clusters)
+
+
+def stop_together(clusters: Sequence[Cluster], end: float | None = None) -> None:
     """Pause all clocks at one time. If a worker is too far behind, its clock runs on and pauses at that time."""
     for cluster in clusters:
-        is_catching_up = cluster.clock_stop is not None
+        is_catching_up = cluster.clock_stop not in (None, end)
         if not cluster.paused and not is_catching_up:
             control.pause(cluster, by=TEACHER)
     wall = WallClock().wall()

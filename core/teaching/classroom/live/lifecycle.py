@@ -15,6 +15,8 @@ from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses, pinning
 from core.teaching.classroom.live import clocks, teams
 from core.teaching.classroom.live.board import store_series
+from core.teaching.classroom.live.challenge.scenario import end_time
+from core.teaching.classroom.live.challenge.starting import create_challenge_clusters
 from core.teaching.classroom.live.debrief import navigation
 from core.teaching.classroom.live.debrief.results import store_results
 from core.teaching.classroom.live.deletion import delete_clusters, delete_locked
@@ -65,9 +67,13 @@ def cancel(live: LiveDrill) -> None:
 
 
 def start(live: LiveDrill) -> None:
-    """Create the clusters, and run their clocks. Raises BadRequest, and then the live drill is waiting again."""
+    """Create the clusters, and run their clocks. Raises BadRequest, and then the live drill is waiting again.
+
+    A challenge starts paused, so that the students can read their roles.
+    """
     with locked(live):
-        _require(live, [State.WAITING, State.STARTING, State.RUNNING])
+        if not live.awaits_clock:
+            _require(live, [State.WAITING, State.STARTING, State.RUNNING])
         if live.state == State.WAITING:
             with courses.locked(live.course):
                 teams.prepare_for_start(live)
@@ -134,10 +140,14 @@ def sync(live: LiveDrill) -> None:
 def _sync(live: LiveDrill) -> None:
     if live.state == State.STARTING:
         _complete_start(live)
+    end = end_time(live)
     if live.state == State.RUNNING:
-        clocks.run_together(list(clusters_of(live)))
+        clusters = list(clusters_of(live))
+        clocks.run_together(clusters, end)
+        if clocks.have_ended(clusters, end):
+            _save(live, state=State.PAUSED, ended=WallClock().wall())
     if live.state == State.PAUSED:
-        clocks.stop_together(list(clusters_of(live)))
+        clocks.stop_together(list(clusters_of(live)), end)
     if live.state == State.PAUSED and live.ended is not None:
         _complete_end(live)
 
@@ -145,13 +155,18 @@ def _sync(live: LiveDrill) -> None:
 def _complete_start(live: LiveDrill) -> None:
     """The result of a set-up depends on the time, so the copies of an interrupted start cannot be kept."""
     delete_clusters(live)
+    is_challenge = live.kind == LiveDrill.Kind.CHALLENGE
+    create = create_challenge_clusters if is_challenge else create_clusters
     try:
-        create_clusters(live)
+        create(live)
     except Exception:  # otherwise `sync` would repeat the set-up forever
         delete_clusters(live)
         _save(live, state=State.WAITING, began=None)
         raise
-    _save(live, state=State.RUNNING, resumed=WallClock().wall())
+    if is_challenge:
+        _save(live, state=State.PAUSED)
+    else:
+        _save(live, state=State.RUNNING, resumed=WallClock().wall())
 
 
 def _complete_end(live: LiveDrill) -> None:

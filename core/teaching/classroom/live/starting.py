@@ -1,6 +1,7 @@
 """Gives each team of a live drill a paused copy of one cluster."""
 
 import secrets
+from collections.abc import Callable
 
 from django.db import transaction
 
@@ -24,15 +25,20 @@ from core.web.common.errors import BadRequest
 def create_clusters(live: LiveDrill) -> None:
     """Run the set-up once, and copy its result for each team. Raises BadRequest."""
     lab, broken = _set_up(live)
+    copy_for_teams(live, broken.state.time, lambda name: create_run(lab, broken, name, live.edition).cluster)
+
+
+def copy_for_teams(live: LiveDrill, began: float, create: Callable[[str], Cluster]) -> None:
+    """Give each team and *Doing nothing* a cluster. `create` gets its name, and stores it in the state at `began`."""
     with turn():
         live.teams.get_or_create(number=DOING_NOTHING)
-        live.began = broken.state.time
+        live.began = began
         live.save(update_fields=["began"])
     for team in live.teams.all():
         with turn(), transaction.atomic():
-            run = create_run(lab, broken, _cluster_name(), live.edition)
-            _assign(team, run.cluster)
-        forks.activate(run.cluster, Continued("drill", run.cluster.name))
+            cluster = create(_cluster_name())
+            _assign(team, cluster)
+        forks.activate(cluster, Continued(live.kind, cluster.name))
 
 
 def _set_up(live: LiveDrill) -> tuple[Lab, BrokenCluster]:

@@ -12,6 +12,7 @@ from core.models import Enrollment, LiveDrill, Team, TeamMember
 from core.models.changes import announce_change
 from core.models.live_drills import DOING_NOTHING
 from core.teaching.classroom import courses
+from core.teaching.classroom.live.challenge.roles import divide_roles, give_role_to_newcomer
 from core.web.common.errors import BadRequest
 
 TEAMS_MAX = 30
@@ -42,7 +43,9 @@ def join(live: LiveDrill, enrollment: Enrollment) -> TeamMember:
         live.refresh_from_db()
         if member := live.members.filter(enrollment=enrollment).first():
             return member
-        return live.members.create(enrollment=enrollment, team=_team_for_newcomer(live, enrollment))
+        member = live.members.create(enrollment=enrollment, team=_team_for_newcomer(live, enrollment))
+        give_role_to_newcomer(member)
+        return member
 
 
 def move(member: TeamMember, team: Team | None, *, by_student: bool = False) -> None:
@@ -62,8 +65,11 @@ def move(member: TeamMember, team: Team | None, *, by_student: bool = False) -> 
             raise BadRequest(tr(UNKNOWN_TEAM))
         if by_student and team.members.exclude(pk=member.pk).count() >= live.team_size:
             raise BadRequest(tr("{team} is full; choose another team", team=name_of(team)))
+        is_newcomer = not team.members.filter(pk=member.pk).exists()
         member.team = team
         member.save(update_fields=["team"])
+        if is_newcomer:
+            give_role_to_newcomer(member)
     announce_change(live.course)
 
 
@@ -85,13 +91,14 @@ def regroup(live: LiveDrill, team_size: int) -> None:
 
 
 def prepare_for_start(live: LiveDrill) -> None:
-    """Delete the empty teams, and check the number of the others. Hold the lock of the class. Raises BadRequest."""
+    """Delete the empty teams, count the others and divide any roles. Hold the lock of the class. Raises BadRequest."""
     student_teams(live).filter(members=None).delete()
     team_count = student_teams(live).count()
     if team_count == 0:
         raise BadRequest(tr(NO_STUDENTS))
     if team_count > TEAMS_MAX:
         raise BadRequest(tr(TOO_MANY_TEAMS, most=TEAMS_MAX, count=team_count))
+    divide_roles(live)
 
 
 def memberships_of(enrollment: Enrollment) -> list[dict[str, Any]]:

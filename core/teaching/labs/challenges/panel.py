@@ -8,6 +8,7 @@ from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
 from core.lib.kube.manual_roles import ManualRole
 from core.lib.language import marked, tr
 from core.models import ChallengeRun
+from core.models.team_roles import TeamRoles
 from core.teaching.labs.challenges.catalog import challenge_named
 from core.teaching.labs.challenges.chart import chart_row
 from core.teaching.labs.challenges.deviations import deviations_of, past_events
@@ -56,6 +57,12 @@ def panel_context(run: ChallengeRun, progress: Progress) -> dict[str, Any]:
         taken = ClusterView.of(run.cluster).manual_roles
         context["roles"] = [(role, *ROLES[role], role in taken) for role in ManualRole]
     return context | _result_context(run, progress) if progress.is_over else context
+
+
+def team_context(team: TeamRoles | None) -> dict[str, Any]:
+    """Return what the panel also needs in a live drill. `team` is None for the staff."""
+    jobs = [(role, *ROLES[role], team.teammates.get(role)) for role in ManualRole] if team else []
+    return {"is_live": True, "team": team, "team_jobs": jobs}
 
 
 def _result_context(run: ChallengeRun, progress: Progress) -> dict[str, Any]:

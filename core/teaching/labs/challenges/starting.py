@@ -12,6 +12,7 @@ from django.db.transaction import atomic
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.events import Continued
 from core.lib.kube.manual_roles import ManualRole
+from core.lib.language import marked
 from core.models import ChallengeRun, Cluster
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -25,6 +26,7 @@ from core.teaching.labs.runner import jobs
 from core.web.dashboard.gallery import free_name
 
 SEED_MAX = 9999
+NOT_STARTED = marked("the challenge could not start: {why}")
 
 
 def random_seed() -> int:
@@ -34,10 +36,10 @@ def random_seed() -> int:
 
 def create_challenge(challenge: Challenge, seed: int, cluster_name: str = "") -> ChallengeRun:
     """Create a cluster that waits at the start of a challenge. Raises BadCluster or JobFailed."""
-    simulation = _simulate(challenge, seed)
+    simulation = run_simulation(challenge, seed)
     name = free_name(cluster_name or challenge.name)
     cluster = forks.begin(simulation.state, name, Continued("challenge", challenge.name))
-    run = _store(cluster, challenge, seed, simulation)
+    run = store_run(cluster, challenge, seed, simulation)
     stop_at_end(run)
     return run
 
@@ -50,10 +52,10 @@ def start_challenge(
     by: str = "",
 ) -> ChallengeRun:
     """Replace a cluster's state with the paused start of a challenge. Raises JobFailed."""
-    simulation = _simulate(challenge, seed)
+    simulation = run_simulation(challenge, seed)
     with turn(), atomic():
         forks.reset(cluster, simulation.state, by=by)
-        run = _store(cluster, challenge, seed, simulation)
+        run = store_run(cluster, challenge, seed, simulation)
     stop_at_end(run)
     return run
 
@@ -84,16 +86,18 @@ def explore(cluster: Cluster, *, by: str = "") -> None:
     control.resume(cluster, by=by)
 
 
-def _simulate(challenge: Challenge, seed: int) -> Simulation:
+def run_simulation(challenge: Challenge, seed: int) -> Simulation:
+    """Simulate a challenge in a job. Raises JobFailed."""
     return jobs.call(simulate, challenge, seed, WallClock().wall())
 
 
-def _store(
+def store_run(
     cluster: Cluster,
     challenge: Challenge,
     seed: int,
     simulation: Simulation,
 ) -> ChallengeRun:
+    """Store the run of a cluster that has the state of the simulation."""
     fields = {
         "challenge": challenge.name,
         "seed": seed,

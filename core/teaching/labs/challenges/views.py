@@ -13,8 +13,10 @@ from django.views.decorators.http import require_GET, require_http_methods
 from django_htmx.http import HttpResponseClientRedirect
 
 from core.journal.actors import author
-from core.lib.language import marked, retold, tr
+from core.lib.language import retold, tr
 from core.models import ChallengeRun
+from core.models.cluster_ownership import live_drill_state
+from core.models.team_roles import team_roles
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation.clusters import BadCluster
 from core.simulator.engine.loop import control
@@ -24,8 +26,9 @@ from core.teaching.labs.challenges import starting
 from core.teaching.labs.challenges.activity import ChallengeActivity
 from core.teaching.labs.challenges.catalog import DEFAULT, challenge_named
 from core.teaching.labs.challenges.forms import read_roles, read_seed
-from core.teaching.labs.challenges.panel import panel_context
+from core.teaching.labs.challenges.panel import panel_context, team_context
 from core.teaching.labs.challenges.progress import Phase, progress_of
+from core.teaching.labs.challenges.starting import NOT_STARTED
 from core.teaching.labs.runner import jobs
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import requester_for, visitor_of
@@ -38,7 +41,6 @@ from core.web.dashboard.actions import person
 from core.web.dashboard.views.commands import command
 from core.web.dashboard.views.dashboard import context_of
 
-NOT_STARTED = marked("the challenge could not start: {why}")
 EARLIER_MAX = 5  # runs that the start page lists
 PHASES = {
     "start": (Phase.READY,),
@@ -147,11 +149,14 @@ def _play_again(request: HttpRequest, run: ChallengeRun, seed: int, by: str) -> 
 
 
 def _panel_context(request: HttpRequest, run: ChallengeRun) -> dict[str, Any]:
-    progress = progress_of(run)
-    can_act = Permission.WORK in visitor_of(request).offered(run.cluster.name).split()
+    """In a live drill, only the instructor's console controls the clock."""
+    progress, visitor = progress_of(run), visitor_of(request)
+    is_live = run.cluster.guest and live_drill_state(run.cluster.name) is not None
+    can_act = not is_live and Permission.WORK in visitor.offered(run.cluster.name).split()
     if can_act and progress.phase in (Phase.READY, Phase.RUNNING, Phase.PAUSED):
         starting.stop_at_end(run)
-    return panel_context(run, progress) | {"can_act": can_act, "is_text": "text" in request.GET}
+    context = panel_context(run, progress) | {"can_act": can_act, "is_text": "text" in request.GET}
+    return context | team_context(team_roles(visitor.member)) if is_live else context
 
 
 def _run_in(name: str) -> ChallengeRun:

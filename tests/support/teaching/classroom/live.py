@@ -13,13 +13,13 @@ OUTAGE = "every-page-is-not-found"
 class LiveRoom:
     """The students are called "Student 1" and so on, and fill the teams in that order."""
 
-    def __init__(self, exercise=OUTAGE, *, students=3, team_size=2, seed=1, is_started=True):
+    def __init__(self, exercise=OUTAGE, *, students=3, team_size=2, seed=1, is_started=True, kind="drill"):
         user = User.objects.create_user("teacher", is_staff=True)
         self.course = courses.create("Cloud", "UTC", user)
         self.base = f"/class/{self.course.code}/"
         self.teacher = Client()
         self.teacher.force_login(user)
-        self.live = lifecycle.prepare(self.course, exercise, team_size, seed)
+        self.live = lifecycle.prepare(self.course, exercise, team_size, seed, kind)
         self.students = {}
         for number in range(1, students + 1):
             self.join(number)

@@ -2,6 +2,7 @@
 
     series, reading     what a team's journal has recorded so far, and how it is continued and stored
     comparison, status  the failures of a team, measured against the requests that *Doing nothing* gets
+    kubernetes          in a challenge, the series of the real control loops
     rows, chart         the board and its charts, for the room view, the console and the debrief
     room                what the room view shows before and after the start
 

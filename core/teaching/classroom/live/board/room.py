@@ -9,6 +9,7 @@ from core.teaching.classroom.live.board.chart import Mark
 from core.teaching.classroom.live.board.rows import Board, Row, clock_text, read_board
 from core.teaching.classroom.live.console.exercises import title_of
 from core.teaching.classroom.live.faults import announced
+from core.teaching.labs.challenges.scenario import short_title
 
 COLUMN_ROWS = 14  # that fit on the screen
 LARGE_ROWS = 7  # that fit with two lines each
@@ -16,7 +17,7 @@ LARGE_ROWS = 7  # that fit with two lines each
 
 @dataclass(frozen=True, slots=True)
 class LiveContent:
-    """`state` is that of the live drill. `marks` are the announced faults, without their targets."""
+    """`state` is that of the live drill. `marks` are the announced faults, or the events of a challenge."""
 
     state: str
     team_size: int
@@ -60,4 +61,5 @@ def live_content(live: LiveDrill) -> LiveContent:
     board = read_board(live)
     faults = announced(live, (live.began or 0.0) + board.seconds)
     marks = [board.mark(each.seconds, tr("Fault added at {time}", time=clock_text(each.seconds))) for each in faults]
+    marks += [board.mark(event.at, f"{clock_text(event.at)} {short_title(event)}") for event in board.events]
     return LiveContent(live.state, live.team_size, board, marks)

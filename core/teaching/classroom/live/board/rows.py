@@ -2,7 +2,7 @@
 
 from bisect import bisect_right
 from collections import Counter
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from django.utils.formats import number_format
@@ -11,11 +11,14 @@ from core.journal.traffic import Totals, failed_percent
 from core.lib.language import tr
 from core.models import LiveDrill, Team
 from core.models.live_drills import DOING_NOTHING
+from core.simulator.faults.experiments.steps import Step
 from core.teaching.classroom.live.board.chart import Chart, Mark, chart_of, mark_at
 from core.teaching.classroom.live.board.comparison import Bucket, Expected, cut_off, rounding_unit, total_of
+from core.teaching.classroom.live.board.kubernetes import kubernetes_series
 from core.teaching.classroom.live.board.reading import read_series
 from core.teaching.classroom.live.board.series import BUCKET, Series
 from core.teaching.classroom.live.board.status import Status, end_of_failures, latest, status_of
+from core.teaching.classroom.live.challenge.scenario import Scenario, scenario_in
 from core.teaching.classroom.live.teams import name_of
 
 SPAN_MIN = 120.0  # virtual seconds on the axis while the live drill runs
@@ -49,16 +52,17 @@ class Row:
     checks: int
     repaired: float | None
     span: float
+    is_kubernetes: bool = False
 
     @property
     def name(self) -> str:
         """The team's name in the reader's language."""
-        return name_of(self.team)
+        return "Kubernetes" if self.is_kubernetes else name_of(self.team)
 
     @property
     def is_doing_nothing(self) -> bool:
         """Whether it is the row of the cluster that no student touches."""
-        return self.team.number == DOING_NOTHING
+        return self.team.number == DOING_NOTHING and not self.is_kubernetes
 
     @property
     def failed_rounded(self) -> int:
@@ -95,7 +99,7 @@ class Row:
                 return tr("Restored, and it lasts")
             case Status.REPAIRED:
                 return tr("Repaired at {time}", time=clock_text(self.repaired or 0))
-        if self.is_doing_nothing:
+        if self.team.number == DOING_NOTHING:
             return ""
         return tr("Not repaired") if self.team.live_drill.is_over else tr("Working")
 
@@ -132,12 +136,22 @@ class Row:
 
 @dataclass(frozen=True, slots=True)
 class Board:
-    """`rows` has the students' teams. `doing_nothing` is None without users. `seconds` is the slowest clock."""
+    """`rows` has the students' teams. `doing_nothing` is None without users. `seconds` is the slowest clock.
+
+    Only a challenge has a `scenario`, and the row `kubernetes` of the real control loops.
+    """
 
     rows: list[Row]
     doing_nothing: Row | None
     seconds: float
     span: float
+    scenario: Scenario | None = None
+    kubernetes: Row | None = None
+
+    @property
+    def events(self) -> list[Step]:
+        """The events of a challenge so far."""
+        return self.scenario.events_until(self.seconds) if self.scenario else []
 
     @property
     def has_users(self) -> bool:
@@ -146,8 +160,8 @@ class Board:
 
     @property
     def all_rows(self) -> list[Row]:
-        """The rows of the teams, followed by that of *Doing nothing* if there is one."""
-        return [*self.rows, self.doing_nothing] if self.doing_nothing else self.rows
+        """The rows of the teams, followed by any of *Kubernetes* and *Doing nothing*."""
+        return [*self.rows, *filter(None, (self.kubernetes, self.doing_nothing))]
 
     @property
     def clock(self) -> str:
@@ -169,14 +183,17 @@ def read_board(live: LiveDrill) -> Board:
     found = read_series(live)
     started = [series for series in found.values() if series.version]
     seconds = live.seconds if live.seconds is not None else min((series.clock for series in started), default=0.0)
-    span = max(seconds, BUCKET if live.is_over else SPAN_MIN)
+    scenario = scenario_in(list(found)) if started else None
+    planned = scenario.seconds if scenario else SPAN_MIN
+    span = max(seconds, BUCKET if live.is_over else planned)
     untouched = next((series for team, series in found.items() if team.number == DOING_NOTHING), Series())
     expected = Expected(untouched, [period for series in started for period in series.lost])
     compared = min(seconds, min((series.counted for series in started), default=0.0))
     builder = _RowBuilder(live, expected, seconds, compared, span)
     rows = [builder.row_of(team, series) for team, series in found.items()]
     doing_nothing = next((row for row in rows if row.is_doing_nothing and row.has_users), None)
-    return Board([row for row in rows if not row.is_doing_nothing], doing_nothing, seconds, span)
+    kubernetes = builder.kubernetes_row(doing_nothing.team, scenario) if scenario and doing_nothing else None
+    return Board([row for row in rows if not row.is_doing_nothing], doing_nothing, seconds, span, scenario, kubernetes)
 
 
 def clock_text(seconds: float) -> str:
@@ -194,10 +211,13 @@ class _RowBuilder:
         self.asking = {team for team, requested in members if requested is not None and not live.is_over}
         self.expected, self.seconds, self.compared, self.span = expected, seconds, compared, span
         untouched = expected.untouched
-        self.has_users = bool(untouched.requests or untouched.users)
+        self.has_users = bool(untouched.requests or untouched.users) or live.kind == LiveDrill.Kind.CHALLENGE
         self.counted = min(seconds, untouched.counted)
         self.untouched = expected.compare(untouched, self.counted)
         self.unit = rounding_unit(total_of(self.untouched).requests, self.counted)
+
+    def kubernetes_row(self, doing_nothing: Team, scenario: Scenario) -> Row:
+        return replace(self.row_of(doing_nothing, kubernetes_series(scenario, self.counted)), is_kubernetes=True)
 
     def row_of(self, team: Team, series: Series) -> Row:
         counted = min(self.counted, series.counted)

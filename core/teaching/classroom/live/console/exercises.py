@@ -3,11 +3,15 @@
 from dataclasses import dataclass
 
 from core.lib.kube.users import users_of
+from core.lib.language import tr
 from core.models import Course, LiveDrill
 from core.teaching.classroom import assignments, dates
+from core.teaching.labs.challenges.catalog import challenge_named, challenges
 from core.teaching.labs.exams import class_draws
 from core.teaching.labs.loading.registry import UnknownLab, drill_catalog, lab_named, outage_names
 from core.teaching.labs.model.lab import Lab
+
+CHALLENGE_PREFIX = f"{LiveDrill.Kind.CHALLENGE}/"  # in the form, so that a drill can have the same name
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,6 +24,7 @@ class Exercise:
     minutes: int
     is_outage: bool
     has_users: bool
+    is_challenge: bool = False
 
 
 def is_suitable(lab: Lab) -> bool:
@@ -30,6 +35,22 @@ def is_suitable(lab: Lab) -> bool:
 def built_in_outages() -> list[Exercise]:
     """Return the exercises that the form shows at first."""
     return [_describe(lab) for lab in map(lab_named, outage_names()) if is_suitable(lab)]
+
+
+def offered_challenges() -> list[Exercise]:
+    """Return the challenges, which the form shows after the outages."""
+    return [
+        Exercise(
+            CHALLENGE_PREFIX + each.name,
+            tr(each.title),
+            tr(each.about),
+            each.seconds // 60,
+            is_outage=False,
+            has_users=True,
+            is_challenge=True,
+        )
+        for each in challenges().values()
+    ]
 
 
 def further_exercises(hidden: set[str]) -> list[Exercise]:
@@ -48,6 +69,8 @@ def _describe(lab: Lab) -> Exercise:
 
 def title_of(live: LiveDrill) -> str:
     """Return the title of the exercise, or its name if it cannot be read."""
+    if live.kind == LiveDrill.Kind.CHALLENGE:
+        return tr(challenge_named(live.exercise).title)
     try:
         lab = lab_named(live.exercise, edition=live.edition)
     except UnknownLab:
@@ -57,6 +80,8 @@ def title_of(live: LiveDrill) -> str:
 
 def graded_uses(live: LiveDrill) -> list[str]:
     """Return the titles of the class's assignments and exams in which the exercise earns points."""
+    if live.kind == LiveDrill.Kind.CHALLENGE:
+        return []
     return [
         assignments.choice_of(each).title
         for each in assignments.in_order(live.course)

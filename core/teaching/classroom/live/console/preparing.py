@@ -8,12 +8,13 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from core.lib.language import marked, noted, tr
-from core.models import Course
+from core.models import Course, LiveDrill
 from core.teaching.classroom import courses, dates
 from core.teaching.classroom.actions import ANONYMOUS, record_action
 from core.teaching.classroom.live import lifecycle
 from core.teaching.classroom.live.console import exercises
 from core.teaching.classroom.live.console.forms import TEAM_SIZES, NewLiveDrillForm
+from core.teaching.labs.challenges.catalog import challenges
 from core.teaching.labs.drills.starting import drill_named
 from core.teaching.labs.loading.private_uploads import hidden_from
 from core.teaching.labs.loading.registry import UnknownLab, outage_names
@@ -51,6 +52,7 @@ def form_context(request: HtmxHttpRequest) -> dict[str, Any]:
     """Return what `classroom/live/console/form.html` needs."""
     return {
         "outages": exercises.built_in_outages(),
+        "challenges": exercises.offered_challenges(),
         "open_classes": _open_classes(request),
         "team_sizes": TEAM_SIZES,
         "time_zones": dates.time_zones(),
@@ -65,11 +67,20 @@ def _open_classes(request: HtmxHttpRequest) -> list[Course]:
 
 def _prepare(request: HtmxHttpRequest) -> Course:
     fields = NewLiveDrillForm.read(request.POST)
-    _check_exercise(request, fields["exercise"])
+    kind, name = _chosen_exercise(request, fields["exercise"])
     course = _existing_class(request, fields["course"]) if fields["course"] else _new_class(request, fields)
-    lifecycle.prepare(course, fields["exercise"], fields["team_size"])
+    lifecycle.prepare(course, name, fields["team_size"], kind=kind)
     record_action(course, PREPARED.format(who=person(request) or ANONYMOUS))
     return course
+
+
+def _chosen_exercise(request: HtmxHttpRequest, choice: str) -> tuple[str, str]:
+    """Return the kind and the name. Raises BadRequest."""
+    name = choice.removeprefix(exercises.CHALLENGE_PREFIX)
+    if name != choice and name in challenges():
+        return LiveDrill.Kind.CHALLENGE, name
+    _check_exercise(request, choice)
+    return LiveDrill.Kind.DRILL, choice
 
 
 def _check_exercise(request: HtmxHttpRequest, name: str) -> None:

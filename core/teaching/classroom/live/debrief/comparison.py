@@ -15,6 +15,7 @@ from core.teaching.classroom.live.debrief.changes import Change, changes_of, key
 from core.teaching.classroom.live.debrief.results import Result, name_filter, result_of
 from core.teaching.classroom.live.faults import added_faults
 from core.teaching.classroom.watching.commands import recent_commands
+from core.teaching.labs.challenges.scenario import short_title
 
 COMMANDS_MAX = 2000  # the latest of one team
 LABEL_WIDTH = 4.0  # percent of a chart's width
@@ -58,7 +59,7 @@ class ShownChange(NamedTuple):
 
 
 class Comparison:
-    """The final board of a live drill, with its added faults."""
+    """The final board of a live drill, with its added faults or the events of its challenge."""
 
     def __init__(self, live: LiveDrill) -> None:
         self.live = live
@@ -67,6 +68,10 @@ class Comparison:
         self.faults = [
             ShownFault(letter, fault.seconds, self.names.text(fault.title), fault.is_hidden)
             for letter, fault in zip(cycle(ascii_uppercase), added_faults(live))
+        ]
+        self.faults += [
+            ShownFault(letter, event.at, short_title(event), is_hidden=False)
+            for letter, event in zip(cycle(ascii_uppercase), self.board.events)
         ]
         self.teams = [TeamReport(self, row, result_of(row.team)) for row in self.board.rows]
 

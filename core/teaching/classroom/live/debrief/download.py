@@ -9,6 +9,7 @@ from core.lib.language import ENGLISH, speaking
 from core.models import LiveDrill, OwnPoll
 from core.teaching.classroom import dates
 from core.teaching.classroom.live.board import Row
+from core.teaching.classroom.live.challenge.slides import events_context, kubernetes_context
 from core.teaching.classroom.live.console.exercises import title_of
 from core.teaching.classroom.live.debrief.chain import wait_for_chain
 from core.teaching.classroom.live.debrief.chain_page import chain_page
@@ -51,6 +52,8 @@ def debrief_html(live: LiveDrill) -> str:
         "teams": [_team_context(team) for team in comparison.teams],
         "drill": _drill_context(live, drill, nonce) if drill else None,
     }
+    if comparison.board.scenario:
+        context |= {"events": events_context(comparison), "kubernetes": kubernetes_context(comparison)}
     return render_to_string("classroom/live/debrief/file.html", context).strip()
 
 
@@ -73,12 +76,11 @@ def _drill_context(live: LiveDrill, drill: DrillLab, nonce: str) -> dict[str, An
 
 
 def debrief_csv(live: LiveDrill) -> str:
-    """Return a row for each team, and one for *Doing nothing* if the drill has users."""
+    """Return a row for each team, and for *Kubernetes* and *Doing nothing* if the board has them."""
     with speaking(ENGLISH):
         comparison = Comparison(live)
         rows = [_counts(team.row) | _times(team) for team in comparison.teams]
-        if untouched := comparison.board.doing_nothing:
-            rows.append(_counts(untouched))
+        rows += map(_counts, filter(None, (comparison.board.kubernetes, comparison.board.doing_nothing)))
         return as_csv(FIELDS, rows)
 
 

@@ -4,12 +4,13 @@ from dataclasses import asdict, dataclass
 from typing import Any
 
 from core.analysis.readmodel.history import written
-from core.models import LabRun, LiveDrill, Team
+from core.models import ChallengeRun, LabRun, LiveDrill, Team
 from core.models.turns import turn
 from core.teaching.classroom.live.board.reading import NOT_BY_TEAM
 from core.teaching.classroom.live.debrief.masking import NameFilter
 from core.teaching.classroom.live.teams import student_teams
 from core.teaching.classroom.submissions.read_only import live_filter
+from core.teaching.labs.challenges.deviations import deviations_of
 from core.teaching.labs.drills.steps import Ticket
 from core.teaching.labs.drills.timeline import WRITE_COLUMNS, client_writes
 from core.teaching.labs.records import record_of
@@ -30,16 +31,17 @@ class Write:
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """`write_count` includes the writes that are not stored."""
+    """`write_count` includes the writes that are not stored. `has_other_changes` is about the roles of a challenge."""
 
     writes: tuple[Write, ...]
     write_count: int
+    has_other_changes: bool = False
 
 
 def result_of(team: Team) -> Result:
     """Return the stored result of a team."""
     writes = tuple(Write(**write) for write in team.result.get("writes", ()))
-    return Result(writes, team.result.get("write_count", 0))
+    return Result(writes, team.result.get("write_count", 0), team.result.get("has_other_changes", False))
 
 
 def store_results(live: LiveDrill) -> None:
@@ -68,4 +70,7 @@ def _read_result(cluster_id: int, began: float, student_names: NameFilter) -> di
         event = written(*columns)
         name = student_names.text(secrets.text(event.name))
         writes.append(Write(revision, time - began, event.did, event.kind_, name))
-    return {"writes": [asdict(write) for write in writes], "write_count": rows.count()}
+    result = {"writes": [asdict(write) for write in writes], "write_count": rows.count()}
+    if challenge_run := ChallengeRun.objects.filter(cluster=cluster_id).first():
+        result["has_other_changes"] = deviations_of(challenge_run).has_changes
+    return result

@@ -6,6 +6,7 @@ from typing import Any
 from django.urls import reverse
 
 from core.models import LiveDrill
+from core.teaching.classroom.live.challenge.slides import events_context, kubernetes_context
 from core.teaching.classroom.live.debrief import chain
 from core.teaching.classroom.live.debrief.chain_page import scene_number
 from core.teaching.classroom.live.debrief.comparison import Comparison, TeamReport, labels_of
@@ -51,10 +52,15 @@ def slide_of(live: LiveDrill) -> Slide | Chart | None:
         first = TEAMS_IN_OVERVIEW * (step.number - 1)
         comparison = Comparison(live)
         teams = comparison.teams[first : first + TEAMS_IN_OVERVIEW]
-        return Slide(step, overview_context(comparison, teams, FAULTS_IN_OVERVIEW))
+        faults_max = len(comparison.board.events) or FAULTS_IN_OVERVIEW  # events have short titles
+        return Slide(step, overview_context(comparison, teams, faults_max))
     if step.kind == Kind.TEAM:
         team = next(each for each in Comparison(live).teams if each.row.team.number == step.number)
         return Slide(step, team_context(team, CHANGES_ON_SLIDE))
+    if step.kind == Kind.EVENTS:
+        return Slide(step, events_context(Comparison(live)))
+    if step.kind == Kind.KUBERNETES:
+        return Slide(step, kubernetes_context(Comparison(live)))
     if drill is None or step.kind == Kind.BOARD:
         return None
     if step.kind in POLL_KINDS:

@@ -23,6 +23,8 @@ class Kind(StrEnum):
     CHAIN = "chain"
     CAUSE = "cause"
     REPAIR = "repair"
+    EVENTS = "events"
+    KUBERNETES = "kubernetes"
     OVERVIEW = "overview"
     TEAM = "team"
     END = "end"
@@ -39,6 +41,8 @@ TITLES = {
     Kind.CHAIN: marked("The whole chain"),
     Kind.CAUSE: marked("The cause"),
     Kind.REPAIR: marked("One way to repair it"),
+    Kind.EVENTS: marked("The events of the challenge"),
+    Kind.KUBERNETES: marked("What Kubernetes did"),
     Kind.OVERVIEW: marked("All teams"),
     Kind.TEAM: marked("Team {number}"),
     Kind.END: marked("Each team’s own debrief"),
@@ -76,10 +80,12 @@ def drill_of(live: LiveDrill) -> DrillLab | None:
 
 
 def steps_of(live: LiveDrill, drill: DrillLab | None) -> list[Step]:
-    """Return all steps. Without a drill, the debrief only compares the teams."""
+    """Return all steps. If its drill has been removed, the debrief only compares the teams."""
     teams = [Step(Kind.TEAM, number) for number in student_teams(live).values_list("number", flat=True)]
     pages = ceil(len(teams) / TEAMS_IN_OVERVIEW)
     comparison = [*(Step(Kind.OVERVIEW, number) for number in range(1, pages + 1)), *teams]
+    if live.kind == LiveDrill.Kind.CHALLENGE:
+        return [Step(Kind.BOARD), Step(Kind.EVENTS), *comparison, Step(Kind.KUBERNETES)]
     if drill is None:
         return [Step(Kind.BOARD), *comparison]
     poll = [] if drill.card.is_task else [Step(kind) for kind in POLL_KINDS]

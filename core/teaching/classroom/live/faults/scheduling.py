@@ -26,7 +26,9 @@ def add_fault(live: LiveDrill, choice: FaultChoice, duration: float, *, is_hidde
     clock = WallClock()
     with courses.locked(live.course):
         live.refresh_from_db()
-        if not live.is_in_progress or live.kind != LiveDrill.Kind.DRILL:
+        if live.kind == LiveDrill.Kind.CHALLENGE:
+            raise BadRequest(tr("you cannot add a fault to a challenge, because Kubernetes has played without it"))
+        if not live.is_in_progress:
             raise BadRequest(tr("you can add a fault only while a drill is running or paused"))
         assert live.began is not None
         clusters = list(clusters_of(live).order_by("pk"))
