@@ -19,7 +19,8 @@ const LABELS = {
 /** Whether the user may inject faults on this page, at the time and the lab step that it shows. */
 function isOffered() {
   const { may = '', was, team, hiddenControls = '' } = globalThis.document?.body?.dataset ?? {};
-  return may.split(' ').includes('work') && was !== 'true' && team === undefined && !hiddenControls.split(' ').includes('power');
+  if (team !== undefined) return false;
+  return may.split(' ').includes('work') && was !== 'true' && !hiddenControls.split(' ').includes('power');
 }
 
 /**

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-globalThis.document = new EventTarget();
-globalThis.window = new EventTarget();
+const document = new EventTarget();
+const window = new EventTarget();
+Object.assign(globalThis, { document, window });
 await import('../../../../static/js/notices/redirect.js');
 
 const respond = (hx) => document.dispatchEvent(new CustomEvent('htmx:after:request', { detail: { ctx: { hx } } }));
