@@ -85,7 +85,7 @@ def start_exam():
 async def test_each_connection_that_asks_starts_with_a_notice_of_every_part(work):
     for _ in range(2):
         async with feed(work) as socket:
-            assert await notices(socket) == {"step", "word", "ballot"}
+            assert await notices(socket) == {"step", "word", "ballot", "watching"}
     async with feed(work, query=""):
         assert not watcher._watchers
 
