@@ -101,7 +101,7 @@ def test_class_is_taught_as_the_document_says(machine: Machine, browser: Browser
         expect(poll.locator("li", has_text=choice).locator("strong")).to_have_text(count)
     expect(poll).not_to_contain_text("✓ correct answer")
 
-    page.get_by_text("Add a fault").click()
+    teacher.press("Add a fault")
     page.locator("select[name=fault]").select_option("kill etcd-0")
     page.locator("select[name=duration]").select_option("")
     teacher.press("Apply to all clusters")
