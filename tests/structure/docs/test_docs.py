@@ -168,7 +168,7 @@ def test_labels_in_italics_are_in_the_user_interface():
     )
     sources += (("core/web/dashboard/gallery", "*.yaml"),)
     interface = "".join(path.read_text() for folder, names in sources for path in (ROOT / folder).rglob(names))
-    tasks = ("first-failure", "own-kubectl", "first-demo", "first-class")
+    tasks = ("first-failure", "own-kubectl", "first-demo", "first-class", "first-live-drill")
     guide = ("classroom", "dashboard", "deployment", "faults", "grades", "time-travel", "troubleshooting", "why")
     reference = ("classes", "concepts", "dashboard", "differences", "faults", "performance", "time-travel")
     for page in (*tasks, *guide, "by-hand", *(f"reference/{name}" for name in reference)):
