@@ -18,7 +18,7 @@ from core.teaching.classroom.watching.commands import recent_commands
 from core.teaching.labs.challenges.scenario import short_title
 
 COMMANDS_MAX = 2000  # the latest of one team
-LABEL_WIDTH = 4.0  # percent of a chart's width
+LABEL_WIDTH = 5.5  # percent of a chart's width
 
 
 class Label(NamedTuple):

@@ -40,7 +40,7 @@ TITLES = {
     Kind.LINK: marked("Link {number} of the chain"),
     Kind.CHAIN: marked("The whole chain"),
     Kind.CAUSE: marked("The cause"),
-    Kind.REPAIR: marked("One way to repair it"),
+    Kind.REPAIR: marked("The repair"),
     Kind.EVENTS: marked("The events of the challenge"),
     Kind.KUBERNETES: marked("What Kubernetes did"),
     Kind.OVERVIEW: marked("All teams"),
