@@ -643,6 +643,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 ],
 "The cluster no longer exists.": "Den Cluster gibt es nicht mehr.",
 "The connection was lost. Reconnecting…": "Die Verbindung ist abgebrochen. Sie wird neu aufgebaut …",
+"The live drill has ended, so its terminals are closed.": "Der Live-Drill ist beendet, deshalb sind seine Terminals geschlossen.",
 "Too many terminals are open. Close one, and press Enter.": "Zu viele Terminals sind geöffnet. Schließe eines und drücke Enter.",
 "You no longer have access to this cluster.": "Du hast keinen Zugriff mehr auf diesen Cluster.",
 "Space, b: page · g, G: start, end · /, n, N: search · q: quit": "Leertaste, b: blättern · g, G: Anfang, Ende · /, n, N: suchen · q: beenden",
