@@ -183,7 +183,7 @@ def read_board(live: LiveDrill) -> Board:
     found = read_series(live)
     started = [series for series in found.values() if series.version]
     seconds = live.seconds if live.seconds is not None else min((series.clock for series in started), default=0.0)
-    scenario = scenario_in(list(found)) if started else None
+    scenario = scenario_in(live, list(found)) if started else None
     planned = scenario.seconds if scenario else SPAN_MIN
     span = max(seconds, BUCKET if live.is_over else planned)
     untouched = next((series for team, series in found.items() if team.number == DOING_NOTHING), Series())

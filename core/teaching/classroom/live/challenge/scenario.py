@@ -38,8 +38,10 @@ def store_scenario(live: LiveDrill, scenario: Scenario) -> None:
     live.teams.update_or_create(number=DOING_NOTHING, defaults={"result": asdict(scenario)})
 
 
-def scenario_in(teams: list[Team]) -> Scenario | None:
-    """Return the scenario of these teams. Return None for a drill, and before the start."""
+def scenario_in(live: LiveDrill, teams: list[Team]) -> Scenario | None:
+    """Return the scenario from the teams of a live drill. Return None for a drill, and before the start."""
+    if live.kind != LiveDrill.Kind.CHALLENGE:
+        return None
     stored = next((team.result for team in teams if team.number == DOING_NOTHING), None)
     return Scenario(**stored) if stored else None
 
