@@ -48,11 +48,6 @@ ENTRIES = {
     "core/browser/warm_up.py",  # the build runs it under Pyodide
     "core/web/dashboard/urls.py",
     "core/teaching/classroom/urls.py",
-    "core/teaching/classroom/live/console/urls.py",
-    "core/teaching/classroom/live/debrief/urls.py",
-    "core/teaching/classroom/live/faults/urls.py",
-    "core/teaching/classroom/live/students/urls.py",
-    "core/teaching/classroom/watching/urls.py",
     "core/teaching/classroom/live/upkeep.py",  # named in the table of periodic jobs
     "core/teaching/campus/urls.py",
     "core/teaching/campus/tasks.py",  # Celery discovers it
@@ -99,6 +94,11 @@ NOT_READ = {
     "core/journal/events/apiserver.py: CopyMended",
     *(f"{path}: urlpatterns" for path in ENTRIES if path.endswith("urls.py")),  # Django looks for this name
     *(f"{path.replace('.', '/')}.py: urlpatterns" for path in paths_of("urls").values()),
+    *(f"core/teaching/classroom/live/{name}/urls.py: urlpatterns" for name in ("console", "debrief", "faults")),
+    *(
+        f"core/teaching/classroom/{name}/urls.py: urlpatterns"
+        for name in ("live/challenge", "live/students", "watching")
+    ),
     "core/lib/apimachinery/gotypes.py: PRESENT",  # a sign of a file format, named with those that the code compares
     # released, so they stay for callers outside this repository
     "core/teaching/labs/runner/jobs.py: set_up_slots",
