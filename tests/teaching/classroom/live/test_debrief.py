@@ -17,9 +17,11 @@ from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.teaching.classroom import courses
 from core.teaching.classroom.faults.choices import FaultChoice
 from core.teaching.classroom.live import lifecycle
+from core.teaching.classroom.live.console import views as console_views
 from core.teaching.classroom.live.debrief import diagnosis, navigation
 from core.teaching.classroom.live.debrief.chain import stored_chain
 from core.teaching.classroom.live.faults.scheduling import add_fault
+from core.teaching.classroom.room import content
 from core.teaching.classroom.room.own_polls import POLLS_MAX
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.results import result_of
@@ -100,6 +102,23 @@ def test_a_repeated_stale_or_interrupted_request_skips_no_step(debriefing, monke
         navigation.go_to(room.live, "end", "open")
     room.live.refresh_from_db()
     assert (room.live.debrief, room.live.poll.phase) == ({"step": "open"}, "open")
+
+
+@pytest.mark.parametrize(
+    ("path", "module", "name"), [("live/", console_views, "lineups_of"), ("room/", content, "projected_terminal")]
+)
+def test_a_refresh_survives_a_finish_that_deletes_the_poll(debriefing, monkeypatch, path, module, name):
+    room = debriefing()
+    room.end()
+    room.go("responses")
+    function = getattr(module, name)
+
+    def finish_first(argument):
+        lifecycle.finish(room.live)
+        return function(argument)
+
+    monkeypatch.setattr(module, name, finish_first)
+    assert room.teacher.get(f"{room.room.base}{path}").status_code == 200
 
 
 def test_the_poll_works_in_a_class_with_all_its_questions_and_an_open_one(debriefing):

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from core.models import LiveDrill
+from core.models import LiveDrill, Vote
 from core.teaching.classroom.live.debrief import chain
 from core.teaching.classroom.live.debrief.steps import POLL_KINDS, Kind, current_step, drill_of, steps_of
 from core.teaching.classroom.room.own_polls import active_poll
@@ -16,6 +16,7 @@ def controls_context(live: LiveDrill) -> dict[str, Any]:
     index = steps.index(step)
     stored = chain.request_chain(live, drill) if drill and step.kind != Kind.BOARD else chain.NO_LINKS
     active = active_poll(live.course)
+    votes = Vote.objects.filter(poll=live.poll_id or 0)  # another instructor may have just deleted the poll
     controls = {
         "steps": steps,
         "step": step,
@@ -23,7 +24,7 @@ def controls_context(live: LiveDrill) -> dict[str, Any]:
         "previous": steps[index - 1] if index else None,
         "next": steps[index + 1] if step != steps[-1] else None,
         "percent": None if chain.is_complete(stored) else stored.get("percent", 0),
-        "votes": live.poll.votes.count() if live.poll and step.kind in POLL_KINDS else None,
-        "is_covered": active is not None and active != live.poll,
+        "votes": votes.count() if live.poll_id and step.kind in POLL_KINDS else None,
+        "is_covered": active is not None and active.pk != live.poll_id,
     }
     return {"debrief": controls}

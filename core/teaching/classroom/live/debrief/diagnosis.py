@@ -39,7 +39,12 @@ def remove_poll(live: LiveDrill) -> None:
 
 def poll_chart(live: LiveDrill, drill: DrillLab, phase: str) -> Chart:
     """Return the part of the poll that a phase shows, also before the poll exists and after it was deleted."""
-    return own_polls.counted_chart(live.poll or _new_poll(live, drill), phase, _vote_counts(live))
+    try:
+        poll = live.poll
+    except OwnPoll.DoesNotExist:  # an instructor has just finished the live drill
+        live.refresh_from_db(fields=["poll", "debrief"])
+        poll = live.poll
+    return own_polls.counted_chart(poll or _new_poll(live, drill), phase, _vote_counts(live))
 
 
 def _vote_counts(live: LiveDrill) -> Counter[int]:
