@@ -110,8 +110,9 @@ def finish(live: LiveDrill) -> None:
     """Give the console and the room view back to the assignments. Raises BadRequest."""
     with locked(live):
         _require(live, [State.DEBRIEF, State.FINISHED])
-        navigation.close(live)
-        _save(live, state=State.FINISHED)
+        with courses.locked(live.course):  # one transaction, so that no step can open another poll in between
+            navigation.close(live)
+            _save(live, state=State.FINISHED)
 
 
 def pause_if_unattended(live: LiveDrill) -> bool:

@@ -121,6 +121,19 @@ def test_a_refresh_survives_a_finish_that_deletes_the_poll(debriefing, monkeypat
     assert room.teacher.get(f"{room.room.base}{path}").status_code == 200
 
 
+def test_an_interrupted_finish_keeps_the_poll_and_the_solution_as_they_were(debriefing, monkeypatch):
+    room = debriefing()
+    room.end()
+    room.go("open")
+    room.vote(1, 0)
+    monkeypatch.setattr(lifecycle, "_save", lambda *_, **__: 1 / 0)
+    with pytest.raises(ZeroDivisionError):
+        lifecycle.finish(room.live)
+    room.live.refresh_from_db()
+    assert (room.live.is_solution_shown, opened_debriefs()) == (False, [])
+    assert room.live.poll.votes.count() == 1
+
+
 def test_the_poll_works_in_a_class_with_all_its_questions_and_an_open_one(debriefing):
     room = debriefing()
     course = room.room.course
