@@ -53,6 +53,7 @@ def test_one_form_on_teach_leads_to_the_live_console_also_if_it_is_sent_twice():
     assert live.course.code in page
     assert page.count('id="start"') == 1
     assert not Assignment.objects.exists()
+    assert live.course.acts == 1
 
 
 @pytest.mark.long

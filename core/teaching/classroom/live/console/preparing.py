@@ -14,6 +14,7 @@ from core.teaching.classroom.actions import ANONYMOUS, record_action
 from core.teaching.classroom.live import lifecycle
 from core.teaching.classroom.live.console import exercises
 from core.teaching.classroom.live.console.forms import TEAM_SIZES, NewLiveDrillForm
+from core.teaching.classroom.live.lookup import current_live_drill
 from core.teaching.labs.challenges.catalog import challenges
 from core.teaching.labs.drills.starting import drill_named
 from core.teaching.labs.loading.private_uploads import hidden_from
@@ -69,8 +70,9 @@ def _prepare(request: HtmxHttpRequest) -> Course:
     fields = NewLiveDrillForm.read(request.POST)
     kind, name = _chosen_exercise(request, fields["exercise"])
     course = _existing_class(request, fields["course"]) if fields["course"] else _new_class(request, fields)
-    lifecycle.prepare(course, name, fields["team_size"], kind=kind)
-    record_action(course, PREPARED.format(who=person(request) or ANONYMOUS))
+    earlier = current_live_drill(course)
+    if lifecycle.prepare(course, name, fields["team_size"], kind=kind) != earlier:
+        record_action(course, PREPARED.format(who=person(request) or ANONYMOUS))
     return course
 
 
