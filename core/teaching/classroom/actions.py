@@ -6,12 +6,13 @@ other instructor's action. The count and the last action are stored in the class
 """
 
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from django.db.models import F
 
 from core.lib.language import marked, noted, retold, tr
-from core.models import Assignment, AssignmentWork, Course
+from core.models import Assignment, AssignmentWork, Course, LiveDrill
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, courses, roster, waiting
 from core.teaching.classroom.answers import Reveal
@@ -204,7 +205,8 @@ def _select(course: Course, arguments: Arguments) -> None:
 def _close(course: Course, arguments: Arguments) -> None:
     courses.close(course)
     if live := current_live_drill(course):
-        lifecycle.sync(live)
+        with suppress(LiveDrill.DoesNotExist):  # the periodic job has canceled it first
+            lifecycle.sync(live)
 
 
 def _work(assignment: Assignment, arguments: Arguments) -> AssignmentWork | None:

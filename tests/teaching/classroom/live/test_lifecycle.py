@@ -11,7 +11,7 @@ from core.simulator.engine.lifecycle import suspension
 from core.simulator.engine.loop import control
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.teaching.classroom import courses, orphans, retention
+from core.teaching.classroom import actions, courses, orphans, retention
 from core.teaching.classroom.live import lifecycle, starting, upkeep
 from core.teaching.classroom.live.lookup import clusters_of
 from core.teaching.labs.drills import jobs
@@ -181,6 +181,18 @@ def test_ending_the_class_cancels_a_live_drill_that_has_not_started():
     room = LiveRoom(is_started=False)
     courses.close(room.course)
     upkeep.sync_all()
+    assert not LiveDrill.objects.exists()
+
+
+def test_the_class_can_end_while_the_periodic_job_cancels_its_live_drill(monkeypatch):
+    room = LiveRoom(students=0, is_started=False)
+
+    def lose_to_the_job(course):
+        upkeep.sync_all()
+        return room.live
+
+    monkeypatch.setattr(actions, "current_live_drill", lose_to_the_job)
+    assert room.teacher.post(f"{room.base}do/close").status_code == 302
     assert not LiveDrill.objects.exists()
 
 
