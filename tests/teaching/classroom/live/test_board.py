@@ -98,6 +98,17 @@ def test_totals_are_compared_at_the_slowest_clock(start):
     assert board.doing_nothing.failed < 45 * RATE
 
 
+def test_the_board_goes_on_after_the_cluster_of_one_team_is_deleted(start):
+    clusters = start(teams=2)
+    clusters.run_to(15)
+    clusters.board()
+    Team.objects.filter(number=2).update(cluster=None)
+    clusters.run_to(60, teams=[0, 1])
+    board = clusters.board()
+    assert board.seconds == pytest.approx(60)
+    assert board.rows[0].failed > 20 * RATE
+
+
 def test_late_counts_are_not_missing(start):
     clusters = start()
     clusters.repair(1)

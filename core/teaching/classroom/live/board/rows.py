@@ -182,13 +182,14 @@ def read_board(live: LiveDrill) -> Board:
     """Return the board as it is now. Before the start, the rows have only their teams and members."""
     found = read_series(live)
     started = [series for series in found.values() if series.version]
-    seconds = live.seconds if live.seconds is not None else min((series.clock for series in started), default=0.0)
+    continued = [series for team, series in found.items() if series.version and team.cluster_id] or started
+    seconds = live.seconds if live.seconds is not None else min((series.clock for series in continued), default=0.0)
     scenario = scenario_in(live, list(found)) if started else None
     planned = scenario.seconds if scenario else SPAN_MIN
     span = max(seconds, BUCKET if live.is_over else planned)
     untouched = next((series for team, series in found.items() if team.number == DOING_NOTHING), Series())
     expected = Expected(untouched, [period for series in started for period in series.lost])
-    compared = min(seconds, min((series.counted for series in started), default=0.0))
+    compared = min(seconds, min((series.counted for series in continued), default=0.0))
     builder = _RowBuilder(live, expected, seconds, compared, span)
     rows = [builder.row_of(team, series) for team, series in found.items()]
     doing_nothing = next((row for row in rows if row.is_doing_nothing and row.has_users), None)
