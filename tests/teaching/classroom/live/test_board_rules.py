@@ -67,6 +67,13 @@ def test_a_team_that_multiplies_its_users_keeps_its_share():
     assert failures(own, untouched) == [30, 30]
 
 
+def test_a_team_cannot_shrink_the_failures_of_added_load_by_multiplying_its_users():
+    own, untouched = series_of((11_900, 11_900)), series_of((2000, 2000))
+    untouched.add_users(SHOP, 0, {"/": 10})
+    own.add_users(SHOP, 0, {"/": 1000})
+    assert failures(own, untouched) == pytest.approx([2000])
+
+
 @pytest.mark.parametrize(
     ("changed", "factor"),
     [({}, 0), ({"/": 300}, 0.75), ({"/": 60, "/pay": 90}, 2), ({"/": 30, "/pay": 10, "/healthz": 500}, 1)],

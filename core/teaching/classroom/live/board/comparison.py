@@ -49,11 +49,12 @@ class Expected:
         arrived = cut_off(series.requests.get(target, []), series.counted, seconds)
         failed = cut_off(series.failed.get(target, []), series.counted, seconds)
         jitter = chain(self._jitter[target], repeat(0.0))
-        factors = self._factors(series, target, len(expected))
+        factors = self._factors(series, target, expected)
         return list(map(_failed_in_bucket, expected, arrived, failed, jitter, factors))
 
-    def _factors(self, series: Series, target: str, count: int) -> list[float]:
+    def _factors(self, series: Series, target: str, expected: list[float]) -> list[float]:
         """Return `users_factor` for each bucket. A bucket in which it has changed gets its mean."""
+        count = len(expected)
         factors = [1.0] * count
         if target not in self.untouched.users:
             return factors
@@ -65,7 +66,10 @@ class Expected:
                 factors[first] += (factor - before) * (first + 1 - time / BUCKET)
                 factors[first + 1 :] = [factor] * (count - first - 1)
             before = factor
-        return factors
+        if max(factors, default=1.0) <= 1:
+            return factors
+        declared = BUCKET * sum(original.values())
+        return list(map(_factor_with_load, factors, expected, repeat(declared)))
 
 
 def users_factor(original: Rates, changed: Rates) -> float:
@@ -88,6 +92,13 @@ def rounding_unit(requests: float, seconds: float) -> int:
     """Return the power of ten that is closest to what chance adds to a total."""
     noise = JITTER * requests / seconds if seconds else 0.0
     return int(10 ** round(log10(max(noise, 1.0))))
+
+
+def _factor_with_load(factor: float, expected: float, declared: float) -> float:
+    """More users multiply only the requests that the annotation has `declared`, and not an instructor's load."""
+    if factor <= 1 or expected <= declared:
+        return factor
+    return 1 + (factor - 1) * declared / expected
 
 
 def _failed_in_bucket(expected: float, arrived: float, failed: float, jitter: float, factor: float) -> float:
