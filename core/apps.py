@@ -1,9 +1,11 @@
 """What Django must know of `core`."""
 
+from functools import partial
 from typing import Any
 
 from django.apps import AppConfig
 from django.conf import settings
+from django.db import transaction
 from django.db.models import Model
 from django.db.models.signals import post_delete, pre_delete, pre_save
 
@@ -32,13 +34,14 @@ class CoreConfig(AppConfig):
         return super().get_model(RENAMED_MODELS.get(model_name.lower(), model_name), require_ready)
 
     def ready(self) -> None:
-        """Register the engine's hooks, and the receivers that free disk space, revoke credentials and announce changes."""
+        """Register the engine's hooks, and the receivers that clean up after a deletion and announce changes."""
         from core.models.changes import connect_signals
         from core.models.space import reclaim_after_delete
 
         post_delete.connect(reclaim_after_delete, sender="core.Cluster")
         pre_save.connect(_revoke_on_leaving, sender="core.TeamMember")
         pre_delete.connect(_revoke_on_leaving, sender="core.TeamMember")
+        post_delete.connect(_delete_outputs, sender="core.Enrollment")
         connect_signals()
         keys.use(settings.KEYS)
         guard.is_strict = settings.STRICT
@@ -55,6 +58,12 @@ def _revoke_on_leaving(instance: Any, signal: object, raw: bool = False, **argum
 
     if instance.pk is not None and not raw:
         revoke_on_leaving(instance, is_deleted=signal is pre_delete)
+
+
+def _delete_outputs(instance: Model, **arguments: object) -> None:
+    from core.terminal.workstation.watched_output import delete_outputs
+
+    transaction.on_commit(partial(delete_outputs, instance.pk))
 
 
 def _find_kit(digest: str) -> KitFiles | None:

@@ -63,7 +63,7 @@ class SharedState:
 
         results = self._run(add)
         if results and results[-1] > most:
-            self._run(lambda commands: commands.delete(key))
+            self.delete(key)
         return bool(results)
 
     def counts(self, key: str) -> dict[bytes, int]:
@@ -99,6 +99,10 @@ class SharedState:
     def ranked(self, key: str) -> list[bytes]:
         """Return a sorted set, lowest rank first."""
         return list((self._run(lambda commands: commands.zrange(key, 0, -1)) or [()])[0])
+
+    def delete(self, key: str) -> None:
+        """Delete a key before it expires."""
+        self._run(lambda commands: commands.delete(key))
 
     def claim(self, key: str) -> bool:
         """Claim a job until `release` or the end of this process. Return False if a process already has it."""

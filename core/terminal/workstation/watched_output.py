@@ -9,6 +9,7 @@ from dataclasses import dataclass
 
 import orjson
 
+from core.models import Enrollment
 from core.simulator import periodic
 from core.simulator.processes.shared_state import RankedMember, shared
 from core.terminal.workstation.watched_log import CUT, plain
@@ -46,13 +47,16 @@ _lock = threading.Lock()
 
 
 def send_all() -> None:
-    """Send the outputs that have changed, in one request. Without Redis, they are lost."""
+    """Send the outputs that have changed, unless their student was deleted. Without Redis, they are lost."""
     with _lock:
         changed = [(output, output.text, output.is_cut) for output in _unsent]
         _unsent.clear()
+    authors = Enrollment.objects.filter(pk__in={output.author for output, *_ in changed})
+    enrolled = set(authors.values_list("pk", flat=True))
     members = [
         RankedMember(KEY.format(output.author), output.rank, orjson.dumps([output.key, cleaned(text, is_cut=is_cut)]))
         for output, text, is_cut in changed
+        if output.author in enrolled
     ]
     if members:
         shared().put_ranked(members, KEPT_SECONDS, COMMANDS_MAX)
@@ -61,6 +65,11 @@ def send_all() -> None:
 def outputs_of(enrollment_id: int) -> dict[str, str]:
     """Return the output of a student's latest commands, by `WatchedCommand.key`."""
     return dict(map(orjson.loads, shared().ranked(KEY.format(enrollment_id))))
+
+
+def delete_outputs(enrollment_id: int) -> None:
+    """Delete the output of all commands of a student."""
+    shared().delete(KEY.format(enrollment_id))
 
 
 def cleaned(text: str, *, is_cut: bool) -> str:

@@ -11,7 +11,7 @@ from django.utils.module_loading import import_string
 from core.models import AssignmentWork, Cluster, DrillEvent, Enrollment, StudentCommand, WatchedCommand
 from core.models.watched_commands import KEPT_SECONDS
 from core.simulator import periodic
-from core.teaching.classroom import personal_data, roster
+from core.teaching.classroom import courses, personal_data, roster
 from core.teaching.classroom.watching import commands, notice
 from core.teaching.labs.drills.timeline import timeline_of
 from core.terminal.workstation import line_batches, pending_lines, watched_log, watched_output
@@ -135,6 +135,17 @@ def test_a_batch_skips_a_student_who_was_removed(shell, monkeypatch):
     monkeypatch.setattr(watched_log, "author_of", lambda home, cluster: 10**6)
     shell.run(": removed")
     assert logged() == []
+
+
+@pytest.mark.parametrize("delete", [roster.forget, lambda student: courses.delete(student.course)])
+def test_the_output_is_deleted_with_its_student(work, redis, delete):
+    student = Enrollment.objects.get()
+    add_command("cat notes", output="private")
+    watched_output.Output(student.pk, "running", 2.0).append("not sent yet")
+    assert redis.keys("output:*")
+    delete(student)
+    watched_output.send_all()
+    assert redis.keys("output:*") == []
 
 
 def test_output_is_plain_bounded_and_visible_while_a_command_runs(shell, redis, monkeypatch):
