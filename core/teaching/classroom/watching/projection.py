@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from core.models import Cluster, Course, Enrollment, Projection, WatchedCommand
 from core.models.changes import announce_change
+from core.models.labs import EXPLANATIONS
 from core.models.prepared import prepared
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -101,7 +102,8 @@ def _last_lines(output: str) -> str:
 def _is_diagram_safe(cluster: Cluster) -> bool:
     """The diagram has the instructor's login, so its incidents can quote a container. A drill's diagram has none."""
     run = getattr(cluster, "run", None)
-    return bool(run and run.fog) or not live_filter(cluster.pk).has_pod_with_secret()
+    hides_incidents = run is not None and EXPLANATIONS in run.fog
+    return hides_incidents or not live_filter(cluster.pk).has_pod_with_secret()
 
 
 def _diagram_url(cluster: Cluster, level: str) -> str:

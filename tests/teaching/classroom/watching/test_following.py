@@ -5,7 +5,7 @@ import json
 import pytest
 from django.test import Client
 
-from core.models import AssignmentWork, Cluster, Enrollment, Projection
+from core.models import AssignmentWork, Cluster, Enrollment, LabRun, Projection
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import roster
 from core.teaching.classroom.notices.versions import PageKey, read_versions
@@ -183,7 +183,9 @@ def test_the_room_gets_the_view_of_the_diagram_that_the_student_has(work):
     assert "<iframe" not in work.room()
 
 
-def test_the_room_gets_no_diagram_whose_incidents_could_quote_a_secret(work):
+@pytest.mark.parametrize("hidden", [{}, {"scheduler": "hidden in this step"}])
+def test_the_room_gets_no_diagram_whose_incidents_could_quote_a_secret(work, hidden):
+    LabRun.objects.update(fog=hidden)
     work.ask()
     work.answer("unnamed", level="application")
     container = {"name": "web", "image": "nginx", "envFrom": [{"secretRef": {"name": "db"}}]}
