@@ -6,18 +6,23 @@ rows that you then get.
 
 import re
 from collections.abc import Callable, Collection
+from functools import lru_cache
 from typing import Any
 
 from django.db.models import Max
 
+from core.analysis.readmodel.secret_filter import SecretFilter
 from core.lib.kube.masking import MASK
 from core.models import Enrollment, WatchedCommand
 from core.models.watched_commands import STOPPED_BY_KEY
+from core.simulator.engine.clock import WallClock
 from core.teaching.classroom.submissions.read_only import live_filter
 from core.terminal.workstation.watched_log import kept_commands
 from core.terminal.workstation.watched_output import outputs_of
 
 RECENT = 20
+MASKED_SECONDS = 30  # after which a console masks a failed command again, because a new Secret can have its value
+MASKED_MAX = 1024  # failed commands in the cache
 CREATES_SECRET = re.compile(r"\bcreate\s+secret\b")
 LITERAL = re.compile(r"""(--(?:from-literal|docker-password)[= ]+)(?:"[^"]*"|'[^']*'|\S)+""")
 
@@ -38,7 +43,11 @@ def last_failed(cluster_ids: Collection[int], *, is_masked: bool = False) -> dic
     failed = kept_commands().filter(cluster__in=cluster_ids, status__gt=0).exclude(status__in=STOPPED_BY_KEY)
     last_ids = failed.order_by().values("cluster", "enrollment").annotate(last=Max("pk")).values("last")
     found = list(WatchedCommand.objects.filter(pk__in=last_ids))
-    return {(each.cluster_id, each.enrollment_id): each for each in (_masked(found) if is_masked else found)}
+    if is_masked:
+        period = int(WallClock().wall() // MASKED_SECONDS)
+        for command in found:
+            command.text = _cached_mask(command.cluster_id, command.wall, command.text, period)
+    return {(each.cluster_id, each.enrollment_id): each for each in found}
 
 
 def command_times(cluster_ids: Collection[int], since: float = 0.0) -> dict[int, list[float]]:
@@ -70,10 +79,20 @@ def export(enrollment: Enrollment) -> list[dict[str, Any]]:
 
 
 def _masked(commands: list[WatchedCommand]) -> list[WatchedCommand]:
-    """The filter does not know the values of a Secret that a command has failed to create, so they are masked first."""
     filters = {cluster_id: live_filter(cluster_id) for cluster_id in {each.cluster_id for each in commands}}
     for command in commands:
-        if CREATES_SECRET.search(command.text):
-            command.text = LITERAL.sub(rf"\1{MASK}", command.text)
-        command.text = filters[command.cluster_id].text(command.text)
+        command.text = _masked_text(command.text, filters[command.cluster_id])
     return commands
+
+
+@lru_cache(MASKED_MAX)
+def _cached_mask(cluster_id: int, wall: float, text: str, period: int) -> str:
+    """A console refreshes every second, and masking reads the Secrets of each student's cluster."""
+    return _masked_text(text, live_filter(cluster_id))
+
+
+def _masked_text(command: str, secret_filter: SecretFilter) -> str:
+    """The filter does not know the values of a Secret that a command has failed to create, so they are masked first."""
+    if CREATES_SECRET.search(command):
+        command = LITERAL.sub(rf"\1{MASK}", command)
+    return secret_filter.text(command)

@@ -3,7 +3,9 @@
 import json
 
 import pytest
+from django.db import connection
 from django.test import Client
+from django.test.utils import CaptureQueriesContext
 
 from core.models import AssignmentWork, Cluster, Enrollment, LabRun, Projection
 from core.simulator.engine.clock import WallClock
@@ -88,6 +90,24 @@ def test_an_assistant_gets_masked_commands_and_no_output_and_cannot_project(work
     assert failed.text == "kubectl create secret generik --from-literal=••• -n shop"
     assert PASSWORD in work.teacher.get(f"{work.address}follow/").text
     assert browser.post(f"{work.address}project").status_code == 403
+
+
+def test_an_assistants_console_does_not_read_the_secrets_on_each_refresh(work, wall_clock):
+    cluster = Cluster.objects.get()
+    add_command(f"login {PASSWORD}", 1)
+
+    def last_failed():
+        (failed,) = commands.last_failed([cluster.pk], is_masked=True).values()
+        return failed.text
+
+    assert last_failed() == f"login {PASSWORD}", "no Secret has this value yet"
+    with CaptureQueriesContext(connection) as queries:
+        last_failed()
+    assert len(queries) == 1
+    with shells_in(cluster, work.student) as (shell,):
+        assert shell.run(f"kubectl create secret generic db --from-literal=password={PASSWORD}").status == 0
+    wall_clock.advance(30)
+    assert last_failed() == "login •••"
 
 
 def test_the_student_sees_who_is_following_now(work, wall_clock):
