@@ -10,6 +10,8 @@ from core.models.cluster import Cluster
 KEPT_DAYS = 14
 KEPT_SECONDS = KEPT_DAYS * 86_400
 STOPPED_BY_KEY = (130, 148)  # the exit statuses after Ctrl-C and Ctrl-Z
+FAILED = models.Q(status__gt=0) & ~models.Q(status__in=STOPPED_BY_KEY)
+"""`WatchedCommand.has_failed` as a filter."""
 
 
 class WatchedCommand(models.Model):

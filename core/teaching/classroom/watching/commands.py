@@ -14,7 +14,7 @@ from django.db.models import Max
 from core.analysis.readmodel.secret_filter import SecretFilter
 from core.lib.kube.masking import MASK
 from core.models import Enrollment, WatchedCommand
-from core.models.watched_commands import STOPPED_BY_KEY
+from core.models.watched_commands import FAILED
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom.submissions.read_only import live_filter
 from core.terminal.workstation.watched_log import kept_commands
@@ -40,7 +40,7 @@ def recent_commands(
 
 def last_failed(cluster_ids: Collection[int], *, is_masked: bool = False) -> dict[tuple[int, int], WatchedCommand]:
     """Return each student's last failed command, by the IDs of the cluster and the enrollment, in one query."""
-    failed = kept_commands().filter(cluster__in=cluster_ids, status__gt=0).exclude(status__in=STOPPED_BY_KEY)
+    failed = kept_commands().filter(FAILED, cluster__in=cluster_ids)
     last_ids = failed.order_by().values("cluster", "enrollment").annotate(last=Max("pk")).values("last")
     found = list(WatchedCommand.objects.filter(pk__in=last_ids))
     if is_masked:

@@ -7,7 +7,7 @@ from django.db.models import QuerySet
 
 from core.models import Assignment, WatchedCommand
 from core.models.prepared import prepared
-from core.models.watched_commands import STOPPED_BY_KEY
+from core.models.watched_commands import FAILED
 from core.teaching.classroom.watching.commands import last_failed
 
 
@@ -37,5 +37,5 @@ def failures_in(
 
 @prepared
 def _recent_failures(assignment_id: int, since: int) -> QuerySet[WatchedCommand, tuple[int, float]]:
-    failed = WatchedCommand.objects.filter(status__gt=0).exclude(status__in=STOPPED_BY_KEY)
+    failed = WatchedCommand.objects.filter(FAILED)
     return failed.filter(cluster__student__classroom=assignment_id, wall__gt=since).values_list("cluster", "wall")
