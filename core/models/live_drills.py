@@ -30,6 +30,8 @@ class LiveDrill(models.Model):
         DEBRIEF = "debrief"
         FINISHED = "finished"
 
+    FINAL_STATES = (State.DEBRIEF, State.FINISHED)
+
     course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="live_drills")
     kind = models.CharField(max_length=16, choices=Kind, default=Kind.DRILL)
     exercise = models.CharField(max_length=63, help_text="the name of the drill or the challenge")
@@ -76,7 +78,7 @@ class LiveDrill(models.Model):
     @property
     def is_over(self) -> bool:
         """Whether the results are final."""
-        return self.state in (self.State.DEBRIEF, self.State.FINISHED)
+        return self.state in self.FINAL_STATES
 
     @property
     def is_solution_shown(self) -> bool:

@@ -159,7 +159,7 @@ class Router:
     def _check_live_drill(self, cluster: Cluster, incoming: Incoming) -> None:
         """Raise Forbidden unless the live drill runs. An instructor can always read, and can write until the end."""
         state = live_drill_state(cluster.name)
-        is_over = state in (LiveDrill.State.DEBRIEF, LiveDrill.State.FINISHED)
+        is_over = state in LiveDrill.FINAL_STATES
         if state in (None, LiveDrill.State.RUNNING):
             return
         if not _has_staff_token(incoming) or (is_over and incoming.method != "GET"):

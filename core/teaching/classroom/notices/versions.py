@@ -135,7 +135,7 @@ def _members() -> QuerySet[Any]:
 
 
 def _joinable_drill(course: str) -> Subquery:
-    not_over = LiveDrill.objects.exclude(state__in=[LiveDrill.State.DEBRIEF, LiveDrill.State.FINISHED])
+    not_over = LiveDrill.objects.exclude(state__in=LiveDrill.FINAL_STATES)
     return Subquery(not_over.filter(course=OuterRef(course), course__closed=None).values("pk"))
 
 
