@@ -30,7 +30,6 @@ def filter_of_run(run: LabRun | ArchivedRun) -> SecretFilter:
 
 
 def live_filter(cluster_id: int | None) -> SecretFilter:
-    """Return the filter that knows the Secrets that a cluster has now."""
     """Return the filter for a cluster as it is now. If the cluster is deleted, the filter knows no Secret."""
     if cluster := Cluster.objects.filter(pk=cluster_id or 0).first():
         server_of(cluster.pk).cache.catch_up()

@@ -2,6 +2,7 @@
 
     notice         telling a student who can read their commands; nothing is stored before that
     commands       reading the log, which `core.terminal.workstation.watched_log` writes
+    failures       the failed commands of an assignment, for its console
     following      the cluster that the staff follow, and who is following now
     projection     the request for consent, and what the room view then shows
     staff_views, student_views

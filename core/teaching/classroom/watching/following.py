@@ -30,7 +30,7 @@ class Workplace(NamedTuple):
 
 
 def is_taking_exam(enrollment: Enrollment) -> bool:
-    """Return whether the student takes an exam in any class. Others then see none of the student's commands."""
+    """Return whether the student takes an exam in any class. The student cannot be followed or projected then."""
     return bool(running_exams([enrollment.pk], WallClock().wall()))
 
 
