@@ -15,7 +15,7 @@ from django.views.decorators.http import require_GET, require_http_methods, requ
 from django_htmx.http import HttpResponseClientRedirect
 
 from core.lib.language import ENGLISH, marked, speaking, tr
-from core.models import Assignment, AssignmentWork, Cluster, Enrollment
+from core.models import Assignment, AssignmentWork, Cluster, Enrollment, LiveDrill
 from core.models.running_exams import closing_exam, running_exams
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses, forms, personal_data, roster, runs, scores, waiting
@@ -103,7 +103,8 @@ def _enter(request: HtmxHttpRequest, enrollment: Enrollment) -> HttpResponse:
     """A live drill or a class's only lab opens at once. Nothing else starts by itself, because an exam has a time limit."""
     if not student_sessions.exams_of(request.session):
         if live := memberships.joinable_drill(enrollment):
-            teams.join(live, enrollment)
+            with suppress(LiveDrill.DoesNotExist):  # an instructor has just canceled it
+                teams.join(live, enrollment)
         if memberships.is_in_current_drill(enrollment):
             return redirect("live-drill", enrollment.course.code)
     found = list(enrollment.course.assignments.all()[:2])

@@ -60,6 +60,25 @@ def test_a_get_joins_no_team():
     assert team_numbers() == [1]
 
 
+def test_a_student_who_joins_during_a_cancellation_still_gets_into_the_class(monkeypatch):
+    room, browser = LiveRoom(students=1, is_started=False), Client()
+    lock = courses.locked
+
+    def cancel_first(course):
+        """The instructor's request gets the lock before one that has already read the live drill."""
+        if Enrollment.objects.count() == 2:
+            LiveDrill.objects.all().delete()
+        return lock(course)
+
+    monkeypatch.setattr(courses, "locked", cancel_first)
+    joined = browser.post("/join/", {"code": room.course.code, "name": "Student 2"})
+    assert joined.url == "/me/labs/"
+    for rest in ("", "switch"):
+        live = room.course.live_drills.create(exercise=OUTAGE, seed=1, team_size=2, created=0)
+        live.members.create(enrollment=room.enrollment(2), team=live.teams.create(number=1))
+        assert "no live drill right now" in browser.post(address(room.course, rest), {"team": "new"}, follow=True).text
+
+
 def test_a_student_switches_only_to_a_team_with_room():
     room = LiveRoom(students=3, is_started=False)
     first, third, switch = room.students[1], room.students[3], address(room.course, "switch")

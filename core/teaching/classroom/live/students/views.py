@@ -1,5 +1,6 @@
 """A student's way into a live drill, and the parts of other pages that follow its state."""
 
+from contextlib import suppress
 from typing import Any
 
 from django.contrib import messages
@@ -38,7 +39,8 @@ def live_drill(request: HtmxHttpRequest, code: str) -> HttpResponse:
         return _leave(request, redirect("my-labs"))
     if request.method == "POST":
         if not live.is_over:
-            teams.join(live, enrollment)
+            with suppress(LiveDrill.DoesNotExist):  # an instructor has just canceled it
+                teams.join(live, enrollment)
         return redirect("live-drill", code)
     member = memberships.member_of(live, enrollment)
     if member is not None and (url := memberships.team_url(member)):
@@ -79,6 +81,8 @@ def switch_team(request: HtmxHttpRequest, code: str) -> HttpResponse:
             teams.move(member, _chosen_team(member.live_drill, request.POST.get("team", "")), by_student=True)
         except BadRequest as error:
             messages.error(request, str(error))
+        except LiveDrill.DoesNotExist:  # an instructor has just canceled it, which the next page says
+            pass
     return redirect("live-drill", code)
 
 
