@@ -83,6 +83,19 @@ def test_no_page_of_a_team_offers_what_only_the_instructor_does():
         assert [each for each in NOT_FOR_TEAMS if each in page] == []
 
 
+def test_the_text_view_announces_a_pause_and_the_end():
+    room = LiveRoom(students=1)
+
+    def tables():
+        return room.students[1].get(f"/clusters/{room.cluster(1).name}/text/", headers=HTMX).text
+
+    assert "the live drill" not in tables().lower()
+    lifecycle.pause(room.live)
+    assert "Your instructor has paused the live drill" in tables()
+    lifecycle.end(room.live)
+    assert "The live drill has ended" in tables()
+
+
 def test_the_page_follows_a_pause_a_move_and_the_debrief():
     room = LiveRoom(students=3)
     student, step = room.students[1], f"{lab_of(room, 2)}step"
