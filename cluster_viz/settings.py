@@ -124,6 +124,7 @@ DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.comm
     "holds_download": "core.teaching.labs.runs.downloads.holds_download",
     "lab_page_watcher": "core.teaching.classroom.notices.watcher.watching",
     "lab_progress": "core.teaching.labs.learn.overview.Overview",
+    "request_team_comparison": "core.teaching.classroom.live.debrief.chain.request_for_team",
     "student_home": "core.teaching.classroom.student_views.home_url",
     "withheld_incidents": "core.teaching.labs.pages.withheld_incidents.withheld_incidents",
 }

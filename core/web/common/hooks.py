@@ -59,6 +59,11 @@ def student_home(enrollment: Enrollment, cluster: Cluster | None) -> str:
     return str(_hook("student_home", lambda enrollment, cluster: "")(enrollment, cluster))
 
 
+def request_team_comparison(cluster: Cluster) -> None:
+    """Have the live drill complete the debrief of the team that has this cluster."""
+    _hook("request_team_comparison", lambda cluster: None)(cluster)
+
+
 def lab_page_watcher() -> Callable[[Any, int], AbstractContextManager[None]]:
     """Return the function that sends notices to a feed's consumer about a cluster, while its context is open."""
     return _hook("lab_page_watcher", lambda consumer, cluster_id: nullcontext())

@@ -31,6 +31,7 @@ from core.teaching.labs.runner.jobs import Note
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.result import Result, Status
 from core.teaching.labs.steps import Broken
+from core.web.common import hooks
 
 
 class DrillPage(Page):
@@ -53,7 +54,10 @@ class DrillPage(Page):
 
     def poll(self, session: LabSession) -> tuple[object, ...]:
         """Return the place of the run's check, the instructor's actions, what the policy allows now, and the flags."""
-        if DrillSession(session.run, session.lab).is_comparing:
+        is_comparing = DrillSession(session.run, session.lab).is_comparing
+        if is_comparing and session.policy.is_live:
+            hooks.request_team_comparison(session.run.cluster)
+        elif is_comparing:
             checks.submit(f"comparison-{session.run.pk}", lambda: compare(session.run.pk), is_slow=True)
         now = WallClock().wall()
         is_held, is_closed = session.policy.holds_debrief(now), session.policy.is_closed(now)

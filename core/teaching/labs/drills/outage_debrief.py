@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from core.journal.traffic import counted_between, edges_in
 from core.lib.language import tr
-from core.models import LabRun
+from core.models import AssignmentWork, LabRun
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.simulator.jobs.requesters import requester_of
@@ -15,7 +15,7 @@ from core.teaching.labs.drills.session import DrillSession, lab_of
 from core.teaching.labs.drills.steps import Debrief, Ticket
 from core.teaching.labs.drills.timeline import Entry
 from core.teaching.labs.drills.untouched_run import CHAIN_SECONDS, UntouchedRun, open_outage
-from core.teaching.labs.runs.class_images import as_started
+from core.teaching.labs.runs.class_images import with_class_images
 
 STEP, PERIOD_MAX = 10, 1800  # virtual seconds
 CPU_MAX = 20  # seconds, after which the compared period ends early
@@ -61,7 +61,7 @@ def _links(cluster: UntouchedRun, opened: float) -> dict[str, tuple[float, str]]
 def compare(run_id: int) -> None:
     """Run the job for the time from the ticket to the debrief, and store its results."""
     run = LabRun.objects.get(pk=run_id)
-    session = DrillSession(run, as_started(lab_of(run), run.cluster_id))
+    session = DrillSession(run, with_class_images(lab_of(run), AssignmentWork.owning(run.cluster_id)))
     opened = session.record(Ticket.kind).began.time
     seconds = min(session.record(Debrief.kind).began.time - opened, PERIOD_MAX)
     own = failed_requests(run.cluster_id, opened, seconds)

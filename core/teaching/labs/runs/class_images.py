@@ -5,7 +5,6 @@ from dataclasses import replace
 from core.kubernetes.runtime.descriptions.configmaps import CLASS, shared_configmaps
 from core.lib.kube.objects import Obj
 from core.models import AssignmentWork, Course
-from core.models.cluster_ownership import ownership_of
 from core.teaching.labs.loading.releases import as_assigned
 from core.teaching.labs.model.lab import Lab
 from core.terminal.kits.attachment import kit_configmaps
@@ -22,14 +21,6 @@ def with_class_images(lab: Lab, work: AssignmentWork | None) -> Lab:
     if work is None:
         return lab
     return with_class_configmaps(as_assigned(lab, work.classroom.release), work.classroom.course)
-
-
-def as_started(lab: Lab, cluster_id: int) -> Lab:
-    """Return the exercise as the class gave it to the student or the team that has this cluster."""
-    ownership = ownership_of(cluster_id)
-    if ownership and ownership.course and ownership.team:
-        return with_class_configmaps(lab, ownership.course)
-    return with_class_images(lab, ownership.work if ownership else None)
 
 
 def with_class_configmaps(lab: Lab, course: Course) -> Lab:

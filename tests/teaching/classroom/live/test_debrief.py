@@ -28,6 +28,7 @@ from core.teaching.labs.drills.results import result_of
 from core.teaching.labs.drills.session import DrillSession
 from core.teaching.labs.drills.starting import drill_named
 from core.teaching.labs.parsing.text import displayed_text, inline_html
+from core.teaching.labs.runner import checks
 from core.terminal.workstation.watched_log import KEPT_SECONDS
 from tests.support.teaching.classroom.live import OUTAGE
 from tests.support.teaching.classroom.live_debrief import debriefing
@@ -233,6 +234,41 @@ def test_an_outage_has_its_chain_and_each_team_beside_doing_nothing(debriefing):
     team_page = room.room.students[1].get(reverse("lab", args=[room.room.cluster(1).name])).text
     assert f"Your run: {own['own'][-1]}" in team_page
     assert "Running a copy" not in team_page
+
+
+def test_teams_whose_debriefs_open_before_the_chain_share_its_job(debriefing, monkeypatch):
+    room = debriefing(OUTAGE)
+    room.clusters.run_to(20)
+    room.end()
+    jobs = {}
+    monkeypatch.setattr(checks, "submit", lambda name, job, **_: jobs.setdefault(name, job))
+    lifecycle.finish(room.live)
+
+    def step_of(team):
+        return room.room.students[team].get(reverse("lab-step", args=[room.room.cluster(team).name])).text
+
+    assert all("Running a copy" in step_of(team) for team in (1, 2))
+    (job,) = jobs.values()
+
+    def results(*_):
+        yield {"percent": 40}
+        assert result_of_team(2)["percent"] == 40
+        yield {"times": {}, "links": {}}
+
+    def result_of_team(team):
+        return LabRun.objects.get(cluster__team__number=team).steps["debrief"]["comparison"]
+
+    monkeypatch.setattr(JobClient, "results", results)
+    job()
+    assert f"Your run: {result_of_team(1)['own'][-1]}" in step_of(1)
+
+    run = LabRun.objects.get(cluster__team__number=2)
+    run.steps["debrief"]["comparison"] = {}  # as if the server had been killed before this team's turn
+    run.save()
+    jobs.clear()
+    step_of(2)
+    assert "Running a copy" not in step_of(2)
+    assert jobs == {}
 
 
 def test_a_stalled_chain_is_tried_again_and_a_failed_one_has_only_its_text(debriefing, monkeypatch):

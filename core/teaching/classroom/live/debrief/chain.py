@@ -3,12 +3,15 @@
 from functools import partial
 from typing import Any
 
-from core.models import LiveDrill, Team
+from core.models import Cluster, LiveDrill
+from core.models.cluster_ownership import ownership_of
 from core.models.live_drills import DOING_NOTHING
 from core.models.turns import turn
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.simulator.jobs.requesters import requester_of
+from core.teaching.classroom.live.debrief.steps import drill_of
+from core.teaching.classroom.live.debrief.team_debriefs import store_comparisons
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.outage_debrief import do_nothing
 from core.teaching.labs.runner import checks
@@ -46,6 +49,16 @@ def wait_for_chain(live: LiveDrill, drill: DrillLab) -> dict[str, Any]:
     return stored_chain(live)
 
 
+def request_for_team(cluster: Cluster) -> None:
+    """Get the chain for a team's debrief that still waits for it. All teams and the room share one job."""
+    ownership = ownership_of(cluster.pk)
+    live = ownership.live_drill if ownership else None
+    if live and (drill := drill_of(live)):
+        chain = request_chain(live, drill)
+        if is_complete(chain):
+            store_comparisons(live, drill, chain)
+
+
 def _job_name(live: LiveDrill) -> str:
     return f"live-chain-{live.pk}"
 
@@ -56,16 +69,16 @@ def _compute(live: LiveDrill, drill: DrillLab) -> None:
     if is_complete(team.result.get("chain", {})):
         return
     if cluster is None:
-        _store(team, NO_LINKS)
+        _store(live, drill, NO_LINKS)
         return
     drill = DrillLab(with_class_configmaps(drill.lab, live.course))
     client = JobClient("background-check", requester_of(cluster))
     try:
         for result in client.results(lambda: (do_nothing, drill, cluster.started, 0)):
-            _store(team, _to_store(result))
+            _store(live, drill, _to_store(result))
     except JobFailed as error:
         if not isinstance(error, JobStalled):  # otherwise, the next request tries again
-            _store(team, NO_LINKS)
+            _store(live, drill, NO_LINKS)
 
 
 def _to_store(result: dict[str, Any] | Exception) -> dict[str, Any]:
@@ -75,6 +88,7 @@ def _to_store(result: dict[str, Any] | Exception) -> dict[str, Any]:
     return {field: result[field] for field in fields}
 
 
-def _store(team: Team, chain: dict[str, Any]) -> None:
+def _store(live: LiveDrill, drill: DrillLab, chain: dict[str, Any]) -> None:
     with turn():
-        Team.objects.filter(pk=team.pk).update(result={"chain": chain})
+        live.teams.filter(number=DOING_NOTHING).update(result={"chain": chain})
+    store_comparisons(live, drill, chain)

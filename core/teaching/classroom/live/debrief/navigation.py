@@ -5,6 +5,7 @@ from core.models import LiveDrill, OwnPoll
 from core.models.changes import announce_change
 from core.teaching.classroom import courses
 from core.teaching.classroom.live.debrief import diagnosis
+from core.teaching.classroom.live.debrief.chain import stored_chain
 from core.teaching.classroom.live.debrief.steps import POLL_KINDS, Kind, Step, current_step, drill_of, steps_of
 from core.teaching.classroom.live.debrief.team_debriefs import open_team_debriefs
 from core.teaching.classroom.room import own_polls
@@ -41,7 +42,7 @@ def _show(live: LiveDrill, drill: DrillLab | None, step: Step) -> None:
         live.debrief["is_solution_shown"] = True
     live.save(update_fields=["debrief", "poll"])
     if drill and step.kind == Kind.END:
-        open_team_debriefs(live, drill)
+        open_team_debriefs(live, drill, stored_chain(live))
 
 
 def close(live: LiveDrill) -> None:
@@ -55,4 +56,4 @@ def close(live: LiveDrill) -> None:
         live.debrief["is_solution_shown"] = True
         live.save(update_fields=["debrief", "poll"])
         if drill:
-            open_team_debriefs(live, drill)
+            open_team_debriefs(live, drill, stored_chain(live))
