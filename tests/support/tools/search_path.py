@@ -8,10 +8,13 @@ import os
 import shutil
 import sys
 import tempfile
+from collections.abc import Iterator
+from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
 from django.conf import settings
+from django.test import override_settings
 
 from tests.support.tools.suites import is_system
 from tests.support.tools.table import BASE_PROGRAMS, system_path
@@ -25,6 +28,14 @@ def pytest_collection_finish(session: pytest.Session) -> None:
         os.environ["PATH"] = base_path(session.config)
     settings.KUBECTL = shutil.which("kubectl") or ""
     settings.HELM = shutil.which("helm") or ""
+
+
+@pytest.fixture(autouse=True)
+def only_built_in_clients(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Hide kubectl and Helm from an unmarked test in a run with system tests. They would contact the default API port."""
+    must_hide = (settings.KUBECTL or settings.HELM) and not is_system(request.node)
+    with override_settings(KUBECTL="", HELM="") if must_hide else nullcontext():
+        yield
 
 
 def base_path(config: pytest.Config) -> str:

@@ -49,8 +49,7 @@ CONFIGMAPS = "/api/v1/namespaces/default/configmaps"
 
 
 @pytest.fixture
-def room(settings):
-    settings.KUBECTL = ""  # a real one would need a server on the API port
+def room():
     return VisitedRoom()
 
 
