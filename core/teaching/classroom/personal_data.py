@@ -114,6 +114,7 @@ def _assignment(work: AssignmentWork) -> dict[str, Any]:
         "frozen_submissions": [_submission(each, is_held=is_held) for each in work.frozen_submissions.all()],
         "commands": [command.text for each in Cluster.objects.filter(student=work) for command in commands_of(each.pk)],
         "attempt": work.attempt,
+        "help_requested": work.help_requested,
         "waited_minutes": work.waited_minutes,
         "extra_minutes": work.extra_minutes,
         "exam_browsers": sorted(time for exam in work.exams.all() for time in exam.browsers.values()),

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from core.models import Assignment, AssignmentWork, Enrollment, LiveDrill, TeamMember
-from core.teaching.classroom import courses, roster
+from core.teaching.classroom import courses, personal_data, roster
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.live import LiveRoom
 from tests.support.teaching.classroom.staff import shared, staffed
@@ -42,6 +42,7 @@ def test_asking_twice_keeps_the_time_and_withdrawing_is_no_answer():
     work.open()
     work.browser.post(own_address(), {"action": "ask"})
     first = AssignmentWork.objects.get().help_requested
+    assert personal_data.export(Enrollment.objects.get())["assignments"][0]["help_requested"] == first
     assert "every 5s" in work.browser.post(own_address(), {"action": "ask"}).text
     assert AssignmentWork.objects.get().help_requested == first
     assert work.browser.post(own_address(), {"action": "shout"}).status_code == 400
