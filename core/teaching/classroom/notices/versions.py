@@ -64,7 +64,7 @@ def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[
     own = [key.work_id for key in keys if key.work_id]
     works = _by("pk", own, _works, "classroom__course", "classroom__mirrored", *STUDENT, *WORD, *GRADING)
     in_teams = [key.member_id for key in keys if key.member_id]
-    members = _by("pk", in_teams, _members, "live_drill__course", *STUDENT, *TEAM)
+    members = _by("pk", in_teams, _members, "live_drill__course", "enrollment__word", *STUDENT, *TEAM)
     courses = {work["classroom__course"] for work in works.values()}
     courses |= {member["live_drill__course"] for member in members.values()}
     polls = _by("course", courses, _active_polls, "pk", "phase", "question", "choices", "correct")
@@ -89,7 +89,7 @@ def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[
             parts["invitation"] = work["invited"]
             parts["watching"] = _watching(work, projections.get(work["classroom__course"]), wall)
         if member := members.get(key.member_id):
-            step["live_state"] = member["live_drill__state"]
+            step |= _only(member, ("live_drill__state", "enrollment__word"))
             parts["team"] = _only(member, TEAM)
             parts["ballot"] = polls.get(member["live_drill__course"]), votes.get(member["enrollment"])
             parts["invitation"] = member["invited"]

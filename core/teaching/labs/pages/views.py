@@ -162,11 +162,12 @@ def _cluster(request: HttpRequest, name: str) -> Cluster:
 
 def _etag(request: HttpRequest, digest: str) -> str:
     """The tag is the same in every web process."""
-    work = visitor_of(request).work
+    work, member = visitor_of(request).work, visitor_of(request).member
     reader = (
         language(),
         request.META.get("CSRF_COOKIE"),
         work and (work.word, work.override, work.is_excused),
+        member and member.enrollment.word,
     )
     return f'"{sha256(repr((digest, reader, _templates_modified())).encode()).hexdigest()}"'
 

@@ -4,6 +4,7 @@ import pytest
 from django.test import Client
 
 from core.models import TeamMember
+from core.teaching.classroom import roster
 from core.teaching.classroom.live import lifecycle, teams
 from core.teaching.classroom.notices.versions import PageKey, read_versions
 from core.teaching.classroom.room import own_polls
@@ -81,6 +82,16 @@ def test_no_page_of_a_team_offers_what_only_the_instructor_does():
     assert [each.status_code for each in others] == [200, 200]
     for page in (lab, *(each.text for each in others)):
         assert [each for each in NOT_FOR_TEAMS if each in page] == []
+
+
+def test_a_teams_page_shows_a_new_recovery_word():
+    room = LiveRoom(students=1)
+    student, step = room.students[1], f"{lab_of(room, 1)}step"
+    student.get(lab_of(room, 1))
+    cached = student.get(step)["ETag"]
+    assert student.get(step, headers={"If-None-Match": cached}).status_code == 304
+    assert "step" in changed_parts(room, 1, lambda: roster.reset_word(room.enrollment(1)))
+    assert room.enrollment(1).word in student.get(step, headers={"If-None-Match": cached}).text
 
 
 def test_the_text_view_announces_a_pause_and_the_end():
