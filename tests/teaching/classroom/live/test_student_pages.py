@@ -43,6 +43,7 @@ def test_joining_with_the_code_leads_to_a_waiting_page_that_keeps_the_exercise_s
     assert Enrollment.objects.get(name="Student <2>").word in page
     assert f"/me/poll/{room.course.code}/" in page
     assert "your team sees your commands" in page
+    assert "debrief shows some of them to the class" in page
     assert Enrollment.objects.get(name="Student <2>").watching_explained
     assert OUTAGE not in page
     assert title_of(room.live) not in page
