@@ -8,7 +8,6 @@ from math import ceil
 import orjson
 from django.db.models import QuerySet
 
-from core.analysis.resilience.baseline.live import ADD_ON_NAMESPACES
 from core.lib.kube import controlplane
 from core.lib.kube.objects import Obj, labels_of
 from core.lib.kube.pods import is_ready
@@ -122,5 +121,7 @@ def _services(cluster: Cluster, pods: list[Obj]) -> Iterator[Target]:
 
 
 def _application_objects(cluster: Cluster, resource: str) -> list[Obj]:
+    from core.analysis.resilience.baseline.live import ADD_ON_NAMESPACES  # it would delay the start of a web process
+
     rows = ClusterObject.objects.filter(cluster=cluster, resource=resource).exclude(namespace__in=ADD_ON_NAMESPACES)
     return [orjson.loads(value) for value in rows.order_by("key").values_list("value", flat=True)]
