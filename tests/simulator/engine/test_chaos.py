@@ -134,3 +134,13 @@ def test_scale_sets_the_replicas_of_a_deployment(world):
 def test_scale_needs_a_deployment_and_a_number(world, rest):
     with pytest.raises(InvalidExperiment, match="NAME REPLICAS"):
         start(world, f"title T\nat 2s scale {rest}")
+
+
+def test_a_step_takes_effect_at_its_time_and_not_at_the_next_timer(world):
+    world.create("deployments.apps", deployment("web", replicas=1))
+    world.run(30)
+    (pod,) = world.all("pods", "default")
+    target = f"pod/default/{pod['metadata']['name']}"
+    start(world, f"title Crash\nat 1.3s kill {target}\nat 60s pause scheduler\n")
+    world.run(20)
+    assert faults(world) == [(1.3, "kill", target)]

@@ -134,6 +134,7 @@ class ExperimentRunner:
         self._agenda = agenda
         self._now = now
         self._due: float | None = None
+        self.has_acted = False  # since the host last read the cluster's row
 
     def follow(self) -> None:
         """Set the timer for the next step of the running experiment or of a timed fault, if there is one."""
@@ -152,6 +153,7 @@ class ExperimentRunner:
         if row is not None:
             run_due_steps(self._server, cluster, row, self._now)
         timed_faults.run_due(cluster, self._now)
+        self.has_acted = True
         self._agenda.at(self._agenda.now, self.follow)  # after the driver has applied the faults
 
 

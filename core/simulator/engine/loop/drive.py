@@ -130,7 +130,7 @@ class Driver:
                         self._execute(done, steps=False)  # journal the step's events now, not with the next step
                     break
                 continue
-            if host.agenda.ready_count or host.api.has_written:
+            if host.agenda.ready_count or host.api.has_written or host.experiments.has_acted:
                 continue
             if (host.tasks.kernel.next_due() or inf) <= processes_ran:
                 continue

@@ -89,6 +89,7 @@ class Host(ComponentHost):
             self.transport.execute((), self._save_machines)
         self.cluster = store.cluster(self.cluster_id)
         self.api.has_written = False
+        self.experiments.has_acted = False
         self.tasks.kernel.set_speed(self._speed())
         self.tasks.kernel.is_paused = self.cluster.paused
         self.server.cache.catch_up(self.cluster.revision)
