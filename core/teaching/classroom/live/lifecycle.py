@@ -8,7 +8,7 @@ import secrets
 from collections.abc import Collection
 
 from core.lib.language import marked, tr
-from core.models import Course, LiveDrill
+from core.models import Course, Exam, LiveDrill
 from core.models.changes import announce_change
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -32,6 +32,7 @@ UNATTENDED_SECONDS = 2 * 3600  # of wall-clock time for which it runs without a 
 
 CLASS_HAS_ENDED = marked("this class has ended; choose another class")
 UNFINISHED = marked("this class already has a live drill; finish or cancel it on the class’s console first")
+EXAM_IS_RUNNING = marked("students of this class are taking an exam; wait until it has ended, or choose another class")
 WRONG_STATE = marked("your action was not applied, because the live drill has changed; check the page and try again")
 
 
@@ -48,6 +49,8 @@ def prepare(
             if live.is_over or not is_repeated:
                 raise BadRequest(tr(UNFINISHED))
             return live
+        if _has_running_exam(course):  # the live console would replace the exam's
+            raise BadRequest(tr(EXAM_IS_RUNNING))
         announce_change(course)
         return course.live_drills.create(
             kind=kind,
@@ -192,3 +195,9 @@ def _save(live: LiveDrill, **fields: object) -> None:
     with turn():
         live.save(update_fields=list(fields))
     announce_change(live.course)
+
+
+def _has_running_exam(course: Course) -> bool:
+    now = WallClock().wall()
+    unended = Exam.objects.filter(student__classroom__course=course, ended=None)
+    return any(exam.seconds_left(now) for exam in unended)

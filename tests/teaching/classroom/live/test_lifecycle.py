@@ -17,7 +17,7 @@ from core.teaching.classroom.live.lookup import clusters_of
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.runs.class_images import class_configmaps
 from core.web.common.errors import BadRequest
-from tests.support.teaching.classroom.live import LiveRoom
+from tests.support.teaching.classroom.live import OUTAGE, LiveRoom
 from tests.support.teaching.classroom.live_set_ups import set_ups  # noqa: F401
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("wall_clock")]
@@ -219,3 +219,14 @@ def test_the_clusters_are_deleted_with_the_live_drill_or_its_class(delete):
     assert Cluster.objects.count() == 2
     delete(room)
     assert (LiveDrill.objects.count(), Cluster.objects.count(), ArchivedRun.objects.count()) == (0, 0, 0)
+
+
+def test_no_live_drill_replaces_the_console_of_a_running_exam(wall_clock):
+    course = courses.create("Cloud")
+    student = course.enrollments.create(name="Student 1")
+    work = course.assignments.create(kind="exam", lab="cka").students.create(enrollment=student)
+    work.exams.create(name="cka", seed=1, started=wall_clock.time, deadline=wall_clock.time + 60)
+    with pytest.raises(BadRequest, match="are taking an exam"):
+        lifecycle.prepare(course, OUTAGE, 2)
+    wall_clock.advance(61)
+    assert lifecycle.prepare(course, OUTAGE, 2).exercise == OUTAGE
