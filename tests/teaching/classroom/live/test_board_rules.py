@@ -2,8 +2,9 @@
 
 import pytest
 
+from core.teaching.classroom.live.board.buckets import Bucket, Buckets
 from core.teaching.classroom.live.board.chart import STEPS_MAX, TICKS_MAX, chart_of
-from core.teaching.classroom.live.board.comparison import Bucket, Expected, rounding_unit, users_factor
+from core.teaching.classroom.live.board.comparison import Expected, rounding_unit, users_factor
 from core.teaching.classroom.live.board.series import Series
 from core.teaching.classroom.live.board.status import Status, latest, status_of
 
@@ -112,6 +113,6 @@ def test_totals_are_rounded_to_about_two_seconds_of_traffic(rate, unit):
 
 def test_the_size_of_a_chart_has_a_limit():
     seconds = range(7200)
-    chart = chart_of([Bucket(1000, index) for index in range(720)], 7200, seconds, seconds, 7200)
+    chart = chart_of(Buckets([1000] * 720, list(range(720))), 7200, seconds, seconds, 7200)
     assert 50 < chart.failed.count("H") <= STEPS_MAX
     assert chart.commands.count("M") == chart.changes.count("M") == TICKS_MAX

@@ -3,8 +3,8 @@
 import pytest
 
 from core.models import WatchedCommand
+from core.teaching.classroom.live.board.buckets import Bucket
 from core.teaching.classroom.live.board.chart import mark_at
-from core.teaching.classroom.live.board.comparison import Bucket
 from core.teaching.classroom.live.board.status import first_recovery
 from core.teaching.classroom.live.debrief.changes import changes_of, key_changes
 from core.teaching.classroom.live.debrief.comparison import LABEL_WIDTH, labels_of

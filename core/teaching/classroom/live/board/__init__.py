@@ -1,6 +1,7 @@
 """The board of a live drill: each team's failed requests over time, beside those of *Doing nothing*.
 
     series, reading     what a team's journal has recorded so far, and how it is continued and stored
+    buckets             requests and failures over time
     comparison, status  the failures of a team, measured against the requests that *Doing nothing* gets
     kubernetes          in a challenge, the series of the real control loops
     rows, chart         the board and its charts, for the room view, the console and the debrief

@@ -1,13 +1,13 @@
 """The geometry of one team's chart. Pure. The size of a chart has a limit, however long the live drill lasts."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from itertools import groupby
-from math import ceil
-from operator import itemgetter
+from itertools import groupby, repeat, zip_longest
+from math import ceil, floor
+from operator import mul
 from typing import NamedTuple
 
-from core.teaching.classroom.live.board.comparison import Bucket
+from core.teaching.classroom.live.board.buckets import Buckets
 from core.teaching.classroom.live.board.series import BUCKET
 
 WIDTH, HEIGHT = 1000, 100  # as in the viewBox of chart.html
@@ -36,16 +36,16 @@ class Chart:
     changes: str
 
 
-def chart_of(
-    buckets: list[Bucket], end: float, commands: Iterable[float], changes: Iterable[float], span: float
-) -> Chart:
+def chart_of(buckets: Buckets, end: float, commands: Iterable[float], changes: Iterable[float], span: float) -> Chart:
     """Draw buckets that end at the time `end`, on an axis of `span` seconds."""
     size = ceil(len(buckets) / STEPS_MAX) or 1
-    edges = [round(WIDTH * min(end, (first + size) * BUCKET) / span) for first in range(0, len(buckets), size)]
-    requests = _sums([bucket.requests for bucket in buckets], size)
-    failures = _sums([bucket.failed for bucket in buckets], size)
-    counted = _area(zip(edges, (HEIGHT if number else 0 for number in requests), strict=True))
-    failed = _area(zip(edges, map(_height, requests, failures), strict=True))
+    requests, failures = _sums(buckets.requests, size), _sums(buckets.failed, size)
+
+    def edge(steps: int) -> int:
+        return round(WIDTH * min(end, steps * size * BUCKET) / span)
+
+    counted = _area((HEIGHT if number else 0 for number in requests), edge)
+    failed = _area(map(_height, requests, failures), edge)
     return Chart(counted, failed, _ticks(commands, span), _ticks(changes, span))
 
 
@@ -55,19 +55,23 @@ def mark_at(seconds: float, span: float, label: str, kind: str) -> Mark:
 
 
 def _sums(numbers: list[float], size: int) -> list[float]:
-    return [sum(numbers[first : first + size]) for first in range(0, len(numbers), size)]
+    columns = (numbers[offset::size] for offset in range(size))
+    return list(map(sum, zip_longest(*columns, fillvalue=0.0)))
 
 
 def _height(requests: float, failed: float) -> int:
     return max(HEIGHT_MIN, round(HEIGHT * failed / requests)) if failed >= 1 else 0
 
 
-def _area(steps: Iterable[tuple[int, int]]) -> str:
-    """Each step has its right edge and its height."""
-    edges = (f"V{HEIGHT - height}H{max(equal)[0]}" for height, equal in groupby(steps, key=itemgetter(1)))
-    return f"M0 {HEIGHT}{''.join(edges)}V{HEIGHT}Z"
+def _area(heights: Iterable[int], edge: Callable[[int], int]) -> str:
+    """`edge` returns the x at which a number of steps ends."""
+    lines, steps = [], 0
+    for height, equal in groupby(heights):
+        steps += len(list(equal))
+        lines.append(f"V{HEIGHT - height}H{edge(steps)}")
+    return f"M0 {HEIGHT}{''.join(lines)}V{HEIGHT}Z"
 
 
 def _ticks(times: Iterable[float], span: float) -> str:
-    slots = {int(TICKS_MAX * time / (span + 1)) for time in times}
-    return "".join(TICKS[slot] for slot in sorted(slots))
+    slots = set(map(floor, map(mul, times, repeat(TICKS_MAX / (span + 1)))))
+    return "".join([TICKS[slot] for slot in sorted(slots)])

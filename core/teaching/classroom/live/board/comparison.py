@@ -4,24 +4,12 @@ The users' requests are those from outside to the targets that *Doing nothing* h
 away, because a missing request counts as failed. It cannot gain from more load either, because only failures count.
 """
 
-from itertools import chain, islice, repeat, zip_longest
+from itertools import compress, repeat
 from math import ceil, log10
-from operator import add
-from typing import NamedTuple
+from operator import add, ne
 
+from core.teaching.classroom.live.board.buckets import Buckets
 from core.teaching.classroom.live.board.series import BUCKET, JITTER, Rates, Series
-
-
-class Bucket(NamedTuple):
-    """The users' requests in `BUCKET` seconds, or in less at the end. `requests` is 0 if they are unknown."""
-
-    requests: float
-    failed: float
-
-    @property
-    def share(self) -> float:
-        """The share of the requests that failed, from 0 to 1."""
-        return self.failed / self.requests if self.requests else 0.0
 
 
 class Expected:
@@ -30,9 +18,8 @@ class Expected:
     def __init__(self, untouched: Series, lost: list[tuple[float, float]]) -> None:
         self.untouched = untouched
         self._lost = {index for start, end in lost for index in range(int(start // BUCKET), ceil(end / BUCKET))}
-        self._jitter = {target: _jitter(requests) for target, requests in untouched.requests.items()}
 
-    def compare(self, series: Series, seconds: float) -> list[Bucket]:
+    def compare(self, series: Series, seconds: float) -> Buckets:
         """Return a team's buckets up to a time that both it and *Doing nothing* have counted."""
         count = ceil(seconds / BUCKET)
         requests, failed = [0.0] * count, [0.0] * count
@@ -43,14 +30,19 @@ class Expected:
         for index in self._lost:
             if index < count:
                 requests[index] = failed[index] = 0.0
-        return list(map(Bucket._make, zip(requests, failed, strict=True)))
+        return Buckets(requests, failed)
 
     def _failures(self, series: Series, target: str, expected: list[float], seconds: float) -> list[float]:
         arrived = cut_off(series.requests.get(target, []), series.counted, seconds)
         failed = cut_off(series.failed.get(target, []), series.counted, seconds)
-        jitter = chain(self._jitter[target], repeat(0.0))
         factors = self._factors(series, target, expected)
-        return list(map(_failed_in_bucket, expected, arrived, failed, jitter, factors))
+        indexes = range(len(expected))
+        has_same_users = factors.count(1.0) == len(factors)
+        unusual = compress(indexes, map(ne, arrived, expected)) if has_same_users else indexes
+        for index in unusual:
+            jitter = _jitter(self.untouched.requests[target], index)
+            failed[index] = _failed_in_bucket(expected[index], arrived[index], failed[index], jitter, factors[index])
+        return failed
 
     def _factors(self, series: Series, target: str, expected: list[float]) -> list[float]:
         """Return `users_factor` for each bucket. A bucket in which it has changed gets its mean."""
@@ -66,7 +58,7 @@ class Expected:
                 factors[first] += (factor - before) * (first + 1 - time / BUCKET)
                 factors[first + 1 :] = [factor] * (count - first - 1)
             before = factor
-        if max(factors, default=1.0) <= 1:
+        if factors.count(1.0) == count:
             return factors
         declared = BUCKET * sum(original.values())
         return list(map(_factor_with_load, factors, expected, repeat(declared)))
@@ -83,11 +75,6 @@ def users_factor(original: Rates, changed: Rates) -> float:
     return sum(min(rate, changed.get(path, 0.0)) for path, rate in original.items()) / sum(original.values())
 
 
-def total_of(buckets: list[Bucket]) -> Bucket:
-    """Add up buckets."""
-    return Bucket(*map(sum, zip(Bucket(0.0, 0.0), *buckets, strict=True)))
-
-
 def rounding_unit(requests: float, seconds: float) -> int:
     """Return the power of ten that is closest to what chance adds to a total."""
     noise = JITTER * requests / seconds if seconds else 0.0
@@ -102,8 +89,6 @@ def _factor_with_load(factor: float, expected: float, declared: float) -> float:
 
 
 def _failed_in_bucket(expected: float, arrived: float, failed: float, jitter: float, factor: float) -> float:
-    if factor == 1 and arrived == expected:  # nearly every bucket
-        return failed
     is_complete = arrived > 0 and expected - arrived <= jitter
     missing = 0.0 if is_complete else max(0.0, expected - arrived)
     if factor > 1:
@@ -113,10 +98,10 @@ def _failed_in_bucket(expected: float, arrived: float, failed: float, jitter: fl
     return min(expected, failed + missing)
 
 
-def _jitter(requests: list[int]) -> list[float]:
+def _jitter(requests: list[int], index: int) -> float:
     """A rate that changes near the end of a bucket shows in full only in the next one."""
-    neighbors = zip_longest(requests, islice(requests, 1, None), [0, *requests[:-1]], fillvalue=0)
-    return [max(three) * JITTER / BUCKET for three in neighbors]
+    neighbors = requests[max(0, index - 1) : index + 2]
+    return max(neighbors, default=0) * JITTER / BUCKET
 
 
 def cut_off(numbers: list[int] | list[float], counted: float, seconds: float) -> list[float]:

@@ -4,6 +4,8 @@ from bisect import bisect_right
 from collections import Counter
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import compress
+from operator import truediv
 
 from django.utils.formats import number_format
 
@@ -12,8 +14,9 @@ from core.lib.language import tr
 from core.models import LiveDrill, Team
 from core.models.live_drills import DOING_NOTHING
 from core.simulator.faults.experiments.steps import Step
+from core.teaching.classroom.live.board.buckets import Bucket, Buckets
 from core.teaching.classroom.live.board.chart import Chart, Mark, chart_of, mark_at
-from core.teaching.classroom.live.board.comparison import Bucket, Expected, cut_off, rounding_unit, total_of
+from core.teaching.classroom.live.board.comparison import Expected, cut_off, rounding_unit
 from core.teaching.classroom.live.board.kubernetes import kubernetes_series
 from core.teaching.classroom.live.board.reading import read_series
 from core.teaching.classroom.live.board.series import BUCKET, Series
@@ -41,7 +44,7 @@ class Row:
     members: int
     asks_for_help: bool
     has_users: bool
-    buckets: list[Bucket]
+    buckets: Buckets
     counted: float
     failed: int
     unit: int
@@ -119,12 +122,15 @@ class Row:
         activity = tr(
             "Commands: {commands}. Changes: {changes}.", commands=len(self.commands), changes=len(self.changes)
         )
-        failing = [index for index, bucket in enumerate(self.buckets) if bucket.failed >= 1]
         if not self.has_users:
             return activity
+        is_failing = [failed >= 1 for failed in self.buckets.failed]
+        failing = list(compress(range(len(is_failing)), is_failing))
         if not failing:
             return f"{tr('No request has failed.')} {activity}"
-        worst = max(failed / requests for requests, failed in self.buckets if failed >= 1)
+        worst = max(
+            map(truediv, compress(self.buckets.failed, is_failing), compress(self.buckets.requests, is_failing))
+        )
         failures = tr(
             "Between {start} and {end}, up to {percent}% of the requests failed.",
             start=clock_text(failing[0] * BUCKET),
@@ -215,7 +221,7 @@ class _RowBuilder:
         self.has_users = bool(untouched.requests or untouched.users) or live.kind == LiveDrill.Kind.CHALLENGE
         self.counted = min(seconds, untouched.counted)
         self.untouched = expected.compare(untouched, self.counted)
-        self.unit = rounding_unit(total_of(self.untouched).requests, self.counted)
+        self.unit = rounding_unit(sum(self.untouched.requests), self.counted)
 
     def kubernetes_row(self, doing_nothing: Team, scenario: Scenario) -> Row:
         return replace(self.row_of(doing_nothing, kubernetes_series(scenario, self.counted)), is_kubernetes=True)
@@ -224,7 +230,7 @@ class _RowBuilder:
         counted = min(self.counted, series.counted)
         buckets = self.expected.compare(series, counted)
         judged = latest(buckets, counted)
-        now = total_of(judged[-1:])
+        now = judged[-1] if judged else Bucket(0.0, 0.0)
         return Row(
             team=team,
             members=self.sizes[team.pk],
@@ -244,5 +250,5 @@ class _RowBuilder:
         )
 
 
-def _failed_by(buckets: list[Bucket], counted: float, seconds: float) -> float:
-    return sum(cut_off([bucket.failed for bucket in buckets], counted, seconds))
+def _failed_by(buckets: Buckets, counted: float, seconds: float) -> float:
+    return sum(cut_off(buckets.failed, counted, seconds))

@@ -3,10 +3,11 @@
 The check judges the ticket, and the board judges the traffic. So a passed check never hides failing requests.
 """
 
+from collections.abc import Sequence
 from enum import StrEnum
 
 from core.journal.traffic import FAILING_SHARE, RECOVERED
-from core.teaching.classroom.live.board.comparison import Bucket
+from core.teaching.classroom.live.board.buckets import Bucket
 from core.teaching.classroom.live.board.series import BUCKET
 
 SECONDS_MIN = 5  # of a bucket that is not full, before it stands for the present
@@ -23,15 +24,15 @@ class Status(StrEnum):
     REPAIRED = "repaired"
 
 
-def latest(buckets: list[Bucket], seconds: float) -> list[Bucket]:
+def latest(buckets: Sequence[Bucket], seconds: float) -> Sequence[Bucket]:
     """Return the buckets without last ones that are too short to judge, or that have no counts."""
     judged = buckets[: int((seconds + BUCKET - SECONDS_MIN) // BUCKET)]
     while judged and not judged[-1].requests:
-        judged.pop()
+        judged = judged[:-1]
     return judged
 
 
-def status_of(own: list[Bucket], untouched: list[Bucket], *, has_passed: bool) -> Status:
+def status_of(own: Sequence[Bucket], untouched: Sequence[Bucket], *, has_passed: bool) -> Status:
     """Judge a team by its buckets and those of *Doing nothing*.
 
     Some outages start without failures, and some pause by themselves. So "restored" needs failures in *Doing nothing*.
@@ -46,7 +47,7 @@ def status_of(own: list[Bucket], untouched: list[Bucket], *, has_passed: bool) -
     return Status.RESTORED if is_steady and _is_failing(untouched[len(own) - 1]) else Status.HEALTHY
 
 
-def first_recovery(own: list[Bucket], untouched: list[Bucket]) -> int | None:
+def first_recovery(own: Sequence[Bucket], untouched: Sequence[Bucket]) -> int | None:
     """Return the end of the first failures after which a team counted as restored, even if they came back later."""
     for count in range(1, len(own) + 1):
         is_restored = status_of(own[:count], untouched, has_passed=False) == Status.RESTORED
@@ -55,7 +56,7 @@ def first_recovery(own: list[Bucket], untouched: list[Bucket]) -> int | None:
     return None
 
 
-def end_of_failures(buckets: list[Bucket]) -> int:
+def end_of_failures(buckets: Sequence[Bucket]) -> int:
     """Return the time at which the last failing bucket ends."""
     newest_first = reversed(range(len(buckets)))
     return BUCKET * next((index + 1 for index in newest_first if _is_failing(buckets[index])), 0)

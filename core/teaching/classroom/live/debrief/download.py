@@ -87,7 +87,7 @@ def debrief_csv(live: LiveDrill) -> str:
 def _counts(row: Row) -> dict[str, Any]:
     if not row.has_users:
         return {"team": row.name, "members": row.members}
-    requests = round(sum(bucket.requests for bucket in row.buckets))
+    requests = round(sum(row.buckets.requests))
     return {"team": row.name, "members": row.members, "requests": requests, "failed_requests": row.failed_rounded}
 
 

@@ -37,4 +37,4 @@ def _sessions(live: LiveDrill, drill: DrillLab) -> dict[int, DrillSession]:
 
 def _failed_so_far(row: Row) -> list[int]:
     """A bucket of the board is as long as a step of the debrief's chart."""
-    return [round(total) for total in accumulate((bucket.failed for bucket in row.buckets), initial=0.0)]
+    return [round(total) for total in accumulate(row.buckets.failed, initial=0.0)]
