@@ -2,6 +2,7 @@
 
 Examining a cluster takes some milliseconds, so each call examines only the few clusters whose
 results are oldest. A console therefore costs the same for any number of students.
+Each web process has its own results, so every request that shows them must also update them.
 """
 
 from collections.abc import Collection
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
 
 EXAMINED_MAX = 3  # clusters for each call
 MAX_AGE = 5.0  # wall seconds after which a cluster is examined again
+EXAMINED_EVERY = 2.0  # wall seconds between two rounds of `examine_if_due`
 RESULTS_MAX = 1024  # in the cache
 ORDER_OF_ACTORS = {STUDENT: 0, "": 1, TEACHER: 2}
 
@@ -56,6 +58,13 @@ def examine_oldest(cluster_ids: Collection[int], now: float) -> None:
             result.health = Health(_main_incident(view), _failed_percent(view))
         except Cluster.DoesNotExist:  # it has just been deleted
             continue
+
+
+def examine_if_due(cluster_ids: Collection[int], now: float) -> None:
+    """Call `examine_oldest`, unless this process has just examined one of these clusters."""
+    latest = max((_result_of(cluster_id, language()).examined for cluster_id in cluster_ids), default=now)
+    if now - latest > EXAMINED_EVERY:
+        examine_oldest(cluster_ids, now)
 
 
 @lru_cache(RESULTS_MAX)

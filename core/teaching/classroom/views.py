@@ -21,6 +21,7 @@ from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import (
     answers,
     assignments,
+    cluster_health,
     drill_results,
     exam_progress,
     exam_results,
@@ -101,6 +102,7 @@ def _exam_console(request: HtmxHttpRequest, assignment: Assignment, shared: dict
 
 def _progress(assignment: Assignment, lab: Lab | None, now: float, *, can_act: bool) -> dict[str, Any]:
     seats = progress.seats_of(assignment)
+    cluster_health.examine_if_due([seat.cluster for seat in seats if seat.asleep is None], now)
     students = progress.progress_of(assignment, lab, seats, now, masks_commands=not can_act)
     return {
         "assignment": assignment,

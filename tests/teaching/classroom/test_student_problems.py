@@ -142,6 +142,17 @@ def test_the_students_own_incident_comes_before_the_instructors(client, wall_clo
 
 
 @pytest.mark.long
+def test_a_web_process_that_gets_only_the_requests_for_the_rows_keeps_them_current(client, wall_clock):
+    assignment = assignments.add(courses.create(), "lab", "why-three", assignments.Schedule())
+    cluster = roster.join(assignment, "Student 1").cluster
+    act(cluster, "kill", "controller-manager", by=STUDENT, now=WallClock().now)
+    assert "controller-manager: stopped" in examined_rows(client, assignment)[0]
+    act(cluster, "restart", "controller-manager", by=STUDENT, now=WallClock().now)
+    wall_clock.advance(6)
+    assert "controller-manager: stopped" not in rows(client, assignment)[0]
+
+
+@pytest.mark.long
 def test_a_row_shows_the_failed_requests_of_an_outage(client, wall_clock):
     assignment = assignments.add(courses.create(), "drill", OUTAGE, assignments.Schedule())
     cluster = roster.join(assignment, "Student 1").cluster
