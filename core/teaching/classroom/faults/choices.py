@@ -1,7 +1,7 @@
 """The faults that an instructor can choose, and the action that each stands for in one cluster."""
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from core.lib.impairments import NODES
@@ -80,6 +80,10 @@ class FaultChoice:
     def title(self) -> str:
         """What it does, in the reader's language."""
         return tr(KINDS[self.verb, self.target_type].title, name=self.name, rate=self.rate)
+
+    def resolved_in(self, cluster: Cluster) -> "FaultChoice":
+        """Return the choice with the namespace that its Service has in a cluster."""
+        return replace(self, target=_service_in(cluster, self.name)) if self.target_type == SERVICE else self
 
     def timed_fault(
         self, cluster: Cluster, key: str, starts: float, duration: float | None, *, is_hidden: bool

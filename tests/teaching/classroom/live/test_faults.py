@@ -128,6 +128,14 @@ def test_the_console_names_a_team_that_lacks_the_target(room, clusters):
     assert "Skipped Team 2: the target does not exist." in status(room)
 
 
+def test_a_fault_does_not_move_to_a_teams_service_of_the_same_name(room, clusters):
+    clusters.kubectl(2, "create service clusterip router --tcp=80 --namespace=default")
+    clusters.kubectl(2, "delete service router")
+    add(room, DELAY)
+    clusters.run_to(5)
+    assert "Skipped Team 2: the target does not exist." in status(room)
+
+
 def test_load_ends_although_the_team_has_deleted_its_service(room, clusters):
     add(room, LOAD)
     clusters.run_to(5, teams=[1])

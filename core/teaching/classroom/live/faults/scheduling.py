@@ -6,6 +6,7 @@ from secrets import token_hex
 
 from core.lib.language import tr
 from core.models import LiveDrill
+from core.models.live_drills import DOING_NOTHING
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.injection import timed_faults
 from core.teaching.classroom import courses
@@ -36,6 +37,8 @@ def add_fault(live: LiveDrill, choice: FaultChoice, duration: float, *, is_hidde
         added = AddedFault(token_hex(8), choice.verb, choice.target, seconds, duration, is_hidden, choice.rate)
         _check(added, added_faults(live))
         starts = live.began + seconds
+        if untouched := clusters_of(live).filter(team__number=DOING_NOTHING).first():
+            choice = choice.resolved_in(untouched)  # a team can have a Service of that name in another namespace
         for cluster in clusters:
             fault = choice.timed_fault(cluster, added.key, starts, duration, is_hidden=is_hidden)
             timed_faults.schedule(fault, clock.now)
