@@ -1,13 +1,15 @@
 """The periodic job of live drills. It reads only stored state, so it also completes what a crash has interrupted."""
 
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from core.lib.language import noted
-from core.models import LiveDrill
+from core.models import Cluster, LiveDrill
 from core.models.prepared import prepared
 from core.teaching.classroom.actions import record_action
 from core.teaching.classroom.live import lifecycle
 from core.teaching.classroom.live.board.reading import read_series
+
+State = LiveDrill.State
 
 PAUSED_ITSELF = noted("the live drill paused itself after two hours")
 
@@ -15,7 +17,7 @@ PAUSED_ITSELF = noted("the live drill paused itself after two hours")
 def sync_all() -> None:
     """Keep the clusters of every live drill awake and at one time, and pause the live drills that are unattended."""
     errors = []
-    for live in _before_debrief():
+    for live in _unsettled():
         try:
             _sync(live)
         except LiveDrill.DoesNotExist:
@@ -27,13 +29,19 @@ def sync_all() -> None:
 
 
 def _sync(live: LiveDrill) -> None:
-    if live.state == LiveDrill.State.RUNNING and lifecycle.pause_if_unattended(live):
+    if live.state == State.RUNNING and lifecycle.pause_if_unattended(live):
         record_action(live.course, PAUSED_ITSELF)
     lifecycle.sync(live)
-    if live.state == LiveDrill.State.RUNNING:
+    if live.state == State.RUNNING:
         read_series(live)  # a board that opens late then has little to read
 
 
 @prepared
-def _before_debrief() -> QuerySet[LiveDrill]:
-    return LiveDrill.objects.exclude(state=LiveDrill.State.DEBRIEF).exclude(state=LiveDrill.State.FINISHED)
+def _unsettled() -> QuerySet[LiveDrill]:
+    """A live drill that waits, or whose paused clusters are suspended, can stay for months, and must cost nothing."""
+    has_class_ended = Q(course__closed__isnull=False)
+    has_awake_cluster = Exists(Cluster.objects.filter(team__live_drill=OuterRef("pk"), asleep=None))
+    is_active = Q(state=State.STARTING) | Q(state=State.RUNNING)
+    must_be_canceled = Q(state=State.WAITING) & has_class_ended
+    may_have_to_stop = Q(state=State.PAUSED) & (has_class_ended | Q(ended__isnull=False) | has_awake_cluster)
+    return LiveDrill.objects.filter(is_active | must_be_canceled | may_have_to_stop)

@@ -171,6 +171,26 @@ def test_the_clusters_stay_awake_until_an_unattended_live_drill_pauses_itself(wa
     assert not any(cluster.stands for cluster in clusters_of(room.live))
 
 
+def test_the_periodic_job_skips_a_live_drill_that_waits_or_whose_paused_clusters_are_suspended(monkeypatch):
+    def synced():
+        with monkeypatch.context() as patch:
+            patch.setattr(lifecycle, "sync", sync := Mock())
+            upkeep.sync_all()
+        return sync.call_count
+
+    room = LiveRoom(students=1, is_started=False)
+    assert synced() == 0
+    lifecycle.start(room.live)
+    lifecycle.pause(room.live)
+    assert synced() == 1
+    for cluster in clusters_of(room.live):
+        suspension.suspend(cluster)
+    assert synced() == 0
+    courses.close(room.course)
+    upkeep.sync_all()
+    assert LiveDrill.objects.get().state == "debrief"
+
+
 def test_ending_the_class_ends_the_live_drill():
     room = LiveRoom(students=1)
     room.teacher.post(f"{room.base}do/close")
