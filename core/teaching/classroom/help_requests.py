@@ -1,4 +1,4 @@
-"""A student's request for help, in an assignment or in a team. It is open until the student withdraws it or staff answer it."""
+"""A student's request for help, in an assignment or a team. It is open until it is withdrawn, or staff answer it."""
 
 from django.db import transaction
 from django.db.models import QuerySet
