@@ -63,7 +63,9 @@ def test_the_list_has_the_outages_first_and_only_drills_that_the_instructor_can_
     names = offered_to(owner)
     assert names[: len(outage_names())] == outage_names()
     assert len(names) == len(set(names))
-    assert not any(lab_named(name).drill.is_task for name in names)
+    challenges = [each.name for each in exercises.offered_challenges()]
+    assert names[len(outage_names()) :][: len(challenges)] == challenges
+    assert not any(lab_named(name).drill.is_task for name in names if name not in challenges)
     with_users = [each.has_users for each in exercises.further_exercises(set())]
     assert with_users == sorted(with_users, reverse=True)
     assert with_users.count(True) >= 10
