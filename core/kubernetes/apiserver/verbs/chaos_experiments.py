@@ -14,10 +14,11 @@ from core.lib.chaos_mesh.validation import causes_of
 from core.lib.chaos_mesh.warnings import warnings_for
 from core.lib.kube.objects import Obj, annotations_of, take_over
 from core.lib.kube.requests import BY_INSTRUCTOR, Request
-from core.models import LabRun
+from core.models import LabRun, Team
 from core.models.labs import EXPLANATIONS
 
 IN_DRILL = "cluster-viz: you cannot start a chaos experiment until the debrief of this drill or exam"
+IN_LIVE_DRILL = "cluster-viz: you cannot start a chaos experiment in a live drill"
 IMMUTABLE = "Cannot update chaos spec"
 
 
@@ -44,7 +45,10 @@ def admit(attempt: Attempt, request: Request, batch: Batch) -> None:
 
 
 def _check_exercise(attempt: Attempt, batch: Batch) -> None:
-    hidden = LabRun.objects.filter(cluster_id=batch.cache.cluster_id).values_list("fog", flat=True).first()
+    cluster_id = batch.cache.cluster_id
+    if Team.objects.filter(cluster_id=cluster_id).exists():
+        raise attempt.forbidden(IN_LIVE_DRILL)
+    hidden = LabRun.objects.filter(cluster_id=cluster_id).values_list("fog", flat=True).first()
     if EXPLANATIONS in (hidden or ()):
         raise attempt.forbidden(IN_DRILL)
 

@@ -1,12 +1,15 @@
 """*Be the control plane* as a live exercise, from the form to the download."""
 
 import csv
+import json
 import re
 
 import pytest
 from django.urls import reverse
 
-from core.models import ArchivedRun, AssignmentWork, ChallengeRun, Cluster, LiveDrill
+from core.lib.chaos_mesh.kinds import RESOURCES
+from core.lib.instance.paths import STATIC
+from core.models import ArchivedRun, AssignmentWork, ChallengeRun, Cluster, ClusterObject, LiveDrill
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.classroom import cluster_health
 from core.teaching.classroom.faults.choices import FaultChoice
@@ -18,6 +21,7 @@ from core.teaching.classroom.live.lookup import clusters_of
 from core.teaching.labs.challenges.counts import Counts
 from core.teaching.labs.runner import jobs
 from core.web.common.errors import BadRequest
+from tests.support.lib.chaos_mesh.objects import delay
 from tests.support.teaching.classroom.live_challenge import CHALLENGE, HTMX, ChallengeRoom
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
@@ -136,6 +140,18 @@ def test_a_student_controls_neither_the_clock_nor_the_faults(room):
         assert room.students[1].post(room.page(path), fields, headers=HTMX).status_code == 409, (path, fields)
     assert room.cluster(1).journal_seq == journal
     assert 'name="do"' not in room.students[1].get(room.page("challenge/panel")).text
+
+
+def test_a_team_cannot_start_a_chaos_experiment(room):
+    def apply(text):
+        return room.students[1].post(room.page("do/apply"), {"text": text}, headers=HTMX)
+
+    lifecycle.resume(room.live)
+    assert apply((STATIC / "addons/chaos-mesh.yaml").read_text()).status_code < 300
+    room.run(2)
+    response = apply(json.dumps(delay()))
+    assert not ClusterObject.objects.filter(resource=RESOURCES["NetworkChaos"]).exists()
+    assert "cannot start a chaos experiment in a live drill" in response.text
 
 
 def show(room, step, shown):
