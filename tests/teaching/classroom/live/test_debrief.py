@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils.html import escape
 
 from core.lib.language import speaking
-from core.models import ArchivedRun, LabRun, OwnPoll, Team, WatchedCommand
+from core.models import ArchivedRun, Enrollment, LabRun, OwnPoll, Team, WatchedCommand
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.teaching.classroom import courses
@@ -197,6 +197,27 @@ def test_commands_stay_text_name_no_student_and_go_with_their_author(debriefing)
     expired = room.download()
     assert "--from-literal" not in expired
     assert f"Created ConfigMap {room.clusters.namespace}/•••" in expired
+
+
+def test_the_kind_of_a_custom_resource_names_no_student(debriefing):
+    room = debriefing(teams=1)
+    Enrollment.objects.update(name="Zelda")
+    version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {"type": "object"}}}
+    spec = {"group": "example.com", "scope": "Namespaced", "versions": [version]}
+    definition = {
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": "zelda.example.com"},
+        "spec": spec | {"names": {"plural": "zelda", "kind": "Zelda"}},
+    }
+    resource = {"apiVersion": "example.com/v1", "kind": "Zelda", "metadata": {"name": "first"}}
+    for seconds, obj in ((10, definition), (20, resource)):
+        room.clusters.run_to(seconds)
+        room.clusters.kubectl(1, f"create -f - <<EOF\n{json.dumps(obj)}\nEOF")
+    room.end()
+    page = room.download()
+    assert f"{room.clusters.namespace}/first" in page
+    assert "zelda" not in page.lower()
 
 
 def test_an_outage_has_its_chain_and_each_team_beside_doing_nothing(debriefing):
