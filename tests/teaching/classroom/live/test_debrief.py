@@ -220,6 +220,18 @@ def test_the_kind_of_a_custom_resource_names_no_student(debriefing):
     assert "zelda" not in page.lower()
 
 
+def test_the_results_count_the_same_requests_for_all_teams_and_no_more_failures(debriefing):
+    room = debriefing(OUTAGE)
+    room.clusters.run_to(20)
+    room.kubectl(1, "delete services --all")
+    room.clusters.run_to(75)
+    room.end()
+    rows = rows_of(room).values()
+    (requests,) = {int(row["requests"]) for row in rows}
+    assert requests % room.clusters.board().doing_nothing.unit == 0
+    assert max(int(row["failed_requests"]) for row in rows) <= requests
+
+
 def test_an_outage_has_its_chain_and_each_team_beside_doing_nothing(debriefing):
     room = debriefing(OUTAGE)
     room.clusters.run_to(20)

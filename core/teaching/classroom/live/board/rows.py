@@ -33,7 +33,8 @@ class Row:
     """One team. Times are virtual seconds from the start.
 
     buckets   the users' requests up to the time `counted`, which is as far as this team's counts have arrived
-    failed    their failures up to the time that all teams have counted; show `failed_text`, which is rounded to `unit`
+    requests  their number up to the time that all teams have counted
+    failed    their failures up to that time; show `failed_text`, which is rounded to `unit`
     percent   the share that fails now
     changes   the seconds with a write of a student; `commands` are those with a command
     repaired  the time of the check that passed
@@ -46,6 +47,7 @@ class Row:
     has_users: bool
     buckets: Buckets
     counted: float
+    requests: int
     failed: int
     unit: int
     percent: int
@@ -68,9 +70,14 @@ class Row:
         return self.team.number == DOING_NOTHING and not self.is_kubernetes
 
     @property
+    def requests_rounded(self) -> int:
+        """Rounded like the failures, which could otherwise exceed them."""
+        return self._rounded(self.requests)
+
+    @property
     def failed_rounded(self) -> int:
         """Identical clusters differ a little by chance, so a more exact total would suggest a rank."""
-        return round(self.failed / self.unit) * self.unit
+        return self._rounded(self.failed)
 
     @property
     def failed_text(self) -> str:
@@ -138,6 +145,9 @@ class Row:
             percent=max(1, round(100 * worst)),
         )
         return f"{failures} {activity}"
+
+    def _rounded(self, number: int) -> int:
+        return round(number / self.unit) * self.unit
 
 
 @dataclass(frozen=True, slots=True)
@@ -228,6 +238,7 @@ class _RowBuilder:
 
     def row_of(self, team: Team, series: Series) -> Row:
         counted = min(self.counted, series.counted)
+        compared = min(counted, self.compared)
         buckets = self.expected.compare(series, counted)
         judged = latest(buckets, counted)
         now = judged[-1] if judged else Bucket(0.0, 0.0)
@@ -238,7 +249,8 @@ class _RowBuilder:
             has_users=self.has_users,
             buckets=buckets,
             counted=counted,
-            failed=round(_failed_by(buckets, counted, min(counted, self.compared))),
+            requests=_total(buckets.requests, counted, compared),
+            failed=_total(buckets.failed, counted, compared),
             unit=self.unit,
             percent=failed_percent(Totals(round(now.requests), round(now.failed), 0.0)),
             status=status_of(judged, self.untouched, has_passed=series.repaired is not None),
@@ -250,5 +262,5 @@ class _RowBuilder:
         )
 
 
-def _failed_by(buckets: Buckets, counted: float, seconds: float) -> float:
-    return sum(cut_off(buckets.failed, counted, seconds))
+def _total(numbers: list[float], counted: float, seconds: float) -> int:
+    return round(sum(cut_off(numbers, counted, seconds)))

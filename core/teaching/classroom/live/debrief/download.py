@@ -85,10 +85,10 @@ def debrief_csv(live: LiveDrill) -> str:
 
 
 def _counts(row: Row) -> dict[str, Any]:
+    team = {"team": row.name, "members": row.members}
     if not row.has_users:
-        return {"team": row.name, "members": row.members}
-    requests = round(sum(row.buckets.requests))
-    return {"team": row.name, "members": row.members, "requests": requests, "failed_requests": row.failed_rounded}
+        return team
+    return team | {"requests": row.requests_rounded, "failed_requests": row.failed_rounded}
 
 
 def _times(team: TeamReport) -> dict[str, Any]:
