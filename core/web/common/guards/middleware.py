@@ -85,7 +85,7 @@ def check_permissions(get_response: Callable[[HttpRequest], HttpResponse]) -> Ca
             if not route_policy(found).is_polled:
                 is_working = Permission.WORK in visitor.rights(cluster_in(found))
                 record_seen(visitor.enrollment, visitor.work if is_working else None)
-            if too_many := rate_limits.refusal(visitor):
+            if too_many := rate_limits.student_refusal(visitor):
                 return too_many
         if refused := _refused(request, visitor, found):
             return refused

@@ -11,6 +11,7 @@ from core.kubernetes.apiserver.http.rates import RETRY_AFTER, Rates
 from core.lib.instance.usage import SharedBuckets
 from core.lib.kube.errors import TooManyRequests
 from core.lib.language import marked, tr
+from core.models import AssignmentWork, Cluster
 from core.web.common import read_shares
 from core.web.common.access.visitor import Visitor
 from core.web.common.read_shares import TOO_COSTLY
@@ -43,10 +44,20 @@ class Allowances:
 rates, allowances = Rates(name="page-requests"), Allowances()
 
 
-def refusal(visitor: Visitor) -> HttpResponse | None:
-    """Return a 429 if the student has exceeded the cluster's request rate, or None. Teammates count separately."""
-    bucket = f"member {visitor.member.pk}" if visitor.member else None
-    if visitor.own_cluster is None or rates.allow(visitor.own_cluster, bucket):
+def refusal(work: AssignmentWork) -> HttpResponse | None:
+    """Return a 429 if the student has exceeded the cluster's request rate, or None."""
+    return _rate_refusal(work.cluster)
+
+
+def student_refusal(visitor: Visitor) -> HttpResponse | None:
+    """Like `refusal`, for an assignment or a team. Teammates count separately."""
+    if visitor.member is not None:
+        return _rate_refusal(visitor.own_cluster, f"member {visitor.member.pk}")
+    return refusal(visitor.work) if visitor.work else None
+
+
+def _rate_refusal(cluster: Cluster | None, bucket: str | None = None) -> HttpResponse | None:
+    if cluster is None or rates.allow(cluster, bucket):
         return None
     return HttpResponse(tr(TOO_MANY), "text/plain", TooManyRequests.code, headers={"Retry-After": RETRY_AFTER})
 
