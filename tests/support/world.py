@@ -7,6 +7,7 @@ from typing import Any, ParamSpec, Self
 from unittest.mock import patch
 
 import yaml
+from django.conf import settings
 
 from core.lib.kube.cluster_options import NO_OPTIONS, ClusterOptions
 from core.lib.kube.errors import ApiError
@@ -34,9 +35,14 @@ GENUINE = dict(CONTROL_LOOPS)
 """The control loops of each component, before a test replaces any."""
 
 
+def _key_of(stage: str, wish: Wish) -> str:
+    """A cluster holds the CA of its data folder. With another folder's CA, it would rewrite each `kube-root-ca.crt`."""
+    return f"{stage} {settings.DATA_DIR} {wish}"
+
+
 def newborn_cluster(name: str, clock: ManualClock, wish: Wish) -> Cluster:
     """A cluster in which nothing has happened: its nodes do not know each other, and etcd has no leader."""
-    if (key := f"newborn {wish}") not in _made:
+    if (key := _key_of("newborn", wish)) not in _made:
         cluster = clusters.create(name, **wish, start=START, clock=clock)
         _made[key] = checkpoint.take(cluster, now=START)
         cluster.delete()
@@ -45,7 +51,7 @@ def newborn_cluster(name: str, clock: ManualClock, wish: Wish) -> Cluster:
 
 def settled_cluster(name: str, clock: ManualClock, wish: Wish) -> Cluster:
     """A cluster at the same moment, after its nodes have joined and its control loops have done what there was to do."""
-    if (key := f"settled {wish}") not in _made:
+    if (key := _key_of("settled", wish)) not in _made:
         cluster = newborn_cluster(name, clock, wish)
         with patch.dict(CONTROL_LOOPS, GENUINE):
             Driver(Host(cluster.pk, clock, "test")).drive()
