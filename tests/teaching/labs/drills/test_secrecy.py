@@ -48,6 +48,7 @@ TRIED_SEPARATELY = {
 LIKE_KUBECTL = {
     *("terminal", "workstation", "shell", "kubeconfig", "do-apply", "do-save", "do-deed"),
     *("cluster-check", "cluster-kinds", "cluster-schema"),
+    "team-commands",  # what teammates have typed
     *("do-clock", api.CLOCK, "do-keep", "do-reset", api.RESET, "do-share", "delete", "lab-draft"),
 }
 """They act through the Kubernetes API or on the whole cluster, and respond with a panel or a confirmation."""
@@ -67,6 +68,8 @@ WITHOUT_CLUSTER_STATE = {
     *("check", "kinds", "schema", "nowhere", "nothing-here", "api-docs", "api-openapi"),
     *("open-file", "begin-lab", "begin-script", "export-demo", "showing", "do-showing", "lab-picture"),
     "lab-commands",
+    *("live-drill", "live-invitation", "live-team", "switch-team", "take-team-role"),
+    *("ask-for-help", "watching-status", "watching-notice"),
     *("challenge", "challenge-run", "challenge-panel", "do-challenge"),
     *("learn", "learn-topic", "learn-continue", "learn-step", "next-assignment"),
     *("open-assignment", "wait-for-cluster", "hand-in-assignment", "game-day-runs", "game-day-report", "ballot"),
