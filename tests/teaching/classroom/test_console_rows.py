@@ -1,13 +1,14 @@
 """The console caches its rows, and still shows every change."""
 
 import re
+from unittest import mock
 
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from core.models import AssignmentWork, Component, Course, LabRun
-from core.teaching.classroom import progress
+from core.teaching.classroom import cluster_health, progress
 from core.teaching.classroom.console_rows import render_rows
 from core.teaching.labs.loading.registry import lab_named
 from tests.support.teaching.classroom.students import seat
@@ -41,7 +42,9 @@ def test_a_row_follows_the_time_the_run_and_the_cluster(classroom):
         assert text in html(105)
 
 
-def test_rows_are_in_the_readers_language_and_cost_no_queries(classroom, client):
+def test_rows_are_in_the_readers_language_and_cost_no_queries(classroom, client, monkeypatch):
+    monkeypatch.setattr(cluster_health, "EXAMINED_MAX", 0)  # the next test bounds this cost
+
     def console(language):
         with CaptureQueriesContext(connection) as queries:
             text = client.get("/class/ABCDE/", headers={"HX-Request": "true", "Accept-Language": language}).text
@@ -51,3 +54,11 @@ def test_rows_are_in_the_readers_language_and_cost_no_queries(classroom, client)
     _, queries = console("en")
     seat(classroom, "Bob")
     assert [console("en"), console("de")] == [(2, queries), (0, queries)]
+
+
+def test_one_request_examines_only_a_few_clusters(classroom, client):
+    for number in range(cluster_health.EXAMINED_MAX + 2):
+        seat(classroom, f"Student {number}")
+    with mock.patch.object(cluster_health, "_main_incident", return_value="") as examine:
+        client.get("/class/ABCDE/", headers={"HX-Request": "true"})
+    assert examine.call_count == cluster_health.EXAMINED_MAX
