@@ -18,7 +18,7 @@ from core.teaching.classroom import courses
 from core.teaching.classroom.faults.choices import FaultChoice
 from core.teaching.classroom.live import lifecycle
 from core.teaching.classroom.live.console import views as console_views
-from core.teaching.classroom.live.debrief import diagnosis, navigation
+from core.teaching.classroom.live.debrief import chain, diagnosis, navigation
 from core.teaching.classroom.live.debrief.chain import stored_chain
 from core.teaching.classroom.live.faults.scheduling import add_fault
 from core.teaching.classroom.room import content
@@ -302,6 +302,15 @@ def test_teams_whose_debriefs_open_before_the_chain_share_its_job(debriefing, mo
     step_of(2)
     assert "Running a copy" not in step_of(2)
     assert jobs == {}
+
+
+def test_a_download_waits_for_the_chain_of_another_process(debriefing, monkeypatch):
+    room = debriefing(OUTAGE, teams=1)
+    room.end()
+    monkeypatch.setattr(chain.checks, "submit", lambda *_, **__: None)
+    monkeypatch.setattr(chain.checks, "position", lambda _: None if stored_chain(room.live) else 0)
+    monkeypatch.setattr(chain.background, "sleep", lambda _: chain._store(room.live, room.drill, chain.NO_LINKS))
+    assert chain.wait_for_chain(room.live, room.drill) == chain.NO_LINKS
 
 
 def test_a_stalled_chain_is_tried_again_and_a_failed_one_has_only_its_text(debriefing, monkeypatch):

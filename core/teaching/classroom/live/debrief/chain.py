@@ -3,6 +3,7 @@
 from functools import partial
 from typing import Any
 
+from core import background
 from core.models import Cluster, LiveDrill
 from core.models.cluster_ownership import ownership_of
 from core.models.live_drills import DOING_NOTHING
@@ -17,6 +18,7 @@ from core.teaching.labs.drills.outage_debrief import do_nothing
 from core.teaching.labs.runner import checks
 from core.teaching.labs.runs.class_images import with_class_configmaps
 
+WAIT_SECONDS_MAX = 60
 NO_LINKS: dict[str, Any] = {"times": {}, "links": {}}
 
 
@@ -43,9 +45,13 @@ def request_chain(live: LiveDrill, drill: DrillLab) -> dict[str, Any]:
 
 
 def wait_for_chain(live: LiveDrill, drill: DrillLab) -> dict[str, Any]:
-    """Return the chain after its job has ended, or as it is now if another process runs the job."""
+    """Return the chain after its job has ended. Wait at most `WAIT_SECONDS_MAX` for a job in another process."""
     request_chain(live, drill)
     checks.wait(_job_name(live))
+    for _ in range(WAIT_SECONDS_MAX):
+        if checks.position(_job_name(live)) is None:
+            break
+        background.sleep(1)
     return stored_chain(live)
 
 
