@@ -55,9 +55,12 @@ def past_events(run: ChallengeRun, elapsed: float) -> list[Step]:
     return list(filter(has_happened, due))
 
 
-def deviations_of(run: ChallengeRun) -> Deviations:
-    """Return the deviations of a run that is over."""
-    end, events = end_of(run), events_of(run.experiment)
+def deviations_of(run: ChallengeRun, stopped_at: float = inf) -> Deviations:
+    """Return the deviations of a run that is over, or that an instructor has ended at the virtual time `stopped_at`."""
+    end, events = min(end_of(run), stopped_at), events_of(run.experiment)
+    elapsed = end - run.began
+    is_early = end < end_of(run)
+    overdue = [event for event in events if not is_early or event.at + DELAY_MAX <= elapsed]
     others = [
         entry
         for entry in _entries(run, Intervened)
@@ -67,8 +70,8 @@ def deviations_of(run: ChallengeRun) -> Deviations:
     kept = _kept_targets(run)
     return Deviations(
         helped=tuple(role for role in ManualRole if role.target not in kept),
-        has_changes=bool(others) or _has_other_writes(run),
-        has_missed=past_events(run, end - run.began) != events,
+        has_changes=bool(others) or _has_other_writes(run, end),
+        has_missed=not set(overdue) <= set(past_events(run, elapsed)),
         has_extra_time=any(_is_slowed(run, entry) for entry in _entries(run, ClockSet)),
     )
 
@@ -89,10 +92,10 @@ def _kept_targets(run: ChallengeRun) -> set[str]:
     return set(taken.exclude(healed__lt=end_of(run)).values_list("target", flat=True))
 
 
-def _has_other_writes(run: ChallengeRun) -> bool:
+def _has_other_writes(run: ChallengeRun, end: float) -> bool:
     """The experiment's own requests also count as a person's."""
     writes = run.cluster.revisions.filter(time__gte=run.began, time__lt=end_of(run))
-    scales = sum(event.verb in API_VERBS for event in events_of(run.experiment))
+    scales = sum(event.verb in API_VERBS for event in events_of(run.experiment) if run.began + event.at <= end)
     return writes.filter(SENT_FROM_OUTSIDE).exclude(resource__in=WRITTEN_BY_ROLES).count() > scales
 
 

@@ -10,6 +10,7 @@ from django.urls import reverse
 from core.lib.chaos_mesh.kinds import RESOURCES
 from core.lib.instance.paths import STATIC
 from core.models import ArchivedRun, AssignmentWork, ChallengeRun, Cluster, ClusterObject, LiveDrill
+from core.simulator.engine.injection import chaos
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.classroom import cluster_health
 from core.teaching.classroom.faults.choices import FaultChoice
@@ -203,9 +204,10 @@ def test_it_ends_by_itself_and_the_debrief_compares_the_teams_with_kubernetes(ro
     assert [row["team"] for row in rows] == ["Team 1", "Kubernetes", "Doing nothing"]
 
 
-def test_an_early_end_keeps_later_events_secret_and_reports_other_changes(room):
+@pytest.mark.parametrize("seconds", [5, 30], ids=["before the first event", "after it"])
+def test_an_early_end_keeps_later_events_secret_and_reports_other_changes(room, seconds):
     lifecycle.resume(room.live)
-    room.run(30)
+    room.run(seconds)
     manifest = "{apiVersion: v1, kind: ConfigMap, metadata: {name: extra}}"
     assert room.students[1].post(room.page("do/apply"), {"text": manifest}, headers=HTMX).status_code < 300
     room.run(1)
@@ -214,6 +216,17 @@ def test_an_early_end_keeps_later_events_secret_and_reports_other_changes(room):
     assert "lost power" not in file
     assert "Node lifecycle controller did not act" in file
     assert "not comparable" in file
+
+
+@pytest.mark.parametrize("avoids_events", [False, True])
+def test_a_team_that_avoids_an_event_is_not_comparable(room, avoids_events):
+    lifecycle.resume(room.live)
+    room.run(5)
+    if avoids_events:
+        chaos.stop(room.cluster(1))
+    room.run(55)
+    lifecycle.end(room.live)
+    assert ("not comparable" in words(download(room, "html"))) == avoids_events
 
 
 def test_it_can_end_before_the_clock_has_run(room):

@@ -4,8 +4,9 @@ from dataclasses import asdict, dataclass
 from typing import Any
 
 from core.analysis.readmodel.history import written
-from core.models import ChallengeRun, LabRun, LiveDrill, Team
+from core.models import ChallengeRun, Cluster, LabRun, LiveDrill, Team
 from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
 from core.teaching.classroom.live.board.reading import NOT_BY_TEAM
 from core.teaching.classroom.live.debrief.masking import NameFilter
 from core.teaching.classroom.live.teams import student_teams
@@ -31,7 +32,10 @@ class Write:
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """`write_count` includes the writes that are not stored. `has_other_changes` is about the roles of a challenge."""
+    """`write_count` includes the writes that are not stored.
+
+    `has_other_changes` is true if a team in a challenge went beyond the roles, or avoided an event.
+    """
 
     writes: tuple[Write, ...]
     write_count: int
@@ -73,5 +77,6 @@ def _read_result(cluster_id: int, began: float, student_names: NameFilter) -> di
         writes.append(Write(revision, time - began, event.did, kind, name))
     result = {"writes": [asdict(write) for write in writes], "write_count": rows.count()}
     if challenge_run := ChallengeRun.objects.filter(cluster=cluster_id).first():
-        result["has_other_changes"] = deviations_of(challenge_run).has_changes
+        stopped_at = WallClock().now(Cluster.read(cluster_id))
+        result["has_other_changes"] = not deviations_of(challenge_run, stopped_at).is_same_scenario
     return result
