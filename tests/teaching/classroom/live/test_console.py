@@ -99,6 +99,17 @@ def test_a_class_takes_one_live_drill_at_a_time_and_only_from_its_instructors():
 
 
 @pytest.mark.long
+def test_the_form_offers_the_team_size_that_keeps_the_teams_of_the_class():
+    room = LiveRoom(is_started=False)
+    LiveDrill.objects.update(state=LiveDrill.State.FINISHED, team_size=4)
+    address = f"{NEW}?course={room.course.code}"
+    assert "<option selected>4<" in room.teacher.get(address).text
+    assert "<option selected>1<" in room.teacher.get(f"{address}&team_size=1").text
+    assert "<option selected>3<" in room.teacher.get(NEW).text
+    assert "<option selected>3<" in login("outsider").get(address).text
+
+
+@pytest.mark.long
 def test_a_deleted_upload_does_not_affect_a_prepared_live_drill(wall_clock, settings):
     assert upload(login("owner"), uploaded_drill()).status_code == 302
     room = LiveRoom("own-drill", students=1, is_started=False)

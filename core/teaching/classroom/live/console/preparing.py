@@ -44,6 +44,7 @@ def new_live_drill(request: HtmxHttpRequest) -> HttpResponse:
     values = request.POST or request.GET
     chosen = values.get("exercise")
     context = form_context(request) | {"values": values, "problem": problem}
+    context["previous_team_size"] = _previous_team_size(context["open_classes"], values.get("course"))
     if "all" in values or (chosen and chosen not in outage_names()):
         context["further_exercises"] = exercises.further_exercises(hidden_from(request))
     return render(request, "classroom/live/console/new.html", context, status=400 if problem else 200)
@@ -56,6 +57,7 @@ def form_context(request: HtmxHttpRequest) -> dict[str, Any]:
         "challenges": exercises.offered_challenges(),
         "open_classes": _open_classes(request),
         "team_sizes": TEAM_SIZES,
+        "previous_team_size": "",
         "time_zones": dates.time_zones(),
         "request_key": secrets.token_hex(16),
     }
@@ -64,6 +66,12 @@ def form_context(request: HtmxHttpRequest) -> dict[str, Any]:
 def _open_classes(request: HtmxHttpRequest) -> list[Course]:
     not_ended = Course.objects.filter(closed=None).order_by("-opened")
     return [course for course in not_ended if configures(visitor_of(request), course)]
+
+
+def _previous_team_size(classes: list[Course], code: str | None) -> str:
+    """Students keep their teams only if the next live drill has this size. It is empty for a class's first one."""
+    previous = LiveDrill.objects.filter(course__in=classes, course__code=code).order_by("pk").last()
+    return str(previous.team_size) if previous else ""
 
 
 def _prepare(request: HtmxHttpRequest) -> Course:
