@@ -2,8 +2,10 @@
 
 import re
 import shutil
+from dataclasses import replace
 
 import pytest
+from django.template.loader import render_to_string
 
 from core.models import Assignment, Cluster, Course, LiveDrill, WatchedCommand
 from core.simulator.engine.clock import WallClock
@@ -172,6 +174,21 @@ def test_a_refresh_reloads_the_page_only_when_its_controls_change():
     assert room.teacher.get(room.base, headers=HTMX)["HX-Refresh"]
     LiveDrill.objects.update(state="finished")
     assert room.teacher.get(address, headers=HTMX)["HX-Refresh"]
+
+
+@pytest.mark.long
+def test_a_row_shows_a_passed_check_while_requests_fail():
+    room = LiveRoom(students=1)
+    clusters = LiveClusters(room)
+    clusters.run_to(30)
+    clusters.close()
+    response = room.teacher.get(f"{room.base}live/")
+    assert "Check passed" not in response.text
+    (row,) = response.context["rows"]
+    passed = replace(row, on_board=replace(row.on_board, repaired=20.0))
+    rows = render_to_string("classroom/live/console/rows.html", {"rows": [passed], "course": room.course})
+    assert "fail</strong>" in rows
+    assert "Check passed" in rows
 
 
 @pytest.mark.long
