@@ -30,7 +30,7 @@ SCENE = "act", "line", "problem", "acts", "request", "left_at", "is_off_script",
 TASK = "flags", "is_dropped", "awarded", "exam__ended"
 TIMER = "exam__is_paused", "exam__deadline", "exam__stopped_seconds"
 WORD = "shown", "classroom__frozen", "classroom__course__closed"
-TEAM = "team", "size", "teammates", "live_drill__state"
+TEAM = "team", "size", "teammates", "live_drill__state", "live_drill__debrief__is_solution_shown"
 STUDENT = "enrollment", "enrollment__followers", "invited"
 GRADING = (
     "override",

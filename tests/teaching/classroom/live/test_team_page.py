@@ -6,6 +6,7 @@ from django.test import Client
 from core.models import TeamMember
 from core.teaching.classroom import roster
 from core.teaching.classroom.live import lifecycle, teams
+from core.teaching.classroom.live.debrief import navigation
 from core.teaching.classroom.notices.versions import PageKey, read_versions
 from core.teaching.classroom.room import own_polls
 from tests.support.teaching.classroom.live import LiveRoom
@@ -139,3 +140,10 @@ def test_the_page_follows_a_pause_a_move_and_the_debrief():
     assert "## Diagnosis" not in post_mortem
     assert lab_of(room, 2) in student.get("/me/labs/").text
     assert student.get("/").url == "/me/labs/"
+
+
+def test_the_last_step_of_the_debrief_stops_sending_students_to_the_projector():
+    room = LiveRoom(students=1)
+    lifecycle.end(room.live)
+    assert "team" in changed_parts(room, 1, lambda: navigation.go_to(room.live, "end", "board"))
+    assert "Look at the projector" not in status(room, 1, team=1).text
