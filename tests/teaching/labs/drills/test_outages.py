@@ -203,7 +203,7 @@ def test_continue_leads_to_the_next_outage_that_is_not_solved(client):
     assert second in client.post(reverse("learn-continue"), {"after": first}).url
     solved = [(name, Status.PASSED) for name in (second, third, *others)]
     assert Progress(exam_results=solved[:1]).next_item(first).name == third
-    assert Progress(exam_results=solved).next_item(first).name == Progress().next_item().name
+    assert Progress(exam_results=solved).next_item(first).name == Progress().course.next_item().name
 
 
 def test_outages_change_no_draw_and_are_never_suggested(monkeypatch):
