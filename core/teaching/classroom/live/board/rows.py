@@ -100,7 +100,7 @@ class Row:
             case Status.FAILING if self.percent == 100:
                 return tr("All fail")
             case Status.FAILING:
-                return tr("{percent}% fail", percent=self.percent)
+                return tr("{percent} % fail", percent=self.percent)
             case Status.HEALTHY:
                 return tr("No failures now")
             case Status.RESTORED:
