@@ -5,6 +5,8 @@ from django.db import models
 from core.models.cluster import Cluster
 from core.models.fields import JSONField
 
+STATUS_HELP = "the exit status; null if it is unknown"
+
 
 class StudentCommand(models.Model):
     """A command in the cluster of an assignment. A drill stores its commands as `DrillEvent` rows instead."""
@@ -31,7 +33,7 @@ class UserCommand(models.Model):
     directory = models.TextField(help_text="the working directory")
     files = JSONField(default=dict, help_text="the home files that it names: path → text, or null if it is not stored")
     terminal = models.CharField(max_length=32, blank=True, default="", help_text="identifies the shell that read it")
-    status = models.SmallIntegerField(null=True, blank=True, help_text="the exit status; null if it is unknown")
+    status = models.SmallIntegerField(null=True, blank=True, help_text=STATUS_HELP)
     has_error = models.BooleanField(default=False, help_text="whether it printed an error of kubectl")
     has_input = models.BooleanField(default=False, help_text="whether it read from the keyboard")
     container_lines = JSONField(default=list, blank=True, help_text="the commands typed in a container that it opened")

@@ -6,6 +6,7 @@ from django.db import models
 
 from core.models.classroom import Course, Enrollment
 from core.models.cluster import Cluster
+from core.models.commands import STATUS_HELP
 
 KEPT_DAYS = 14
 KEPT_SECONDS = KEPT_DAYS * 86_400
@@ -24,7 +25,7 @@ class WatchedCommand(models.Model):
     revision = models.BigIntegerField(default=0, help_text="orders it among the API writes")
     text = models.TextField()
     key = models.CharField(max_length=32, default="", help_text="finds it for its further lines, status and output")
-    status = models.SmallIntegerField(null=True, blank=True, help_text="the exit status; null if it is unknown")
+    status = models.SmallIntegerField(null=True, blank=True, help_text=STATUS_HELP)
 
     class Meta:
         indexes = [models.Index(fields=["cluster", "wall"], name="watched_commands_of_cluster")]
