@@ -61,7 +61,7 @@ def test_what_ships_is_translated_completely(home: Path, code: str) -> None:
 
 def test_check_looks_at_the_stage_scripts_too(capsys: pytest.CaptureFixture[str]) -> None:
     call_command("lab", "check", "scripts")
-    assert capsys.readouterr().out == "shipped: OK, 28 demo scripts\n"
+    assert capsys.readouterr().out == "shipped: OK, 29 demo scripts\n"
 
 
 def test_what_is_not_translated_is_shown_in_the_labs_own_words(folder: Path) -> None:

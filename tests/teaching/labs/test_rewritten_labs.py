@@ -80,7 +80,7 @@ def test_a_lab_stays_completed_without_its_cluster(client, rewrite, monkeypatch,
 
 def test_the_upgrade_pins_only_built_in_labs():
     built_in = set(map(registry.lab_name, registry.builtin_folders()))
-    assert migration.released_labs() == built_in - {"admin-node-autoscaling"}
+    assert migration.released_labs() == built_in - {"admin-node-autoscaling", "intro-how-kubernetes-works"}
 
 
 def test_a_submission_of_the_first_release_keeps_its_grade(rewrite):
