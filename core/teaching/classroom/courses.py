@@ -1,8 +1,6 @@
 """Creates, finds, ends and deletes classes."""
 
 import secrets
-from collections.abc import Iterator
-from contextlib import contextmanager
 
 from django.contrib.auth.models import User
 from django.db import transaction
@@ -16,6 +14,7 @@ from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.loop.control import pause
 from core.teaching.classroom import runs
+from core.teaching.classroom.course_lock import locked as locked
 from core.teaching.classroom.live.deletion import delete_live_drill
 from core.teaching.classroom.orphans import delete_orphans
 from core.teaching.classroom.submissions import closing
@@ -48,13 +47,6 @@ def find(code: str) -> Course | None:
 @prepared
 def _with_code(code: str) -> QuerySet[Course]:
     return Course.objects.filter(code=code)
-
-
-@contextmanager
-def locked(course: Course) -> Iterator[Course]:
-    """Yield the class as it is now, in a transaction that excludes other changes. Raises Course.DoesNotExist."""
-    with turn(), transaction.atomic():
-        yield Course.objects.select_for_update().get(pk=course.pk)
 
 
 def close(course: Course) -> None:

@@ -18,7 +18,7 @@ from core.models import Assignment, AssignmentWork, Cluster, TimedFault
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.injection import dispatch, timed_faults
 from core.simulator.faults import UnknownTarget
-from core.teaching.classroom import courses
+from core.teaching.classroom.course_lock import locked
 from core.teaching.classroom.faults.choices import NODE, FaultChoice
 from core.teaching.classroom.faults.outcomes import Outcome
 from core.web.common.errors import REFUSALS, BadRequest
@@ -73,7 +73,7 @@ def apply_choice(
     """Apply a fault from the list now, and to the clusters that start in the next `latecomers` seconds."""
     pending_until = WallClock().wall() + latecomers if latecomers else 0.0
     fault = AssignmentFault(token_hex(8), choice.verb, choice.target, choice.rate, duration, is_hidden, pending_until)
-    with courses.locked(assignment.course):
+    with locked(assignment.course):
         assignment.refresh_from_db(fields=["faults"])
         _store(assignment, [*(status.fault for status in statuses(assignment)), fault])
     outcome = Outcome()
@@ -110,7 +110,7 @@ def apply_pending(work: AssignmentWork) -> None:
 
 def withdraw(assignment: Assignment, key: str) -> None:
     """Keep a fault from further latecomers."""
-    with courses.locked(assignment.course):
+    with locked(assignment.course):
         assignment.refresh_from_db(fields=["faults"])
         faults = [replace(fault, pending_until=0.0) if fault.key == key else fault for fault in _stored(assignment)]
         _store(assignment, faults)
