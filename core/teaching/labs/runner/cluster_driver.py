@@ -85,7 +85,9 @@ class ClusterDriver:
 
     def do_by_hand(self, action: "Action") -> str:
         """Perform an action of a role that is taken over, and return its message. Raises Declined."""
-        from core.analysis.by_hand import BadAction, perform  # few scripts need it, and it would delay the start
+        # Few scripts need these, and they would delay the start.
+        from core.analysis.by_hand.model import BadAction
+        from core.analysis.by_hand.sending import perform
 
         try:
             return perform(self.look(), action, self.client())
