@@ -6,7 +6,6 @@ import pytest
 from django.test import Client
 
 from core.models import Assignment, Cluster, Component, Course, Fault, TimedFault
-from core.simulator.engine.clock import WallClock
 from core.simulator.engine.injection import timed_faults
 from core.teaching.classroom import roster
 from core.teaching.classroom.faults.choices import FaultChoice
@@ -141,10 +140,9 @@ def test_a_latecomer_gets_the_fault_until_the_instructor_withdraws_it(lesson):
 
 
 @pytest.mark.parametrize(("latecomers", "later"), [("", 0), (900, 901)])
-def test_a_fault_does_not_wait_longer_than_the_instructor_asked(lesson, monkeypatch, latecomers, later):
+def test_a_fault_does_not_wait_longer_than_the_instructor_asked(lesson, wall_clock, latecomers, later):
     lesson.do(fault=KILL, latecomers=latecomers)
-    wall = WallClock.wall
-    monkeypatch.setattr(WallClock, "wall", lambda clock: wall(clock) + later)
+    wall_clock.advance(later)
     assert stopped(lesson.join(1)[1]) == []
 
 
