@@ -68,7 +68,7 @@ def test_a_cluster_without_addons_runs_pods_with_volumes_and_explains_what_is_mi
     view = ClusterView.of(world.cluster)
     assert "This cluster has no cloud provider" in str(asked(view, "service/default/web"))
     panel = controllers(view, "cloud-controller-manager")
-    assert [loop.name for loop, _, _ in panel.rows["loops"]] == ["hostpath-provisioner"]
+    assert [loop.name for loop, *_ in panel.rows["loops"]] == ["hostpath-provisioner"]
     assert "This simulated process runs only the add-on controllers" in panel.why.text
 
 

@@ -39,7 +39,7 @@ def view_of(player):
 
 def test_lab_that_names_no_controls_starts_with_none(tmp_path):
     with playing(write_lab(tmp_path)) as player:
-        assert 'data-hidden-controls="clock health find levels timeline panes terminal power scale"' in column(player)
+        assert 'data-hidden-controls="clock health find levels timeline panes terminal power scale by-hand"' in column(player)
 
 
 def test_a_named_control_appears_for_its_step_and_a_listed_one_stays(tmp_path):
@@ -49,9 +49,9 @@ def test_a_named_control_appears_for_its_step_and_a_listed_one_stays(tmp_path):
         "---\nkind: explain\ntitle: Two\n---\nLook at the timeline.\n"
     )
     with playing(folder) as player:
-        assert 'data-hidden-controls="health levels timeline panes terminal power scale"' in column(player)
+        assert 'data-hidden-controls="health levels timeline panes terminal power scale by-hand"' in column(player)
         assert "data-opens-timeline" not in column(player)
-        assert 'data-hidden-controls="clock health levels panes terminal power scale"' in column(player, "next")
+        assert 'data-hidden-controls="clock health levels panes terminal power scale by-hand"' in column(player, "next")
         assert "data-opens-timeline" in column(player)
 
 

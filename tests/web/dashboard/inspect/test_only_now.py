@@ -17,7 +17,7 @@ WHY = {
     "everything": "this list is available only in the live view, but you can open any object in the diagram",
     **dict.fromkeys(("files", "secret-file"), "files are shown only in the live view"),
 } | dict.fromkeys(
-    ("apply", "edit", "delete", "terminal", "moments", "chaos", "predict", "impair", "sharing"),
+    ("apply", "edit", "delete", "terminal", "moments", "chaos", "predict", "impair", "sharing", "by-hand"),
     "you cannot make changes while viewing the past: select Live to return to the present",
 )
 
