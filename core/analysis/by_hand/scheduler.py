@@ -30,11 +30,14 @@ def work(view: ClusterView, gaps: list[Gap]) -> Work:
     """Return an item for each Pod without a node, oldest first."""
     nodes = sorted(view.objects.all("nodes"), key=lambda node: is_control_plane(key_of(node).name))
     pods = ((view.objects.get("pods", *Key.parse(key)), gap) for gap in gaps for key in gap.missing)
-    items = [_item(view, pod, nodes, gap) for pod, gap in pods if pod is not None]
-    return Work(
-        ManualRole.SCHEDULER,
-        tuple(sorted(items, key=lambda item: (item.since, item.subject))),
-    )
+    waiting = [(pod, gap) for pod, gap in pods if pod is not None]
+    waiting.sort(key=lambda pair: _creation_order(pair[0]))
+    return Work(ManualRole.SCHEDULER, tuple(_item(view, pod, nodes, gap) for pod, gap in waiting))
+
+
+def _creation_order(pod: Obj) -> tuple[str, int]:
+    """A timestamp has only seconds, so the order of names would depend on where a second ends."""
+    return pod["metadata"]["creationTimestamp"], int(pod["metadata"]["resourceVersion"])
 
 
 def _item(view: ClusterView, pod: Obj, nodes: list[Obj], gap: Gap) -> WorkItem:
