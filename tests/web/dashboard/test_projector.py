@@ -135,7 +135,9 @@ def scene_problems(page: Page, number: int, viewport: str) -> list[str]:
     expect(page.locator("#inspector h2"), name).to_have_count(int(bool(scene["opens"])))
     if scene["level"] in MATRICES:
         expect(page.locator("#matrix td, #matrix-note:not(:empty)").first, name).to_be_visible()
-    if "/" in scene["parts"]:
+    if scene["parts"].startswith("by-hand/"):
+        expect(page.locator("section.by-hand"), name).to_be_visible()
+    elif "/" in scene["parts"]:
         expect(page.locator("#part .part-card").first, name).to_be_visible()
     if viewport != "phone":
         if scene["highlight"]:
