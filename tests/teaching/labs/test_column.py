@@ -39,7 +39,8 @@ def view_of(player):
 
 def test_lab_that_names_no_controls_starts_with_none(tmp_path):
     with playing(write_lab(tmp_path)) as player:
-        assert 'data-hidden-controls="clock health find levels timeline panes terminal power scale by-hand"' in column(player)
+        hidden = "clock health find levels timeline panes terminal power scale by-hand"
+        assert f'data-hidden-controls="{hidden}"' in column(player)
 
 
 def test_a_named_control_appears_for_its_step_and_a_listed_one_stays(tmp_path):
