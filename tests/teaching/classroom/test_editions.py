@@ -170,7 +170,7 @@ def test_a_model_repair_of_the_assigned_release_still_passes():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("commit", "count"), list(zip(ARCHIVED, (12, 97, 176, 196, 196, 205), strict=True)))
+@pytest.mark.parametrize(("commit", "count"), list(zip(ARCHIVED, (12, 97, 176, 196, 196, 205, 211), strict=True)))
 def test_every_released_exercise_loads(commit, count):
     labs = [lab_named(name, edition=commit) for name in registry.pinned_folders(commit)]
     assert len(labs) == count
