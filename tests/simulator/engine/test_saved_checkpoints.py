@@ -23,6 +23,7 @@ class Moment:
     revision: int
     why: str = Why.TIME
     size: int = 1000
+    about: str = ""
 
 
 def left(moments, **more):
@@ -57,9 +58,16 @@ def test_what_somebody_asked_for_stays():
 
 
 def test_there_is_a_bound_in_bytes_but_the_first_and_the_newest_stay():
-    moments = [Moment(revision, Why.ASKED, 400) for revision in range(10)]
+    moments = [Moment(revision, Why.ASKED, 400, "a step") for revision in range(10)]
     assert left(moments, bytes_max=1200) == [0, 8, 9]
     assert left(moments, bytes_max=1) == [0, 9]
+
+
+def test_the_bound_takes_automatic_checkpoints_first_and_never_those_that_a_person_saved():
+    by_hand, of_step = Moment(100, Why.ASKED), Moment(200, Why.ASKED, about="a step")
+    moments = [Moment(0), by_hand, of_step, Moment(300, Why.FAULT), Moment(400)]
+    assert left(moments, bytes_max=4000) == [0, 100, 200, 400]
+    assert left(moments, bytes_max=1) == [0, 100, 400]
 
 
 @pytest.fixture
@@ -83,6 +91,14 @@ class TestMoments:
         reset(world.cluster, opened(saved))
         assert pods(world.cluster) == {"web"}
         assert SavedCheckpoint.objects.get().about == "the lesson"
+
+    def test_a_person_is_refused_a_checkpoint_beyond_the_limit(self, world, monkeypatch):
+        keep(world.cluster, Why.ASKED, "a step")
+        monkeypatch.setattr(checkpoints, "BY_HAND_MAX", 1)
+        checkpoints.keep_by_hand(world.cluster)
+        with pytest.raises(NothingToDo, match="fork or export it instead"):
+            checkpoints.keep_by_hand(world.cluster)
+        assert SavedCheckpoint.objects.count() == 2
 
     def test_only_the_recent_past_comes_with_it(self, world, monkeypatch):
         monkeypatch.setattr(checkpoints, "PAST", 20)

@@ -12,12 +12,13 @@ from itertools import pairwise
 from math import inf
 from typing import Protocol, TypeVar
 
-from django.db.models import Max, QuerySet
+from django.db.models import Max, QuerySet, Sum
 
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.kubernetes.client import Agenda, Reconciler
 from core.lib.kube.pods import phase_of
 from core.lib.kube.resources import CHATTER
+from core.lib.language import noted
 from core.models import Cluster, Revision, SavedCheckpoint
 from core.models.cluster import REPORT_EVERY
 from core.models.store import store
@@ -26,6 +27,7 @@ from core.simulator.engine.history.clusterfile import Header, read, write
 from core.simulator.engine.history.skips import active_skip
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, take
 from core.simulator.engine.lifecycle.upgrade_nodes import upgrade_nodes
+from core.simulator.faults import NothingToDo
 
 Why = SavedCheckpoint.Why
 
@@ -35,8 +37,14 @@ REST = 5.0  # virtual seconds without news, after which a new cluster has come t
 AFTER_CHANGE = 2.0  # virtual seconds
 APART = 8  # of checkpoints that old, neighbours may be this part of their age apart
 BYTES_MAX = 32 * 1024 * 1024  # of one cluster
+BY_HAND_MAX = (
+    BYTES_MAX // 2
+)  # of the checkpoints that a person saves, so that those before a fault or a reset have room
 ABOUT_MAX = 200  # characters
 HEARTBEATS = CHATTER | {"nodes"}
+FULL = noted(
+    "the checkpoints that you saved of this cluster take {size} MiB, which is the limit; fork or export it instead"
+)
 
 
 class Kept(Protocol):
@@ -49,6 +57,10 @@ class Kept(Protocol):
     @property
     def why(self) -> str:
         """What it was made for."""
+
+    @property
+    def about(self) -> str:
+        """The fault, step or scene that it precedes. Empty if a person saved it."""
 
     @property
     def size(self) -> int:
@@ -79,6 +91,14 @@ def keep(cluster: Cluster, why: Why, about: str = "", *, found: Checkpoint | Non
         if gone := [each.pk for each in surplus(list(stored))]:
             SavedCheckpoint.objects.filter(pk__in=gone).delete()
     return saved
+
+
+def keep_by_hand(cluster: Cluster) -> SavedCheckpoint:
+    """Save a checkpoint that stays as long as the cluster does. Raises NothingToDo if those have reached their limit."""
+    by_hand = SavedCheckpoint.objects.filter(cluster=cluster, why=Why.ASKED, about="")
+    if by_hand.aggregate(size=Sum("size", default=0))["size"] >= BY_HAND_MAX:
+        raise NothingToDo(FULL.format(size=BY_HAND_MAX // 2**20))
+    return keep(cluster, Why.ASKED)
 
 
 def follow(agenda: Agenda[Reconciler], cache: WatchCache, now: Callable[[], float], phase: float = 0.0) -> None:
@@ -163,17 +183,19 @@ def opened(saved: SavedCheckpoint) -> Checkpoint:
 
 
 def surplus(kept: Sequence[K], bytes_max: int = BYTES_MAX) -> list[K]:
-    """Which to let go of, given all in the order they were made.
+    """Return the checkpoints to delete, given all in the order in which they were saved.
 
-    The older, the farther apart, counted in revisions: a quiet cluster keeps its checkpoints longer. The first stays,
-    and what somebody asked for, as long as there is room; the newest always.
+    Older ones are farther apart, counted in revisions, so a quiet cluster keeps its checkpoints longer. Above
+    `bytes_max`, automatic ones go first, and then those of exercises. The first, the newest and a person's always stay.
     """
     left, gone = list(kept[:1]), list[K]()
     for one, after in pairwise(kept[1:]):
         gap, age = after.revision - left[-1].revision, kept[-1].revision - one.revision
         (gone if one.why != Why.ASKED and gap * APART <= age else left).append(one)
     room = bytes_max - sum(one.size for one in (*left, *kept[1:][-1:]))
-    for one in left[1:]:
+    automatic = [one for one in left[1:] if one.why != Why.ASKED]
+    of_exercises = [one for one in left[1:] if one.why == Why.ASKED and one.about]
+    for one in (*automatic, *of_exercises):
         if room >= 0:
             break
         room += one.size

@@ -17,7 +17,7 @@ from django.views.decorators.http import require_POST
 from django_htmx.http import HttpResponseClientRedirect, reswap
 
 from core.lib.language import retold, tr
-from core.models import Cluster, SavedCheckpoint
+from core.models import Cluster
 from core.simulator.engine.history import checkpoints, forks
 from core.terminal.kubectl.client import Client
 from core.terminal.kubectl.object_actions import ACTIONS
@@ -104,7 +104,7 @@ def fork(request: HtmxHttpRequest, name: str) -> HttpResponse:
 def keep(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Save a checkpoint."""
     cluster = cluster_named(name)
-    checkpoints.keep(cluster, SavedCheckpoint.Why.ASKED)
+    checkpoints.keep_by_hand(cluster)
     return said(changed(request, cluster), tr("checkpoint saved"))
 
 
