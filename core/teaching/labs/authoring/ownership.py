@@ -28,7 +28,7 @@ def install_as(user: User | None, file: IO[bytes], file_name: str, add_demos: up
             Upload.objects.get_or_create(name=name, defaults={"teacher": user, "is_private": True})
     _check_role(user, name)
     try:
-        return uploads.install(file, file_name, may_delete=user is None, add_demos=add_demos)
+        return uploads.install(file, file_name, add_demos=add_demos)
     finally:
         _release_if_gone(name)
 

@@ -59,7 +59,7 @@ def name_of(file_name: str) -> str:
     return re.sub(r"[^a-z0-9]+", "-", stem.lower()).strip("-")[:NAME_MAX] or "labs"
 
 
-def install(file: IO[bytes], name: str, *, may_delete: bool = True, add_demos: AddDemos = None) -> list[Lab]:
+def install(file: IO[bytes], name: str, *, add_demos: AddDemos = None) -> list[Lab]:
     """Keep the labs and demos of the zip called `name`, and replace those of an earlier zip of that name.
 
     Raises BadPack, or OSError if the data folder cannot be written. In both cases the earlier labs stay.
@@ -74,7 +74,7 @@ def install(file: IO[bytes], name: str, *, may_delete: bool = True, add_demos: A
         before = {PLACE.sub("", path.parent.name) for path in (uploads_folder() / name).glob(f"*/{CARD}")}
         lost = before - {lab.name for lab in labs}
         lost |= set(map(script_name, scripts_in(uploads_folder() / name))) - set(map(script_name, scripts_in(fresh)))
-        if (lost and not may_delete) or (before and not labs):
+        if lost:
             raise BadPack(WOULD_DELETE.format(labs=", ".join(sorted(lost)), name=name))
         there = [*({*lab_catalog().labs, *drill_catalog().labs} - before), *(lab.name for lab in labs)]
         if taken := {lab.name for lab in labs if there.count(lab.name) > 1}:

@@ -160,6 +160,13 @@ def test_demo_does_not_replace_labs(client):
     assert "would delete mine" in upload(client, {"a.txt": SCRIPT}).text
 
 
+def test_zip_of_the_same_name_deletes_no_lab_on_a_server_without_logins(client):
+    upload(client, SOUND)
+    unrelated = {path.replace("mine", "other"): text for path, text in SOUND.items()}
+    assert "would delete mine" in upload(client, unrelated).text
+    assert "mine" in lab_names()
+
+
 def test_private_demo_does_not_hide_another_numbered_one(settings):
     settings.IS_SHARED = True
     first, second = login("grace"), login("colleague")
