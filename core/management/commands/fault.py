@@ -35,7 +35,8 @@ class Command(ClusterCommand):
             "`50-500/2m` or a spike such as `800/30s,50`; for `exhaust` and "
             "`relieve`, `memory`, `disk` or `pids`; for `switch`, `iptables` or `userspace`; for `drop`, the resource "
             "whose next watch event is dropped, such as `pods`; for `split`, groups such as `etcd-0,etcd-1`; for `clear`, "
-            "a kind of fault and a peer; for `fail-create`, a zone; for `fail-join`, a machine image; and: "
+            "a kind of fault and a peer; for `fail-create`, a zone; for `fail-join`, a machine image; "
+            "for `drain`, `force` or `stop`; and: "
             + "; ".join(each.usage for each in IMPAIRMENTS.values()).replace("%", "%%"),
         )
 

@@ -143,3 +143,30 @@ def test_an_annotation_that_somebody_wrote_by_hand_drains_nothing(world: World, 
     world.run(10)
     assert Drain.of(world.get("nodes", "", "worker-1")) is None
     assert len(world.all("pods")) == 2
+
+
+def test_a_drain_names_the_pods_that_it_would_delete_for_good_and_changes_nothing(world):
+    scratch = make_pod("scratch").on("worker-1").obj()
+    scratch["spec"]["volumes"] = [{"name": "work", "emptyDir": {}}]
+    world.create("pods", scratch)
+    with pytest.raises(NothingToDo) as refusal:
+        do(world.cluster, "drain", "node/worker-1")
+    assert "no controller would replace default/a, default/b, default/scratch;" in str(refusal.value)
+    assert "the emptyDir data of default/scratch would be deleted;" in str(refusal.value)
+    world.run(40)
+    assert len(world.all("pods", "default")) == 3
+    assert not world.get("nodes", "", "worker-1")["spec"].get("unschedulable")
+
+
+def test_a_forced_drain_deletes_them(world):
+    assert do(world.cluster, "drain", "node/worker-1", "force") == "worker-1 is cordoned; 2 Pods are being evicted"
+
+
+def test_a_node_without_such_pods_needs_no_force(world):
+    assert do(world.cluster, "drain", "node/worker-2") == "worker-2 is cordoned; it has no Pods to evict"
+
+
+def test_a_misspelled_argument_starts_no_drain(world):
+    with pytest.raises(NothingToDo, match="drain has no argument stpo"):
+        do(world.cluster, "drain", "node/worker-2", "stpo")
+    assert not world.get("nodes", "", "worker-2")["spec"].get("unschedulable")

@@ -24,7 +24,7 @@ from core.kubernetes.client.calls import eviction
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.etcd import Transaction
 from core.lib.kube.errors import ApiError, NotFound
-from core.lib.kube.objects import Obj, annotations_of, is_deleting, key_of
+from core.lib.kube.objects import Obj, annotations_of, controller_of, is_deleting, key_of
 from core.lib.kube.pods import is_awaited, node_of
 from core.lib.kube.requests import ADMIN, BY_INSTRUCTOR, PatchType, Request
 from core.lib.language import noted, noted_n
@@ -37,6 +37,8 @@ CORDONED = noted("{node} is cordoned")
 EMPTY = noted("it has no Pods to evict")
 GIVEN_UP = noted("the drain of {node} was canceled; the node stays cordoned")
 NOT_DRAINED = noted("{node} is not being drained")
+NO_CONTROLLER = noted("no controller would replace {pods}")
+LOCAL_DATA = noted("the emptyDir data of {pods} would be deleted")
 
 Execute = Callable[[Sequence[Request]], Sequence[Obj | ApiError]]
 
@@ -177,6 +179,25 @@ def evict_pods(execute: Execute, pods: Sequence[Obj]) -> dict[str, str]:
 def is_evictable(pod: Obj) -> bool:
     """Whether it runs, and something else than its node decides where."""
     return is_awaited(pod) and not is_deleting(pod)
+
+
+def is_not_replaced(pod: Obj) -> bool:
+    """Return whether a drain evicts the Pod, and no controller creates another."""
+    return is_evictable(pod) and controller_of(pod) is None
+
+
+def loses_data(pod: Obj) -> bool:
+    """Return whether a drain evicts the Pod, and so deletes an `emptyDir` volume."""
+    return is_evictable(pod) and any("emptyDir" in volume for volume in pod["spec"].get("volumes") or ())
+
+
+def losses(pods: Sequence[Obj]) -> list[str]:
+    """Return a phrase for each kind of loss that evicting `pods` causes, with the names of the Pods."""
+    phrases = []
+    for is_affected, loss in ((is_not_replaced, NO_CONTROLLER), (loses_data, LOCAL_DATA)):
+        if names := [str(key_of(pod)) for pod in pods if is_affected(pod)]:
+            phrases.append(loss.format(pods=", ".join(names)))
+    return phrases
 
 
 def held_up(node: str, stays: Mapping[str, str], by: str = "") -> DrainChanged:

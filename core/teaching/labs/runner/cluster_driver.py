@@ -133,7 +133,9 @@ class ClusterDriver:
             raise Declined(str(error)) from None
 
     def act(self, verb: str, *ends: str) -> str:
-        """Apply a fault verb as the dashboard does. Raises NothingToDo or UnknownTarget."""
+        """Apply a fault verb of a script. Raises NothingToDo or UnknownTarget."""
+        if verb == dispatch.DRAIN and len(ends) == 1:  # an exercise must go on, whatever Pods the learner has added
+            ends = (*ends, dispatch.FORCE)
         return dispatch.do(self.cluster, verb, *ends, by=self.login)
 
     def pace(self, speed: float) -> None:

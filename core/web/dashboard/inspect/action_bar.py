@@ -19,6 +19,7 @@ BREAK = {
 }
 MANAGE = {
     "drain": marked("Cordons the node and evicts its Pods."),
+    "drain force": marked("Also deletes Pods that have no controller, and the data in emptyDir volumes."),
     "add": marked("Joins another machine to the cluster."),
     "remove": marked("Takes it out of etcd, which can change the quorum."),
     "replicate": marked("Starts a second process that waits for the Lease."),

@@ -132,6 +132,15 @@ def test_wires_can_be_cut_and_joined() -> None:
     assert [act.text for act in acts(cut)][2:4] == ["Reconnect to apiserver", "Reconnect to worker-2"]
 
 
+def test_a_forced_drain_is_offered_only_where_a_drain_would_refuse():
+    def drains(*pods):
+        found = facts.read(scene(make_node("worker-1").obj(), *pods), "worker-1")
+        return [(act.text, act.peer) for act in acts(found) if act.verb == "drain"]
+
+    assert drains() == [("Drain", "")]
+    assert drains(make_pod("bare").on("worker-1").obj()) == [("Drain", ""), ("Force drain", "force")]
+
+
 def test_what_it_lacks_is_taken_and_given_back_by_click() -> None:
     short = {"kind": "exhaust", "target": "node/worker-1", "peer": "disk", "since": NOW}
     found = facts.read(scene(make_node("worker-1").obj(), faults=[short]), "worker-1")

@@ -8,7 +8,7 @@ from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.kube.pods import is_finished
 from core.lib.kube.requests import DRY_RUN, PatchType
 from core.lib.kube.resources import resource
-from core.simulator.engine.injection.node_drain import is_evictable
+from core.simulator.engine.injection.node_drain import is_evictable, is_not_replaced, loses_data
 from core.terminal.kubectl.cli.invocation import Failed, Invocation, Notice, Output
 from core.terminal.kubectl.cli.output import SUFFIXES, dry_run, report, send_patch
 from core.terminal.kubectl.cli.verbs.wait import WEEK, find
@@ -30,12 +30,12 @@ OBSTACLES: dict[str, tuple[Callable[[Obj], bool], str, str]] = {
         "ignoring DaemonSet-managed Pods",
     ),
     "delete-emptydir-data": (
-        lambda pod: is_evictable(pod) and any("emptyDir" in volume for volume in pod["spec"].get("volumes") or ()),
+        loses_data,
         "cannot delete Pods with local storage (use --delete-emptydir-data to override)",
         "",
     ),
     "force": (
-        lambda pod: is_evictable(pod) and controller_of(pod) is None,
+        is_not_replaced,
         "cannot delete Pods that declare no controller (use --force to override)",
         "deleting Pods that declare no controller",
     ),

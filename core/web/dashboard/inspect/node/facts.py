@@ -16,7 +16,7 @@ from core.lib.kube.pods import held_by, is_finished
 from core.lib.kube.quantities import Amounts, increase, milli, whole
 from core.lib.language import marked, tr
 from core.models import SHORTAGE
-from core.simulator.engine.injection.node_drain import Drain
+from core.simulator.engine.injection.node_drain import Drain, losses
 from core.web.dashboard.inspect.node.conditions import NO_TURNS, VERSIONS, Turns, turns
 from core.web.dashboard.inspect.node.plans import NO_PLANS, Plans, plans
 from core.web.dashboard.inspect.pod.brief import Brief, brief
@@ -63,6 +63,7 @@ class Node:
     neighbours   the machines of the other nodes
     newcomer     the name of the next node
     drain        what somebody wants who drains it, and who stays for now
+    needs_force  a drain would delete Pods without a controller, or emptyDir data
     """
 
     name: str
@@ -86,6 +87,7 @@ class Node:
     version: str = ""
     newcomer: str = ""
     drain: Drain | None = None
+    needs_force: bool = False
 
 
 def find_node(view: ClusterView, name: str) -> Obj | None:
@@ -129,6 +131,7 @@ def read(view: ClusterView, name: str) -> Node:
         version=(found.get("status") or {}).get("nodeInfo", {}).get("kubeletVersion", ""),
         newcomer=newcomer(view),
         drain=Drain.of(found),
+        needs_force=bool(losses(pods)),
     )
 
 

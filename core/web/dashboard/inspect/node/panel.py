@@ -6,7 +6,7 @@ from core.analysis.readmodel.cluster_view import ClusterView, Part
 from core.journal.terms import term
 from core.lib.kube.controlplane import is_control_plane
 from core.lib.language import marked, tr, trc
-from core.simulator.engine.injection.dispatch import STOP
+from core.simulator.engine.injection.dispatch import FORCE, STOP
 from core.web.dashboard.inspect.component import words as components
 from core.web.dashboard.inspect.hands import hands
 from core.web.dashboard.inspect.impairments import degradable
@@ -67,8 +67,7 @@ def acts(found: facts.Node) -> tuple[Act, ...]:
     target = found.machine.target
     joins = (Act("heal", target, end, tr("Reconnect to {peer}", peer=end.removeprefix("node/"))) for end in found.cuts)
     cut = () if APISERVER in found.cuts else (_partition(target, APISERVER),)
-    empty = Act("drain", target, STOP, tr("Stop draining")) if found.drain else Act("drain", target, label=tr("Drain"))
-    leave = empty, Act("terminate", target, label=tr("Terminate instance"))
+    leave = *_drains(found, target), Act("terminate", target, label=tr("Terminate instance"))
     lacks = (
         Act("relieve", target, name, tr(give)) if name in found.taken else Act("exhaust", target, name, tr(take))
         for name, (take, give) in RESOURCES.items()
@@ -77,6 +76,15 @@ def acts(found: facts.Node) -> tuple[Act, ...]:
     if found.machine.runs:
         buttons.extend(lacks)
     return tuple(buttons)
+
+
+def _drains(found: facts.Node, target: str) -> list[Act]:
+    if found.drain:
+        return [Act("drain", target, STOP, tr("Stop draining"))]
+    drains = [Act("drain", target, label=tr("Drain"))]
+    if found.needs_force:
+        drains.append(Act("drain", target, FORCE, tr("Force drain")))
+    return drains
 
 
 def another(name: str) -> Act:
