@@ -171,7 +171,16 @@ def row_figures(row: Row) -> tuple[str, str, str]:
 
 
 def cell(row: Row) -> Cell:
-    """Return the row's result in a few words."""
+    """Return the row's result in a few words. Lost data comes first, because it is worse than any outage."""
+    result = _availability(row)
+    if not row.lost_data:
+        return result
+    text = tr("data loss in {workloads}", workloads=", ".join(map(label_of, row.lost_data)))
+    has_other_harm = row.blockers or row.figures.failed or row.figures.is_ongoing
+    return Cell(result.figure, f"{text}; {result.text}" if has_other_harm else text, "bad")
+
+
+def _availability(row: Row) -> Cell:
     reason = retold(row.reason)
     outage = duration(row.figures) if row.figures.outage_s else ""
     match row.verdict:

@@ -4,7 +4,7 @@ Sentences are stored in English (`noted`), and translated when they are shown (`
 `namespace/name`, and a workload as `Kind/namespace/name`. Times are virtual seconds since the start of the fault.
 """
 
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from enum import StrEnum
 from typing import Any, Self
 
@@ -159,7 +159,7 @@ class Row:
 
     `title` names the fault, and `target_title` names it with its target. `reason` explains a verdict that the figures
     do not explain. `images` need a description before the row can be judged. `blockers` prevent a drain or a
-    rollout. `workloads` had a part in an outage or a block, for any target.
+    rollout. `workloads` had a part in an outage or a block, and `lost_data` lost their data, for any target.
     """
 
     fault: str
@@ -178,6 +178,7 @@ class Row:
     advice: tuple[Advice, ...] = ()
     unjudged: tuple[str, ...] = ()  # why some targets were not judged, or could do worse than their figures
     workloads: tuple[str, ...] = ()
+    lost_data: tuple[str, ...] = ()
 
     @property
     def is_judged(self) -> bool:
@@ -215,7 +216,10 @@ class Finding:
 
 @dataclass(frozen=True, slots=True)
 class Objective:
-    """Limits for every row. An entry of `faults` replaces them for that fault. A row with a limit must be judged."""
+    """Limits for every row. An entry of `faults` replaces them for that fault. A row with a limit must be judged.
+
+    No limit allows lost data, so it misses the objective in every run, even in one that has no limit.
+    """
 
     max_outage_s: float | None = None
     max_failed: int | None = None
@@ -224,7 +228,8 @@ class Objective:
 
     def missed(self, report: "Report") -> list[Row]:
         """Return the rows that miss the objective."""
-        return [row for row in report.rows if self._is_missed_by(row, report.options.rate)]
+        rows = [row for row in report.rows if row.lost_data or self._is_missed_by(row, report.options.rate)]
+        return rows + [row for row in report.extra_rows if row.lost_data]
 
     def is_met(self, report: "Report") -> bool:
         """Return whether the report has a judged row and no untested workload, and no row misses the objective."""
@@ -288,7 +293,7 @@ class Report:
     start_incident: Incident | None = None
     digest: dict[str, dict[str, str]] = field(default_factory=dict)
     findings: tuple[Finding, ...] | None = None  # worst first; None in a report of an earlier release
-    extra_rows: tuple[Row, ...] = ()  # the worst placement and the drain of all nodes; no objective counts them
+    extra_rows: tuple[Row, ...] = ()  # the worst placement and the drain of all nodes; they have no limits
     start_fix: StartFix | None = None
     has_calculated_failures: bool = False  # of assumed calls or lost majorities, which a replay does not show
 
@@ -306,4 +311,16 @@ class Report:
             report: Self = decoded({name: value for name, value in data.items() if name != "version"}, cls)
         except (TypeError, RecursionError) as error:
             raise ValueError(f"not a resilience report: {error}") from None
-        return report
+        return report._with_lost_data()
+
+    def _with_lost_data(self) -> Self:
+        """Fill `Row.lost_data` from the findings, where a release before 0.7.0 stored it."""
+        if any(row.lost_data for row in (*self.rows, *self.extra_rows)):
+            return self
+        losses = [each for each in self.findings or () if each.impact == Impact.DATA_LOSS]
+
+        def filled(row: Row) -> Row:
+            workloads = {each.workload for each in losses if row.fault in each.faults}
+            return replace(row, lost_data=tuple(sorted(workloads)))
+
+        return replace(self, rows=tuple(map(filled, self.rows)), extra_rows=tuple(map(filled, self.extra_rows)))

@@ -51,6 +51,7 @@ def row_of(fault: Fault, application: Application, runs: Sequence[tuple[Target, 
         unjudged=tuple(dict.fromkeys(reason for row in rows for reason in row.unjudged)),
         targets={row.target: row.figures for row in rows if row.is_judged},
         workloads=tuple(sorted({name for row in rows for name in row.workloads})),
+        lost_data=tuple(sorted({name for _, measured in runs for name in measured.lost_data} - application.unrelated)),
     )
 
 

@@ -201,7 +201,7 @@ def test_findings_come_first_and_share_their_patch(run, capsys):
     output = capsys.readouterr().out
     assert output.startswith("3 findings in 2 workloads.\n")
     assert FINDINGS in output
-    assert "no objective:\ndrain-all " in output
+    assert "only if they lose data:\ndrain-all " in output
     assert {path.name: path.read_text() for path in Path("out").iterdir()} == {"1.patch": DIFF}
 
 
@@ -289,7 +289,29 @@ def test_a_row_leaves_out_a_figure_that_understates_another_target():
     assert {"node 0 360 s 0 s Node:", "node 0 failed in 360 s (unchanged)"} <= set(piped)
 
 
-def test_a_met_objective_says_that_it_ignores_lost_data(run, capsys):
-    finding = replace(SINGLE, impact=Impact.DATA_LOSS, text="db has no volume.")
-    assert run("--max-outage 60", rows=(NODE,), findings=(finding,)) == 0
-    assert capsys.readouterr().out.endswith("Objectives ignore lost data: db has no volume.\nThe objective is met.\n")
+LOSS = replace(NODE, lost_data=("Deployment/default/db",))
+
+
+@pytest.mark.parametrize("line", ["--max-outage 60", "--max-failed 500", "--max-failed 50%", "--max-outage drain=0"])
+@pytest.mark.parametrize("fields", [{"rows": (DRAIN, LOSS)}, {"rows": (DRAIN,), "extra_rows": (LOSS,)}])
+def test_lost_data_misses_every_objective(run, capsys, line, fields):
+    assert run(line, **fields) == 1
+    assert "The objective is missed.\n  node: data loss, 100 failed in 45 s\n" in capsys.readouterr().out
+
+
+def test_every_format_names_lost_data(run, capsys):
+    Path("earlier.json").write_text(json.dumps(replace(WITH_FINDINGS, rows=(NODE,)).to_json()))
+    assert run("--max-outage 60 --json --html report.html --compare earlier.json", rows=(LOSS,)) == 1
+    output = capsys.readouterr()
+    assert json.loads(output.out)["rows"][0]["lost_data"] == ["Deployment/default/db"]
+    assert "100 failed in 45 s -> data loss, 100 failed in 45 s" in output.err
+    assert "data loss in Deployment db" in Path("report.html").read_text()
+    assert "data loss in Deployment db" in table_row(LOSS)
+
+
+def test_a_report_of_an_earlier_release_has_its_lost_data_in_the_findings():
+    finding = replace(SINGLE, workload="Deployment/default/db", impact=Impact.DATA_LOSS, faults=("node",))
+    stored = replace(WITH_FINDINGS, rows=(DRAIN, NODE), findings=(finding,)).to_json()
+    for row in stored["rows"]:
+        del row["lost_data"]
+    assert Report.from_json(stored).rows == (DRAIN, LOSS)

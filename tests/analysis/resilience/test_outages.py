@@ -7,7 +7,7 @@ from core.analysis.resilience.faults.registry import FAULTS
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.run import Measurement, measure
 from core.analysis.resilience.measuring.survey import survey
-from core.analysis.resilience.results import FIRST_BASELINE, Options, Verdict
+from core.analysis.resilience.results import FIRST_BASELINE, Objective, Options, Report, Verdict
 from core.analysis.resilience.verdicts import row_of
 from tests.support.analysis.resilience.designs import DISK
 from tests.support.analysis.resilience.objects import GRACEFUL, PROBE, WEB, manifests, service, workload
@@ -55,6 +55,14 @@ def test_a_store_that_loses_the_data_of_a_member_does_not_pass(image, volume, fa
     row, _ = run(members(image, 3, volume), fault)
     assert row.verdict == Verdict.NOT_JUDGED
     assert row.reason.startswith("A member of StatefulSet db loses its data")
+
+
+@pytest.mark.parametrize("fault", ["drain", "rollout"])
+def test_a_short_outage_that_loses_the_only_copy_misses_the_objective(fault):
+    row, _ = run(members("postgres", 1, {"emptyDir": {}}), fault)
+    assert row.figures.outage_s < 120
+    assert not Objective(max_outage_s=120).is_met(Report(Options(), rows=(row,)))
+    assert row.lost_data == (MEMBERS,)
 
 
 def test_two_members_lose_their_majority_and_their_requests():

@@ -125,7 +125,7 @@ def test_a_finding_is_gone_only_if_the_later_run_could_have_shown_it(changes, la
 def test_the_file_has_the_findings_then_each_patch_once_and_then_the_faults():
     page = html(WITH_FINDINGS)
     texts = ["db is pinned.", "web.yaml:6:", "outage, worst placement", "A third fails", "+  replicas: 3"]
-    texts += ["does not recover", "toward no objective", "All nodes are drained"]
+    texts += ["does not recover", "only if they lose data", "All nodes are drained"]
     assert sorted(texts, key=page.index) == texts
     assert page.count("+  replicas: 3") == 1
 

@@ -46,7 +46,7 @@ def report_lines(
     if report.rows:
         yield from ("", HEADER, *map(table_row, report.rows))
     if report.extra_rows:
-        yield from ("", "These runs count toward no objective:", *map(table_row, report.extra_rows))
+        yield from ("", "These runs miss an objective only if they lose data:", *map(table_row, report.extra_rows))
     if is_piped and (endless := [row for row in report.rows if row.is_judged and row.figures.is_ongoing]):
         yield from ("", "Outages without an end, measured until the end of the run:")
         yield from (table_row(row, in_seconds=True) for row in endless)
@@ -112,8 +112,6 @@ def _timelines(report: Report) -> Iterator[str]:
 def objective_result(objective: Objective, report: Report, *, is_piped: bool = False) -> Iterator[str]:
     """Yield whether the objective is met, and what misses it."""
     if objective.is_met(report):
-        if lost := " ".join(each.text for each in report.findings or () if each.impact == "data-loss"):
-            yield f"Objectives ignore lost data: {lost}"
         yield "The objective is met."
         return
     yield "The objective is missed."
@@ -122,6 +120,8 @@ def objective_result(objective: Objective, report: Report, *, is_piped: bool = F
         yield from dict.fromkeys(f"  {row.fault}: {_summary(row, in_seconds=each)}" for each in (False, is_piped))
         if row.is_judged:
             yield from (f"    The result could be worse. {reason}" for reason in row.unjudged)
+    if any(row.lost_data for row in missed):
+        yield "Lost data misses every objective. Keep the data on a PersistentVolume."
     if not all(row.is_judged for row in missed):
         yield "A fault that is not judged cannot meet an objective. To leave it out, list the others with --fault."
     if report.untested:
@@ -184,6 +184,11 @@ def _compared(before: Row | None, after: Row | None, *, in_seconds: bool) -> str
 def _summary(row: Row | None, *, in_seconds: bool) -> str:
     if row is None:
         return "not run"
+    summary = _availability(row, in_seconds=in_seconds)
+    return f"data loss, {summary}" if row.lost_data else summary
+
+
+def _availability(row: Row, *, in_seconds: bool) -> str:
     if row.verdict != Verdict.FAILED:
         return row.verdict.replace("-", " ")
     if not in_seconds and presentation.row_figures(row)[0] == "-":
