@@ -60,11 +60,21 @@ def test_the_board_shows_the_teams_and_reveals_no_solution():
     html = projected(room)
     text = text_of(re.sub("<title>.*?</title>", "", html))
     assert re.search(rf"{TITLE} .* {room.course.code} 0:45", text)
-    assert re.search(r"Team 1 Students 2 1,\d00 All fail Team 2 Students 1 1,\d00 All fail asks for help Doing", text)
+    assert re.search(r"Team 1 Students 2 1,\d00 All fail Team 2 Students 1 1,\d00 All fail Doing", text)
     assert re.findall(r'class="commands" d="([^"]*)"', html) == ["M245 0V100", "", ""]
     assert "Between 0:00 and 0:45, up to 100% of the requests failed. Commands: 1. Changes: 0." in html
     assert set(re.findall(r'<line class="fault" x1="([^"]*)"', html)) == {"10.0%"}
-    for secret in ("Student 1", "kubectl", "A message", "router", "worker-3", cluster.name, "0:24"):
+    for secret in (
+        "Student 1",
+        "kubectl",
+        "A message",
+        "router",
+        "worker-3",
+        cluster.name,
+        "0:24",
+        "asking",
+        "for help",
+    ):
         assert secret not in html
 
     lifecycle.pause(room.live)
