@@ -94,6 +94,7 @@ def team_context(team: TeamReport, most: int) -> dict[str, Any]:
         "faults": comparison.faults if len(comparison.faults) <= FAULTS_BESIDE_TEAM else [],
         "team": team,
         "changes": changes,
+        "has_commands": any(change.command for change in team.changes),
         "omitted": len(team.changes) - len(changes),
         "last_commands": [] if changes else team.last_commands(most),
         "marks": marks,
