@@ -46,6 +46,11 @@ class LiveDrill(models.Model):
     seconds = models.FloatField(null=True, help_text="virtual seconds from the start to the end")
     faults = JSONField(default=list, blank=True, help_text="the faults that an instructor has added")
     debrief = JSONField(default=dict, blank=True, help_text="the current step of the debrief, and what it shows")
+    former_names = JSONField(
+        default=list,
+        blank=True,
+        help_text="of removed and renamed students, which the debrief masks; empty once finished",
+    )
     poll = models.ForeignKey(
         OwnPoll,
         null=True,

@@ -9,7 +9,7 @@ from core.lib.language import marked, tr
 from core.models import Assignment, AssignmentWork, Course, Enrollment, Identity
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
-from core.teaching.classroom import assignments, courses, names, recovery_words, runs
+from core.teaching.classroom import assignments, courses, former_names, names, recovery_words, runs
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.runs.activities import LabActivity
 from core.web.common.errors import BadRequest
@@ -216,6 +216,8 @@ def rename(enrollment: Enrollment, name: str, student_id: str) -> None:
         for other in course.enrollments.exclude(pk=enrollment.pk).exclude(student_id=""):
             if names.key(other.student_id) == names.key(student_id):
                 raise BadRequest(tr(ID_TAKEN, name=other.name, id=student_id))
+        if name != enrollment.name:
+            former_names.retire_name(enrollment)
         enrollment.name, enrollment.student_id = name, student_id
         enrollment.is_on_roster |= bool(student_id)
         enrollment.save(update_fields=["name", "student_id", "is_on_roster"])
@@ -230,6 +232,7 @@ def request_deletion(enrollment: Enrollment, *, is_wanted: bool) -> None:
 
 def forget(enrollment: Enrollment) -> None:
     """Delete all that is stored about a person in a class."""
+    former_names.retire_name(enrollment)
     for work in enrollment.students.all():
         runs.delete(work)
     enrollment.delete()

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 from core.lib.language import tr
 from core.models import Course, Enrollment, Identity
-from core.teaching.classroom import courses, names, recovery_words
+from core.teaching.classroom import courses, former_names, names, recovery_words
 from core.teaching.classroom.roster import ACCESS_WORDS, ID_TAKEN, STUDENTS_MAX
 from core.teaching.classroom.roster_file import Entry
 from core.web.common.errors import BadRequest
@@ -69,6 +69,8 @@ def apply(course: Course, entries: Sequence[Entry]) -> Plan:
         if changes.problem:
             raise BadRequest(changes.problem)
         for entry, enrollment in changes.changed:
+            if entry.name != enrollment.name:
+                former_names.retire_name(enrollment)
             enrollment.name, enrollment.student_id = entry.name, entry.student_id or enrollment.student_id
             enrollment.save(update_fields=["name", "student_id"])
         matched = Identity.objects.filter(enrollment__course=row).exclude(enrollment__in=changes.absent)

@@ -13,6 +13,7 @@ from core.models.changes import announce_change
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses, pinning
+from core.teaching.classroom.former_names import erase_names
 from core.teaching.classroom.live import clocks, teams
 from core.teaching.classroom.live.board import store_series
 from core.teaching.classroom.live.challenge.scenario import end_time
@@ -116,6 +117,7 @@ def finish(live: LiveDrill) -> None:
         with courses.locked(live.course):  # one transaction, so that no step can open another poll in between
             navigation.close(live)
             _save(live, state=State.FINISHED)
+            erase_names(live)
 
 
 def pause_if_unattended(live: LiveDrill) -> bool:

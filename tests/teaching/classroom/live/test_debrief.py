@@ -11,10 +11,10 @@ from django.urls import reverse
 from django.utils.html import escape
 
 from core.lib.language import speaking
-from core.models import ArchivedRun, Enrollment, LabRun, OwnPoll, Team, WatchedCommand
+from core.models import ArchivedRun, Enrollment, LabRun, LiveDrill, OwnPoll, Team, WatchedCommand
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed, JobStalled
-from core.teaching.classroom import courses
+from core.teaching.classroom import courses, roster
 from core.teaching.classroom.faults.choices import FaultChoice
 from core.teaching.classroom.live import lifecycle
 from core.teaching.classroom.live.console import views as console_views
@@ -197,6 +197,31 @@ def test_commands_stay_text_name_no_student_and_go_with_their_author(debriefing)
     expired = room.download()
     assert "--from-literal" not in expired
     assert f"Created ConfigMap {room.clusters.namespace}/•••" in expired
+
+
+@pytest.mark.parametrize("is_finished", [False, True])
+def test_the_debrief_names_no_removed_or_renamed_student(debriefing, is_finished):
+    room = debriefing(teams=3)
+    removed, renamed = room.room.enrollment(2), room.room.enrollment(3)
+    roster.rename(removed, "Zelda", "")
+    roster.rename(renamed, "Yorick", "")
+    room.clusters.run_to(10)
+    room.kubectl(1, "create configmap zelda --from-literal=friend=yorick")
+    if is_finished:
+        room.end()
+        lifecycle.finish(room.live)
+    roster.forget(removed)
+    roster.rename(renamed, "Student 3", "")
+    if not is_finished:
+        room.end()
+        assert not re.search("(?i)zelda|yorick", room.go("team-1"))
+        lifecycle.finish(room.live)
+
+    page = room.download()
+    assert "kubectl create configmap ••• --from-literal=friend=•••" in page
+    assert "matched to the changes by time" in page
+    assert not re.search("(?i)zelda|yorick", page)
+    assert LiveDrill.objects.get().former_names == []
 
 
 def test_the_kind_of_a_custom_resource_names_no_student(debriefing):

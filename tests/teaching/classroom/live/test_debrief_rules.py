@@ -8,8 +8,8 @@ from core.teaching.classroom.live.board.chart import mark_at
 from core.teaching.classroom.live.board.status import first_recovery
 from core.teaching.classroom.live.debrief.changes import changes_of, key_changes
 from core.teaching.classroom.live.debrief.comparison import LABEL_WIDTH, labels_of
-from core.teaching.classroom.live.debrief.masking import NameFilter
 from core.teaching.classroom.live.debrief.results import Write
+from core.teaching.classroom.name_filter import NameFilter
 from core.teaching.labs.last_command import can_write_objects
 
 
@@ -39,6 +39,24 @@ def senders(writes, commands):
 )
 def test_a_name_is_masked_in_any_spelling(text, masked):
     assert NameFilter(["Schüler Fünf", "Xy", "a(b"]).text(text) == masked
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "masked"),
+    [
+        ("Max Muster", "kubectl autoscale deploy max --min=1 --max=5", "kubectl autoscale deploy ••• --min=1 --max=5"),
+        ("Max", "curl --max-time 2 web/max --user=max", "curl --max-time 2 web/••• --user=•••"),
+        ("Max Muster", "echo --max-muster", "echo --•••"),
+        ("Min Li", "limits:\n- min: {cpu: 1}\n  owner: min", "limits:\n- min: {cpu: 1}\n  owner: •••"),
+        ("Job de Vries", "kubectl delete job/vries job/job-1", "kubectl delete job/••• job/•••-1"),
+        ("Job de Vries", "Job", "Job"),
+        ("Ping Wu", "kubectl exec ping -- ping web; ping db", "kubectl exec ••• -- ping web; ping db"),
+        ("Ann Patch", "kubectl -n shop patch cm patch", "kubectl -n shop patch cm •••"),
+        ("Ida Kind", "kind: Pod\nname: kind", "kind: Pod\nname: •••"),
+    ],
+)
+def test_a_flag_a_kind_a_program_or_a_field_is_no_name(name, text, masked):
+    assert NameFilter([name]).text(text) == masked
 
 
 def test_a_class_without_students_masks_nothing():

@@ -8,8 +8,8 @@ from core.models import ChallengeRun, Cluster, LabRun, LiveDrill, Team
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom.live.board.reading import NOT_BY_TEAM
-from core.teaching.classroom.live.debrief.masking import NameFilter
 from core.teaching.classroom.live.teams import student_teams
+from core.teaching.classroom.name_filter import NameFilter
 from core.teaching.classroom.submissions.read_only import live_filter
 from core.teaching.labs.challenges.deviations import deviations_of
 from core.teaching.labs.drills.steps import Ticket
@@ -59,8 +59,8 @@ def store_results(live: LiveDrill) -> None:
 
 
 def name_filter(live: LiveDrill) -> NameFilter:
-    """Return the filter for the names of all students in the class."""
-    return NameFilter(live.course.enrollments.values_list("name", flat=True))
+    """Return the filter for the names of all students in the class, including former names."""
+    return NameFilter([*live.course.enrollments.values_list("name", flat=True), *live.former_names])
 
 
 def _read_result(cluster_id: int, began: float, student_names: NameFilter) -> dict[str, Any]:

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 
 from core.lib.kube.masking import MASK
 from core.teaching.classroom import names
+from core.teaching.classroom.command_words import is_fixed_word
 
 WORD_MIN = 3  # letters; a shorter part of a name, such as "de", occurs in any command
 GERMAN_SPELLING = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue"})
@@ -24,7 +25,13 @@ class NameFilter:
 
     def text(self, text: str) -> str:
         """Return the text with a mask in place of each name."""
-        return self._names.sub(MASK, unicodedata.normalize("NFC", text))
+        return self._names.sub(_replacement, unicodedata.normalize("NFC", text))
+
+
+def _replacement(found: re.Match[str]) -> str:
+    """A mask in `--max=5` would damage the command, and anyone could fill the gap."""
+    is_one_word = found[0].isalpha()
+    return found[0] if is_one_word and is_fixed_word(found.string, *found.span()) else MASK
 
 
 def _patterns(name: str) -> set[str]:
