@@ -159,8 +159,10 @@ FETCH = parse_allowlist(os.environ.get("CLUSTER_VIZ_FETCH", "default"))
 # Idle wall-clock seconds after which any cluster is suspended. If unset, only the clusters of a class are suspended.
 SLEEP_AFTER = environment.seconds_of("CLUSTER_VIZ_SLEEP", "minutes")
 
-# Idle wall-clock seconds after which a class is deleted (core.teaching.classroom.retention).
-KEEP_CLASSES = environment.seconds_of("CLUSTER_VIZ_KEEP", "days", "180")
+# Idle wall-clock seconds after which a class is deleted with its grades (core.teaching.classroom.retention).
+KEEP_CLASSES = environment.seconds_of("CLUSTER_VIZ_KEEP", "days")
+# The same for what holds no graded work: a class's submitted clusters and live drills, and resilience runs.
+KEEP_IDLE = environment.seconds_of("CLUSTER_VIZ_KEEP", "days", "180")
 
 # Labs of one's own, besides those that ship (core.teaching.labs.loading.registry).
 LABS = [Path(folder)] if (folder := os.environ.get("CLUSTER_VIZ_LABS")) else []

@@ -43,6 +43,7 @@ class Course(Staffed):
     opened = models.FloatField(help_text="wall-clock seconds")
     closed = models.FloatField(null=True, help_text="wall-clock seconds; null while students can join")
     edited = models.FloatField(default=0, help_text="wall-clock time at which an instructor last submitted a form")
+    used = models.FloatField(default=0, help_text="approximate wall-clock time of the last read of grades, or restore")
     acts = models.PositiveIntegerField(
         default=0, help_text="number of instructor actions, to detect concurrent changes"
     )

@@ -21,11 +21,11 @@ from core.lib.instance import restarts
 from core.lib.instance.environment import DATABASE
 from core.lib.releases import CURRENT_RELEASE
 from core.management.commands import up
-from core.models import Cluster, FrozenSubmission
+from core.models import Cluster, Course, FrozenSubmission
 from core.models.schema import newer_migrations
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle import servers
-from core.teaching.classroom import scores
+from core.teaching.classroom import retention, scores
 from tests.support.teaching.classroom.people import student_in
 from tests.support.upgrade.clusters import FIXTURES
 
@@ -103,6 +103,15 @@ def test_backup_has_the_frozen_submissions(data, tmp_path):
     FrozenSubmission.objects.all().delete()
     call_command("restore", tmp_path / "backup.zip")
     assert FrozenSubmission.objects.values().get() == before
+
+
+def test_a_restored_class_outlasts_the_next_start(data, tmp_path, settings):
+    settings.KEEP_CLASSES = 180 * 86_400
+    Course.objects.create(code="ABCDE", opened=0)
+    call_command("backup", tmp_path / "backup.zip")
+    call_command("restore", tmp_path / "backup.zip")
+    retention.forget_the_old()
+    assert Course.objects.exists()
 
 
 def test_restore_works_without_a_usable_database(data, backup):

@@ -25,6 +25,7 @@ from core.lib.instance import instances, restarts
 from core.lib.instance.environment import DATABASE
 from core.models import Assignment, Cluster, Course, IdentityProvider, Week
 from core.models.schema import newer_migrations
+from core.simulator.engine.clock import WallClock
 
 STOP_SECONDS = 60.0  # for a running instance to stop its processes
 SKIPPED_IDS = 10_000
@@ -130,6 +131,7 @@ def _prepare(staged: Path, progress: Progress, *, needs_instructor: bool) -> int
                 "it has no instructor, and a shared instance does not start without one; stop the instance first"
             )
         Course.objects.update(holds_scores=True)  # also without links, which can be newer than the backup
+        Course.objects.update(used=WallClock().wall())  # or the retention period could delete them at the next start
         for model in (Assignment, Week):  # a platform can have links to IDs that are newer than the backup
             database.skip_ids(model._meta.db_table, SKIPPED_IDS)
         clusters = Cluster.objects.count()

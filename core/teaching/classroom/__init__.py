@@ -24,7 +24,8 @@
     room/                                       the room view for the projector, and its polls
     live/                                       live drills, which the class handles in teams
     watching/                                   who reads a student's commands: teammates, the staff and the room
-    retention, orphans, personal_data           deleting and exporting what is stored
+    retention, idle_clusters, orphans           deleting what has expired or belongs to no student
+    personal_data                               exporting what is stored about a student
 
 `core.teaching.labs.runs.activities` starts and scores the runs, and
 `core.web.common.guards` keeps each student inside their own clusters.

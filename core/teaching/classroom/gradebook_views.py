@@ -24,7 +24,7 @@ from core.teaching.classroom import (
 )
 from core.teaching.classroom.grade_labels import Cells
 from core.teaching.classroom.gradebook import Gradebook
-from core.teaching.classroom.lookup import course_to_edit, course_with
+from core.teaching.classroom.lookup import course_to_edit, course_to_read
 from core.teaching.labs.exams import class_draws
 from core.web.common.access import staff
 from core.web.common.access.visitor import EDITING, visitor_of
@@ -36,7 +36,7 @@ from core.web.dashboard.templatetags.navigation import configures
 @require_GET
 def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
     """Show the gradebook, or with `?week=ID` the exercises of one week."""
-    book, now = _read(course_with(code)), WallClock().wall()
+    book, now = _read(course_to_read(code)), WallClock().wall()
     units = week_grades.units_of(book)
     week = next((each for each in units if each.week and str(each.week.pk) == request.GET.get("week")), None)
     if week:
@@ -78,7 +78,7 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
 @require_GET
 def export(request: HtmxHttpRequest, code: str) -> HttpResponse:
     """Download the gradebook, or with `?by=week` its short form. `?format=` names a dialect; `plain` is in English."""
-    course, name = course_with(code), request.GET.get("format") or _usual_format()
+    course, name = course_to_read(code), request.GET.get("format") or _usual_format()
     if name not in gradebook_csv.DIALECTS:
         message = tr(
             "unknown format {name!r}; choose from: {names}", name=name, names=", ".join(gradebook_csv.DIALECTS)
@@ -120,7 +120,7 @@ def rules(request: HtmxHttpRequest, code: str) -> HttpResponse:
 @require_GET
 def run(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
     """Redirect to a student's run. The gradebook links here, so that it need not look up thousands of runs."""
-    course = course_with(code)
+    course = course_to_read(code)
     work = get_object_or_404(AssignmentWork, classroom__course=course, pk=number)
     request.session.pop(EDITING, None)  # each visit starts read-only
     if url := runs.url_of(work):

@@ -1,15 +1,21 @@
 """Finds what a class code in a URL refers to. Open pages poll these views, so the queries are prepared."""
 
+from contextlib import suppress
+
+from django.db import DatabaseError
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest
 
 from core.lib.language import tr
 from core.models import Assignment, AssignmentWork, Course, Enrollment
 from core.models.prepared import prepared
+from core.models.refusals import NotWritable
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses
 from core.web.common.access import student_sessions
+
+USE_PRECISION = 3600.0  # wall seconds, so that most reads need no write
 
 
 def course_with(code: str) -> Course:
@@ -23,11 +29,20 @@ def course_with(code: str) -> Course:
 
 
 def course_to_edit(request: HttpRequest, code: str) -> Course:
-    """Return the class. A POST counts as use, which postpones the class's deletion. Raises Http404."""
-    course = course_with(code)
+    """Return the class. This counts as use, which postpones the class's expiry. Raises Http404."""
+    course = course_to_read(code)
     if request.method == "POST":
         with turn():
             Course.objects.filter(pk=course.pk).update(edited=WallClock().wall())
+    return course
+
+
+def course_to_read(code: str) -> Course:
+    """Return the class to a reader of its grades, which counts as use. Raises Http404."""
+    course, now = course_with(code), WallClock().wall()
+    if now - max(course.opened, course.edited, course.used) > USE_PRECISION:
+        with suppress(DatabaseError, NotWritable), turn():  # a full disk must not block the export
+            Course.objects.filter(pk=course.pk).update(used=now)
     return course
 
 

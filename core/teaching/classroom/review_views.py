@@ -11,7 +11,7 @@ from core.models import AssignmentWork, Cluster, Exam, ExamTask, FrozenSubmissio
 from core.models.cluster_ownership import Ownership
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import dates, gradebook
-from core.teaching.classroom.lookup import course_with
+from core.teaching.classroom.lookup import course_to_read
 from core.teaching.classroom.submissions import contents
 from core.teaching.classroom.submissions.points import earning
 from core.teaching.classroom.submissions.read_only import filter_of, filtered_card
@@ -34,7 +34,7 @@ LISTED = ("student", "task", "attempt", "reason", "time", "points", "source_id")
 @require_GET
 def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
     """Show what earned the grade, and list all submissions. `?current` shows the student's clusters in its place."""
-    course = course_with(code)
+    course = course_to_read(code)
     work = get_object_or_404(AssignmentWork, classroom__course=course, pk=number)
     submissions = list(work.frozen_submissions.only(*LISTED).prefetch_related("task"))
     if "current" in request.GET:
@@ -60,7 +60,7 @@ def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
 @require_POST
 def allow_changes(request: HttpRequest, code: str, number: int) -> HttpResponse:
     """Turn the terminal and the buttons in one student's clusters on or off, for this browser."""
-    work = get_object_or_404(AssignmentWork, classroom__course=course_with(code), pk=number)
+    work = get_object_or_404(AssignmentWork, classroom__course=course_to_read(code), pk=number)
     request.session[EDITING] = work.pk if "allow" in request.POST else None
     for cluster in work.clusters():
         if cluster.name == request.POST.get("cluster"):
@@ -71,7 +71,7 @@ def allow_changes(request: HttpRequest, code: str, number: int) -> HttpResponse:
 @require_POST
 def allow_team_changes(request: HttpRequest, code: str, number: int) -> HttpResponse:
     """Turn the terminal and the buttons in one team's cluster on or off, for this browser."""
-    course = course_with(code)
+    course = course_to_read(code)
     cluster = get_object_or_404(Cluster, team__live_drill__course=course, team=number)
     request.session[EDITING] = Ownership(course, team=cluster.team).editing_key if "allow" in request.POST else None
     return redirect("lab" if hasattr(cluster, "run") else "stage", cluster.name)

@@ -69,6 +69,6 @@ def finish(run: ResilienceRun, report: Report) -> None:
 
 
 def delete_expired() -> None:
-    """Delete the runs that are older than the retention period of classes."""
-    oldest = max(0.0, WallClock().wall() - settings.KEEP_CLASSES)
+    """Delete the runs that are older than the retention period."""
+    oldest = max(0.0, WallClock().wall() - settings.KEEP_IDLE)
     ResilienceRun.objects.filter(started__lt=oldest).delete()

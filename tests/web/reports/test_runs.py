@@ -276,7 +276,7 @@ def test_a_student_has_a_share_and_the_runs_go_with_the_class(people, children):
 
 def test_retention(settings, wall_clock):
     runs.create(runs.Scope(None, None), "local", [], Options())
-    for seconds, count in ((settings.KEEP_CLASSES - 100, 1), (200, 0)):
+    for seconds, count in ((settings.KEEP_IDLE - 100, 1), (200, 0)):
         wall_clock.advance(seconds)
         retention.forget_the_old()
         assert ResilienceRun.objects.count() == count

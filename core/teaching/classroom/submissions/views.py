@@ -17,7 +17,7 @@ from core.simulator.engine.history import forks
 from core.simulator.engine.history.clusterfile import SUFFIX, BadFile
 from core.simulator.engine.history.credentials import redacted
 from core.teaching.classroom import dates
-from core.teaching.classroom.lookup import course_with
+from core.teaching.classroom.lookup import course_to_read
 from core.teaching.classroom.submissions import contents
 from core.teaching.classroom.submissions.points import Reason
 from core.teaching.classroom.submissions.read_only import filter_of, filtered_card
@@ -151,4 +151,4 @@ def _cluster_context(submission: FrozenSubmission, uid: str, rule: SecretFilter 
 
 
 def _submission(code: str, number: int, **filters: bool) -> FrozenSubmission:
-    return get_object_or_404(FrozenSubmission, student__classroom__course=course_with(code), pk=number, **filters)
+    return get_object_or_404(FrozenSubmission, student__classroom__course=course_to_read(code), pk=number, **filters)

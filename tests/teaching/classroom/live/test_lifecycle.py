@@ -217,7 +217,7 @@ def test_the_class_can_end_while_the_periodic_job_cancels_its_live_drill(monkeyp
 
 
 def expire(room):
-    Course.objects.update(opened=0, acted=0, edited=0)
+    Course.objects.update(opened=0, acted=0, edited=0, used=0)
     room.course.enrollments.update(seen=0)
     retention.forget_the_old()
 
