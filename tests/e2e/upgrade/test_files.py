@@ -340,3 +340,41 @@ def test_a_demo_script_with_a_shell_and_a_node_pool_prints_the_same_and_is_expor
     assert "OK" in output_of("lab", "check", str(path))
     output_of("demo", "export", str(path), str(tmp_path / "demo.html"))
     assert "A Pod waits for a node" in (tmp_path / "demo.html").read_text()
+
+
+def status_of(name):
+    return Client().get(f"/clusters/{name}/snapshot.json").json()["status"]
+
+
+def check_role_and_disabled_controller(name):
+    status = status_of(name)
+    assert status["manual_roles"] == ["scheduler"]
+    assert ["replicaset"] in [component.get("disabled_loops") for component in status["components"]]
+    assert len(status["gaps"]["open"]) == 2
+    assert ["controller/replicaset" in json.dumps(cause) for cause in causes_in(name).values()] == [True]
+
+
+def test_an_exported_cluster_keeps_its_role_and_its_disabled_controller():
+    with (FIXTURES / "7cd8a73a-rich.cvz").open("rb") as file:
+        cluster = forks.unpack(file)
+    assert (cluster.name, cluster.paused, cluster.revision, cluster.members.count()) == ("rich", True, 426, 3)
+    forks.unpack(io.BytesIO(forks.pack(cluster)), "again")
+    check_role_and_disabled_controller("rich")
+    check_role_and_disabled_controller("again")
+    world = resume("rich")
+    pods, before = names(world, "pods"), containers(world)
+    assert log(world, "ledger-0") == [f"tick {number}" for number in range(14)]
+
+    run(world, 60)
+
+    assert (names(world, "pods"), containers(world)) == (pods, before)
+    assert log(world, "ledger-0")[:24] == [f"tick {number}" for number in range(24)]
+    assert world.get("pods", "default", "site-65b75d5988-5hz48")["spec"]["nodeName"] == "worker-1"
+    assert "nodeName" not in world.get("pods", "default", "site-65b75d5988-bl7zk")["spec"]
+    files = on_workstation(world, "kubectl exec ledger-0 -- cat /data/starts /data/note")
+    assert files.output.split() == ["started", "Grüße", "ledger-0"]
+
+    for verb, target in (("hand-back", "scheduler"), ("enable", "controller/replicaset")):
+        assert Client().post("/clusters/rich/do/fault", {"verb": verb, "target": target}).status_code == 204
+    run(world, 60)
+    assert [is_ready(pod) for pod in world.all("pods", "default")] == [True] * 7

@@ -1,4 +1,4 @@
-"""An exam that 0.5.0 drew for a class keeps its tasks. `record_term.py` describes the class."""
+"""An exam that a release drew for a class keeps its tasks. `record_term.py` describes the class."""
 
 import json
 
@@ -9,7 +9,7 @@ from core.teaching.labs.exams import class_draws
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 
-pytestmark = [pytest.mark.long, pytest.mark.parametrize("release", ["209844bf"])]
+pytestmark = [pytest.mark.long, pytest.mark.parametrize("release", ["209844bf", "7cd8a73a"])]
 
 
 @pytest.fixture

@@ -25,7 +25,7 @@ from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 
 pytestmark = pytest.mark.long
-each_release = pytest.mark.parametrize("release", ["4cfee4b9", "209844bf"])
+each_release = pytest.mark.parametrize("release", ["4cfee4b9", "209844bf", "7cd8a73a"])
 
 
 @pytest.fixture
