@@ -18,7 +18,7 @@ from core.teaching.classroom.grade_history import (
     log_change,
     logging_regrade,
 )
-from core.teaching.classroom.grades import Work
+from core.teaching.classroom.grades import Work, without_noise
 from core.teaching.classroom.submissions import answer_regrading, closing, drill_regrading
 from core.teaching.labs.exams import ending, regrading
 from core.teaching.labs.exams.results import points_of_task, review_choices, tasks_to_review
@@ -217,7 +217,7 @@ def _scale_manual_grades(assignment: Assignment, before: float, after: float, re
         return
     for work in assignment.students.select_for_update():
         if points := work.override:
-            work.override = round(points * after / (work.maximum or before), 2)
+            work.override = without_noise(points * after / (work.maximum or before))
             work.save(update_fields=["override"])
             log_change(work, Action.OVERRIDE, reason, format_change(points, work.override))
 

@@ -65,4 +65,4 @@ def date_change(before: float | None, after: float | None, zone: str) -> str:
 
 def format_change(before: float | None, after: float | None) -> str:
     """Return the detail of an entry, such as `2 → 1.5`."""
-    return " → ".join("–" if value is None else f"{value:g}" for value in (before, after))
+    return " → ".join("–" if value is None else f"{round(value, 2):g}" for value in (before, after))

@@ -75,7 +75,7 @@ class WorkLabels:
     def on_time(self) -> str:
         """The points of late work that were earned by the due date, or an empty string."""
         points = self.grade.points_on_time
-        return tr("{points} on time", points=decimal(f"{points:g}")) if self.late and points else ""
+        return tr("{points} on time", points=decimal(f"{round(points, 2):g}")) if self.late and points else ""
 
     @property
     def can_hand_in(self) -> bool:

@@ -74,7 +74,7 @@ class Gradebook:
 def average(points: Iterable[float | None]) -> Average:
     """Return the average of the values that are not None."""
     given = [each for each in points if each is not None]
-    return Average(round(fmean(given), 2) if given else None, len(given))
+    return Average(fmean(given) if given else None, len(given))
 
 
 def columns_of(course: Course) -> list[Column]:

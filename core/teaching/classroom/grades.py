@@ -111,6 +111,11 @@ class Grade(NamedTuple):
         return self.work.needs_review and self.work.override is None and not self.work.is_excused
 
 
+def without_noise(points: float) -> float:
+    """Remove the error of floating-point arithmetic, so that full points equal the maximum. It changes no total."""
+    return round(points, 10)
+
+
 def rises(history: Iterable[Sequence[float]]) -> list[list[float]]:
     """Return the pairs of a time and points that have more points than every earlier pair, oldest first."""
     kept: list[list[float]] = []

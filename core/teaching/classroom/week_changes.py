@@ -7,6 +7,7 @@ from core.models import Assignment, AssignmentWork, Enrollment, Week
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, courses, grade_changes, gradebook, runs, week_grades
 from core.teaching.classroom.grade_history import Reason
+from core.teaching.classroom.grades import without_noise
 from core.web.common.errors import BadRequest
 
 NOTHING_COUNTS = marked("no exercise of this week counts for this student")
@@ -36,18 +37,14 @@ def override(week: Week, enrollment: Enrollment, points: float | None, reason: R
             return
         book = gradebook.read(week.course, WallClock().wall(), only=enrollment)
         parts = week_grades.parts_in(week_grades.unit_of(book, week), book.rows[0])
-        scales = [(factor, maximum, grade.work.pk) for _, grade, maximum, factor in parts if maximum]
-        if not scales:
+        maxima = {grade.work.pk: maximum for _, grade, maximum, _ in parts if maximum}
+        if not maxima:
             raise BadRequest(tr(NOTHING_COUNTS))
-        remaining = round(sum(maximum for _, maximum, _ in scales), 2)
-        grade_changes.check_range(points, remaining)
-        by_id = {work.pk: work for work in works}
-        scales.sort(key=lambda scale: -scale[0])  # the finest scale comes last, and absorbs the rounding
-        for factor, maximum, work_id in scales:
-            share = min(maximum, max(0.0, round(points * maximum / remaining, 2)))
-            grade_changes.override(by_id[work_id], share, reason)
-            points -= factor * share
-            remaining -= factor * maximum
+        total = without_noise(sum(maxima.values()))
+        grade_changes.check_range(points, total)
+        for work in works:
+            if work.pk in maxima:
+                grade_changes.override(work, without_noise(maxima[work.pk] * points / total), reason)
 
 
 def pass_on(week: Week, assignment: Assignment, reason: Reason) -> None:
@@ -69,7 +66,7 @@ def pass_on(week: Week, assignment: Assignment, reason: Reason) -> None:
         if regular and grade.extension and grade.extension > max(regular, work.extension or 0):
             grade_changes.extend(work, grade.extension, reason)
         if grade.is_manual and work.override is None and (maximum := _maximum_of(work)):
-            grade_changes.override(work, round(maximum * (grade.percent or 0) / 100, 2), reason)
+            grade_changes.override(work, without_noise(maximum * (grade.percent or 0) / 100), reason)
 
 
 def _works(week: Week, enrollment: Enrollment) -> list[AssignmentWork]:

@@ -10,7 +10,7 @@ from django.urls import reverse
 from core.lib.language import tr
 from core.models import Assignment, Week
 from core.teaching.classroom.gradebook import Column, Gradebook, Row, is_due_or_finished
-from core.teaching.classroom.grades import Grade
+from core.teaching.classroom.grades import Grade, without_noise
 from core.teaching.labs.course.topics import topics
 
 EXAM_WEIGHT = 40  # with 12 weeks of the default weight, the sum is 100
@@ -65,7 +65,7 @@ class Unit:
     @property
     def maximum(self) -> float:
         """The points of all its assignments."""
-        return round(sum(column.maximum for column in self.columns.values()), 2)
+        return without_noise(sum(column.maximum for column in self.columns.values()))
 
     @property
     def weight(self) -> float:
@@ -160,9 +160,9 @@ def grade_in(unit: Unit, row: Row, now: float) -> UnitGrade:
         counts, is_missed = is_due, is_due and maximum > 0 and not has_result
     return UnitGrade(
         [grade for _, grade, _, _ in parts],
-        round(points, 2) if has_result or is_missed else None,
-        round(maximum, 2),
-        round(on_time, 2),
+        without_noise(points) if has_result or is_missed else None,
+        without_noise(maximum),
+        without_noise(on_time),
         is_excused=bool(unit.columns) and not parts,
         is_manual=0 < manual_maximum == maximum,
         counts=counts and maximum > 0,

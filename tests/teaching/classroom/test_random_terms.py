@@ -593,9 +593,7 @@ class CourseTerm(Assigned):
             is_finished = all((person, each) in self.shares for each in minutes)
             if (person, unit) not in self.excused and (is_finished or self.is_due(person, unit)):
                 share = fmean([self.shares.get((person, each), 0) for each in minutes], minutes.values())
-                maximum = sum(assignments.choice_of(each).maximum for each in minutes)
-                points = round(share * maximum, 2)  # the manual's rule: percentages come from the displayed points
-                percents.append(100 * points / maximum)
+                percents.append(100 * share)
                 weights.append(self.weights[unit])
         return fmean(percents, weights) if weights else None
 

@@ -136,17 +136,34 @@ def test_an_old_page_does_not_confirm_a_later_weight(linked):
     assert is_update_requested(linked)
 
 
-def test_a_percentage_comes_from_the_rounded_points_in_every_view(linked):
+def week_of_two_points(linked):
+    """Return the week's page for Ada. Its lab and its empty cluster have one point each, and different minutes."""
     week = linked.lab.course.weeks.create(number=1)
-    other = linked.lab.course.assignments.create(kind="cluster", lab="managed", manual_maximum=1, week=week)
+    linked.lab.course.assignments.create(kind="cluster", lab="managed", manual_maximum=1, week=week)
     week.assignments.add(linked.lab)
     linked.platform.link(week)
     linked.platform.follow_recipe(linked.teacher.get(f"{linked.base}campus/").text)
     linked.lab.students.create(enrollment=linked.ada, maximum=1, **graded(1))
-    other.students.create(enrollment=linked.ada, override=0.25)
+    return f"{linked.base}students/{linked.ada.pk}/weeks/{week.pk}/"
+
+
+def test_every_view_rounds_only_what_it_shows(linked):
+    week_page = week_of_two_points(linked)
+    Assignment.objects.get(kind="cluster").students.create(enrollment=linked.ada, override=0.25)
     minutes = assignments.choice_of(linked.lab).minutes
-    points = round(2 * (minutes + 30 * 0.25) / (minutes + 30), 2)
-    expected = pytest.approx(100 * points / 2, abs=0.0051)
+    percent = 100 * (minutes + 30 * 0.25) / (minutes + 30)
+    points = round(percent / 50, 2)
+    assert round(percent, 1) != round(50 * points, 1)
     row = linked.row("&by=week")
-    assert [float(row[f"{name} (%)"]) for name in ("Week 1", "Total", "Total by the due dates")] == [expected] * 3
-    assert linked.sent_after(15) == expected
+    cells = {row[f"{name} (%)"] for name in ("Week 1", "Total", "Total by the due dates")}
+    assert cells == {linked.row()["Total (%)"]} == {f"{percent:.2f}"}
+    assert linked.sent_after(15) == pytest.approx(percent)
+    assert f"<strong>{percent:.1f}%" in linked.teacher.get(f"{linked.base}gradebook/").text
+    own_page = linked.browser.get("/me/labs/").text
+    assert f"Total: {percent:.1f}%" in own_page
+    assert all(f"Points: {points} of 2" in page for page in (own_page, linked.teacher.get(week_page).text))
+
+
+def test_a_manual_grade_of_a_week_is_exact(linked):
+    linked.teacher.post(week_of_two_points(linked), {"action": "override", "points": "1.11"})
+    assert (linked.row()["Total (%)"], linked.sent_after(15)) == ("55.5", pytest.approx(55.5))

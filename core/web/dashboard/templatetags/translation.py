@@ -14,6 +14,12 @@ register.filter("term", stringfilter(term))
 register.simple_tag(language.language, name="spoken_language")
 
 
+@register.filter
+def hundredths(number: float | None) -> str:
+    """Write a number with at most two decimals, in the reader's language. Anything else gives an empty string."""
+    return language.decimal(f"{round(number, 2):g}") if isinstance(number, int | float) else ""
+
+
 @register.simple_tag
 def other_languages() -> dict[str, str]:
     """Return the languages that the reader can switch to: code → the language's own name."""
