@@ -263,6 +263,7 @@ class AssignmentWork(WithHelpRequest):
     seen = models.FloatField(default=0, help_text="wall-clock time of the last request")
     shown = models.CharField(max_length=8, choices=Shown, default=Shown.UNNAMED)
     extension = models.FloatField(null=True, help_text="wall-clock seconds; replaces the assignment's due date")
+    used_extension = models.FloatField(null=True, help_text="the value of `extension` at the last hand-in")
     waited_minutes = models.PositiveIntegerField(default=0, help_text="spent in line; added to both deadlines")
     active_seconds = models.FloatField(default=0, help_text="time for which the run's page was in use")
     reported_seconds = models.FloatField(null=True, help_text="time spent, if the activity measures it")

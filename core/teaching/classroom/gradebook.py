@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import compress
+from math import inf
 from statistics import fmean
 
 from django.db.models import QuerySet, TextField
@@ -132,20 +133,37 @@ def is_due_or_finished(grade: Grade, assignment: Assignment, now: float) -> bool
         return True
     if assignment.kind == "exam" and work.joined is not None:  # it is running, or waiting for its checks
         return False
-    deadline = assignment.due or assignment.closes
-    if (ended := assignment.closed) is not None:
-        if (assignment.opens or 0) > ended and work.extension is None:
-            return False
-        deadline = min(deadline or ended, ended - MINUTE)
+    if assignment.closed is not None and (assignment.opens or 0) > assignment.closed and work.extension is None:
+        return False
+    deadline = _regular_deadline(assignment)
     return deadline is not None and minutes_late(now, work.deadline(deadline)) > 0
 
 
+def _regular_deadline(assignment: Assignment) -> float | None:
+    deadline, ended = assignment.due or assignment.closes, assignment.closed
+    return deadline if ended is None else min(deadline or ended, ended - MINUTE)
+
+
+def _is_reopened(work: Work, assignment: Assignment, now: float) -> bool:
+    """Return whether an extension is running, and the student has points left to earn and has not handed in since."""
+    if work.extension is None or work.extension == work.used_extension:
+        return False
+    has_full_points = work.maximum is not None and 0 < work.maximum <= work.points
+    is_later = work.extension > (_regular_deadline(assignment) or inf)
+    return is_later and not has_full_points and not minutes_late(now, work.deadline(work.extension))
+
+
 def counted(work: Work, assignment: Assignment, now: float) -> Work:
-    """Return the work with the history of its points. Homework that is over is marked as handed in."""
+    """Return the work with the history of its points.
+
+    Homework that is over is marked as handed in. An extension takes back every earlier hand-in, but none of the points.
+    """
     if assignment.kind == "exam" or work.joined is None:
         return work
     if work.points and not work.point_history:
         work = work._replace(point_history=history_of(work))
+    if _is_reopened(work, assignment, now):
+        return work._replace(submissions=())
     if assignment.closes is None and assignment.closed is None:  # saves building a policy for each cell
         return work
     policy = policy_in(assignment, work)

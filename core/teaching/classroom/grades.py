@@ -47,6 +47,7 @@ class Work(NamedTuple):
     needs_review: bool = False
     point_history: Any = ()
     waited_minutes: int = 0
+    used_extension: float | None = None
 
     @classmethod
     def of(cls, row: object) -> "Work":

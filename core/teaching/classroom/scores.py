@@ -38,7 +38,16 @@ from core.teaching.labs.runs.activities import Score, activities, score_changed
 from core.teaching.labs.runs.points import point_history, points_on_scale
 from core.teaching.labs.runs.policy import policy_of
 
-FIELDS = ("points", "maximum", "scored", "reported_seconds", "submissions", "needs_review", "point_history")
+FIELDS = (
+    "points",
+    "maximum",
+    "scored",
+    "reported_seconds",
+    "submissions",
+    "needs_review",
+    "point_history",
+    "used_extension",
+)
 DOUBLE_CLICK = 10.0  # wall seconds
 UNSCORED_FIELDS = frozenset({"fog", "step", "moved"})  # of a lab run
 
@@ -189,6 +198,8 @@ def _store(
             seconds = row.active_seconds if score.seconds is None else score.seconds
             submission = Submission(score.ended or now or max(row.scored, row.seen), row.points, seconds)
             row.submissions = [*row.submissions, asdict(submission)]
+        if reason or len(row.submissions) > hand_ins:
+            row.used_extension = row.extension
         if before != [getattr(row, name) for name in FIELDS]:
             row.save(update_fields=FIELDS)
         if reason or not is_first_score:  # a first score with points is that of an earlier release

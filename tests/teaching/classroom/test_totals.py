@@ -7,7 +7,7 @@ import pytest
 
 from core.models import Assignment, Course, Enrollment, GradeChange
 from core.teaching.campus import outbox
-from core.teaching.classroom import assignments, courses
+from core.teaching.classroom import assignments, courses, dates, progress
 from tests.support.teaching.campus.course_total import PlatformGradebook, resend_form
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.exam_attempts import graded
@@ -167,3 +167,59 @@ def test_every_view_rounds_only_what_it_shows(linked):
 def test_a_manual_grade_of_a_week_is_exact(linked):
     linked.teacher.post(week_of_two_points(linked), {"action": "override", "points": "1.11"})
     assert (linked.row()["Total (%)"], linked.sent_after(15)) == ("55.5", pytest.approx(55.5))
+
+
+def extend_by(linked, seconds):
+    linked.change("extend", due=dates.as_field(linked.clock.time + seconds, "UTC"))
+
+
+def hand_in(linked):
+    linked.browser.post(f"/me/assignments/{linked.number}/hand-in")
+
+
+def results_after(linked, seconds):
+    """Return whether each view shows the work as finished with 0 points."""
+    sent = linked.sent_after(seconds)
+    own_page = linked.browser.get("/me/labs/").text
+    (data,) = linked.browser.get("/me/?as=json").json()["assignments"]
+    (seat,) = progress.seats_of(Assignment.objects.get())
+    return {
+        "platform": sent == 0,
+        "CSV total": linked.row()["Total (%)"] == "0",
+        "CSV status": linked.row()["A: status"].startswith("handed in"),
+        "gradebook": "<strong>0%" in linked.teacher.get(f"{linked.base}gradebook/").text,
+        "student's total": "Total: 0%" in own_page,
+        "student's button": "/hand-in" not in own_page,
+        "personal data": bool(data["submissions"]),
+        "console": bool(seat.submissions),
+    }
+
+
+def assert_counts_as_0(linked, seconds, *, expected):
+    results = results_after(linked, seconds)
+    assert results == dict.fromkeys(results, expected)
+
+
+@pytest.mark.parametrize("finish", [hand_in, lambda linked: linked.configure("collect"), lambda linked: None])
+def test_an_extension_reopens_the_work_in_every_view(linked, finish):
+    Assignment.objects.update(closes=linked.clock.time + 600)
+    linked.open()
+    finish(linked)
+    assert_counts_as_0(linked, 700, expected=True)
+    extend_by(linked, 600)
+    assert_counts_as_0(linked, 15, expected=False)
+    hand_in(linked)
+    assert_counts_as_0(linked, 15, expected=True)
+    extend_by(linked, 900)
+    assert_counts_as_0(linked, 15, expected=False)
+    assert_counts_as_0(linked, 1000, expected=True)
+
+
+@pytest.mark.parametrize(("points", "total"), [(3, ""), (4, "100")])
+def test_an_extension_keeps_the_points_and_leaves_full_points_handed_in(linked, points, total):
+    Assignment.objects.update(due=linked.clock.time - 600)
+    linked.lab.students.create(enrollment=linked.ada, joined=1, maximum=4, **graded(points))
+    extend_by(linked, 600)
+    assert (linked.row()["A: points"], linked.row()["Total (%)"]) == (str(points), total)
+    linked.change("extend", due="")
+    assert linked.row()["Total (%)"] == str(25 * points)
