@@ -7,10 +7,14 @@ from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
 import orjson
+from django.db.models import Q
 
+from core.journal.actors import SENT_BY_PERSON
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.kubernetes.kubelet.redaction import secret_variables
 from core.lib.apimachinery.validation.configuration import TOKEN_TYPE
+from core.lib.confidential import ConfidentialValues, Value, names_in_object, values_in_entry, values_in_object
+from core.lib.confidential.names import words_of
 from core.lib.kube import bootstraptokens
 from core.lib.kube.masking import LENGTH_MIN, LONG_MIN, forms_of, is_distinctive, values_of
 from core.lib.kube.objects import Obj, key_of
@@ -19,6 +23,7 @@ from core.lib.kube.resources import CHATTER
 from core.lib.kube.secret_values import WORD, all_containers, secret_names
 from core.models import Revision
 from core.models.paging import paged
+from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.nodes.disks import Disks
 
 PUBLIC_KEYS = re.compile(r"namespace|token-id|expiration|description|auth-extra-groups|usage-bootstrap-\w+")
@@ -76,6 +81,69 @@ def known_values(cluster_id: int, cache: WatchCache) -> Values:
         return known.values
 
 
+class _Collected:
+    """What a process has read of one cluster. Each call reads only the revisions since the last."""
+
+    def __init__(self) -> None:
+        self.lock = Lock()
+        self.secrets_version: object = object()
+        self.secrets_revision = 0
+        self.names_revision = 0
+        self.values = ConfidentialValues()
+
+
+_collected: WeakKeyDictionary[WatchCache, _Collected] = WeakKeyDictionary()
+
+
+def confidential_values(cluster_id: int) -> ConfidentialValues:
+    """Return the values of all stored versions of Secrets, and of the variables that containers got from Secrets."""
+    cache = server_of(cluster_id).cache
+    cache.catch_up()
+    known = _collected.setdefault(cache, _Collected())
+    with known.lock:
+        with cache.lock:
+            version, revision = cache.versions.get("secrets"), cache.revision
+        values = known.values
+        if version != known.secrets_version:
+            new = {
+                value for obj in _secrets_after(cluster_id, known.secrets_revision) for value in values_in_object(obj)
+            }
+            if not known.secrets_revision:
+                new.update(_in_containers(cluster_id, cache))
+            values = values.with_values(new)
+        if values.values and revision > known.names_revision:
+            values = values.with_public(_names_after(cluster_id, known.names_revision))
+            known.names_revision = revision
+        known.values, known.secrets_version, known.secrets_revision = values, version, revision
+        return values
+
+
+def _secrets_after(cluster_id: int, revision: int) -> Iterator[Obj]:
+    rows = Revision.objects.filter(
+        cluster_id=cluster_id, resource="secrets", value__isnull=False, revision__gt=revision
+    )
+    return (orjson.loads(value) for (value,) in paged(rows, "pk", ["value"], 100))
+
+
+def _names_after(cluster_id: int, revision: int) -> set[str]:
+    """Return the names of all objects, and the public words of what people wrote."""
+    names = {word for key in _keys_after(cluster_id, revision) for word in words_of(key.removeprefix("/registry/"))}
+    rows = Revision.objects.filter(Q(version=1) | SENT_BY_PERSON, cluster_id=cluster_id, revision__gt=revision)
+    rows = rows.filter(value__isnull=False).exclude(resource__in={*CHATTER, "secrets"})
+    for (value,) in paged(rows, "pk", ["value"], 100):
+        names |= names_in_object(orjson.loads(value))
+    return names
+
+
+def _in_containers(cluster_id: int, cache: WatchCache) -> Iterator[Value]:
+    """A container can outlive every stored version of the Secret that it has read."""
+    disks = Disks(cluster_id)
+    for pod in cache.all("pods"):
+        if node_of(pod) and secret_names(pod):
+            for name, text in _named_variables(pod, disks, cache):
+                yield from values_in_entry(name, text)
+
+
 def stored_secrets(cluster_id: int) -> Iterator[Obj]:
     """Yield each stored version of each Secret, without its public keys."""
     rows = Revision.objects.filter(cluster_id=cluster_id, resource="secrets", value__isnull=False)
@@ -96,7 +164,7 @@ def _collect(cluster_id: int, cache: WatchCache) -> Values:
     disks = Disks(cluster_id)
     for pod in cache.all("pods"):
         if node_of(pod) and secret_names(pod):
-            values.update(_variables(pod, disks, cache))
+            values.update(text for _, text in _named_variables(pod, disks, cache))
     return indexed(values)
 
 
@@ -118,13 +186,12 @@ def indexed(values: Iterable[str]) -> Values:
     return Values(in_text, frozenset(filter(is_distinctive, forms)), by_end)
 
 
-def _variables(pod: Obj, disks: Disks, cache: WatchCache) -> Iterator[str]:
-    """A container can outlive every stored version of the Secret that it has read."""
+def _named_variables(pod: Obj, disks: Disks, cache: WatchCache) -> Iterator[tuple[str, str]]:
     key, specs = key_of(pod), {each["name"]: each for each in all_containers(pod["spec"])}
     for record in disks[node_of(pod)].containers.of_pod(str(key)):
         spec = specs.get(record.name, {})
         names = secret_variables(record.config, spec, lambda kind, name: cache.get(kind, key.namespace, name))
-        yield from (record.config.env.get(name, "") for name in names)
+        yield from ((name, record.config.env.get(name, "")) for name in names)
 
 
 def _keys_after(cluster_id: int, revision: int) -> Iterable[str]:

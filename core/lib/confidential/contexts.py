@@ -1,0 +1,71 @@
+"""Reads the text around a value: does it mark the value as a password, or as a part of the syntax?"""
+
+import re
+from collections.abc import Iterable, Iterator
+
+from core.lib.confidential.spans import Span
+from core.lib.confidential.texts import is_about_secret
+from core.lib.confidential.words import PASSWORD_KEY, Value, is_distinctive, is_setting
+
+CONTEXT_MAX = 200  # characters before a value
+WORD = r"[\w.-]++"
+ASSIGNMENT = re.compile(rf"""(?<![\w.-])(?=({WORD})[\\"']*+(=|: *+)[\\"']*+([^\s\\"',;&|}})]++))""")
+VARIABLE = re.compile(rf"""name"?: *"?({WORD})"?,?\s+"?value"?: *["']?([^\s"',}}]++)""")
+PASSWORD_ARGUMENT = re.compile(
+    r"""(?:://[^\s/:@]*+:(?=[^\s/@]++@)|\b(?:mysql|mariadb)[^;|&\n]{0,200}? -p|\bredis-cli[^;|&\n]{0,200}? -a """
+    r"""|(?:password|requirepass) (?=\S++\s*+(?:$|-))| (?:-u|--user) [^\s:]++:)["']?([^\s"'@;&|]++)""",
+    re.MULTILINE,
+)
+PRINTED = re.compile(r"""\b(?:echo|printf) (?:-n |["']?%s["']? )?["']?([^\s"']++)["']? *[|>]""")
+REFERENCE_KEY = re.compile(r"(?i)^-*(?:key|secret)$|name$|ref$|file$|topologykey")
+BEFORE_SYNTAX = re.compile(r"""(?:(?:^|[\s"'\[])--|\bimage["']?[=:] *["']?[\w./-]*)$""")
+SCHEME_END = re.compile(r"[a-z+]*://")
+
+
+class PublicValues:
+    """Values that also occur by chance. They are confidential only where the text gives them as a password."""
+
+    def __init__(self, values: Iterable[Value]) -> None:
+        self._keys: dict[str, set[str]] = {}
+        for value in values:
+            self._keys.setdefault(value.text, set()).add(value.key)
+        self._passwords = {text for text, keys in self._keys.items() if not all(map(is_setting, keys))}
+
+    def spans(self, text: str, key: str = "") -> Iterator[Span]:
+        """Yield the occurrences after a key or a flag. `key` is that of the whole text, if it has one."""
+        if not self._keys:
+            return
+        if key and self._is_password(key, text):
+            yield Span(0, len(text), text)
+        for found in ASSIGNMENT.finditer(text):
+            if found[3] in self._keys and (self._is_password(found[1], found[3]) or self._is_entry(found)):
+                yield Span(*found.span(3), found[3])
+        for found in VARIABLE.finditer(text):
+            if self._is_password(found[1], found[2]):
+                yield Span(*found.span(2), found[2])
+        for found in PASSWORD_ARGUMENT.finditer(text):
+            if found[1] in self._passwords:
+                yield Span(*found.span(1), found[1])
+        for found in PRINTED.finditer(text):
+            if found[1] in self._keys:
+                yield Span(*found.span(1), found[1])
+
+    def _is_password(self, key: str, text: str) -> bool:
+        is_password_key = PASSWORD_KEY.search(key) and not REFERENCE_KEY.search(key)
+        return bool(is_password_key) and text in self._passwords and text not in ("true", "false")
+
+    def _is_entry(self, found: re.Match[str]) -> bool:
+        """Whether a value follows its own key, in a Secret or in a list of variables."""
+        text, (key, separator, value) = found.string, found.groups()
+        if not any(own and (key == own or key.endswith(f"_{own}")) for own in self._keys[value]):
+            return False
+        is_variable = separator == "=" and text[found.start() - 1 : found.start()] in ("", "\n") and "_" in key
+        return is_variable or is_about_secret(text)
+
+
+def is_syntax(text: str, span: Span) -> bool:
+    """Return whether a plain word is a URL's scheme, a flag or a part of an image's name here."""
+    if is_distinctive(span.value):
+        return False
+    before = text[max(0, span.start - CONTEXT_MAX) : span.start]
+    return bool(SCHEME_END.match(text, span.end) or BEFORE_SYNTAX.search(before))

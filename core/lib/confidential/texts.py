@@ -1,0 +1,134 @@
+"""Collects the confidential values of a command line, a manifest's text or a program's output.
+
+A rejected command or a dry run stores nothing, and its manifest can be invalid. So this module parses no YAML.
+"""
+
+import re
+from collections.abc import Iterator
+from string import Template
+
+from core.lib.confidential.secrets import unquoted, values_in_data, values_in_entry
+from core.lib.confidential.spans import Span
+from core.lib.confidential.words import Value
+
+WORD = r"""(?:"(?:\\.|[^"\\\n])*"|'[^'\n]*+'|\\.|[^\s"';|&\\])+"""
+QUOTED_PART = re.compile(r"""\$?'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)""")
+TOKENS = {
+    "PRIVATE KEY": re.compile(r"-----BEGIN [A-Z ]*PRIVATE KEY-----\s+([A-Za-z0-9+/=\s]*[A-Za-z0-9+/=])"),
+    "eyJhbGci": re.compile(r"(eyJhbGci[\w+/=.…-]*)"),  # a JSON Web Token
+}
+"""Credentials that their form gives away, by a text that each one has. Group 1 is the credential."""
+
+NAME = r"(?:(?i:password|passwd|passphrase|token|(?:api|access|secret)[_-]?key|(?<![a-z])pass|_pwd|_secret)|SECRET)"
+VALUE = r"""["']?((?<=")[^"$\n]+(?=")|(?<=')[^'\n]+(?=')|[^\s"'$`,;{}|&>]+)"""
+REST = r"[^;|&\n]{0,500}?"  # of one command
+PASSWORD_ARGUMENTS = tuple(
+    re.compile(pattern)
+    for pattern in (
+        rf"--(?:[a-z-]*-)?(?:password|token|certificate-key|requirepass)(?:=| +)(?!-)({WORD})",
+        rf"\b(?:docker|podman|registry) login {REST}(?<= )-p +({WORD})",
+        rf"\b(?:mysql|mariadb){REST} -p({WORD})",
+        rf"\bredis-cli{REST} (?:-a|--pass) +({WORD})",
+    )
+)
+CREDENTIALS = tuple(
+    re.compile(pattern, re.MULTILINE)
+    for pattern in (
+        r"^((?=.*[A-Z])[A-Za-z0-9+/]{64})$",  # a line of PEM
+        r"(?<![\w.-])((?=[a-z.]*\d)[a-z0-9]{6}\.[a-z0-9]{16})(?![\w-])",  # a bootstrap token
+        r"""^ *"?client-key-data"?: "?([^\s"]{16,})""",
+        r"Authorization: (?:Bearer|Basic) ([\w+/=.~-]+)",
+        r'"auth": ?"((?=\w*[A-Z])[A-Za-z0-9+/=]{12,})"',  # `user:password` in a Docker configuration
+        r"certificate key:\s+([0-9a-f]{64})",
+        rf"""\bcurl {REST}(?<= )(?:-u|--user) +[^\s:]+:(?!\$)([^\s"']+)""",
+        r"://[^\s/:@]*:(?!\$)([^\s/]+)@",
+        rf"""{NAME}(?:=|: +|": *)(?!(?:true|false|null|\d+ bytes)\b|[<\[(]){VALUE}""",
+        rf"""{NAME}["']?,?\s+"?value"?: *{VALUE}""",
+        rf"\bpass:{VALUE}",
+    )
+)
+"""In each pattern, group 1 is a credential."""
+
+SECRET_COMMAND = re.compile(r"\b(?:create|patch)\b[^;|&\n]{0,500} secrets?[ /]")
+SECRET_MANIFEST = re.compile(r"""kind\\?["']?: *\\?["']?[Ss]ecret\b|secretGenerator:|\bstringData\\?["']?:""")
+LITERAL = re.compile(rf"--from-literal[= ]+({WORD})")
+VARIABLE = re.compile(rf"""(?<![^\s;])(\w+)=(?!"?\$)({WORD})""")
+REFERENCE = re.compile(r"\$\{?\w+\}?|\$\(.*|`.*", re.DOTALL)
+PRINTED = re.compile(rf"(?:\$\(|`)(?:echo|printf) +(?:-n +|['\"]?%s['\"]? +)?({WORD}) *\| *base64")
+SECTION = r"""["']?\b(data|stringData|literals)["']?:"""
+FLOW = re.compile(rf"""{SECTION}\s*[{{\[]((?:"[^"]*"|[^"}}\]])*)""")
+BLOCK = re.compile(rf"^([ \t-]*){SECTION} *\n((?:(?:\1[ \t-]|(?<=\n) +- ).*\n?|\n)*)", re.MULTILINE)
+FLOW_ITEM = re.compile(r"""(?:"(?:\\.|[^"\\])*"|'[^']*'|[^,])+""")
+JSON_PATCH = re.compile(r'"value": *"([^"]*)"')
+ASSIGNMENT = re.compile(r"""[\s-]*["']?([\w.-]+)["']?[:=] *(.*)""", re.DOTALL)
+
+
+def values_in_text(text: str) -> set[Value]:
+    """Return what a text tries to write to a Secret or gives as a password, and the tokens in it."""
+    values = {Value(span.value, "token") for span in token_spans(text)}
+    for variant in {text, _expanded(text)}:
+        for document in variant.split("\n---"):
+            if is_about_secret(document):
+                values.update(_in_document(document))
+        for password in _passwords(variant):
+            values |= values_in_entry("password", password)
+    return {value for value in values if not REFERENCE.fullmatch(value.text)}
+
+
+def token_spans(text: str) -> Iterator[Span]:
+    """Yield the private keys and JSON Web Tokens in a text."""
+    for sign, pattern in TOKENS.items():
+        if sign in text:
+            yield from (Span(*found.span(1), found[1]) for found in pattern.finditer(text))
+
+
+def is_about_secret(text: str) -> bool:
+    """Return whether a text has the manifest of a Secret, or a command that writes one."""
+    return bool(SECRET_COMMAND.search(text) or SECRET_MANIFEST.search(text))
+
+
+def _expanded(text: str) -> str:
+    """Fill in the shell variables that the text itself sets."""
+    if "$" not in text:
+        return text
+    return Template(text).safe_substitute({name: _shell_word(word) for name, word in VARIABLE.findall(text)})
+
+
+def _passwords(text: str) -> Iterator[str]:
+    for pattern in PASSWORD_ARGUMENTS:
+        yield from map(_shell_word, pattern.findall(text))
+    for pattern in CREDENTIALS:
+        yield from pattern.findall(text)
+
+
+def _in_document(text: str) -> Iterator[Value]:
+    for literal in LITERAL.findall(text):
+        yield from values_in_entry(*_entry(_shell_word(literal)))
+    for word in PRINTED.findall(text):
+        yield from values_in_entry("", _shell_word(word))
+    text = text.replace('\\"', '"') if '{\\"' in text else text  # JSON in double quotes
+    items = [(field, item) for field, section in FLOW.findall(text) for item in FLOW_ITEM.findall(section)]
+    for _, field, section in BLOCK.findall(text):
+        lines = section.splitlines() + re.findall("(?m)^(.*?) #", section)  # also without a comment
+        items += [(field, line) for line in lines]
+    items += [("data", f"value: {each}") for each in JSON_PATCH.findall(text)]
+    for field, item in items:
+        key, value = _entry(item)
+        if not REFERENCE.fullmatch(value):
+            yield from values_in_data(key, value) if field == "data" else values_in_entry(key, value)
+
+
+def _entry(text: str) -> tuple[str, str]:
+    found = ASSIGNMENT.match(text)
+    if found is None or (found[2].strip() in ("", "=") and text.endswith("=") and len(found[1]) > 20):  # Base64
+        return "", unquoted(text)
+    return found[1], unquoted(found[2])
+
+
+def _shell_word(word: str) -> str:
+    """Return a word as the shell passes it to a program."""
+
+    def content(found: re.Match[str]) -> str:
+        return found[1] or found[3] or re.sub(r'\\([\\"$`])', r"\1", found[2] or "")
+
+    return QUOTED_PART.sub(content, word)
