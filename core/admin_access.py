@@ -1,4 +1,4 @@
-"""Keeps an instructor out of other instructors' classes and logins in Django admin."""
+"""Keeps an instructor out of other instructors' classes, clusters, exams and logins in Django admin."""
 
 from typing import Any
 
@@ -8,7 +8,8 @@ from django.contrib.auth.models import User
 from django.db.models import QuerySet
 from django.http import HttpRequest
 
-from core.models import Cluster, Course, Upload
+from core.models import Cluster, Course, Exam, Upload
+from core.models.class_clusters import closed_clusters
 from core.models.cluster_ownership import unclaimed_clusters
 from core.web.common.access import staff
 
@@ -21,21 +22,24 @@ TO_COURSE = {
 }
 """The lookup that leads from a row to its class, by the foreign key that the row has."""
 TO_CLUSTER = {"cluster": "cluster", "run": "run__cluster"}
+TO_EXAM = {"exam": "exam"}
 
 
 def visible_rows(request: HttpRequest, rows: QuerySet[Any]) -> QuerySet[Any]:
-    """Leave out the classes that the user does not teach, with their students and clusters."""
+    """Leave out the classes that the user does not teach, with their students, and the work of other instructors."""
     assert isinstance(request.user, User), "Django admin requires a login"
     courses = staff.closed_courses(request.user, staff.StaffRole.CO_TEACHER)
-    forks, unclaimed = staff.closed_forks(request.user), unclaimed_clusters()
-    if not courses and not forks.exists() and not unclaimed.exists():
+    clusters, unclaimed = closed_clusters(request.user.pk), unclaimed_clusters()
+    exams = Exam.objects.filter(owner__is_staff=True).exclude(owner=request.user)
+    if not courses and not any(each.exists() for each in (clusters, unclaimed, exams)):
         return rows
     keys = {field.name for field in rows.model._meta.concrete_fields if field.is_relation}
     rules = (
         (Course, TO_COURSE, courses),
         (Cluster, TO_CLUSTER, staff.clusters_in(courses)),
-        (Cluster, TO_CLUSTER, forks),
+        (Cluster, TO_CLUSTER, clusters),
         (Cluster, TO_CLUSTER, unclaimed),
+        (Exam, TO_EXAM, exams),
     )
     for model, lookups, closed in rules:
         for lookup in ["pk"] if rows.model is model else [lookups[key] for key in keys & lookups.keys()]:

@@ -1,14 +1,28 @@
-"""Finds the clusters that belong to private classes."""
+"""Finds the clusters that only some instructors can open.
 
-from core.models.classroom import Course
+A fork of a class's cluster follows the roles in that class. Outside a class, a cluster that lists `instructors` is open
+to those, and any other cluster of an instructor only to its owner. A cluster without an owner is open to every instructor.
+"""
+
+from django.db.models import Q, QuerySet
+
 from core.models.cluster import Cluster
-from core.models.cluster_ownership import clusters_in as clusters_in
-from core.models.cluster_ownership import unclaimed_clusters
+from core.models.prepared import prepared
 
 
-def private_cluster_names() -> set[str]:
-    """Return the names of the clusters that only some instructors can open."""
-    courses = Course.objects.filter(is_private=True, teacher__isnull=False).values_list("pk", flat=True)
-    forks = Cluster.objects.filter(instructors__isnull=False)
-    private = clusters_in(list(courses)), forks, unclaimed_clusters()
-    return {name for rows in private for name in rows.values_list("name", flat=True)}
+def closed_clusters(user_id: int) -> QuerySet[Cluster]:
+    """Return the clusters outside classes that belong to other instructors."""
+    listed = Cluster.instructors.through.objects.values("cluster")
+    lists_others = Q(pk__in=listed) & ~Q(pk__in=listed.filter(user=user_id))
+    is_of_another = Q(owner__is_staff=True, forked_in=None) & ~Q(owner=user_id) & ~Q(pk__in=listed)
+    return Cluster.objects.filter(lists_others | is_of_another)
+
+
+def is_closed(cluster: str, user_id: int) -> bool:
+    """Return whether the cluster with this name is one of the `closed_clusters`."""
+    return bool(_closed_named(cluster, user_id))
+
+
+@prepared
+def _closed_named(cluster: str, user_id: int) -> QuerySet[Cluster, tuple[int]]:
+    return closed_clusters(user_id).filter(name=cluster).values_list("pk")

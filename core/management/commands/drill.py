@@ -19,6 +19,7 @@ from core.teaching.labs.drills.mutants.report import PROGRESS, check_mutants
 from core.teaching.labs.drills.proofs import NOT_PROVEN, SEEDS, seeds_to_prove
 from core.teaching.labs.drills.starting import drill_named, start_drill
 from core.teaching.labs.game_days import proofs as game_day_proofs
+from core.teaching.labs.loading.private_uploads import restrict_unowned_runs
 from core.teaching.labs.loading.registry import UnknownLab, drill_catalog
 from core.teaching.labs.parsing.text import displayed_text
 
@@ -76,6 +77,7 @@ class Command(ClusterCommand):
             raise CommandError(f"{error}; see `{COMMAND} drill list`") from None
         except (BadCluster, jobs.JobFailed) as error:
             raise CommandError(str(error)) from None
+        restrict_unowned_runs()
         drill = DrillLab(drill_named(options["name"], cluster.seed))
         self.stdout.write(f"{drill.lab.title}\n\n{displayed_text(drill.ticket.text)}\n")
         self.stdout.write(f"\ncluster:     {cluster.name}\nseed:        {cluster.seed}")

@@ -8,6 +8,7 @@ from django.contrib.auth import get_user_model
 from django.core.checks import Tags
 
 from core.management.commands._command import ClusterCommand
+from core.models import Cluster
 from core.models.schema import update_schema
 
 
@@ -24,6 +25,8 @@ class Command(ClusterCommand):
         password = secrets.token_urlsafe(12)
         users = get_user_model()
         user, _ = users._default_manager.get_or_create(username=name)
+        if user.is_staff and not self.teaches:  # instructors can open the other clusters of a member
+            user.private_clusters.add(*Cluster.objects.filter(owner=user, instructors=None, forked_in=None))
         user.is_staff = user.is_superuser = self.teaches
         user.is_active = True
         user.set_password(password)

@@ -41,6 +41,7 @@ from core.simulator.processes.limits import allow_open_files
 from core.simulator.processes.supervisor import REDIS_ENVIRONMENT, STOP_SIGNALS, SUPERVISED_ROLES, WORKER_ALIASES
 from core.teaching.classroom.retention import forget_the_old
 from core.teaching.classroom.scores import record_missing
+from core.teaching.labs.loading.private_uploads import restrict_unowned_runs
 from core.teaching.labs.runs.earlier_runs import select_missing_leniencies
 from core.web.dashboard.preloading import preload
 
@@ -379,6 +380,7 @@ def prepare_database() -> None:
         record_missing()
         select_missing_leniencies()
         restrict_older_forks()
+        restrict_unowned_runs()
         keep_all()
         resume_clocks()
 

@@ -1,19 +1,20 @@
-"""Looks up the cluster that a URL names. The 404 for an unknown name lists the existing clusters."""
+"""Looks up the cluster that a URL names. The 404 for an unknown name lists the clusters that the visitor can open."""
 
+from django.contrib.auth.models import User
 from django.http import Http404
 
-from core.models import Cluster
-from core.models.class_clusters import private_cluster_names
+from core.models import Cluster, maker
 from core.simulator.engine.lifecycle import suspension
+from core.web.common.access.visitor import Visitor
 
 
 class UnknownCluster(Http404):
-    """There is no such cluster; `names` has the existing ones, except those of private classes."""
+    """There is no such cluster; `names` has those that the sender of the request can open."""
 
     def __init__(self, name: str) -> None:
-        hidden = private_cluster_names()
-        super().__init__(Cluster.unknown(name, hidden=hidden))
-        self.names = [each for each in Cluster.names() if each not in hidden]
+        visitor = Visitor(User.objects.filter(pk=maker.get() or 0).first())
+        self.names = list(visitor.clusters().values_list("name", flat=True))
+        super().__init__(Cluster.unknown(name, hidden=set(Cluster.names()).difference(self.names)))
 
 
 def cluster_named(name: str) -> Cluster:

@@ -87,7 +87,7 @@ def begin(
     """A new cluster that goes on from a checkpoint, with a kubeconfig of its own. Raises BadCluster; IntegrityError when the
     rows of the checkpoint contradict each other. By default, it has the restrictions of its `origin`."""
     if origin is not None and restrict is None:
-        restrict = partial(_keep_within_class, origin=origin)
+        restrict = partial(_restrict_like, origin=origin)
     try:
         cluster = put_with_own_credentials(checkpoint, name, restrict)
     except IntegrityError:
@@ -118,6 +118,14 @@ def restrict_older_forks() -> None:
         for cluster in unassigned.select_related("forked_from").order_by("pk"):
             assert cluster.forked_from is not None, "the query selects forks"
             _keep_within_class(cluster, cluster.forked_from)
+
+
+def _restrict_like(cluster: Cluster, origin: Cluster) -> None:
+    """A fork from the command line has no owner, so every instructor could open it. It gets that of its original."""
+    if cluster.owner_id is None:
+        cluster.owner_id = origin.owner_id
+        cluster.save(update_fields=["owner"])
+    _keep_within_class(cluster, origin)
 
 
 def _keep_within_class(cluster: Cluster, origin: Cluster) -> None:

@@ -191,13 +191,17 @@ def end(request: HttpRequest, exam_id: int) -> HttpResponse:
 
 
 def _own_exam(request: HttpRequest, exam_id: int) -> Exam:
-    """Return the exam, which has ended if its time is up. Raises Http404 unless it is the visitor's, or they are a host."""
+    """Return the exam, which has ended if its time is up.
+
+    Raises Http404 unless it is the visitor's, or the visitor is a host and the exam is not another instructor's.
+    """
     exam, visitor = get_object_or_404(Exam, pk=exam_id), visitor_of(request)
     if exam.student is not None:
         is_own = exam.student in works_of(request.session)
     else:
         is_own = visitor.user is not None and exam.owner == visitor.user
-    if not (is_own or visitor.is_host):
+    is_of_an_instructor = exam.owner is not None and exam.owner.is_staff
+    if not (is_own or (visitor.is_host and not is_of_an_instructor)):
         raise Http404
     ending.end_if_due(exam)
     return exam

@@ -7,7 +7,8 @@ from typing import TypeVar
 from django.http import HttpRequest
 
 from core.lib.language import tr
-from core.models import Upload
+from core.models import Cluster, Upload
+from core.models.turns import turn
 from core.teaching.labs.loading.loader import lab_name
 from core.teaching.labs.loading.registry import UnknownLab, uploads_folder
 from core.web.common.access.staff import role_in
@@ -33,6 +34,16 @@ def check_visible(request: HttpRequest, name: str) -> None:
     """Raise UnknownLab if the exercise is hidden from the visitor."""
     if name in hidden_from(request):
         raise UnknownLab(tr("this exercise is private; ask its owner for access"))
+
+
+def restrict_unowned_runs() -> None:
+    """Keep the runs of private exercises that were started without a login within the staff of their uploads."""
+    unowned = Cluster.objects.filter(owner=None, guest=False, instructors=None, forked_in=None)
+    for upload in _private_uploads():
+        assert upload.teacher is not None, "a private upload has an owner"
+        with turn():
+            for cluster in unowned.filter(run__lab__in=_names_in([upload])):
+                cluster.instructors.add(upload.teacher, *upload.co_teachers.all(), *upload.assistants.all())
 
 
 def _private_uploads() -> Iterable[Upload]:

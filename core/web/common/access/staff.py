@@ -1,18 +1,16 @@
 """An instructor's role in a class or an upload.
 
-Callers have established that the visitor may teach. `user` is then None only on a private server, where a visitor without
-a login owns everything.
+Callers have established that the visitor may teach. `user` is then None only on an instance without logins, where every
+visitor owns everything.
 """
 
 from enum import IntEnum
 
 from django.contrib.auth.models import User
-from django.db.models import QuerySet
 
-from core.models import AssignmentWork, Cluster, Course
+from core.models import AssignmentWork, Course
 from core.models.cluster_ownership import clusters_in as clusters_in
 from core.models.cluster_ownership import ownership_named
-from core.models.prepared import prepared
 from core.models.staff import Staffed
 
 
@@ -43,23 +41,7 @@ def closed_courses(user: User | None, needed: StaffRole = StaffRole.ASSISTANT) -
     return [course.pk for course in Course.objects.all() if role_in(course, user) < needed] if user else []
 
 
-def closed_forks(user: User) -> QuerySet[Cluster]:
-    """Return the forks from deleted classes that the user did not teach."""
-    return Cluster.objects.filter(instructors__isnull=False).exclude(instructors=user)
-
-
-def is_closed_fork(cluster: str, user: User) -> bool:
-    """Return whether the cluster with this name is one of the `closed_forks`."""
-    instructors = _instructors_of(cluster)
-    return bool(instructors) and user not in instructors
-
-
 def work_with(cluster: str) -> AssignmentWork | None:
     """Return the student who works in the cluster with this name."""
     ownership = ownership_named(cluster)
     return ownership.work if ownership else None
-
-
-@prepared
-def _instructors_of(cluster: str) -> QuerySet[User]:
-    return User.objects.filter(private_clusters__name=cluster)

@@ -14,6 +14,7 @@ from django.http import HttpRequest
 from core.journal.actors import STUDENT, TEACHER
 from core.lib.language import trc
 from core.models import AssignmentWork, Cluster, Enrollment, TeamMember, ViewLink
+from core.models.class_clusters import closed_clusters, is_closed
 from core.models.cluster_ownership import Ownership, ownership_named, unclaimed_clusters
 from core.models.running_exams import RunningExam, closing_exam
 from core.simulator.jobs.protocol import Requester
@@ -71,7 +72,7 @@ class Visitor:
 
     @property
     def is_host(self) -> bool:
-        """Whether the visitor may teach, and open every cluster outside classes (see `Role.HOST`)."""
+        """Whether the visitor may teach (see `Role.HOST`). Ask `rights` about a cluster."""
         if self.enrollment or self.work or self.link:
             return False
         return self.user.is_staff if self.user is not None else not settings.IS_SHARED
@@ -84,7 +85,7 @@ class Visitor:
         if ownership := ownership_named(name):
             in_class = staff.role_in(ownership.course, self.user) if ownership.course else staff.StaffRole.NONE
             return IN_STUDENT_CLUSTER.get(in_class, role)
-        return Role.MEMBER if staff.is_closed_fork(name, self.user) else role
+        return Role.MEMBER if is_closed(name, self.user.pk) else role
 
     def _role_outside_classes(self, name: str) -> Role:
         if self.is_host:
@@ -140,7 +141,7 @@ class Visitor:
         if closed := staff.closed_courses(self.user):
             every = every.exclude(pk__in=staff.clusters_in(closed))
         if self.is_host and self.user:
-            every = every.exclude(pk__in=staff.closed_forks(self.user))
+            every = every.exclude(pk__in=closed_clusters(self.user.pk))
         if self.is_host or self.user is None:
             return every if self.is_host else every.none()
         return every.filter(Q(owner=self.user) if settings.IS_SHARED else Q(owner=self.user) | Q(owner=None))

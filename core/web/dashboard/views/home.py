@@ -119,11 +119,12 @@ def cards(request: HttpRequest) -> HttpResponse:
 
 
 def shown(visitor: Visitor) -> dict[str, Any]:
-    """A card for each cluster that somebody may open; of the others, that they are there, and whose. Those of classes are
+    """A card for each cluster that somebody may open; of other members', the name and the owner. Those of classes are
     only counted: each class has a page of its own."""
     everything = visitor.clusters().select_related("challenge_run")
     own = [cluster for cluster in everything if not cluster.guest]
-    others = () if visitor.is_host else Cluster.objects.exclude(pk__in=[one.pk for one in own]).exclude(owner=None)
+    of_members = Cluster.objects.filter(owner__is_staff=False, instructors=None, forked_in=None)
+    others = () if visitor.is_host else of_members.exclude(pk__in=[one.pk for one in own])
     with_runs = Cluster.objects.exclude(run=None, showing=None, challenge_run=None)
     guided = set(with_runs.values_list("pk", flat=True))
     unguided = [(card_of(cluster), visitor.whose(cluster)) for cluster in own if cluster.pk not in guided]
