@@ -2,7 +2,8 @@
 
 `forwarding.py` decides which forwarded requests to serve and which of their headers to trust. `bodies.py` reads a
 request body up to its route's limit. `backup/` writes and restores backups. `clients.py` installs
-kubectl and Helm, with a conda client that `python_packages.py` installs. See docs/deployment.md.
+kubectl and Helm, with a conda client that `python_packages.py` installs. `logins.py` and `local_work.py` keep an
+instance usable once it has logins. See docs/deployment.md.
 
 Start with:
 `forwarding.py`.

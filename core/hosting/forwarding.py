@@ -1,6 +1,6 @@
 """Requests that reach the dashboard through a reverse proxy.
 
-An instance that is not shared treats every visitor as its administrator, so it refuses them. With a public URL, the
+An instance that is not shared may require no login, and trusts no proxy, so it refuses them. With a public URL, the
 request's scheme, host and client address are corrected here, once, and the code behind reads them as usual.
 
 The Kubernetes API port is exempt: it always requires credentials, and `kubectl proxy` adds X-Forwarded-For.
@@ -35,7 +35,7 @@ FORWARDING_HEADERS = frozenset(
 LOCAL_NAMES = ("127.0.0.1", "localhost", "[::1]")
 SOCKET_SCHEMES = {"http": "ws", "https": "wss"}
 NOT_SHARED = (
-    "This request was forwarded by a proxy, but cluster-viz is not set up to be shared and requires no login. "
+    "This request was forwarded by a proxy, but cluster-viz is not set up to be shared. "
     "To host it, create a login with the instructor command and restart it with --public-url (see docs/deployment.md)."
 )
 

@@ -1,24 +1,28 @@
-"""The warning for an instance that has logins but does not ask for them, as after a restore into a new folder."""
+"""Tells the operator how to log in to an instance that is not shared, as after a restore into a new folder."""
 
-from django.conf import settings
 from django.contrib.auth.models import User
 from django.db import DatabaseError, connection
 
 from core.lib.instance import paths
 
+NAMES_MAX = 5
 
-def unused_logins_warning() -> str:
-    """Return the warning, or an empty string. Closes the connection, because the caller may fork."""
+
+def login_names() -> list[str]:
+    """Return the oldest logins, instructors first. Closes the connection, because the caller may fork."""
     try:
-        if settings.IS_SHARED or not User.objects.filter(is_staff=True, is_active=True).exists():
-            return ""
+        return list(User.objects.order_by("-is_staff", "pk").values_list("username", flat=True)[:NAMES_MAX])
     except DatabaseError:  # the database does not exist yet
-        return ""
+        return []
     finally:
         connection.close()
+
+
+def login_notice() -> str:
+    """Return how to log in, or an empty string if the instance has no logins."""
+    if not (names := login_names()):
+        return ""
     return (
-        "warning: this instance has instructor logins but is not shared, so anyone on this machine can open grades and"
-        " access words without logging in. Other computers cannot connect. To share it on your network, run"
-        f" `{paths.COMMAND} up --host 0.0.0.0`. Behind a proxy, run `{paths.COMMAND} up --public-url URL`;"
-        " a backup does not contain that URL."
+        f"this instance has logins ({', '.join(names)}), so visitors must log in;"
+        f" to reset a password or add an instructor, run `{paths.COMMAND} instructor NAME`"
     )

@@ -233,29 +233,26 @@ def test_long_step_reports_percentages():
     assert lines == ["copying", "copying: 50%", "copying: 100%"]
 
 
-@pytest.mark.parametrize("is_shared", [False, True])
-def test_restore_warns_if_its_logins_are_not_required(data, tmp_path, settings, capsys, django_user_model, is_shared):
-    django_user_model.objects.create(username="teacher", is_staff=True)
+def test_a_restore_into_a_new_instance_requires_its_logins(data, tmp_path, capsys, client):
+    User.objects.create(username="teacher", is_staff=True)
     call_command("backup", tmp_path / "backup.zip")
-    settings.IS_SHARED = is_shared
+    User.objects.all().delete()
+    assert client.get("/class/").status_code == 200
     call_command("restore", tmp_path / "backup.zip")
-    assert ("up --public-url" in capsys.readouterr().err) != is_shared
+    assert "has logins (teacher), so visitors must log in" in capsys.readouterr().out
+    assert client.get("/class/").url == "/login/?next=/class/"
 
 
-@pytest.mark.parametrize(
-    ("is_staff", "is_shared", "warns"), [(True, False, True), (True, True, False), (False, False, False)]
-)
-def test_up_warns_if_logins_are_not_required(data, settings, capsys, monkeypatch, is_staff, is_shared, warns):
+@pytest.mark.parametrize("has_login", [True, False])
+def test_up_says_how_to_log_in(data, capsys, monkeypatch, has_login):
     def stop(self):
         raise CommandError("stopped before the first process starts")
 
-    User.objects.create_user("teacher", password="password", is_staff=is_staff)
-    settings.IS_SHARED = is_shared
+    if has_login:
+        User.objects.create_user("teacher", is_staff=True)
     monkeypatch.setattr(up.Command, "choose_size", stop)
     monkeypatch.setattr(up, "allow_open_files", lambda: "")
     monkeypatch.setattr(up.paths, "prepare_for_children", lambda: None)
     with pytest.raises(CommandError, match="stopped before"):
         call_command("up")
-    output = capsys.readouterr().out
-    assert ("has instructor logins but is not shared" in output) == warns
-    assert ("up --host 0.0.0.0" in output) == warns
+    assert ("instructor NAME" in capsys.readouterr().out) == has_login

@@ -1,7 +1,7 @@
 """How other machines reach the instance: its public URL, further host names, trusted proxies and embedding sites.
 
 `up` records these settings in the data folder, and every process reads them from there unless its environment overrides
-them. Otherwise a restart without the variables would turn a hosted instance into one that requires no login.
+them. Otherwise a restart without the variables would turn a hosted instance into one that refuses its proxy.
 """
 
 import json
@@ -122,7 +122,7 @@ def record(folder: Path, public: Public) -> None:
 
 
 def _recorded(folder: Path) -> dict[str, str]:
-    """An unreadable file ends the process: ignoring it would switch logins off."""
+    """An unreadable file ends the process: ignoring it would end the sharing."""
     path = folder / FILE
     try:
         return {name: str(value) for name, value in json.loads(path.read_text()).items() if name in VARIABLES}

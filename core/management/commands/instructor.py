@@ -7,6 +7,7 @@ from typing import Any
 from django.contrib.auth import get_user_model
 from django.core.checks import Tags
 
+from core.hosting.local_work import adopt_local_work
 from core.management.commands._command import ClusterCommand
 from core.models import Cluster
 from core.models.schema import update_schema
@@ -31,4 +32,6 @@ class Command(ClusterCommand):
         user.is_active = True
         user.set_password(password)
         user.save()
+        if user == users._default_manager.filter(is_staff=True, is_active=True).order_by("pk").first():
+            adopt_local_work(user)
         self.stdout.write(f"{name} can log in with the password {password}")

@@ -10,7 +10,7 @@ from django.core.management.base import CommandError
 from core.hosting.backup.archive import BackupError
 from core.hosting.backup.operations import held_scores_warning, restore, wait_until_serving
 from core.hosting.backup.progress import Progress
-from core.hosting.logins import unused_logins_warning
+from core.hosting.logins import login_notice
 from core.management.commands._command import ClusterCommand
 
 
@@ -30,7 +30,9 @@ class Command(ClusterCommand):
         self.stdout.write(f"restored {count} into {settings.DATA_DIR}")
         if restored.replaced:
             self.stdout.write(f"the replaced data is in {restored.replaced}")
-        for warning in filter(None, (unused_logins_warning(), held_scores_warning())):
+        if notice := login_notice():
+            self.stdout.write(notice)
+        if warning := held_scores_warning():
             self.stderr.write(warning)
         if restored.was_running:
             progress.step("waiting for the instance to start again")

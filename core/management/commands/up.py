@@ -20,7 +20,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
 from django.utils.module_loading import import_string
 
-from core.hosting.logins import unused_logins_warning
+from core.hosting.logins import login_notice
 from core.lib.instance import instances, paths, programs, public
 from core.lib.instance.environment import count, port, unusable, without_passwords
 from core.lib.releases import VERSION_LINE
@@ -126,8 +126,8 @@ class Command(BaseCommand):
         if settings.IS_SHARED:
             require_accounts(shared_address())
             self.say(sharing_notice())
-        elif warning := unused_logins_warning():
-            self.say(warning)
+        elif notice := login_notice():
+            self.say(notice)
         self.choose_size()
         data = settings.DATA_DIR
         try:
@@ -315,7 +315,7 @@ def settle() -> instances.Note:
 
 
 def record_public_settings() -> None:
-    """Keep them in the data folder, so that a restart without them still requires logins."""
+    """Keep them in the data folder, so that a restart without them still serves the public URL."""
     try:
         public.record(settings.DATA_DIR, settings.PUBLIC)
     except OSError as error:
@@ -332,7 +332,7 @@ def sharing_notice() -> str:
     notice = f"shared at {settings.PUBLIC.origin}" if settings.PUBLIC.origin else "shared"
     notice += "; visitors must log in"
     if settings.NAMES:
-        notice += f" (`--public-url {public.NONE}` undoes this)"
+        notice += f" (`--public-url {public.NONE}` ends the sharing)"
     if not settings.SESSION_COOKIE_SECURE:
         notice += "; to protect passwords and cookies, use a TLS proxy and an https --public-url (docs/deployment.md)"
     return notice

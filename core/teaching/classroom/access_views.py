@@ -11,6 +11,7 @@ from django.shortcuts import redirect, render
 from django.urls import Resolver404, get_script_prefix, resolve, reverse, set_script_prefix
 from django.views.decorators.csrf import csrf_exempt
 
+from core.lib.instance.paths import COMMAND
 from core.lib.language import tr
 from core.models import ViewLink
 from core.teaching.classroom.student_views import TOO_MANY
@@ -32,6 +33,7 @@ class Login(LoginView):
 
     template_name = "classroom/login.html"
     next_page = "home"
+    extra_context = {"command": COMMAND}
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         """Refuse with 429 after too many failed logins from one address or for one username."""

@@ -4,6 +4,7 @@ from django.contrib.auth.models import User
 from django.http import Http404
 
 from core.models import Cluster, maker
+from core.models.logins import requires_login
 from core.simulator.engine.lifecycle import suspension
 from core.web.common.access.visitor import Visitor
 
@@ -12,7 +13,7 @@ class UnknownCluster(Http404):
     """There is no such cluster; `names` has those that the sender of the request can open."""
 
     def __init__(self, name: str) -> None:
-        visitor = Visitor(User.objects.filter(pk=maker.get() or 0).first())
+        visitor = Visitor(User.objects.filter(pk=maker.get() or 0).first(), must_log_in=requires_login())
         self.names = list(visitor.clusters().values_list("name", flat=True))
         super().__init__(Cluster.unknown(name, hidden=set(Cluster.names()).difference(self.names)))
 

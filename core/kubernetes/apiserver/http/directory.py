@@ -9,8 +9,6 @@ from contextlib import suppress
 from functools import partial
 from typing import NamedTuple
 
-from django.conf import settings
-
 from core.journal import Announcement, on_announcement
 from core.kubernetes.apiserver.availability import outage_error, verify_certificate
 from core.kubernetes.apiserver.overload import queue_wait
@@ -19,6 +17,7 @@ from core.kubernetes.apiserver.processing.host_delay import HostDelay
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.kube.errors import NotFound
 from core.models import Cluster
+from core.models.logins import requires_login
 
 Lookup = Callable[[str], ApiServer]
 """The API server of the cluster of that name. Raises Cluster.DoesNotExist."""
@@ -87,8 +86,8 @@ class Directory:
         self._entries.pop(name, None)
 
     def missing(self, name: str) -> NotFound:
-        """Return the NotFound error for an unknown cluster. It lists the existing ones, except on a shared server."""
-        said = Cluster.unknown(name, tells_others=not settings.IS_SHARED)
+        """Return the NotFound error for an unknown cluster. It lists the existing ones, unless logins are required."""
+        said = Cluster.unknown(name, tells_others=not requires_login())
         return NotFound(said, details={"name": name, "kind": "clusters"})
 
     def _renewed(self, entry: Entry) -> Entry | None:

@@ -7,8 +7,6 @@ import hashlib
 import time
 from collections.abc import Callable
 
-from django.conf import settings
-
 from core.kubernetes.apiserver.access.authorization import Attributes
 from core.kubernetes.apiserver.access.clientcertificates import has_known_key
 from core.kubernetes.apiserver.access.impersonation import impersonate
@@ -19,6 +17,7 @@ from core.kubernetes.apiserver.http.revocation import REVOKED, is_revoked
 from core.lib.kube import bootstraptokens
 from core.lib.kube.errors import BadRequest, Unauthorized
 from core.lib.kube.requests import User
+from core.models.logins import requires_login
 
 REMEMBERED = 10.0  # wall seconds: --authentication-token-webhook-cache-ttl and its kin
 REMEMBERED_MAX = 1000
@@ -52,8 +51,8 @@ class Identities:
             raise Unauthorized("Unauthorized")
         if is_revoked(entry.cluster, token, incoming.certificate):
             raise Unauthorized(REVOKED)
-        is_restricted = settings.IS_SHARED or entry.cluster.guest or entry.cluster.owner_id is not None
-        if is_restricted and bootstraptokens.TOKEN.fullmatch(token):  # kubeadm derives it from the cluster's seed
+        is_bootstrap = bootstraptokens.TOKEN.fullmatch(token)  # kubeadm derives it from the cluster's seed
+        if is_bootstrap and (entry.cluster.guest or requires_login()):
             raise Unauthorized(BOOTSTRAP)
         if header or incoming.certificate:
             if len(self._known) >= REMEMBERED_MAX:

@@ -10,7 +10,6 @@ from concurrent.futures import Executor
 from functools import partial
 from typing import NamedTuple, TypeVar
 
-from django.conf import settings
 from django.db import InterfaceError, OperationalError, connection
 
 from core.kubernetes.apiserver.access import command_tokens
@@ -34,6 +33,7 @@ from core.lib.kube.requests import Request, User
 from core.models import Cluster, LiveDrill
 from core.models.cluster_ownership import live_drill_state
 from core.models.exam_pause import is_in_ending_exam, is_in_paused_exam
+from core.models.logins import requires_login
 from core.models.refusals import NotWritable
 from core.models.running_exams import is_closed_by_exam
 
@@ -127,7 +127,7 @@ class Router:
         # `kubectl get --raw /readyz` leaves the server's path out; its credentials say which cluster is meant.
         name = home_of(incoming.header(b"authorization"), incoming.certificate) if parts[:1] != (CLUSTERS,) else ""
         if not parts and not name:
-            names = "" if settings.IS_SHARED else f"; there are: {', '.join(Cluster.names()) or 'none'}"
+            names = "" if requires_login() else f"; there are: {', '.join(Cluster.names()) or 'none'}"
             raise NotFound(WHERE + names)
         if not name:
             name, parts = split_cluster(parts)

@@ -29,7 +29,7 @@ class Role(StrEnum):
     """A visitor's role, site-wide or in one cluster."""
 
     HOST = "host"
-    """An instructor, or a visitor without a login on a server that other machines cannot reach."""
+    """An instructor, or any visitor of an instance that requires no login."""
     OWNER = "owner"
     """The user who created the cluster."""
     MEMBER = "member"

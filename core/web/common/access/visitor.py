@@ -1,14 +1,13 @@
 """The sender of a request: a user, a student, the holder of a share link, or an anonymous visitor.
 
-On a server that other machines cannot reach, an anonymous visitor has every permission. Cluster ownership still applies
-there to users who log in.
+On an instance that has no logins and that other machines cannot reach, an anonymous visitor has every permission.
 """
 
 from dataclasses import dataclass, field
 
 from django.conf import settings
 from django.contrib.auth.models import User
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 from django.http import HttpRequest
 
 from core.journal.actors import STUDENT, TEACHER
@@ -35,6 +34,7 @@ class Visitor:
     `member` replaces `work` if the request is about the cluster of the student's team.
     `editing` is the `Ownership.editing_key` of the clusters in which an instructor has selected *Allow changes*.
     `exams` are the class exams that the browser's student is taking.
+    `must_log_in` is the result of `requires_login` for an anonymous visitor. It is stored, because sockets cannot query.
     """
 
     user: User | None = None
@@ -44,6 +44,7 @@ class Visitor:
     editing: int | str | None = field(default=None, compare=False)
     exams: tuple[RunningExam, ...] = ()
     member: TeamMember | None = None
+    must_log_in: bool = field(default=False, compare=False)
 
     @property
     def own_cluster(self) -> Cluster | None:
@@ -75,7 +76,7 @@ class Visitor:
         """Whether the visitor may teach (see `Role.HOST`). Ask `rights` about a cluster."""
         if self.enrollment or self.work or self.link:
             return False
-        return self.user.is_staff if self.user is not None else not settings.IS_SHARED
+        return self.user.is_staff if self.user is not None else not (settings.IS_SHARED or self.must_log_in)
 
     def role(self, name: str = "") -> Role:
         """Return the role in the cluster `name`, or the site-wide role if `name` is empty."""
@@ -104,10 +105,8 @@ class Visitor:
         return Role.STRANGER if self.user is None else self._as_member(self.user, name)
 
     def _as_member(self, user: User, name: str) -> Role:
-        """A cluster without an owner belongs to the instructors or, on a private server, to every user."""
+        """A cluster without an owner belongs to the instructors."""
         owner = Cluster.objects.filter(name=name).values_list("owner", flat=True).first() if name else None
-        if owner is None:
-            return Role.MEMBER if settings.IS_SHARED else Role.HOST
         return Role.OWNER if owner == user.pk else Role.MEMBER
 
     def rights(self, name: str = "") -> frozenset[Permission]:
@@ -144,7 +143,7 @@ class Visitor:
             every = every.exclude(pk__in=closed_clusters(self.user.pk))
         if self.is_host or self.user is None:
             return every if self.is_host else every.none()
-        return every.filter(Q(owner=self.user) if settings.IS_SHARED else Q(owner=self.user) | Q(owner=None))
+        return every.filter(owner=self.user)
 
     def whose(self, cluster: Cluster) -> str:
         """Return the name of the cluster's owner. Empty if it has none, or if the visitor owns it."""

@@ -17,6 +17,7 @@ from django.urls import ResolverMatch, reverse
 
 from core.lib.language import marked, tr
 from core.models import TeamMember, maker
+from core.models.logins import requires_login
 from core.web.common import hooks
 from core.web.common.access.rights import LOOKS_ON, Permission
 from core.web.common.access.student_sessions import exams_of, identify, record_seen
@@ -38,7 +39,7 @@ from core.web.common.policies import route_policy
 from core.web.common.routes import route_of
 from core.web.common.security import HtmxHttpRequest
 
-STRANGER = marked("this server is shared, so you must log in")
+STRANGER = marked("you must log in to use this server")
 NOT_YOURS = marked("you do not have permission to do this")
 SITE_WIDE = (Permission.ENTER, Permission.MAKE, Permission.TEACH)
 
@@ -62,7 +63,9 @@ def visitor_with(session: SessionBase, user: AbstractBaseUser | AnonymousUser, c
         return Visitor(member=work, enrollment=enrollment, exams=exams_of(session))
     if enrollment is not None:
         return Visitor(work=work, enrollment=enrollment, exams=exams_of(session))
-    return Visitor(user if isinstance(user, User) else None, editing=session.get(EDITING))
+    if isinstance(user, User):
+        return Visitor(user, editing=session.get(EDITING))
+    return Visitor(editing=session.get(EDITING), must_log_in=requires_login())
 
 
 def cluster_in(found: ResolverMatch | None) -> str:

@@ -3,11 +3,13 @@
 from typing import Any
 
 import pytest
-from django.contrib.auth.models import User
+from django.contrib.auth.models import AnonymousUser, User
+from django.test import Client
 
 from core.models import Cluster, ViewLink
 from core.web.common.access.rights import MAY, Permission, Role
 from core.web.common.access.visitor import Visitor
+from core.web.common.guards.middleware import visitor_with
 from tests.support.teaching.classroom.people import student_in
 
 pytestmark = pytest.mark.django_db
@@ -27,11 +29,11 @@ def people() -> dict[str, Visitor]:
         "teacher": Visitor(User.objects.create_user("grace", is_staff=True)),
         "student": Visitor(work=eve, enrollment=eve.enrollment),
         "viewer": Visitor(link=ViewLink.objects.create(cluster=clusters["hers"], door="door")),
-        "nobody": Visitor(),
+        "nobody": visitor_with(Client().session, AnonymousUser()),
     }
 
 
-SHARED = {
+ROLES = {
     # who → what they are in hers, his, eves, old, and at the machine
     "ada": (Role.OWNER, Role.MEMBER, Role.MEMBER, Role.MEMBER, Role.MEMBER),
     "teacher": (Role.HOST,) * 5,
@@ -39,19 +41,15 @@ SHARED = {
     "viewer": (Role.VIEWER, Role.STRANGER, Role.STRANGER, Role.STRANGER, Role.STRANGER),
     "nobody": (Role.STRANGER,) * 5,
 }
-AT_HOME = SHARED | {
-    "ada": (Role.OWNER, Role.MEMBER, Role.HOST, Role.HOST, Role.HOST),
-    "nobody": (Role.HOST,) * 5,
-}
 
 
-@pytest.mark.parametrize("who", SHARED)
-@pytest.mark.parametrize(("is_shared", "roles"), [(True, SHARED), (False, AT_HOME)], ids=["shared", "at home"])
+@pytest.mark.parametrize("who", ROLES)
+@pytest.mark.parametrize("is_shared", [True, False], ids=["shared", "at home"])
 def test_role_follows_from_whose_the_cluster_is(
-    people: dict[str, Visitor], settings: Any, who: str, is_shared: bool, roles: dict[str, tuple[Role, ...]]
+    people: dict[str, Visitor], settings: Any, who: str, is_shared: bool
 ) -> None:
     settings.IS_SHARED = is_shared
-    assert tuple(people[who].role(name) for name in ("hers", "his", "eves", "old", "")) == roles[who]
+    assert tuple(people[who].role(name) for name in ("hers", "his", "eves", "old", "")) == ROLES[who]
     may = {name for name in ("hers", "his", "eves", "old") if Permission.LOOK in people[who].rights(name)}
     assert may - {"eves" if who == "student" else "hers" if who == "viewer" else ""} == {
         cluster.name for cluster in people[who].clusters()
