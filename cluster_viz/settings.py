@@ -142,9 +142,11 @@ PARSED_EXERCISES: Path | None = None  # the folder in which the build of a site 
 FIRST_SCRIPT = ""  # a static file that every page loads before its other scripts
 SOCKET_CLOSED_ERROR = "autobahn.exception.Disconnected"  # what the server raises for a message to a closing WebSocket
 
-# Where `install_clients` puts kubectl and Helm. They take precedence over those on the PATH.
+# Where `install_clients` puts kubectl and Helm. A private instance also looks on the PATH.
 CLIENTS_DIR = DATA_DIR / paths.CLIENTS
-PROGRAM_CANDIDATES = {name: programs.candidates(name, CLIENTS_DIR) for name in ("kubectl", "helm", "diff")}
+PROGRAM_CANDIDATES = {
+    name: programs.candidates(name, CLIENTS_DIR, is_shared=IS_SHARED) for name in ("kubectl", "helm", "diff")
+}
 _programs = programs.in_use(PROGRAM_CANDIDATES, DATA_DIR)
 # The kubectl that works in the page's terminal (core.terminal.kubectl.cli.binary); without one the verbs built in there do.
 KUBECTL = _programs["kubectl"]

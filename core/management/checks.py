@@ -10,6 +10,7 @@ from typing import Literal, NamedTuple
 from django.conf import settings
 from django.core.management.base import CommandError
 
+from core.hosting.logins import login_names
 from core.lib.instance import paths, programs
 from core.lib.instance.mounts import is_on_windows_drive
 from core.simulator.processes import redis_server
@@ -43,13 +44,19 @@ PROGRAMS = {
 }
 
 
-def check_program(name: str) -> Result:
-    """Choose the first candidate that works in the terminal's sandbox."""
+def check_program(name: str, *, is_shared: bool = False) -> Result:
+    """Choose the first candidate that works in the terminal's sandbox. With `is_shared`, ignore the PATH."""
     trial, fallback, remedy = PROGRAMS[name]
     variable, configured = programs.VARIABLES.get(name), programs.configured(name)
     if configured == "":
         return Result("ok", f"{variable} is empty, so {fallback}")
-    choice = choose(settings.PROGRAM_CANDIDATES[name], trial)
+    candidates = settings.PROGRAM_CANDIDATES[name]
+    if is_shared:
+        candidates = programs.candidates(name, settings.CLIENTS_DIR, is_shared=True)
+    if is_shared and not candidates and (ignored := programs.find_all(name)):
+        reason = f"an instance with logins does not run {ignored[0]} from the PATH, so {fallback}"
+        return Result("warning", f"{reason}. To change this, {remedy}, or set {variable} to that path.")
+    choice = choose(candidates, trial)
     if not choice.failures:
         return Result("ok", str(choice) or f"not installed, so {fallback}; to add it, {remedy}", choice.path)
     if variable:
@@ -60,9 +67,15 @@ def check_program(name: str) -> Result:
     return Result("warning", f"the terminal's sandbox {failures}, so {outcome}. To fix this, {remedy}.", choice.path)
 
 
+def has_other_users() -> bool:
+    """Return whether the instance is shared or has logins, in which case it may be behind a tunnel."""
+    return settings.IS_SHARED or bool(login_names())
+
+
 def select_programs() -> list[Result]:
     """Check the terminal's programs, and apply the choice to this process and its children."""
-    results = {name: check_program(name) for name in PROGRAMS}
+    is_shared = has_other_users()
+    results = {name: check_program(name, is_shared=is_shared) for name in PROGRAMS}
     for name, result in results.items():
         setattr(settings, name.upper(), result.path)
     os.environ[programs.CHOSEN] = json.dumps({name: result.path for name, result in results.items()})

@@ -25,9 +25,15 @@ def configured(name: str) -> str | None:
     return os.environ.get(VARIABLES[name]) if name in VARIABLES else None
 
 
-def candidates(name: str, installed: Path) -> list[str]:
-    """Return the programs to try, in order. A variable rules out all others."""
+def candidates(name: str, installed: Path, *, is_shared: bool = False) -> list[str]:
+    """Return the programs to try, in order. A variable rules out all others.
+
+    Users control the input of kubectl and Helm, so a shared instance runs only those that its host has installed or named.
+    """
     value = configured(name)
+    if value is None and is_shared and name in VARIABLES:
+        own = shutil.which(os.path.abspath(installed / name))
+        return [own] if own else []
     if value is None:
         return find_all(name, installed)
     path = os.path.expanduser(value)

@@ -132,6 +132,12 @@ def check_settings() -> Result:
     return Result("ok", up.sharing_notice())
 
 
+def check_program(name: str) -> Result:
+    """Choose as `up` would, without creating the database."""
+    is_shared = settings.IS_SHARED if _is_database_missing() else checks.has_other_users()
+    return checks.check_program(name, is_shared=is_shared)
+
+
 def check_trial_job() -> Result:
     """Run a job as the set-up of an exercise would."""
     try:
@@ -154,6 +160,6 @@ CHECKS: dict[str, Callable[[], Result]] = {
     "database": check_database,
     "settings": check_settings,
     "Redis": checks.check_redis,
-    **{name: partial(checks.check_program, name) for name in checks.PROGRAMS},
+    **{name: partial(check_program, name) for name in checks.PROGRAMS},
     "trial job": check_trial_job,
 }

@@ -2,6 +2,7 @@
 
 import json
 import os
+import runpy
 import shlex
 import shutil
 from pathlib import Path
@@ -85,8 +86,41 @@ def test_a_variable_rules_out_other_programs(install, monkeypatch, value, status
     assert (result.status, result.path) == (status, path if is_used else "")
 
 
+@pytest.mark.parametrize(("is_shared", "logins"), [(True, []), (False, ["grace"])], ids=["shared", "with a login"])
+@pytest.mark.parametrize(("name", "script"), [("kubectl", KUBECTL), ("helm", "echo v3.19.0+g835b733")])
+def test_other_users_get_only_a_program_that_the_host_installed_or_named(
+    install, monkeypatch, settings, tmp_path, is_shared, logins, name, script
+):
+    def select():
+        results = dict(zip(checks.PROGRAMS, checks.select_programs(), strict=True))
+        assert getattr(settings, name.upper()) == results[name].path
+        return results[name]
+
+    settings.IS_SHARED, settings.CLIENTS_DIR = is_shared, tmp_path
+    settings.KUBECTL = settings.HELM = settings.DIFF = ""
+    monkeypatch.setenv(programs.CHOSEN, "")
+    monkeypatch.setattr(checks, "login_names", lambda: logins)
+    on_path = install(name, script)
+    status, message, chosen = select()
+    assert (status, chosen) == ("warning", "")
+    assert f"does not run {on_path} from the PATH" in message
+    installed = shutil.copy(on_path, tmp_path)
+    assert select().path == installed
+    monkeypatch.setenv(programs.VARIABLES[name], on_path)
+    assert select().path == on_path
+
+
+@pytest.mark.parametrize(("host", "is_used"), [("127.0.0.1", True), ("0.0.0.0", False)])
+def test_the_settings_of_a_shared_instance_ignore_the_path(install, monkeypatch, settings, host, is_used):
+    monkeypatch.delenv(programs.CHOSEN, raising=False)
+    monkeypatch.setenv("CLUSTER_VIZ_HOST", host)
+    path = install("kubectl", KUBECTL)
+    assert runpy.run_path(f"{settings.BASE_DIR}/cluster_viz/settings.py")["KUBECTL"] == (path if is_used else "")
+
+
 def test_children_and_commands_use_the_next_working_program(install, monkeypatch, settings, tmp_path):
     monkeypatch.setenv(programs.CHOSEN, "")
+    monkeypatch.setattr(checks, "login_names", list)
     broken, working = install("kubectl", "exit 1"), install("kubectl", KUBECTL)
     install("helm", "exit 1")
     checks.select_programs()
