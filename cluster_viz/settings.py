@@ -37,6 +37,7 @@ IS_SHARED = bool(NAMES) or HOST not in ("127.0.0.1", "localhost", "::1")
 ALLOWED_HOSTS = ["127.0.0.1", "localhost", "[::1]", *NAMES, "*" if HOST in ("0.0.0.0", "::") else HOST]
 CSRF_TRUSTED_ORIGINS = [f"https://{name}" for name in PUBLIC.hosts] + ([str(PUBLIC.origin)] if PUBLIC.origin else [])
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = PUBLIC.origin is not None and PUBLIC.origin.scheme == "https"
+CSRF_COOKIE_HTTPONLY = True  # cookies ignore ports, so the scripts of a page on a forwarded port could read it
 
 # daphne's WebSockets have a compiled helper for what browsers send, which is nothing here: 1.4 MiB in each process.
 os.environ.setdefault("AUTOBAHN_USE_NVX", "0")
@@ -70,6 +71,7 @@ MIDDLEWARE = [
     "core.web.common.trouble.Unwritable",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.common.CommonMiddleware",
+    "core.web.common.security.csrf_token_for_scripts",
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",

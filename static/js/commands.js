@@ -2,7 +2,7 @@
 // of itself, that it is busy, and the line that tells what came of it. The server says that as an event of its answer.
 import { tr } from './language.js';
 
-export const token = () => document.cookie.match(/(?:^|; )csrftoken=([^;]+)/)?.[1] ?? '';
+export const token = () => 'from-cookie'; // scripts cannot read the CSRF cookie, so core/web/common/security.py fills it in
 const WORDS = ['verb', 'target', 'peer', 'speed', 'plugin', 'on', 'to', 'at', 'question', 'answer', 'fix', 'subject']; // of a button's data: the words of its command
 
 /** With `isDrawn`, or while a lab shows a pass, only a screen reader gets the message. */

@@ -35,7 +35,12 @@ def interpreter(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable
             response = get_response(request)
         if request.GET.get(ASKED) == code:
             response.set_cookie(
-                settings.LANGUAGE_COOKIE_NAME, code, max_age=REMEMBERED, samesite="Lax", secure=request.is_secure()
+                settings.LANGUAGE_COOKIE_NAME,
+                code,
+                max_age=REMEMBERED,
+                httponly=True,
+                samesite="Lax",
+                secure=request.is_secure(),
             )
         response.headers.setdefault("Content-Language", code)
         patch_vary_headers(response, ["Accept-Language", "Cookie"])

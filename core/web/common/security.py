@@ -40,6 +40,7 @@ NO_FORM = ("application/json", "application/gzip")
 """What no form of another site can send."""
 NOT_JSON = "send a JSON object with Content-Type: application/json"
 OTHER_SITE = "cross-site requests are not allowed"
+FROM_COOKIE = "from-cookie"  # static/js/commands.js sends it
 
 
 BESIDE = POLICY.replace("frame-ancestors 'none'", "frame-ancestors 'self'")
@@ -76,6 +77,22 @@ def content_security_policy(
         response.headers.setdefault("Referrer-Policy", "same-origin")
         patch_vary_headers(response, ["HX-Request"])
         return response
+
+    return middleware
+
+
+def csrf_token_for_scripts(
+    get_response: Callable[[HttpRequest], HttpResponse],
+) -> Callable[[HttpRequest], HttpResponse]:
+    """Middleware: replace `FROM_COOKIE` in the header X-CSRFToken with the CSRF cookie, which scripts cannot read.
+
+    The header itself is the proof: a page of another origin needs a CORS preflight to send it, and this server allows none.
+    """
+
+    def middleware(request: HttpRequest) -> HttpResponse:
+        if request.META.get(settings.CSRF_HEADER_NAME) == FROM_COOKIE:
+            request.META[settings.CSRF_HEADER_NAME] = request.COOKIES.get(settings.CSRF_COOKIE_NAME, "")
+        return get_response(request)
 
     return middleware
 

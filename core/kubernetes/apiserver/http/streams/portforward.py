@@ -13,6 +13,7 @@ from functools import partial
 
 from core.kubernetes.apiserver.http.streams import spdy
 from core.kubernetes.apiserver.http.streams.channels import V4, V4_BASE64, Channels
+from core.kubernetes.apiserver.http.streams.cookies import CookieFilter
 from core.kubernetes.apiserver.http.streams.socket import Socket, race
 from core.lib.kube.errors import ApiError, BadRequest
 from core.lib.kube.streams import CLUSTER_STREAMS_MAX, Connection, Open, Output, PortForward
@@ -37,6 +38,7 @@ class Forwarded:
         self._input: asyncio.Queue[bytes | None] = asyncio.Queue(1)
         self._is_reset = asyncio.Event()
         self._error = ""
+        self._cookies = CookieFilter()
         self.task = asyncio.ensure_future(self._run(opening))
 
     async def write(self, data: bytes | None) -> None:
@@ -62,12 +64,16 @@ class Forwarded:
 
     async def _copy_output(self, stream: Connection) -> None:
         while isinstance(item := await stream.read(), Output):
-            await self._send(item.data)
+            if data := self._cookies.to_client(item.data):
+                await self._send(data)
+        if rest := self._cookies.rest_to_client():
+            await self._send(rest)
         self._error = item.error
 
     async def _copy_input(self, stream: Connection) -> None:
         while (data := await self._input.get()) is not None:
-            await stream.write(data)
+            if passed := self._cookies.to_pod(data):
+                await stream.write(passed)
         stream.close_input()
         await asyncio.sleep(LINGER)
 
