@@ -82,7 +82,8 @@ def test_no_route_gives_an_unrelated_instructor_anything(four_tasks):
             for (one, other), method in product(pairs, ("GET", "POST", "PUT", "PATCH", "DELETE")):
                 path = path_of(route, values | {"name": name, "one": one, "other": other})
                 response = outsider.generic(method, path)
-                assert response.status_code in (403, 404, 405), (method, path)
+                is_import = (route.name, method) == (api.FILE, "POST")  # creates a cluster, but the name is taken
+                assert response.status_code in ((409,) if is_import else (403, 404, 405)), (method, path)
                 assert TITLE not in response.text, (method, path)
         else:
             path = path_of(route, values | {"lab": "unseen-lab"})
