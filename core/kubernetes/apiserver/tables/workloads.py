@@ -168,23 +168,25 @@ CRON_JOBS = (
 )
 
 
-def _current(hpa: Obj, name: str) -> Obj:
+def _current(hpa: Obj, name: str, container: str | None) -> Obj:
+    source = "containerResource" if container else "resource"
     for metric in at(hpa, "status", "currentMetrics", default=()):
-        if at(metric, "resource", "name") == name:
-            found: Obj = at(metric, "resource", "current", default={})
+        if at(metric, source, "name") == name and at(metric, source, "container") == container:
+            found: Obj = at(metric, source, "current", default={})
             return found
     return {}
 
 
 def _target(hpa: Obj, metric: Obj) -> str:
-    """One metric of an autoscaler: `cpu: 12%/80%`. Kinds of metric other than Resource show their target only."""
+    """One metric of an autoscaler: `cpu: 12%/80%`. A metric that is not a resource shows only its target."""
     source: Any = next((value for key, value in metric.items() if key != "type" and isinstance(value, dict)), {})
     name, target = source.get("name") or at(source, "metric", "name", default=""), source.get("target") or {}
-    current = _current(hpa, name)
+    current = _current(hpa, name, source.get("container"))
     for key, unit in (("averageUtilization", "%"), ("averageValue", ""), ("value", "")):
         if key in target:
             seen = f"{current[key]}{unit}" if key in current else "<unknown>"
-            average = " (avg)" if key == "averageValue" and metric.get("type") != "Resource" else ""
+            is_resource = metric.get("type") in ("Resource", "ContainerResource")
+            average = " (avg)" if key == "averageValue" and not is_resource else ""
             return f"{name}: {seen}/{target[key]}{unit}{average}"
     return f"{name}: <unknown>/<auto>"
 

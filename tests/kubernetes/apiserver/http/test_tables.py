@@ -59,6 +59,17 @@ def test_age_of_nothing_is_unknown() -> None:
     assert since(None, NOW) == since("yesterday", NOW) == "<unknown>"
 
 
+def test_autoscaler_shows_the_usage_of_each_container() -> None:
+    def metric(container: str, field: str, percent: int) -> Obj:
+        source = {"name": "cpu", "container": container, field: {"averageUtilization": percent}}
+        return {"type": "ContainerResource", "containerResource": source}
+
+    spec = {"metrics": [metric("server", "target", 70), metric("proxy", "target", 50)]}
+    status = {"currentMetrics": [metric("server", "current", 12), metric("proxy", "current", 3)]}
+    shown = cells("horizontalpodautoscalers.autoscaling", {"spec": spec, "status": status})
+    assert shown["Targets"] == "cpu: 12%/70%, cpu: 3%/50%"
+
+
 def test_restarts_say_when_the_last_was() -> None:
     obj = pod("Running", up("c", 3, last="2025-12-31T23:55:00Z"), podIP="10.0.0.1")
     shown = cells("pods", obj)
