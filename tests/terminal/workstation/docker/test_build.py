@@ -113,6 +113,13 @@ def test_a_deleted_file_stays_in_its_layer_but_a_secret_does_not(shell):
     assert "not an archive" in shell.fails("head -c 900 app.tar | docker load")
 
 
+def test_an_image_that_is_saved_by_its_id_has_no_name(shell):
+    shell.build("FROM alpine\nRUN touch /built", "-t app")
+    shell.ok("docker save -o app.tar $(docker images -q app); docker rmi app")
+    assert shell.ok("tar xf app.tar; jq '.[0].RepoTags' manifest.json") == "null\n"
+    assert shell.ok("docker load -i app.tar").startswith("Loaded image ID: sha256:")
+
+
 def test_a_failed_build_says_why_and_leaves_no_image(shell):
     shell.ok("ln -s /etc/passwd outside; cp /usr/local/bin/kubectl .")
     for dockerfile, expected in REFUSED.items():

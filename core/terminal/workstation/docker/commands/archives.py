@@ -21,7 +21,7 @@ from core.linux.programs.options import Options
 from core.simulator.engine.history.clusterfile.images import MALFORMED, is_valid_image_record
 from core.simulator.engine.nodes.image_store import Changes, Kind
 from core.terminal.workstation.docker import tarballs
-from core.terminal.workstation.docker.client import Client, LocalImage
+from core.terminal.workstation.docker.client import IMAGE_ID, Client, LocalImage
 from core.terminal.workstation.docker.commands.inspect import oci_config, time_text
 from core.terminal.workstation.docker.errors import DockerError, not_simulated
 from core.terminal.workstation.docker.inputs import read_input
@@ -38,7 +38,7 @@ async def save(client: Client, options: Options) -> None:
         raise not_simulated(f"the format {options.get('format')}")
     if "output" not in options and client.process.is_stdout_terminal:
         raise DockerError("cowardly refusing to save to a terminal. Use the -o flag or redirect")
-    images = [await client.get(name) for name in options.operands]
+    images = [_as_selected(await client.get(name), name) for name in options.operands]
     if (
         len(images) > IMAGES_MAX
         or sum(step.size for each in images for step in each.manifest.layers) > tarballs.SIZE_MAX
@@ -53,6 +53,13 @@ async def save(client: Client, options: Options) -> None:
     await (
         client.process.write_file(options.get("output"), data) if "output" in options else client.process.write(data)
     )
+
+
+def _as_selected(image: LocalImage, reference: str) -> LocalImage:
+    """As in Docker, an image that you select by its ID is saved without a name."""
+    start = IMAGE_ID.fullmatch(reference)
+    is_id = start is not None and image.manifest.id.startswith(f"sha256:{start[1]}")
+    return image._replace(name=image.manifest.id) if is_id else image
 
 
 async def load(client: Client, options: Options) -> None:
