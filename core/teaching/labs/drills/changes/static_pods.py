@@ -17,14 +17,31 @@ VERBOSITY = ("--v", "--vmodule", "--log-level")
 
 
 def static_pods(files: NodeFiles, directory: str, now: float) -> Iterator[Obj]:
-    """Yield the valid manifests in the kubelet's order, so that the last one of a name counts."""
+    """Yield each static Pod, with the files that describe it differently in `otherManifests`.
+
+    Our kubelet runs the last manifest of a name. In Kubernetes that is undefined, so a backup can bring a fault back.
+    """
+    by_name: dict[str, dict[str, Obj]] = {}
+    for path, pod in _manifests(files, directory, now):
+        by_name.setdefault(str(key_of(pod)), {})[posixpath.basename(path)] = pod
+    for versions in by_name.values():
+        *_, last = versions.values()
+        others = {file: True for file, pod in versions.items() if _settings(pod) != _settings(last)}
+        yield last | {"otherManifests": others} if others else last
+
+
+def _settings(pod: Obj) -> Obj:
+    return pod | {"metadata": None}  # its UID is a hash of the file
+
+
+def _manifests(files: NodeFiles, directory: str, now: float) -> Iterator[tuple[str, Obj]]:
     for path, file in islice(manifests_in(files, directory), MANIFESTS_MAX):
         with suppress(BadManifest):
             pod = read_manifest(path, file, files.node)
             spec = pod["spec"] | {"nodeName": None}
             is_component = key_of(pod).name.removesuffix(f"-{files.node}") in COMPONENTS
             fields = _component_fields(spec, files, now) if is_component else {"spec": spec}
-            yield {"kind": "StaticPod", "metadata": pod["metadata"] | {"annotations": {}}, **fields}
+            yield path, {"kind": "StaticPod", "metadata": pod["metadata"] | {"annotations": {}}, **fields}
 
 
 def _component_fields(spec: Obj, files: NodeFiles, now: float) -> Obj:
