@@ -50,6 +50,10 @@ class ApiHost(ABC):
         """Return the cluster's virtual time, in seconds since the Unix epoch."""
         return self.clock.now(self.cluster)
 
+    def hide_earlier_logs(self) -> None:
+        """Make the API server return only what containers log from now on. The check of a drill does this in a copy."""
+        self._kubelets.logs_begin = self.now()
+
     def _create_server(self) -> ApiServer:
         return ApiServer(
             self.cluster_id,

@@ -5,6 +5,7 @@ caller gets the error message of Go's dialer.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator
+from dataclasses import replace
 from typing import Any
 
 from django.db.models import QuerySet, Sum, TextField
@@ -48,6 +49,7 @@ class Kubelets:
     def __init__(self, cluster_id: int, now: Callable[[Cluster], float]) -> None:
         self.cluster_id = cluster_id
         self.now = now
+        self.logs_begin = 0.0  # the virtual time before which the logs seem empty
         self._paused_totals: tuple[object, dict[str, Used]] = None, {}
 
     def image_warnings(
@@ -71,6 +73,7 @@ class Kubelets:
         disk = load_container(self.cluster_id, node, wanted)
         if options.after is not None and not disk.containers:
             disk = load_disk(self.cluster_id, node, "notes")
+        options = replace(options, since=max(options.since, self.logs_begin))
         return read_log(disk, wanted, options, self.now(cluster), volumes_beside(self.cluster_id, disk))
 
     def summary(self, node: str) -> Obj:

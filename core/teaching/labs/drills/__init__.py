@@ -6,6 +6,7 @@
     untouched_run, outage_debrief   what happens in an outage without a learner, and how its debrief shows that
     worked_repair, path_output      the commands and the output that a debrief shows
     setup, verdict, guard_rails     breaking a cluster, and judging a repair
+    symptom                         whether the ticket's symptom remains after a repair
     access/                         the goals that compare connections and permissions
     changes/                        the objects and fields that a solution may change
     goal_tester, reasons            testing one goal, and saying why it is not met

@@ -8,6 +8,7 @@ from core.linux.kernel.inodes import Tree
 from core.teaching.labs.drills.baseline import ACCESS, VERSIONS, Setting
 from core.teaching.labs.drills.drill import Drill
 from core.teaching.labs.drills.exemptions import ReferenceRepairs
+from core.teaching.labs.drills.script import Script
 from core.teaching.labs.drills.setup import BrokenCluster
 from core.teaching.labs.drills.steps import Cause, Debrief, Repair, Ticket
 from core.teaching.labs.drills.verdict import Expectations
@@ -45,6 +46,12 @@ class DrillLab:
         text = repr((self.ticket.text, self.lab.beginning.objects, commands, goals))
         return "hostAliases" in text or "/etc/hosts" in text
 
+    @property
+    def checked_symptom(self) -> Script | None:
+        """The commands that show the fault. Those without any expected output would also succeed after a repair."""
+        has_output = any(each.expected for each in self.scripts.symptom.commands)
+        return self.scripts.symptom if has_output and not self.card.is_task else None
+
     def files_for_learner(self, files: Tree) -> Tree:
         """Select from the set-up's files. In a repair drill, one that the ticket does not name could reveal the cause."""
         return files if self.card.is_task else mentioned_files(files, self.ticket.text)
@@ -65,6 +72,7 @@ class DrillLab:
         expectations = replace(expectations, access_snapshot=partial(repairs.access_snapshot, baseline))
         versions = next((each.detail for each in baseline or () if each.rail == VERSIONS), "")
         expectations = replace(expectations, initial_versions=versions)
+        expectations = replace(expectations, symptom=self.checked_symptom, is_symptom_reliable=repairs.end_symptom)
         if self.card.is_task or not baseline:
             return expectations
         return replace(expectations, baseline=baseline, exemptions=repairs.exemptions)

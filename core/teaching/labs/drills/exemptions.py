@@ -1,15 +1,17 @@
 """Exempts from a check's protections whatever a drill's own repairs do, such as draining a node."""
 
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from core.lib.kube.leniencies import OWN_PROGRAMS
+from core.simulator.jobs.work import metered_separately
 from core.teaching.labs.drills.baseline import ACCESS, Setting, regressions
 from core.teaching.labs.drills.changes.machines import watched_settings
 from core.teaching.labs.drills.script import DrillScripts
 from core.teaching.labs.drills.setup import AFTER, BrokenCluster, set_up_drill
 from core.teaching.labs.drills.tampering.override import ADOPTION, ANNOTATIONS, DESCRIPTIONS, IMAGES, MUTATION, STATUS
 from core.teaching.labs.drills.tampering.protection import overrides_in
+from core.teaching.labs.drills.verdict import Check, Expectations
 from core.teaching.labs.model.lab import Beginning
 from core.teaching.labs.runner.virtual_cluster import START, ScriptFailed
 
@@ -42,6 +44,24 @@ class ReferenceRepairs:
                 current = watched_settings(cluster, self.beginning.objects)
                 found |= {f"{each.rail} {each.reference}" for each in regressions(broken.baseline or current, current)}
         return found
+
+    def end_symptom(self, expectations: Expectations) -> bool:
+        """Return whether the symptom is gone after every repair that passes, of which there must be one.
+
+        Otherwise it says nothing about a learner's repair. This costs a set-up, and a check of each repair.
+        """
+        with metered_separately():
+            broken, has_passed = self._set_up(), False
+        strict = replace(expectations, opened=broken.state.time, is_symptom_reliable=bool)
+        strict = replace(strict, baseline=frozenset(), initial_versions="")  # those describe the learner's run
+        for script in self.scripts.repairs:
+            with metered_separately(), broken.restore() as cluster, suppress(ScriptFailed):
+                cluster.play(script)
+                check = Check(cluster, strict)
+                has_passed |= not check.run().problems
+                if check.is_symptom_left:
+                    return False
+        return has_passed
 
     def own_overrides(self) -> set[str]:
         """Return the keys of the set-up's overrides, and the category of each that a repair adds. This costs a set-up.

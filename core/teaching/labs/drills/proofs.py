@@ -105,7 +105,7 @@ def prove_chain(drill: DrillLab) -> Iterator[Note]:
 
 
 def _omissions(drill: DrillLab) -> Iterator[BadLab]:
-    if not drill.card.is_task and not any(command.expected for command in drill.scripts.symptom.commands):
+    if not drill.card.is_task and drill.checked_symptom is None:
         yield BadLab(SCRIPTS, 1, "add `== symptom`, with a command and the output that the ticket reports")
     repairs = {repr([(each.command, each.given) for each in script.commands]) for script in drill.scripts.repairs}
     if len(repairs) < (1 if drill.card.has_single_repair else REPAIRS_MIN):
@@ -221,6 +221,8 @@ def _attempt(
     details += [f"# The check took {process_time() - began:.1f} s of CPU."] if drill.card.is_outage else []
     yield _transcript(script, cluster, f"# {said} Points: {verdict.earned} of {verdict.maximum}.", *details)
     where = f"{script.place}:{script.line}: {script.name}"
+    if must_pass and check.ignores_symptom:
+        yield Note(f"{NOT_PROVEN} the symptom remains after {script.name}, so no check tests it", False)
     if must_pass == bool(verdict.problems):
         yield Note(f"{where} must {'pass' if must_pass else 'fail'}. {said}")
     elif script.name == UNTOUCHED and verdict.earned:

@@ -26,6 +26,8 @@ from core.teaching.labs.drills.goal_tester import Finding, GoalTester
 from core.teaching.labs.drills.goals import Criteria, Goal
 from core.teaching.labs.drills.guard_rails import WORKLOADS, GuardRails, is_rolled_out, pod_spec, pods_of
 from core.teaching.labs.drills.kept_fields import changed_fields
+from core.teaching.labs.drills.script import Script
+from core.teaching.labs.drills.symptom import Symptom
 from core.teaching.labs.drills.tampering.override import REPLACED
 from core.teaching.labs.drills.tampering.protection import NO_WRITES, Protection
 from core.teaching.labs.drills.workarounds import disabled_authorization, find_workarounds
@@ -102,6 +104,8 @@ class Expectations:
     access_snapshot: Callable[[], str] = field(default=str, compare=False)
     uses_hosts_file: bool = False
     initial_versions: str = field(default="", repr=False)  # empty in a run that began without `changes`
+    symptom: Script | None = None  # a check requires that it is gone
+    is_symptom_reliable: Callable[["Expectations"], bool] = field(default=bool, compare=False)  # costly
 
 
 @fails_on_internal_error(is_pass=lambda verdict: not verdict.stage)
@@ -136,6 +140,7 @@ class Check:
         initial = lazy_snapshot(expectations.access_snapshot)
         pod_cidr = cluster.cluster.options.cluster_cidr
         access = AccessState(cluster.all, initial, expectations.originals, expectations.namespace, pod_cidr)
+        self.home = cluster.home_files()  # the tester removes those that no goal names
         self.tester = GoalTester(cluster, self.criteria, expectations.namespace, expectations.secret, access=access)
         self.goals = dict(enumerate(self.criteria.wants))  # those that have not failed
         self.failures: dict[int, str] = {}  # the stage at which each of the others did
@@ -145,6 +150,9 @@ class Check:
         self.refused: list[Change] = []
         self.regressions: list[Setting] = []
         self.workload_problems: dict[str, str] = {}  # of a task, with the stage at which each was first seen
+        self.samples: dict[str, Checkpoint] = {}  # the cluster at the end of a stage, in which to look for the symptom
+        self.is_symptom_left = False
+        self.ignores_symptom = False  # because it also remains after one of the drill's own repairs
 
     def run(self) -> Verdict:
         """Run the stages while points can be earned. Each drops the goals that fail, and returns the other problems."""
@@ -157,14 +165,18 @@ class Check:
             (RAILS, self._violations),
             (RAILS, self.protection.start),
             ("now", self._start),
+            ("now", self._take_sample),
             ("replaced", self._replace_pods),
             ("later", self._hold),
             ("later", self._violations),
+            ("later", self._take_sample),
             (RAILS, self.protection.violations),
             ("now", self._play_scripts),
             (RAILS, lambda: workarounds),
             (RAILS, lambda: self._baseline_violations(review.leftovers)),
             (RAILS, lambda: self._report_changes(review, untouched)),
+            ("now", self._find_symptom),  # last, because a goal's own sentence says more
+            ("later", self._find_symptom),
         ]
         for stage, find_problems in stages:
             self.stage = stage
@@ -287,6 +299,22 @@ class Check:
         found = [each for each in self.regressions if not any(map(each.is_about_policy, spare))]
         exemptions = self.expectations.exemptions() if found else set()
         return [each.sentence for each in found if not each.is_allowed(exemptions)]
+
+    def _take_sample(self) -> list[str]:
+        if self.expectations.symptom:
+            self.samples[self.stage] = self.cluster.state()
+        return []
+
+    def _find_symptom(self) -> list[str]:
+        given = self.expectations
+        if given.symptom is None or self.ignores_symptom:
+            return []
+        symptom = Symptom(given.symptom, given.originals, given.opened)
+        if not symptom.remains_in(self.samples[self.stage], self.home):
+            return []
+        self.is_symptom_left = given.is_symptom_reliable(given)
+        self.ignores_symptom = not self.is_symptom_left
+        return [symptom.sentence] if self.is_symptom_left else []
 
     def _start(self) -> list[str]:
         if any(goal.request and not goal.sender for goal in self.criteria.conditions):

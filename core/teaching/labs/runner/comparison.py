@@ -19,7 +19,7 @@ TABLE_ROW = re.compile(r"[^\s:]  +\S")
 
 def mismatch(result: ShellResult, expected: list[str], *, is_current: bool) -> str:
     """Return how a result differs from what the script expects, or an empty string. Runs of spaces count as one."""
-    contains = _matches if is_current else _contains
+    contains = has_words if is_current else _contains
     status = STATUS.format(result.status)
     for line in expected:
         text = " ".join(line.split())
@@ -37,7 +37,7 @@ def _is_failure(line: str, result: ShellResult) -> bool:
     rows = result.output.strip().split("\n")
     last = rows[-2:] if rows[-1].startswith(EXEC_FAILED) else rows[-1:]
     errors = [*last, *(each for each in rows if each.lower().startswith("error"))]
-    quotes = bool(line.strip(". ")) and any(_matches(error, line) for error in errors)
+    quotes = bool(line.strip(". ")) and any(has_words(error, line) for error in errors)
     return quotes or line.strip() == STATUS.format(result.status)
 
 
@@ -45,7 +45,7 @@ def _contains(output: str, line: str) -> bool:
     return " ".join(line.split()) in " ".join(output.split())
 
 
-def _matches(output: str, line: str) -> bool:
+def has_words(output: str, line: str) -> bool:
     """Like `_contains`, but compare whole words, and allow for what differs between runs."""
     patterns = (GENERATED, IN_TABLE) if TABLE_ROW.search(line) else (GENERATED,)
     line, rows = " ".join(line.split()), [" ".join(row.split()) for row in output.splitlines()]

@@ -3,7 +3,7 @@
 import pytest
 
 from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.proofs import seeds_to_prove
+from core.teaching.labs.drills.proofs import NOT_PROVEN, seeds_to_prove
 from core.teaching.labs.loading.loader import lab_name
 from core.teaching.labs.loading.registry import DRILLS, outage_names
 from tests.support.soak import cases
@@ -12,6 +12,11 @@ from tests.support.teaching.labs.drills import observed_proofs
 FOLDERS = sorted(path for path in DRILLS.iterdir() if path.is_dir())
 OUTAGES = [folder for folder in FOLDERS if lab_name(folder) in outage_names()]
 PARTS = 2
+
+
+def is_about_symptom(note):
+    """The check of every built-in drill must test its symptom."""
+    return note.text.startswith(f"{NOT_PROVEN} the symptom")
 
 
 def proofs(part):
@@ -30,7 +35,7 @@ def proofs(part):
     def test_drill_is_proven(folder, seed, monkeypatch):
         monkeypatch.setattr(jobs, "proofs", observed_proofs)
         for each in seeds_to_prove(folder, [seed]):
-            problems = [note.text for note in jobs.prove(folder, each) if note.is_problem]
+            problems = [note.text for note in jobs.prove(folder, each) if note.is_problem or is_about_symptom(note)]
             assert not problems, "\n".join(
                 [f"./manage.py drill check {folder.name} --seed {each} --verbose", *problems]
             )
