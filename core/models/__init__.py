@@ -18,6 +18,7 @@
 - `FrozenSubmission` is a copy of the work that a student has handed in. `StudentCommand` logs commands for it.
 - `LiveDrill`, `Team` and `TeamMember` are a drill that a class handles in teams.
 - `WatchedCommand` is a command that a student's teammates and the staff can read. `Projection` shows them to the room.
+- `AttemptedValue` is a value that a user has tried to write to a Secret.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
 `limits.py` sets the resource limits of one cluster. `cluster_ownership.py` finds its class, student or team.
@@ -75,6 +76,7 @@ from core.models.load import ServerLoad, WaitingStudent
 from core.models.node import NODE_DISK, Container, Image, KernelTable, LogChunk, Sandbox, VolumeContent
 from core.models.polls import OwnPoll, Vote
 from core.models.resilience import ResilienceRun
+from core.models.secret_attempts import AttemptedValue
 from core.models.staff import Upload
 from core.models.states import ProxyMode, State
 from core.models.submissions import FrozenSubmission, latest_submission
@@ -108,6 +110,7 @@ __all__ = [
     "ArchivedRun",
     "Assignment",
     "AssignmentWork",
+    "AttemptedValue",
     "AuditBatch",
     "ChallengeRun",
     "ChaosExperiment",

@@ -17,12 +17,14 @@ from django.db import connection
 from core.hosting.backup import archive, operations
 from core.hosting.backup.database import as_default
 from core.hosting.backup.progress import Progress
+from core.lib.confidential import Value
 from core.lib.instance import restarts
 from core.lib.instance.environment import DATABASE
 from core.lib.releases import CURRENT_RELEASE
 from core.management.commands import up
 from core.models import Cluster, Course, FrozenSubmission
 from core.models.schema import newer_migrations
+from core.models.secret_attempts import attempts_in, record_attempt
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle import servers
 from core.teaching.classroom import retention, scores
@@ -135,6 +137,14 @@ def test_backup_has_no_uncommitted_or_deleted_data(data, tmp_path):
     with zipfile.ZipFile(tmp_path / "backup.zip") as file:
         content = file.read(DATABASE)
     assert [word in content for word in (b"first", b"uncommitted", b"forgotten-student")] == [True, False, False]
+
+
+def test_backup_has_no_value_that_was_never_stored_in_a_secret(data, tmp_path):
+    record_attempt(Cluster.objects.get().pk, {Value("only-a-dry-run")})
+    call_command("backup", tmp_path / "backup.zip")
+    with zipfile.ZipFile(tmp_path / "backup.zip") as file:
+        assert b"only-a-dry-run" not in file.read(DATABASE)
+    assert attempts_in(Cluster.objects.get().pk).values == {Value("only-a-dry-run")}
 
 
 def test_invalid_backup_is_refused_and_changes_nothing(data, backup, tmp_path):

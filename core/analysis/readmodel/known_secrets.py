@@ -23,6 +23,7 @@ from core.lib.kube.resources import CHATTER
 from core.lib.kube.secret_values import WORD, all_containers, secret_names
 from core.models import Revision
 from core.models.paging import paged
+from core.models.secret_attempts import attempts_in
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.nodes.disks import Disks
 
@@ -89,6 +90,7 @@ class _Collected:
         self.secrets_version: object = object()
         self.secrets_revision = 0
         self.names_revision = 0
+        self.last_attempt = 0
         self.values = ConfidentialValues()
 
 
@@ -96,7 +98,7 @@ _collected: WeakKeyDictionary[WatchCache, _Collected] = WeakKeyDictionary()
 
 
 def confidential_values(cluster_id: int) -> ConfidentialValues:
-    """Return the values of all stored versions of Secrets, and of the variables that containers got from Secrets."""
+    """Return the values of all stored versions of Secrets, of attempts to write one, and of containers' variables."""
     cache = server_of(cluster_id).cache
     cache.catch_up()
     known = _collected.setdefault(cache, _Collected())
@@ -111,10 +113,13 @@ def confidential_values(cluster_id: int) -> ConfidentialValues:
             if not known.secrets_revision:
                 new.update(_in_containers(cluster_id, cache))
             values = values.with_values(new)
+        attempts = attempts_in(cluster_id, known.last_attempt)
+        values = values.with_values(attempts.values)
         if values.values and revision > known.names_revision:
             values = values.with_public(_names_after(cluster_id, known.names_revision))
             known.names_revision = revision
         known.values, known.secrets_version, known.secrets_revision = values, version, revision
+        known.last_attempt = attempts.last
         return values
 
 

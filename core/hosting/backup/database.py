@@ -22,6 +22,7 @@ from django.db.models import AutoField, Field, JSONField, Model
 
 from core.hosting.backup.archive import BackupError
 from core.hosting.backup.progress import Progress
+from core.models import AttemptedValue
 from core.models.fields import RowIdField
 from core.models.paging import paged
 from core.models.schema import newer_migrations
@@ -54,6 +55,15 @@ def snapshot(path: Path, progress: Progress) -> None:
                     editor.create_model(model)
         with transaction.atomic(using=FILE_ALIAS):
             _copy_rows(models, connections[DEFAULT_DB_ALIAS], file, progress)
+
+
+def erase_attempts(path: Path) -> None:
+    """Overwrite the values that were never stored in a Secret. A snapshot of an earlier release has no such table."""
+    table = AttemptedValue._meta.db_table
+    with closing(sqlite3.connect(path, isolation_level=None)) as file:
+        if file.execute("SELECT 1 FROM sqlite_master WHERE name = ?", [table]).fetchone():
+            file.execute("PRAGMA secure_delete = ON")
+            file.execute(f"DELETE FROM {table}")
 
 
 def load_into_postgresql(path: Path, progress: Progress) -> None:

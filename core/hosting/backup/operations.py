@@ -62,6 +62,7 @@ def back_up(path: Path, progress: Progress) -> None:
         with tempfile.TemporaryDirectory(prefix=".backup-", dir=path.parent) as name:
             snapshot, draft = Path(name) / DATABASE, Path(name) / "draft"
             database.snapshot(snapshot, progress)
+            database.erase_attempts(snapshot)
             archive.write(draft, snapshot, data, progress)
             draft.replace(path)
 

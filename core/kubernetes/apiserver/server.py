@@ -38,6 +38,7 @@ from core.kubernetes.apiserver.processing.deferred import BATCH_STEPS
 from core.kubernetes.apiserver.processing.evaluation import Evaluation
 from core.kubernetes.apiserver.processing.in_flight import Awaited, EvaluationWait, InFlight, WebhookWait, track
 from core.kubernetes.apiserver.processing.request_journal import RequestJournal, record_end_of_wait
+from core.kubernetes.apiserver.processing.secret_attempts import record_unstored
 from core.kubernetes.apiserver.processing.trace import Stage, Stopwatch, Trace, zero_stopwatch
 from core.kubernetes.apiserver.processing.trace_buffer import TraceBuffer
 from core.kubernetes.apiserver.processing.webhook_calls import Dispatcher, PendingCall, StoredDispatcher
@@ -512,6 +513,7 @@ class ApiServer:
             if decision in again:
                 continue
             decision.trace.conclude(decision.answer)
+            record_unstored(self.cluster_id, decision.request, decision.answer)
             if self.request_journal.record(transaction, decision.trace, decision.answer):
                 answered.append((decision.trace, decision.answer))
         self.audit.add_all(transaction, answered)

@@ -8,6 +8,7 @@ from django.apps import apps
 from core.models import (
     ApiToken,
     AssignmentWork,
+    AttemptedValue,
     AuditBatch,
     ChallengeRun,
     Cluster,
@@ -54,6 +55,7 @@ COPIES_GET_THEIR_OWN = (
     Projection,
     Team,
     ViewLink,
+    AttemptedValue,
     AuditBatch,
     ResilienceRun,
     WebhookCall,

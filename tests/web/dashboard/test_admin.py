@@ -20,6 +20,7 @@ from core.models import (
     ArchivedRun,
     Assignment,
     AssignmentWork,
+    AttemptedValue,
     AuditBatch,
     ChallengeRun,
     ChaosExperiment,
@@ -205,6 +206,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         == set(apps.get_app_config(CoreConfig.name).get_models())
         - CAMPUS
         - {Projection, Review, TeamMember, WatchedCommand}  # personal data without a page
+        - {AttemptedValue}  # only the filter reads them
         - {OtherCluster}  # a join table
         - {ArchivedRun, FrozenSubmission, GradeChange, Week}  # the pages of a class show them, and nobody may edit them
         - {Edition, Home, HomeFile, ResilienceRun, StoredKit, StudentCommand, StudentHome, Upload, UserCommand, Vote}

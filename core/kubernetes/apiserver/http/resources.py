@@ -20,6 +20,7 @@ from core.kubernetes.apiserver.http.streams import subresources
 from core.kubernetes.apiserver.http.views import shown
 from core.kubernetes.apiserver.http.watching import WatchStream, check_room
 from core.kubernetes.apiserver.processing.batcher import Submission
+from core.kubernetes.apiserver.processing.secret_attempts import record_unreadable
 from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.apiserver.store import aggregation
@@ -177,6 +178,7 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
         told = bodies.decode_into(request, row, asked.incoming)
     except ApiError as error:
         server.record_response(request, error, Stage.DECODE)
+        record_unreadable(cluster.pk, request, asked.incoming.body)
         error.warnings = tuple(deprecation_warnings(row))
         raise
     server.client_clock.convert_request(request, server.offset(cluster))

@@ -17,6 +17,7 @@ from core.kubernetes.etcd import Group, Transaction
 from core.lib.language import noted
 from core.models import Cluster, SavedCheckpoint
 from core.models.cluster_ownership import ownership_of
+from core.models.secret_attempts import attempts_in, record_attempt
 from core.models.turns import turn
 from core.simulator.engine import pacing
 from core.simulator.engine.clock import WallClock
@@ -94,6 +95,8 @@ def begin(
         if Cluster.objects.filter(name=name).exists():  # by somebody else, a moment ago
             raise BadCluster(TAKEN.format(name=name)) from None
         raise
+    if origin is not None:  # its objects can have a value that only the origin's filter knows
+        record_attempt(cluster.pk, attempts_in(origin.pk).values)
     activate(cluster, how, origin)
     return cluster
 

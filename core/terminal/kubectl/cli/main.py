@@ -16,6 +16,7 @@ from core.terminal.kubectl.cli.inputs import resolve_inputs, with_manifests
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.kustomize import building, hints, loading, real
 from core.terminal.kubectl.cli.running import COMPLETION, SECONDS, WAITING_SECONDS, report_failure, within
+from core.terminal.kubectl.cli.secret_attempts import Attempt, record_manifests
 from core.terminal.kubectl.cli.verbs.config import configure
 from core.terminal.kubectl.cli.verbs.table import uses_streams, verbs
 from core.terminal.kubectl.client import user_of
@@ -56,6 +57,10 @@ async def builtin_kubectl(process: Process) -> int:
 
 async def run(process: Process, *, is_built_in: bool) -> int:
     """Return the exit status. Raises Failed, Refused, ApiError."""
+    return await Attempt(process).run(partial(_run, process, is_built_in=is_built_in))
+
+
+async def _run(process: Process, attempt: Attempt, *, is_built_in: bool) -> int:
     args = [*process.args[1:], "--help"] if process.args[:1] and process.args[0] == "help" else process.args
     await kuberc.report_ignored(process)
     command = parse_command(args)
@@ -69,6 +74,7 @@ async def run(process: Process, *, is_built_in: bool) -> int:
     if command.verb in LOCAL:
         return await run_local(Files(process), command, is_built_in=is_built_in)
     command = await resolve(process, command, is_built_in=is_built_in)
+    await attempt.resolved(command)
     if lists_system_pods(command) and not process.cluster.is_kubeadm:
         await process.write_error(f"cluster-viz: {tr(NO_SYSTEM_PODS)}\n".encode())
     answer = class_apply.answer if command.verb == "apply" else class_reads.answer
@@ -133,7 +139,9 @@ async def run_local(files: Files, command: Command, *, is_built_in: bool) -> int
         return 0
     if command.names[1:]:
         raise Failed(ONE_DIRECTORY)
-    manifests = (await kustomize(files, "".join(command.names) or ".", is_built_in=is_built_in)).encode()
+    text = await kustomize(files, "".join(command.names) or ".", is_built_in=is_built_in)
+    await record_manifests(files.process, text)
+    manifests = text.encode()
     await (
         files.write(command.value("output"), manifests) if command.value("output") else files.process.write(manifests)
     )

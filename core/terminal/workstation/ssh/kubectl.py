@@ -1,6 +1,7 @@
 """kubectl on a node: the built-in kubectl, as the user of a kubeconfig among the node's files."""
 
 import json
+from functools import partial
 
 from core.lib.kube.requests import User
 from core.lib.language import marked, tr
@@ -12,6 +13,7 @@ from core.terminal.kubectl.cli.grammar import parse_command
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.kubeconfig import listed_paths, load_kubeconfig
 from core.terminal.kubectl.cli.running import report_failure, within
+from core.terminal.kubectl.cli.secret_attempts import Attempt
 from core.terminal.kubectl.credentials import Credentials
 from core.terminal.workstation.process import Program
 
@@ -22,10 +24,10 @@ NO_KUBECONFIG = marked(
 
 async def node_kubectl(process: Program, backend: builtin.Backend | None = None) -> int:
     """Return the exit status."""
-    return await report_failure(process, _run(process, backend))
+    return await report_failure(process, Attempt(process).run(partial(_run, process, backend)))
 
 
-async def _run(process: Program, backend: builtin.Backend | None) -> int:
+async def _run(process: Program, backend: builtin.Backend | None, attempt: Attempt) -> int:
     command, files = parse_command(process.args), Files(process)
     if not command.verb or command.has("help") or command.verb in ("completion", "kustomize"):
         return await main.builtin_kubectl(process)
@@ -37,6 +39,7 @@ async def _run(process: Program, backend: builtin.Backend | None) -> int:
     command, credentials = await select(files, await load_kubeconfig(files, command.value("kubeconfig")), command)
     user = await _authenticate(process, credentials)
     command = await main.resolve_files(files, command)
+    await attempt.resolved(command)
     return await within(main.time_limit(command), builtin.run(process, command, backend, user))
 
 

@@ -8,8 +8,10 @@ from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET, require_POST
 
+from core.lib.confidential.attempts import attempted_in_text
 from core.lib.kube.customresources import CustomResource
 from core.lib.kube.registry import BUILT_IN, Registry
+from core.models.secret_attempts import record_attempt
 from core.simulator.engine.lifecycle.servers import server_of
 from core.terminal.kubectl import schema as schemas
 from core.terminal.kubectl.client import Client
@@ -39,6 +41,7 @@ def apply(request: HtmxHttpRequest, name: str) -> HttpResponse:
     try:
         outcomes = applying.apply(client, form["text"], is_try=is_try, force=form["verb"].endswith(FORCE))
     except InvalidManifest as error:
+        record_attempt(client.entry.cluster.pk, attempted_in_text(form["text"]))
         error.faults = list(explained(form["text"], error.faults, client.registry))
         return render(request, OUTCOME, {"why": words.unreadable(error), **marks(error.faults), "faults": error.faults})
     if invalid := next((each for each in outcomes if each.faults), None):
@@ -59,6 +62,8 @@ def save(request: HtmxHttpRequest, name: str) -> HttpResponse:
     target = Target.at(form["target"], client.registry)
     saved = editing.save(client, target, form["text"], form["original"])
     saved = replace(saved, faults=explained(form["text"], saved.faults, client.registry))
+    if not saved.is_done:
+        record_attempt(client.entry.cluster.pk, attempted_in_text(form["text"]))
     why = words.saved(saved)
     context = {"saved": saved, "why": why, "faults": saved.faults, "target": target, **marks(saved.faults)}
     if saved.is_done:
