@@ -58,7 +58,7 @@ class Record:
     prepared      the journal position of the step's last preparation, or 0
     old_files     of the first step: the modification time of each goal's file that existed before the run
     homes    of a team's ticket: the home directories that have received its files
-    supplied_files, backups  what the run's last preparation did in the home directory
+    supplied_files, backups  what the run's last preparation did in the home directory; a ticket has `backups` too
     """
 
     began: Mark

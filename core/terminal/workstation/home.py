@@ -28,6 +28,7 @@ from core.terminal.kits.kit import Kit
 from core.terminal.kits.storage import load
 from core.terminal.kubectl.cli.kubeconfig import Kubeconfig
 from core.terminal.workstation import history
+from core.terminal.workstation.backups import changed_files, exceeds_quota, free_directory
 from core.terminal.workstation.history import HISTORY
 from core.terminal.workstation.image import HOME, UID
 from core.terminal.workstation.kit_files import KitData, children_of, tree_of
@@ -150,6 +151,8 @@ class HomeDirectory:
         self._revision: int | None = None
         self._kits: dict[str, Kit] = {}  # keeps them loaded, so that other copies share their inodes
         self.has_changes = False
+        self._copies_directory = ""  # of the changes that cannot be stored at their own paths
+        self.copies: dict[str, str] = {}  # the path of each such change → that of its copy, or "" if it did not fit
 
     def files(self) -> Tree:
         """Return a copy of the files in memory."""
@@ -173,6 +176,31 @@ class HomeDirectory:
             self.has_changes = True
         return removed
 
+    def back_up(self, files: Tree, directory: str = "") -> list[str]:
+        """Write a copy of `files` in memory, by default into a new `~/backup-N`. Return the paths of the copies."""
+        copies = _below(directory or free_directory(self._tree), files)
+        self.add(_with_parents(copies))
+        return sorted(copies)
+
+    def has_space_for(self, files: Tree, directory: str = "") -> bool:
+        """Return whether `back_up` would stay within the quota."""
+        return not exceeds_quota(self._tree | _with_parents(_below(directory or free_directory(self._tree), files)))
+
+    def _keep_copies(self, files: Tree) -> None:
+        """All copies of one scene or one pause share a directory, so that a loop of writes cannot fill the quota."""
+        if not files:
+            return
+        if self._copies_directory not in self._tree:
+            self._copies_directory = free_directory(self._tree)
+        fits = self.has_space_for(files, self._copies_directory)
+        if fits:
+            self.back_up(files, self._copies_directory)
+        self.copies |= {path: self._copies_directory + path if fits else "" for path in files}
+
+    def _unsaved_files(self) -> Tree:
+        files = {path: self._tree[path] for path in self._tree.previous if path in self._tree and path != HISTORY}
+        return changed_files(files, {path: inode for path, inode in self._tree.previous.items() if inode})
+
     def replace(self, files: Tree) -> None:
         """Like `add`, but also remove every other file that is not an unchanged part of a kit."""
         for path, inode in self.files().items():
@@ -182,10 +210,10 @@ class HomeDirectory:
         self.add(files)
 
     def set_overlay(self, files: Tree) -> None:
-        """From the next reload, show `files` in place of the stored ones. Changes at their paths are never stored."""
+        """From the next reload, show `files` in place of the stored ones. Changes to them are stored in `~/backup-N`."""
         own = ("/", HISTORY, "/.bashrc", "/.kube")
         self._overlay = {path: inode for path, inode in files.items() if path not in own}
-        self._revision = None
+        self._revision, self._copies_directory = None, ""
 
     def add_to_history(self, files: FileSystem, text: str, *, is_continuation: bool) -> bool:
         """Add a line in memory, and return whether a batch has to store it, because `save` will not."""
@@ -236,14 +264,23 @@ class HomeDirectory:
         self.has_changes = False
 
     def discard_changes(self) -> None:
-        """Return to the stored files."""
+        """Return to the stored files, and add a copy of the changed ones in memory."""
+        changed = self._unsaved_files()
         self.has_changes, self._revision = False, None
         self.reload()
+        self._keep_copies(changed)
+
+    def end_copies(self) -> None:
+        """Use a new directory for the next discarded changes."""
+        if not self._overlay:
+            self._copies_directory = ""
 
     def save(self) -> None:
         """Store the files that have changed."""
         if not self.has_changes:
             return
+        if self._overlay:
+            self._keep_copies({path: inode for path, inode in self._unsaved_files().items() if path in self._overlay})
         self._overlay = {path: self._tree.get(path, inode) for path, inode in self._overlay.items()}
         paths = self._changed_paths()
         with transaction.atomic():
@@ -280,6 +317,18 @@ class HomeDirectory:
         if row.kit_id:
             data = tree_of(self._kits[row.kit_id])[data].data
         return Inode(row.kind, data, row.mode, UID, UID, row.modified, row.zeros)
+
+
+def _below(directory: str, files: Tree) -> Tree:
+    return {directory + path: inode for path, inode in files.items()}
+
+
+def _with_parents(files: Tree) -> Tree:
+    tree = dict(files)
+    for path in files:
+        while (path := parent_of(path)) != "/":
+            tree.setdefault(path, OWN_DIRECTORY)
+    return tree
 
 
 def _with_kit_files(stored: Tree) -> Tree:

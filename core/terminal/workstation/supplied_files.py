@@ -2,16 +2,14 @@
 
 from collections.abc import Mapping
 from hashlib import sha256
-from itertools import count
 from typing import NamedTuple
 
 from core.lib.language import noted
 from core.linux.kernel.encoding import to_bytes
-from core.linux.kernel.inodes import DIRECTORY, Inode, Tree, parent_of
+from core.linux.kernel.inodes import DIRECTORY, Inode, Tree
 from core.models import LabRun
-from core.terminal.workstation.home import OWN_DIRECTORY, kubeconfig_path
-from core.terminal.workstation.kit_files import KitData
-from core.terminal.workstation.limits import HOME_BYTES, HOME_FILES
+from core.terminal.workstation.backups import exceeds_quota, free_directory
+from core.terminal.workstation.home import kubeconfig_path
 from core.terminal.workstation.task_files import are_used_by_exam, learner_home
 
 USED_BY_EXAM = noted("A running exam uses one of this lab’s files. Try again after the exam.")
@@ -41,15 +39,15 @@ def supply_files(run: LabRun, files: Tree, earlier: Mapping[str, str]) -> Suppli
     changed = {path for path in paths if _digest(own.get(path)) != _digest(files.get(path))}
     if are_used_by_exam(changed, home.id):
         raise FilesRefused(USED_BY_EXAM)
-    directory = next(name for number in count(1) if (name := f"/backup-{number}") not in own)
+    directory = free_directory(own)
     backups = []
     for path in sorted(changed & own.keys()):
         removed = home.remove(path)
         if _digest(own[path]) != earlier.get(path):
             backups.append(directory + path)
-            home.add(_with_parents({directory + name: inode for name, inode in removed.items()}))
+            home.back_up(removed, directory)
     home.add({path: files[path] for path in changed & files.keys()})
-    if changed and _exceeds_quota(home.files()):
+    if changed and exceeds_quota(home.files()):
         raise FilesRefused(FULL)
     home.save()
     supplied = files.keys() & {*changed, *earlier}
@@ -62,16 +60,3 @@ def _digest(inode: Inode | None) -> str:
     if inode.kind == DIRECTORY:
         return DIRECTORY
     return sha256(to_bytes(f"{inode.kind} {inode.zeros} {inode.data}")).hexdigest()[:16]
-
-
-def _with_parents(files: Tree) -> Tree:
-    tree = dict(files)
-    for path in files:
-        while (path := parent_of(path)) != "/":
-            tree.setdefault(path, OWN_DIRECTORY)
-    return tree
-
-
-def _exceeds_quota(files: Tree) -> bool:
-    sizes = [len(inode.data) + inode.zeros for inode in files.values() if not isinstance(inode.data, KitData)]
-    return len(sizes) > HOME_FILES + 1 or sum(sizes) > HOME_BYTES

@@ -1,7 +1,7 @@
 """Copies the files of a drill's set-up into the learner's home directory, and reads that directory for a check.
 
 The record of the run's ticket has the set-up's `files`, and the id of the `home` that received them.
-In a team's run, `homes` has the id of each member's.
+In a team's run, `homes` has the id of each member's. `backups` has the new paths of the files that they replaced.
 """
 
 from base64 import b64decode, b64encode
@@ -15,6 +15,8 @@ from core.linux.kernel.inodes import DIRECTORY, Inode, Tree
 from core.models import AssignmentWork, Cluster, Exam, ExamTask, Home, LabRun, StudentHome, Team
 from core.models.cluster_ownership import ownership_of
 from core.models.turns import turn
+from core.terminal.workstation.backups import changed_files, is_same
+from core.terminal.workstation.history import HISTORY
 from core.terminal.workstation.home import HomeDirectory, home_of_student, home_of_user
 from core.terminal.workstation.image import UID
 
@@ -79,11 +81,7 @@ def existing_home(work: AssignmentWork) -> int | None:
 def overwritten_paths(files: Tree, home_id: int) -> list[str]:
     """Return the paths at which the home directory has other content than these files."""
     own = _load(home_id).files()
-    return sorted(path for path in files.keys() & own.keys() if _content(files[path]) != _content(own[path]))
-
-
-def _content(inode: Inode) -> tuple[str, str, int]:
-    return inode.kind, inode.data, inode.zeros
+    return sorted(path for path in files.keys() & own.keys() if not is_same(files[path], own[path]))
 
 
 def are_used_by_exam(paths: Collection[str], home_id: int) -> bool:
@@ -122,11 +120,47 @@ def provide_files(run: LabRun, home_id: int | None = None, *, is_for_exam: bool 
     with turn(), transaction.atomic():
         run.steps = LabRun.objects.select_for_update().get(pk=run.pk).steps
         if files := run.steps[TICKET].get("files"):
-            home = _load(home_id)
-            home.add(decode_files(files))
-            home.save()
+            run.steps[TICKET]["backups"] = _write_with_backup(decode_files(files), run, home_id)
         run.steps[TICKET]["home"] = home_id
         run.save(update_fields=["steps"])
+
+
+def _write_with_backup(files: Tree, run: LabRun, home_id: int) -> list[str]:
+    """Return the new paths of the learner's versions. A file that is as another variant provided it needs no copy."""
+    home = _load(home_id)
+    own, replaced = home.files(), {}
+    for path in sorted(files.keys() & own.keys()):
+        if not own[path].kind == files[path].kind == DIRECTORY:
+            replaced |= home.remove(path)
+    if changed := changed_files(replaced, files):
+        variants = LabRun.objects.filter(lab=run.lab, steps__ticket__home=home_id)
+        changed = changed_files(changed, *map(_provided_files, variants))
+    home.add(files)
+    backups = home.back_up(changed)
+    home.save()
+    return backups
+
+
+def _provided_files(run: LabRun) -> Tree:
+    return decode_files(run.steps.get(TICKET, {}).get("files", {}))
+
+
+def back_up_exam_files(exam: Exam, *originals: Tree, needs_space: bool) -> bool:
+    """Copy what the learner wrote in an exam into their own home directory, and return whether that was possible.
+
+    Call it in a transaction. It leaves out the files that a task provided, and those that one of the `originals` has.
+    """
+    provided = map(_provided_files, LabRun.objects.filter(exam_task__exam=exam))
+    files = changed_files(_load(exam.home.pk).files(), *originals, *provided)
+    files = {path: inode for path, inode in files.items() if path != HISTORY and not path.startswith("/.kube/")}
+    if not files:
+        return True
+    own = _load(home_of_student(exam.student.enrollment) if exam.student else home_of_user(exam.owner))
+    if needs_space and not own.has_space_for(files):
+        return False
+    own.back_up(files)
+    own.save()
+    return True
 
 
 def home_in(cluster: Cluster, own_home_id: int) -> int:
@@ -165,9 +199,7 @@ def _provide_to_member(run: LabRun, team: Team, home_id: int) -> None:
         runs = LabRun.objects.filter(cluster__team__live_drill=team.live_drill_id)
         if any(home_id in each.steps[TICKET].get("homes", ()) for each in runs):
             return
-        home = _load(home_id)
-        home.add(decode_files(files))
-        home.save()
+        run.steps[TICKET].setdefault("backups", []).extend(_write_with_backup(decode_files(files), run, home_id))
         run.steps[TICKET].setdefault("homes", []).append(home_id)
         run.save(update_fields=["steps"])
 

@@ -14,7 +14,7 @@ from django.db import DatabaseError, close_old_connections
 from core import background
 from core.journal.actors import STUDENT
 from core.lib.language import language, marked, speaking, tr
-from core.linux.kernel.encoding import from_text
+from core.linux.kernel.encoding import from_text, to_text
 from core.linux.kernel.filesystem import FileSystem
 from core.linux.network.addresses import WEB_HOST
 from core.models import Cluster, Component, DemoRun, Home
@@ -55,6 +55,9 @@ WAITING_FOR_LIVE_DRILL = marked("this command waits until your instructor resume
 READ_ONLY = marked(
     "your home directory is read-only while your exam is paused or being collected, so your changes were discarded"
 )
+COPIED = marked("your change to ~{path} does not last, so a copy is in ~{copy}")
+NOT_COPIED = marked("your change to ~{path} does not last, and your home directory has no space for a copy")
+COPIES_SHOWN = 10  # messages for one command
 
 _batch_thread = background.Pool(1, thread_name_prefix="workstation-batch")
 _workstations: dict[tuple[int, int], "Workstation"] = {}
@@ -101,6 +104,8 @@ class Workstation:
         self.save_error = ""  # why the changes of the last slice were not stored
         self._not_stored = tr(NOT_STORED)
         self._read_only = tr(READ_ONLY)
+        self._language = language()
+        self._announced: set[tuple[str, str]] = set()  # of `HomeDirectory.copies`
 
     @classmethod
     async def attach(cls, cluster: Cluster, login: str, home_id: int) -> tuple["Workstation", Tty]:
@@ -158,6 +163,8 @@ class Workstation:
             is_locked = self._home.has_changes and is_home_locked(self.home_id, WallClock().wall())
             if is_locked:
                 self._home.discard_changes()
+            elif self._home.has_changes:
+                self._home.end_copies()
             with turn():
                 line_batches.store(self.home_id)  # first, or they would undo `history -c`
                 self._home.save()
@@ -166,8 +173,17 @@ class Workstation:
         error = self._use_database(save)
         if error and not self.save_error:
             self._notify(error)
+        if error != self._not_stored:
+            self._announce_copies()
         self.save_error = error
         return error
+
+    def _announce_copies(self) -> None:
+        copies, self._home.copies = set(self._home.copies.items()), {}
+        with speaking(self._language):
+            for path, copy in sorted(copies - self._announced)[:COPIES_SHOWN]:
+                self._notify(tr(COPIED if copy else NOT_COPIED, path=to_text(path), copy=to_text(copy)))
+        self._announced |= copies
 
     async def _start_shell(self, notice: str) -> Tty:
         def start() -> Tty:

@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from core.journal.actors import author
-from core.models import AssignmentWork, Cluster, Component, Course, Exam, ExamTask, GradeChange
+from core.models import AssignmentWork, Cluster, Component, Course, Exam, ExamTask, GradeChange, Home
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.faults import act
@@ -65,6 +65,7 @@ def test_reopening_discards_what_the_student_did_after_the_end(work):
     write_answer("later")
     work.change("reopen", minutes=10)
     assert results(work)[0] == ("open", "", "")
+    assert [home.exam for home in Home.objects.filter(files__content=b"later")] == [None]
     student, code = AssignmentWork.objects.get(), Course.objects.get().code
     review = text_of(work.teacher, reverse("review-run", args=[code, student.pk]))
     assert "The exam was reopened" in review

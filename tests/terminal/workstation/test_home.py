@@ -41,14 +41,19 @@ def test_files_of_a_demo_follow_its_scene_and_leave_the_stored_files_alone():
     DemoRun.objects.create(cluster=world.cluster, script="any", acts=scenes)
     with learner_at(world) as demo, learner_at(World("other", workers=0)) as other:
         other.run("echo own > app")
-        assert demo.run("cat app; echo edited > app").out == "first\n"
+        assert demo.run("cat app").out == "first\n"
+        assert "a copy is in ~/backup-1/app" in demo.run("echo draft > app", until="a copy").out
+        assert demo.run("echo edited > app").out == ""
+        assert stored("/backup-1/app") == [b"edited\n"]
         assert other.run("cat app; touch note").out == "own\n"
         assert demo.run("cat app note").out == "edited\n"
         DemoRun.objects.update(act=1)
         assert demo.run("cat app base/a; mv app copy").out == "second\nfirst\n"
         DemoRun.objects.update(act=0)
-        assert demo.run("cat app; echo *").out == "first\napp copy note\n"
-        assert other.run("cat app copy; echo *").out == "own\nsecond\napp copy note\n"
+        assert demo.run("cat app; echo *").out == "first\napp backup-1 copy note\n"
+        assert other.run("cat app copy; echo *").out == "own\nsecond\napp backup-1 copy note\n"
+        demo.run("echo again > app", until="a copy")
+        assert (stored("/backup-1/app"), stored("/backup-2/app")) == ([b"edited\n"], [b"again\n"])
 
 
 def test_a_full_home_directory_says_so_and_keeps_the_old_text():
@@ -92,7 +97,7 @@ def test_no_terminal_changes_files_while_an_exam_is_paused_or_not_copied_yet(sta
         assert "read-only" in shell.loop.run(shell.terminal.save("answer", "late"))
         assert "read-only" in shell.run("echo late > answer", until="discarded").out
         shell.run("echo $((6 * 7))", until="42")
-        assert stored("/answer") == [b"early\n"]
+        assert (stored("/answer"), stored("/backup-1/answer")) == ([b"early\n"], [b"late\n"])
         exam.tasks.update(outcome="waiting")
         shell.run("echo more >> answer; echo $((7 * 7))", until="49")
         assert stored("/answer") == [b"early\nmore\n"]

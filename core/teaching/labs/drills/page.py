@@ -5,6 +5,7 @@ from typing import Any
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import retold, tr
+from core.linux.kernel.encoding import to_text
 from core.models import LabRun
 from core.simulator.engine.clock import WallClock
 from core.teaching.labs.drills import jobs, lost_checks
@@ -17,7 +18,7 @@ from core.teaching.labs.drills.outage_debrief import outage_context
 from core.teaching.labs.drills.path_output import LINES_SHOWN, excerpt, path_outputs
 from core.teaching.labs.drills.post_mortem import fenced
 from core.teaching.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession
-from core.teaching.labs.drills.steps import Cause, Repair
+from core.teaching.labs.drills.steps import Cause, Repair, Ticket
 from core.teaching.labs.drills.timeline import timeline_of
 from core.teaching.labs.drills.verdict import NOT_READY, RESTARTS, STAGES
 from core.teaching.labs.drills.worked_repair import worked_repair
@@ -55,6 +56,7 @@ def column_context(session: DrillSession) -> dict[str, Any]:
         "difficulty": say(DIFFICULTIES[drill.card.difficulty]),
         "presentation": _presentation(session),
         "result": result,
+        "backups": [to_text(path) for path in session.record(Ticket.kind).backups],
         "ticket": html(say(drill.ticket.text), _pictures(session)),
         "hints": [html(say(hint), _pictures(session)) for hint in drill.ticket.hints[: result.hints]],
         "has_more_hints": result.hints < len(drill.ticket.hints),

@@ -25,7 +25,7 @@ from core.teaching.labs.exams.regrading import STILL_GRADING
 from core.teaching.labs.runs.policy import MINUTE
 from core.teaching.labs.teacher_undo import without_instructor
 from core.terminal.workstation.home import HomeDirectory, home_of_exam
-from core.terminal.workstation.task_files import decode_files
+from core.terminal.workstation.task_files import back_up_exam_files, decode_files
 from core.web.common.errors import BadRequest
 
 Outcome = ExamTask.Outcome
@@ -45,7 +45,7 @@ def restore_work(exam: Exam, *, is_paused: bool) -> None:
             _restore_commands(task.run, submission)
             newest = submission
     if newest and (home_id := home_of_exam(exam)):
-        _restore_home(home_id, newest)
+        _restore_home(exam, home_id, newest)
 
 
 def resume(exam: Exam, minutes: int, *, is_paused: bool) -> None:
@@ -95,8 +95,9 @@ def _restore_commands(run: LabRun, submission: FrozenSubmission) -> None:
             commands.filter(pk=kept[-1]).update(text=texts[-1])
 
 
-def _restore_home(home_id: int, submission: FrozenSubmission) -> None:
+def _restore_home(exam: Exam, home_id: int, submission: FrozenSubmission) -> None:
     with turn(), transaction.atomic():
+        back_up_exam_files(exam, decode_files(submission.files), needs_space=False)
         home = HomeDirectory(home_id)
         home.reload()
         home.replace(decode_files(submission.files))

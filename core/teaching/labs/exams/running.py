@@ -8,6 +8,7 @@ from weakref import WeakValueDictionary
 
 from django.contrib.auth.models import User
 from django.db import transaction
+from django.db.models import QuerySet
 
 from core import background
 from core.lib.language import noted
@@ -26,6 +27,7 @@ from core.teaching.labs.runs.activities import assign_cluster
 from core.teaching.labs.runs.policy import policy_of
 from core.teaching.labs.runs.result import hidden_parts, lab_of
 from core.terminal.workstation.home import create_exam_home
+from core.terminal.workstation.task_files import back_up_exam_files
 from core.web.dashboard.actions import delete_cluster
 
 NO_DRILLS = noted("there are no drills for this exam")
@@ -55,7 +57,7 @@ def start_exam(
 ) -> Exam:
     """Start the timer, by default with a random seed. Return the owner's running exam if there is one. Raises BadCluster.
 
-    The clusters and home directories of the owner's earlier exams are deleted. Their results stay.
+    The clusters of the owner's earlier exams are deleted. Their results stay, and their files move to `~/backup-N`.
     """
     seed = 1 + secrets.randbelow(DRAWN_MAX) if seed is None else seed
     if not 0 <= seed <= SEED_MAX:
@@ -89,12 +91,21 @@ def start_exam(
         )
         if not (student and student.classroom.has_earlier_exam_rules):
             create_exam_home(exam)
+    _remove_homes(own.exclude(home=None).exclude(tasks__outcome__in=ending.UNDECIDED))
     judged = ExamTask.objects.filter(exam__in=own).exclude(outcome__in=ending.UNDECIDED)
     for cluster in Cluster.objects.filter(run__exam_task__in=judged):
         delete_cluster(cluster)
-    Home.objects.filter(exam__in=own.exclude(tasks__outcome__in=ending.UNDECIDED)).delete()
     ending.wake()
     return exam
+
+
+def _remove_homes(exams: QuerySet[Exam]) -> None:
+    """A home directory whose files do not fit into the learner's own stays until a later exam starts."""
+    for exam in exams.order_by("pk"):
+        with turn(), transaction.atomic():
+            home = Home.objects.select_for_update().filter(exam=exam).first()
+            if home and back_up_exam_files(exam, needs_space=True):
+                home.delete()
 
 
 def _has_changed(assignment: Assignment) -> bool:

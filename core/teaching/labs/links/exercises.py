@@ -53,7 +53,7 @@ def confirmation_page(request: HttpRequest, name: str, seed_text: str, error: Wo
     """Return the drill's start page, which then names the files that starting it overwrites."""
     paths = short_list([path.removeprefix("/") for path in error.paths])
     warning = tr("If you start this exercise, it overwrites these files in your home directory: {paths}", paths=paths)
-    messages.warning(request, warning)
+    messages.warning(request, f"{warning}. {tr('Your versions move to ~/backup-N.')}")
     return reverse("begin-drill", args=[name], query={"seed": seed_text} if seed_text else None)
 
 

@@ -3,7 +3,8 @@
 import pytest
 from asgiref.sync import async_to_sync
 
-from core.models import Cluster, Enrollment, Exam, Home, LabRun
+from core.linux.kernel.inodes import FILE
+from core.models import Cluster, Enrollment, Exam, Home, HomeFile, LabRun
 from core.models.exam_pause import is_home_locked
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import roster
@@ -38,12 +39,28 @@ def test_practice_and_exams_do_not_share_files_or_history(client, monkeypatch):
         assert run(client, cluster, f"ls -1; cat ~{ANSWER}; history | grep 'echo p[r]actice'") == "publish\n"
         run(client, cluster, f"echo exam | tee draft ~{ANSWER}")
         assert learner_files(LabRun.objects.get(cluster__name=cluster))[ANSWER].data == "exam\n"
-        assert run(client, NAME, f"ls -1; cat ~{ANSWER}") == "notes\npublish\npractice\n"
+        assert run(client, NAME, f"ls -1 | grep -v backup; cat ~{ANSWER}") == "notes\npublish\npractice\n"
         client.post(f"{page}end")
         outcomes()
         assert run(client, cluster, "cat draft") == "exam\n"
     assert "echo practice" in run(client, NAME, "history")
     assert Home.objects.exclude(exam=None).count() == 1
+    assert run(client, NAME, f"cat backup-1/draft backup-1{ANSWER}; ls -1A backup-1") == "exam\nexam\ndraft\npublish\n"
+
+
+@pytest.mark.parametrize("restart", [f"/clusters/{NAME}/lab/do/over", f"/drills/{NAME}/"])
+def test_a_task_moves_changed_files_to_a_backup(client, restart):
+    def backups():
+        return {row.path: bytes(row.content) for row in HomeFile.objects.filter(path__startswith="/backup", kind=FILE)}
+
+    client.post(f"/drills/{NAME}/", {"seed": SEED})
+    client.post(restart, {"seed": SEED + 1})
+    assert backups() == {}
+    write(ANSWER, "mine")
+    page = client.post(restart, {"seed": SEED + 2}, follow=True).text
+    assert backups() == {f"/backup-1{ANSWER}": b"mine"}
+    assert bytes(HomeFile.objects.get(path=ANSWER).content) == b""
+    assert f"~/backup-1{ANSWER}" in page
 
 
 def test_the_files_of_a_class_exam_belong_to_its_student(four_tasks, settings):
