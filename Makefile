@@ -37,8 +37,8 @@ setup-run: ## create the virtual environment with Python 3.11 to 3.14 (PYTHON) a
 site: $(if $(WITH_PLAY),node,setup-run) ## write the demos (all, or DEMOS="…") and the manual into FOLDER (dist/site), for a static host; PLAY=1 adds the simulator
 	@$(WITH_TOOLS) $(PY) -m tools.site "$(or $(FOLDER),dist/site)" $(DEMOS) $(if $(SOURCE),--source="$$SOURCE") $(if $(ADDRESS),--address="$$ADDRESS") $(PLAY_OPTIONS)
 
-clean: ## delete the virtual environment and the data folder (DATA)
-	rm -rf $(VENV) "$$DATA"
+clean: ## delete the virtual environment and the data folder (DATA), unless they contain other files
+	@bin/clean $(VENV) "$$DATA"
 
 ##@ Develop
 

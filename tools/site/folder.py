@@ -1,7 +1,8 @@
-"""Writes the site's folder. A build deletes only the files in the previous build's manifest, and caches."""
+"""Writes the site's folder. A build deletes only unchanged files of the previous build, and caches."""
 
 import tempfile
 from collections.abc import Mapping
+from hashlib import sha256
 from pathlib import Path
 
 MANIFEST = ".site-files"
@@ -17,11 +18,17 @@ def check_replaceable(folder: Path) -> None:
     if folder.exists() and not folder.is_dir():
         raise BuildError(f"{folder} is not a folder")
     manifest = folder / MANIFEST
-    listed = manifest.read_text(encoding="utf-8").splitlines() if manifest.is_file() else []
+    lines = manifest.read_text(encoding="utf-8").splitlines() if manifest.is_file() else []
+    digests = {name: digest for name, _, digest in (line.partition("\t") for line in lines)}
     for path in folder.rglob("*"):
         is_file = path.is_symlink() or not path.is_dir()
-        if is_file and path.name not in FILE_MANAGER_CACHES and path.relative_to(folder).as_posix() not in listed:
+        if not is_file or path.name in FILE_MANAGER_CACHES:
+            continue
+        digest = digests.get(path.relative_to(folder).as_posix())  # empty for the manifest, and in a site of 0.6.0
+        if digest is None:
             raise BuildError(f"{path} is not part of a built site; move it, or choose another folder")
+        if digest and digest != sha256(path.read_bytes()).hexdigest():
+            raise BuildError(f"{path} is not as the last build wrote it; move it, or choose another folder")
 
 
 def replace_site(folder: Path, files: Mapping[str, bytes]) -> None:
@@ -33,7 +40,8 @@ def replace_site(folder: Path, files: Mapping[str, bytes]) -> None:
         for name, content in files.items():
             (new / name).parent.mkdir(parents=True, exist_ok=True)
             (new / name).write_bytes(content)
-        (new / MANIFEST).write_text("\n".join([MANIFEST, *sorted(files)]), encoding="utf-8")
+        lines = (f"{name}\t{sha256(files[name]).hexdigest()}" for name in sorted(files))
+        (new / MANIFEST).write_text("\n".join([MANIFEST, *lines]), encoding="utf-8")
         if folder.exists():
             folder.rename(Path(staging, "old"))
         new.rename(folder)

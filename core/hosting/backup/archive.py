@@ -47,8 +47,7 @@ def extract(path: Path, folder: Path, progress: Progress) -> None:
     try:
         with zipfile.ZipFile(path) as archive:
             _check_manifest(archive)
-            members = {info.filename: info for info in archive.infolist() if not info.is_dir()}
-            del members[MANIFEST]
+            members = {info.filename: info for info in archive.infolist() if _is_content(info)}
             _check_members(members)
             size, free = sum(info.file_size for info in members.values()), shutil.disk_usage(folder).free
             if size > free:
@@ -65,6 +64,21 @@ def extract(path: Path, folder: Path, progress: Progress) -> None:
     for name in FOLDERS:
         if (folder / name).is_dir():
             (folder / name).chmod(0o700)
+
+
+def is_backup(file: IO[bytes]) -> bool:
+    """Return whether the file is a backup that this version can read, to which no other file was added."""
+    try:
+        with zipfile.ZipFile(file) as archive:
+            _check_manifest(archive)
+            _check_members({info.filename: info for info in archive.infolist() if _is_content(info)})
+    except (BackupError, *UNREADABLE):
+        return False
+    return True
+
+
+def _is_content(info: zipfile.ZipInfo) -> bool:
+    return not info.is_dir() and info.filename != MANIFEST
 
 
 def _files_in(data: Path) -> Iterator[Path]:

@@ -23,10 +23,12 @@ from core.hosting.backup.progress import Progress
 from core.kubernetes.apiserver.http.certificates import authority_pem
 from core.lib.instance import instances, restarts
 from core.lib.instance.environment import DATABASE
+from core.lib.instance.outputs import OutputKind, check_replaceable
 from core.models import Assignment, Cluster, Course, IdentityProvider, Week
 from core.models.schema import newer_migrations
 from core.simulator.engine.clock import WallClock
 
+BACKUP = OutputKind("a backup of this or an earlier version", archive.is_backup)
 STOP_SECONDS = 60.0  # for a running instance to stop its processes
 SKIPPED_IDS = 10_000
 START_SECONDS = 120.0  # for it to start again
@@ -48,7 +50,7 @@ class Restored:
 
 
 def back_up(path: Path, progress: Progress) -> None:
-    """Write a backup to `path`. An earlier file stays there until the new one is complete. Raises BackupError."""
+    """Write a backup to `path`. An earlier one stays until the new one is complete. Raises BackupError, ForeignFile."""
     data = settings.DATA_DIR
     with _naming_errors():
         path = path.resolve()
@@ -57,6 +59,7 @@ def back_up(path: Path, progress: Progress) -> None:
             raise BackupError("it is not a regular file; give a file name")
         if any(path.is_relative_to(each.resolve()) for each in own):
             raise BackupError("it is part of the instance; choose another file")
+        check_replaceable(path, BACKUP)
         if not database.is_initialized():
             raise BackupError("the database has no cluster-viz tables")
         with tempfile.TemporaryDirectory(prefix=".backup-", dir=path.parent) as name:

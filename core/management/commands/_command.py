@@ -12,6 +12,7 @@ from django.db import DatabaseError, connection
 from core.analysis.readmodel.hidden_components import hidden_in
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.lib.instance.escaping import escaped_lines
+from core.lib.instance.outputs import ForeignFile, OutputKind, check_replaceable
 from core.models import Cluster
 from core.simulator.engine.clock import wall_time
 from core.simulator.engine.files import write_file
@@ -98,8 +99,15 @@ def outside_drill(name: str, hidden: str = EXPLANATIONS) -> Cluster:
     return cluster
 
 
-def save(path: Path, content: bytes, *, mode: int | None = None) -> None:
+def check_output(path: Path, kind: OutputKind) -> None:
+    """Raise CommandError if `save` would refuse the file. Call it before slow work."""
+    with command_errors(ForeignFile):
+        check_replaceable(path, kind)
+
+
+def save(path: Path, content: bytes, kind: OutputKind, *, mode: int | None = None) -> None:
     """Write a command's output file, or raise CommandError and leave an existing file as it is."""
+    check_output(path, kind)
     try:
         write_file(path, content, mode=mode)
     except OSError as error:

@@ -9,6 +9,7 @@ from django.core.management.base import CommandError
 from core.hosting.backup.archive import BackupError
 from core.hosting.backup.operations import back_up
 from core.hosting.backup.progress import Progress
+from core.lib.instance.outputs import ForeignFile
 from core.management.commands._command import ClusterCommand
 
 
@@ -22,6 +23,8 @@ class Command(ClusterCommand):
         path = options["file"].expanduser()
         try:
             back_up(path, Progress(self.stdout.write if options["verbosity"] else str))
+        except ForeignFile as error:
+            raise CommandError(str(error)) from None
         except BackupError as error:
             raise CommandError(f"cannot write the backup {path}: {error}") from None
         self.stdout.write(f"wrote {path} ({path.stat().st_size / 2**20:.1f} MiB); it contains keys and students' data")

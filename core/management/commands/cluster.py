@@ -2,20 +2,30 @@
 
 from argparse import ArgumentParser
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
 
 from django.core.management.base import CommandError
 
 from core.journal.actors import COMMAND_LINE, author
 from core.kubernetes.apiserver.admission import switching
 from core.kubernetes.apiserver.admission.registry import PLUGINS
+from core.lib.instance.outputs import OutputKind, page_kind
 from core.lib.kube.cluster_options import OPTION_FLAGS, OPTION_HELP, parse_options
 from core.lib.language import ENGLISH, LANGUAGES
-from core.management.commands._command import NAME_HELP, ClusterCommand, command_errors, named, outside_drill, save
+from core.management.commands._command import (
+    NAME_HELP,
+    ClusterCommand,
+    check_output,
+    command_errors,
+    named,
+    outside_drill,
+    save,
+)
 from core.models import Cluster
 from core.simulator.engine.clock import SPEEDS, WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.history import forks
+from core.simulator.engine.history.clusterfile import BadFile, read_header
 from core.simulator.engine.lifecycle import suspension
 from core.simulator.engine.lifecycle.addresses import web_url
 from core.simulator.engine.lifecycle.kubeconfigs import export_line
@@ -32,6 +42,18 @@ from core.web.dashboard import gallery
 WHO = COMMAND_LINE
 METHODS = {"import": "open"}
 """Actions whose names are Python keywords → their methods."""
+
+
+def _is_export(file: IO[bytes]) -> bool:
+    """A student's submission has the same format, but an export would lose its answers."""
+    try:
+        return read_header(file)[0].run is None
+    except BadFile:
+        return False
+
+
+EXPORT = OutputKind("an exported cluster", _is_export)
+RECORDING = page_kind("a recording of a cluster", "stage recording")
 
 
 def add_create_options(create: ArgumentParser) -> None:
@@ -228,18 +250,19 @@ class Command(ClusterCommand):
 
     def export(self, options: dict[str, Any]) -> str:
         content = forks.pack(outside_drill(options["name"]))
-        save(options["file"], content)
+        save(options["file"], content, EXPORT)
         return f"cluster {options['name']} exported to {options['file']} ({len(content):,} bytes)"
 
     def record(self, options: dict[str, Any]) -> str:
         from core.web.dashboard.recording import jobs  # slow to import, and no other verb needs them
         from core.web.dashboard.recording.period import period_of
 
+        check_output(options["file"], RECORDING)
         period = period_of(outside_drill(options["name"]), options["start"], options["end"])
         self.stdout.write(f"recording {period.end - period.start:.0f} s of cluster time...")
         with command_errors(JobFailed):
             content = jobs.record(JobClient(jobs.KIND), period, options["language"], self._show_percent)
-        save(options["file"], content)
+        save(options["file"], content, RECORDING)
         return f"cluster {options['name']} recorded in {options['file']} ({len(content):,} bytes)"
 
     def _show_percent(self, percent: int) -> None:

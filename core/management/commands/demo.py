@@ -15,9 +15,10 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import CommandError
 
+from core.lib.instance.outputs import page_kind
 from core.lib.instance.paths import full_command
 from core.lib.language import ENGLISH, LANGUAGES
-from core.management.commands._command import ClusterCommand, command_errors, save
+from core.management.commands._command import ClusterCommand, check_output, command_errors, save
 from core.models import Cluster
 from core.simulator.engine.creation.demo import make_demo
 from core.simulator.engine.lifecycle.addresses import web_url
@@ -27,6 +28,7 @@ from core.simulator.jobs.protocol import JobFailed
 from core.simulator.processes.wakeups import line
 
 OPEN_SECONDS = 60.0  # how long the web process may take to start listening
+EXPORTED_DEMO = page_kind("an exported demo", "stage showing exported")
 
 
 class Command(ClusterCommand):
@@ -66,9 +68,10 @@ class Command(ClusterCommand):
             raise CommandError(f"cannot write {out}: the output must be an .html file, and not the script itself")
         if not out.parent.is_dir():
             raise CommandError(f"cannot write {out}: its folder does not exist")
+        check_output(out, EXPORTED_DEMO)
         with command_errors(JobFailed):
             page = play_script(JobClient(KIND), path, language, report)
-        save(out, page)
+        save(out, page, EXPORTED_DEMO)
         for warning in re.findall(r'<meta name="warning"\s+content="([^"]*)"', page.decode()):
             self.stderr.write(f"{path.name}: warning: {unescape(warning)}")
         self.stdout.write(f"wrote {out} ({len(page) / 1e6:.1f} MB)")

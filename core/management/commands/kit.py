@@ -2,13 +2,15 @@
 
 from argparse import ArgumentParser
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
 
 from django.core.management.base import CommandError
 
+from core.lib.instance.outputs import OutputKind
 from core.lib.kube.errors import ApiError
 from core.management.commands._command import ClusterCommand, named, save
 from core.models.cluster_ownership import is_for_students
+from core.simulator.engine.files import BadText, decode_text
 from core.simulator.processes.wakeups import line
 from core.teaching.classroom import courses
 from core.teaching.kit_check.report import check_kit
@@ -63,7 +65,7 @@ class Command(ClusterCommand):
         for message in (*report.notices, *findings, *separator, *verdicts):
             self.stdout.write(str(message))
         if draft:
-            save(draft, report.draft.encode())
+            save(draft, report.draft.encode(), _part_of(report.draft))
         elif any(finding.problem.entry for finding in report.findings):
             self.stdout.write(f"\n# Draft of kit.toml\n{report.draft}")
         summary = f"{kit.name}: files checked: {report.checked}, findings: {len(report.findings)}"
@@ -88,3 +90,15 @@ class Command(ClusterCommand):
         for notice in notices_of(kit):
             self.stdout.write(notice)
         self.stdout.write(f"kit {kit.name} attached to {code or name}")
+
+
+def _part_of(draft: str) -> OutputKind:
+    """A teacher edits a draft, so a new one replaces only a file whose lines it keeps, such as the kit's `kit.toml`."""
+
+    def recognizes(file: IO[bytes]) -> bool:
+        try:
+            return {*decode_text(file.read()).splitlines()} <= {"", *draft.splitlines()}
+        except BadText:
+            return False
+
+    return OutputKind("part of the new draft", recognizes)

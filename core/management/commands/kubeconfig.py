@@ -8,13 +8,17 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import CommandError
 
-from core.kubernetes.apiserver.access.kubeconfig import kubeconfig
+from core.kubernetes.apiserver.access.kubeconfig import kubeconfig, kubeconfig_with
 from core.kubernetes.apiserver.http.certificates import authority_pem
+from core.lib.instance.outputs import OutputKind
 from core.management.commands._command import NAME_HELP, ClusterCommand, named, save
 from core.models import Cluster
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle import kubeconfigs
 from core.simulator.engine.lifecycle.addresses import api_url, public_api_url
+from core.simulator.engine.lifecycle.kubeconfig_merge import CannotMerge, merged
+
+MERGED = OutputKind("a kubeconfig", lambda file: True)  # `merged` has parsed it, and keeps its other entries
 
 
 class Command(ClusterCommand):
@@ -32,7 +36,9 @@ class Command(ClusterCommand):
             "--group", action="append", default=[], help="group that the user belongs to; repeat it for several groups"
         )
         parser.add_argument(
-            "--output", metavar="FILE", help="write to this file, which only you can read (default: standard output)"
+            "--output",
+            metavar="FILE",
+            help="add the context to this kubeconfig, or create it; only you can read it (default: standard output)",
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -41,13 +47,27 @@ class Command(ClusterCommand):
             self.stdout.write(str(own_file(cluster)))
             return
         url, authority = public_api_url() or api_url(), authority_pem(settings.DATA_DIR)
-        text = kubeconfig(cluster, options["user"], options["group"], url, authority, WallClock().wall())
-        if not options["output"]:
+        user, path = options["user"], Path(options["output"]).expanduser() if options["output"] else None
+        if path:
+            merged_into(path, kubeconfig_with(cluster, user, "", url, authority))  # a refusal must issue no token
+        text = kubeconfig(cluster, user, options["group"], url, authority, WallClock().wall())
+        if not path:
             self.stdout.write(text, ending="")
             return
-        path = Path(options["output"])
-        save(path, text.encode(), mode=0o600)
-        self.stdout.write(f"wrote {path}; try: kubectl --kubeconfig {shlex.quote(str(path))} get pods")
+        content = merged_into(path, text)
+        save(path, content.encode(), MERGED, mode=0o600)
+        context = [] if content == text else ["--context", f"{user}@{cluster.name}"]
+        self.stdout.write(f"wrote {path}; try: {shlex.join(['kubectl', '--kubeconfig', str(path), *context])} get pods")
+
+
+def merged_into(path: Path, text: str) -> str:
+    """Return the file's kubeconfig with the entries of `text`. Raises CommandError."""
+    try:
+        return merged(path.read_bytes() if path.is_file() else b"", text)
+    except CannotMerge as error:
+        raise CommandError(f"cannot add to {path}: {error}; choose another file, and name it in KUBECONFIG") from None
+    except OSError as error:
+        raise CommandError(f"cannot read {path}: {error.strerror}") from None
 
 
 def own_file(cluster: Cluster) -> Path:

@@ -8,6 +8,7 @@ from typing import Any
 from django.core.management.base import CommandError
 from django.template.defaultfilters import pluralize
 
+from core.lib.instance.outputs import OutputKind
 from core.lib.kube.leniencies import leniencies_named
 from core.lib.releases import CURRENT_RELEASE
 from core.management.commands._command import ClusterCommand, command_errors, save
@@ -33,6 +34,7 @@ from core.teaching.labs.runs.grading import Grade, grade
 from core.teaching.labs.runs.report import overview, side_by_side, spreadsheet
 
 SCRIPTS = "scripts"
+MERGED_CATALOG = OutputKind("a translation file", lambda file: True)  # `updated` has parsed it, and keeps its entries
 
 
 class Command(ClusterCommand):
@@ -138,7 +140,7 @@ class Command(ClusterCommand):
             catalogue = updated(folder, code, texts)
         except BadLab as error:
             raise CommandError(f"{folder.name}/{error}") from None
-        save(find_file(folder, FILES[code]), str(catalogue).encode())
+        save(find_file(folder, FILES[code]), str(catalogue).encode(), MERGED_CATALOG)
         left = sum(not entry.translated() for entry in catalogue if not entry.obsolete)
         self.stdout.write(f"{folder / FILES[code]}: {left} left to translate")
 

@@ -18,6 +18,7 @@ from core.analysis.resilience.manifests import BadInput, Manifests, read_paths
 from core.analysis.resilience.presentation import patches
 from core.analysis.resilience.results import Options, Progress, Report, Row
 from core.lib.instance.escaping import escaped
+from core.lib.instance.outputs import ForeignFile
 from core.simulator.engine.files import write_file
 from core.simulator.jobs.child import set_up_django
 
@@ -41,7 +42,7 @@ class Command(BaseCommand):
         self.is_quiet = given["verbosity"] == 0
         try:
             report = self.run_and_write(given)
-        except (BadInput, files.BadPath) as error:
+        except (BadInput, files.BadPath, ForeignFile) as error:
             lines = map(text.located, error.problems) if isinstance(error, BadInput) else [str(error)]
             self.stderr.write("\n".join(f"error: {escaped(line)}" for line in lines))
             raise SystemExit(BAD_INPUT) from None

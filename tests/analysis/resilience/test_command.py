@@ -77,7 +77,7 @@ def test_the_exit_code_says_whether_the_objective_is_met(run, line, fields, code
         ("missing.yaml", "missing.yaml"),
         ("--html ./web.yaml", "is an input"),
         ("--html link.html", "is an input"),
-        ("--html other.yaml", "is not HTML"),
+        ("--html other.yaml", "is not a resilience report"),
         ("--html missing/report.html", "cannot write"),
         ("--html " + "a" * 300, "cannot write"),
         ("--html .", "is a folder"),

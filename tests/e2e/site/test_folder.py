@@ -22,7 +22,13 @@ def test_a_failed_write_keeps_the_old_site(tmp_path):
 
 @pytest.mark.parametrize(
     ("is_site", "name"),
-    [(False, "site"), (False, "site/index.html"), (True, "site/.git/HEAD"), (True, "site/demos/mine.html")],
+    [
+        (False, "site"),
+        (False, "site/index.html"),
+        (True, "site/.git/HEAD"),
+        (True, "site/demos/mine.html"),
+        (True, "site/demos/node.html"),
+    ],
 )
 def test_a_file_that_no_build_wrote_is_kept(tmp_path, is_site, name):
     if is_site:

@@ -122,12 +122,13 @@ def test_a_failed_output_leaves_no_partial_file(tmp_path, monkeypatch, command):
             write_file(*args, **options)
 
     World(workers=0)
+    call_command(*command, str(tmp_path / "old"))
+    earlier = (tmp_path / "old").read_bytes()
     monkeypatch.setattr(_command, "write_file", write_to_full_disk)
-    (tmp_path / "old").write_text("precious")
     for name in ("old", "new"):
         with pytest.raises(CommandError, match=f"cannot write {tmp_path / name}: File too large"):
             call_command(*command, str(tmp_path / name))
-    assert {path.name: path.read_text() for path in tmp_path.iterdir()} == {"old": "precious"}
+    assert {path.name: path.read_bytes() for path in tmp_path.iterdir()} == {"old": earlier}
 
 
 def test_writing_keeps_links_permissions_and_pipes(tmp_path):

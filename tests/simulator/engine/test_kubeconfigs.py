@@ -101,6 +101,24 @@ def test_file_that_says_nothing_is_written_anew(cluster: Cluster, text: str | No
     assert config()["current-context"] == "admin@lab"
 
 
+def test_a_real_cluster_in_the_file_outlasts_a_new_port_and_the_cluster(cluster: Cluster, settings: Any):
+    real, changed = {"name": "real", "cluster": {"server": "https://real.example"}}, config()
+    changed["clusters"].append(real)
+    kubeconfigs.path_of("lab").write_text(yaml.safe_dump(changed))
+    settings.API_PORT += 1
+    kubeconfigs.keep_all()
+    assert f":{settings.API_PORT}/" in config()["clusters"][0]["cluster"]["server"]
+    clusters.delete(cluster)
+    kubeconfigs.keep_all()
+    assert real in config()["clusters"]
+
+
+def test_a_file_that_cannot_be_merged_is_moved(cluster: Cluster):
+    kubeconfigs.path_of("lab").write_text("mine")
+    kubeconfigs.keep_all()
+    assert kubeconfigs.path_of("lab").with_name("lab.yaml.backup-1").read_text() == "mine"
+
+
 def test_file_of_a_cluster_that_is_gone_goes_at_the_next_start(cluster: Cluster):
     stray = kubeconfigs.path_of("before")
     stray.write_text("")

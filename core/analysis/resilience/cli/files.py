@@ -2,16 +2,16 @@
 
 import os
 from collections.abc import Iterable
-from contextlib import suppress
 from pathlib import Path
 
 import orjson
 
 from core.analysis.resilience.results import Report
+from core.lib.instance.outputs import check_replaceable, page_kind
 from core.simulator.engine.files import read_text
 
 REPORT_MAX = 16 << 20  # bytes
-HTML_START = b"<!doctype html"
+REPORT_PAGE = page_kind("a resilience report", "report-file")
 
 
 class BadPath(Exception):
@@ -34,18 +34,13 @@ def read_report(path: Path) -> Report:
 
 
 def check_html(path: Path, inputs: Iterable[str]) -> None:
-    """Raise BadPath unless the report can be written to `path`.
-
-    Only HTML is ever replaced. That also protects a file that a kustomization or a pipe reads, and the first match of
-    `--html *.yaml`.
-    """
+    """Raise BadPath or ForeignFile unless the report can be written to `path`."""
     if os.path.isdir(path):
         raise BadPath(f"cannot write {path}: it is a folder")
     if os.path.isfile(path):
         if os.path.realpath(path) in map(os.path.realpath, inputs):
             raise BadPath(f"{path} is an input; choose another file for --html")
-        if not _is_html_or_empty(path):
-            raise BadPath(f"{path} exists and is not HTML; choose another file for --html")
+        check_replaceable(path, REPORT_PAGE)
     _check_writable(path)
 
 
@@ -54,13 +49,6 @@ def check_patches(folder: Path) -> None:
     _check_writable(folder)
     if folder.exists() and (not folder.is_dir() or any(folder.iterdir())):
         raise BadPath(f"{folder} is not an empty folder; choose a new one for --patches")
-
-
-def _is_html_or_empty(path: Path) -> bool:
-    with suppress(OSError), path.open("rb") as file:
-        start = file.read(256)
-        return not start or start.lstrip().lower().startswith(HTML_START)
-    return False
 
 
 def _check_writable(path: Path) -> None:

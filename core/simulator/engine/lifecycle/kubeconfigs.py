@@ -3,12 +3,15 @@
 Anyone who can read the file can also read the database next to it, so its token is valid for a year, like the
 certificate in kubeadm's admin.conf. At startup, a file is rewritten if its port or certificate authority is outdated,
 or its token expires soon. A valid token is reused, and kubectl's changes to a valid file are preserved.
+Other tools add real clusters to the file that KUBECONFIG names, so their entries are never deleted.
 """
 
 import base64
 import hashlib
 import logging
 import shlex
+from contextlib import suppress
+from itertools import count
 from pathlib import Path
 from urllib.parse import quote
 
@@ -22,6 +25,7 @@ from core.models import ApiToken, Cluster
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.files import write_file
 from core.simulator.engine.lifecycle.addresses import api_url, public_api_url
+from core.simulator.engine.lifecycle.kubeconfig_merge import CannotMerge, is_own_output, merged
 
 FOLDER = "kubeconfig"
 USER = "admin"
@@ -52,8 +56,24 @@ def keep(cluster: Cluster) -> Path:
             cluster, username, groups, WallClock().wall(), LIFETIME, is_instructor=is_instructor
         )
         path.parent.mkdir(mode=0o700, exist_ok=True)
-        write_file(path, kubeconfig_with(cluster, USER, token, url, authority).encode(), mode=0o600)
+        _merge_into(path, kubeconfig_with(cluster, USER, token, url, authority))
     return path
+
+
+def _merge_into(path: Path, text: str) -> None:
+    try:
+        text = merged(path.read_bytes() if path.exists() else b"", text)
+    except CannotMerge as error:
+        copies = (path.with_name(f"{path.name}.backup-{number}") for number in count(1))
+        copy = path.rename(next(each for each in copies if not each.exists()))
+        log.warning("moved %s to %s, because %s", path, copy, error)
+    write_file(path, text.encode(), mode=0o600)
+
+
+def _delete_if_own(path: Path) -> None:
+    with suppress(FileNotFoundError):
+        if not (content := path.read_bytes()) or is_own_output(content):
+            path.unlink()
 
 
 def for_remote_host(cluster: Cluster, host: str, *, is_instructor: bool = False) -> str:
@@ -86,13 +106,13 @@ def keep_all() -> None:
     files = {keep(cluster) for cluster in Cluster.objects.all()}
     for path in (Path(settings.DATA_DIR) / FOLDER).glob("*.yaml"):
         if path not in files:
-            path.unlink(missing_ok=True)
+            _delete_if_own(path)
 
 
 def drop(name: str) -> None:
     """The cluster `name` was deleted."""
     try:
-        path_of(name).unlink(missing_ok=True)
+        _delete_if_own(path_of(name))
     except OSError as error:
         log.warning("cannot remove the kubeconfig of cluster %s: %s", name, error)
 

@@ -5,6 +5,7 @@ package. A host unpacks it into its data folder on first use. `HASH+COMMIT` name
 """
 
 import io
+import re
 import tarfile
 import tempfile
 import zipfile
@@ -26,6 +27,7 @@ from core.teaching.labs.parsing.translations import FILES
 PARTS = (CARD, LESSON, *(name for each in formats().values() for name in each.files), *FILES.values())
 EMPTY_EDITION = "empty"  # selects the current built-in exercises, without the added ones
 FILE_MAX = 4 << 20  # bytes; no exercise reads a larger file
+OWN_FOLDER = re.compile(r"[0-9a-f]{32}|\.(new|old)-.+")  # the data folder can be one that the user had before
 GRACE = 3600.0  # wall seconds for which a new edition is kept without an assignment
 
 
@@ -70,7 +72,7 @@ def delete_unused(used: Collection[str], now: float) -> None:
     with turn():
         Edition.objects.filter(pinned__lt=now - GRACE).exclude(name__in=names).delete()
     for folder in editions_folder().glob("*"):
-        if folder.name not in names and folder.stat().st_mtime < now - GRACE:
+        if OWN_FOLDER.fullmatch(folder.name) and folder.name not in names and folder.stat().st_mtime < now - GRACE:
             with tempfile.TemporaryDirectory(prefix=".old-", dir=folder.parent) as trash, suppress(OSError):
                 folder.rename(Path(trash) / folder.name)  # so that a crash leaves no partial edition
 

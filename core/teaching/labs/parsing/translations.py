@@ -129,9 +129,12 @@ def updated(folder: Path, code: str, texts: Iterable[Text]) -> polib.POFile:
             entry = left.pop(_line(message), polib.POEntry())
             entry.msgid, entry.comment, entry.obsolete = message, _line(where), False
             new.append(entry)
-    new.extend(
-        polib.POEntry(msgid=each.msgid, msgstr=each.msgstr, obsolete=True) for each in left.values() if each.msgstr
-    )
+    reused = set(map(id, new))
+    for entry in old:
+        has_work = any((entry.msgstr, entry.msgstr_plural, entry.msgctxt, entry.tcomment, entry.occurrences))
+        if has_work and id(entry) not in reused:
+            entry.obsolete = True
+            new.append(entry)
     return new
 
 

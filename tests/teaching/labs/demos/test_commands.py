@@ -42,8 +42,9 @@ def test_translated_export_needs_no_instance(script, tmp_path, settings):
 
 
 def test_failed_export_changes_no_file(script, tmp_path):
+    call_command("demo", "export", script, tmp_path / "a.html")
+    earlier = (tmp_path / "a.html").read_text()
     script.write_text(BROKEN)
-    (tmp_path / "a.html").write_text("earlier")
     (tmp_path / "link.html").symlink_to(script)
     errors = {"a.html": "own.txt:8: scene 2: ", "own.txt": "itself", "link.html": "itself", "no/a.html": "folder"}
     for out, message in errors.items():
@@ -51,7 +52,7 @@ def test_failed_export_changes_no_file(script, tmp_path):
             call_command("demo", "export", script, tmp_path / out)
     with pytest.raises(CommandError, match="neither a file nor a demo"):
         call_command("demo", "export", "none", tmp_path / "a.html")
-    assert ((tmp_path / "a.html").read_text(), script.read_text()) == ("earlier", BROKEN)
+    assert ((tmp_path / "a.html").read_text(), script.read_text()) == (earlier, BROKEN)
 
 
 def test_export_prints_its_warnings(script, tmp_path, capsys):
