@@ -101,6 +101,9 @@ class Assignment(models.Model):
     course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="assignments")
     week = models.ForeignKey(Week, null=True, blank=True, on_delete=models.SET_NULL, related_name="assignments")
     weight = models.FloatField(null=True, help_text="applies outside a week; null for the default of its kind")
+    is_practice = models.BooleanField(
+        default=False, help_text="an exam has public tasks and no weight from an instructor, so it does not count"
+    )
     kind = models.CharField(max_length=20, default="lab", help_text="the kind of activity")
     lab = models.CharField(max_length=63, help_text="the name of the lab, drill, exam or game day")
     title = models.CharField(max_length=100, blank=True, help_text="replaces the activity's own title")

@@ -72,8 +72,11 @@ def add(course: Course, kind: str, name: str, schedule: Schedule) -> Assignment:
             return same
         if row.assignments.count() >= ASSIGNMENTS_MAX:
             raise BadRequest(tr("a class can have at most {most} assignments", most=ASSIGNMENTS_MAX))
-        draw = Assignment.Draw.TAUGHT if kind == "exam" and not row.has_earlier_grading else Assignment.Draw.STUDENT
-        assignment = row.assignments.create(**values, edition=edition, draw=draw, holds_debriefs=kind == "exam")
+        is_exam = kind == "exam"
+        draw = Assignment.Draw.TAUGHT if is_exam and not row.has_earlier_grading else Assignment.Draw.STUDENT
+        assignment = row.assignments.create(
+            **values, edition=edition, draw=draw, holds_debriefs=is_exam, is_practice=is_exam
+        )
         if row.current_id is None:
             row.current = assignment
             row.save(update_fields=["current"])

@@ -235,7 +235,7 @@ def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpRes
     assignment = get_object_or_404(course.assignments, pk=number)
     if action in ("regrade", "time", "maximum", "drop", "restore"):
         return grade_views.change(request, assignment)
-    if action in ("debriefs", "login", "open-book"):
+    if action in ("debriefs", "login", "open-book", "count"):
         return _change_rule(request, assignment, action)
     if action == "collect":
         grade_changes.collect(assignment, grade_changes.Reason(request.user.get_username()))
@@ -251,6 +251,7 @@ def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpRes
         "course": course,
         "title": assignments.choice_of(assignment).title,
         "assignment": assignment,
+        "has_public_tasks": assignment.kind == "exam" and exam_settings.has_public_tasks(assignment),
         "leniencies": pinning.leniencies_of(assignment),
         "has_manual_grades": assignment.students.exclude(override=None).exists(),
         "is_held": holds_debriefs(assignment, WallClock().wall()),
@@ -269,6 +270,8 @@ def _change_rule(request: HtmxHttpRequest, assignment: Assignment, action: str) 
         reason = grade_views.reason_of(request)
         if action == "debriefs":
             exam_rules.open_debriefs(assignment, reason)
+        elif action == "count":
+            exam_settings.count_toward_total(assignment, reason)
         elif action == "open-book":
             is_open_book = forms.OpenBookForm.read(request.POST)["is_open_book"]
             exam_settings.set_open_book(assignment, reason, is_open_book=is_open_book)

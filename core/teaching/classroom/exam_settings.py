@@ -8,10 +8,11 @@ from core.lib.language import retold, tr
 from core.models import Assignment, GradeChange
 from core.models.turns import turn
 from core.teaching.classroom import pinning
-from core.teaching.classroom.grade_history import Reason, locked, log_change
+from core.teaching.classroom.grade_history import Reason, format_change, locked, log_change
+from core.teaching.classroom.week_grades import EXAM_WEIGHT
 from core.teaching.labs.exams import class_draws, plans
 from core.teaching.labs.exams.formats import FORMATS
-from core.teaching.labs.loading.registry import drill_catalog
+from core.teaching.labs.loading.registry import built_in_drills, drill_catalog
 from core.teaching.labs.model.lab import Lab
 from core.web.common.errors import BadRequest
 
@@ -23,6 +24,19 @@ def is_fixed(assignment: Assignment) -> bool:
     """Return whether a student has an exam or a manual grade, so that a change would mix two scales."""
     works = assignment.students
     return works.filter(exams__isnull=False).exists() or works.exclude(override=None).exists()
+
+
+def has_public_tasks(assignment: Assignment) -> bool:
+    """Return whether the exam draws or has a built-in task, whose solution anyone can read."""
+    return not assignment.exam_tasks or not built_in_drills().isdisjoint(assignment.exam_tasks)
+
+
+def count_toward_total(assignment: Assignment, reason: Reason) -> None:
+    """Give a practice exam the usual weight of an exam."""
+    with locked(assignment):
+        if assignment.is_practice:
+            Assignment.objects.filter(pk=assignment.pk).update(is_practice=False, weight=EXAM_WEIGHT)
+            log_change(assignment, GradeChange.Action.WEIGHT, reason, format_change(0, EXAM_WEIGHT))
 
 
 def offered(assignment: Assignment, hidden: Collection[str]) -> dict[str, Lab]:
@@ -53,14 +67,16 @@ def configure(
         row = Assignment.objects.select_for_update(no_key=True).get(pk=assignment.pk)
         if is_fixed(row):
             raise BadRequest(tr("the exam can no longer change, because a student has started it or has a grade"))
-        before = row.exam_tasks
+        before, was_public = row.exam_tasks, has_public_tasks(row)
         row.exam_tasks, row.exam_minutes = names, minutes
         row.draw = draw or row.draw
         if not keeps_draw:
             row.drawn_tasks, row.drawn_topics = [], []
         if names != before:
             pinning.update(row, kept=set(before).intersection(names))
-        row.save(update_fields=["exam_tasks", "exam_minutes", "draw", "drawn_tasks", "drawn_topics"])
+        if has_public_tasks(row) != was_public:
+            row.is_practice = row.weight is None and not was_public
+        row.save(update_fields=["exam_tasks", "exam_minutes", "draw", "drawn_tasks", "drawn_topics", "is_practice"])
         class_draws.refresh(row)
         if plans.is_drawn_for_class(row) and not row.drawn_topics:
             raise BadRequest(tr("no week opens before this exam; draw from all topics, or select the tasks"))

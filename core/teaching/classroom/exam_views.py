@@ -63,6 +63,7 @@ def tasks(request: HttpRequest, code: str, number: int) -> HttpResponse:
         "chosen": [(lab, points.get(lab.name)) for lab in chosen],
         "is_weighted": plans.is_weighted(assignment),
         "assignment": assignment,
+        "has_public_tasks": exam_settings.has_public_tasks(assignment),
         "draws": Assignment.Draw.choices,
         "is_drawn_for_class": plans.is_drawn_for_class(assignment),
         "topics": [tr(topic.title) for topic in topics() if topic.name in assignment.drawn_topics],

@@ -183,7 +183,18 @@ class AssignmentActionForm(CommandForm):
     """What an instructor does with an assignment."""
 
     action = Button(
-        "save", "collect", "debriefs", "login", "open-book", "delete", "drop", "restore", "regrade", "time", "maximum"
+        "save",
+        "collect",
+        "debriefs",
+        "login",
+        "open-book",
+        "count",
+        "delete",
+        "drop",
+        "restore",
+        "regrade",
+        "time",
+        "maximum",
     )
 
 

@@ -97,7 +97,7 @@ def read(course: Course, now: float, only: Enrollment | None = None) -> Gradeboo
     columns = columns_of(course)
     stored = only.students.all() if only else AssignmentWork.objects.filter(classroom__course=course)
     works = _works_in(stored)
-    is_counted = [not course.is_weighted or (column.assignment.opens or 0) <= now for column in columns]
+    is_counted = [_is_in_sums(column.assignment, course, now) for column in columns]
     by_id = {column.assignment.pk: column.assignment for column in columns}
     rows = []
     for enrollment in [only] if only else enrollments_of(course):
@@ -107,6 +107,10 @@ def read(course: Course, now: float, only: Enrollment | None = None) -> Gradeboo
         maximum = sum(column.maximum_of(grade) for column, grade in pairs if not grade.work.is_excused)
         rows.append(Row(enrollment, grades, sum(grade.points or 0 for _, grade in pairs), maximum))
     return Gradebook(course, columns, rows)
+
+
+def _is_in_sums(assignment: Assignment, course: Course, now: float) -> bool:
+    return not assignment.is_practice and (not course.is_weighted or (assignment.opens or 0) <= now)
 
 
 def _works_in(stored: QuerySet[AssignmentWork]) -> dict[int, dict[int, Work]]:

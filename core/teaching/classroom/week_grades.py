@@ -68,14 +68,23 @@ class Unit:
         return without_noise(sum(column.maximum for column in self.columns.values()))
 
     @property
+    def is_practice(self) -> bool:
+        """Whether it is an exam of public tasks that the instructor has not chosen to count."""
+        return isinstance(self.source, Assignment) and self.source.is_practice
+
+    @property
     def weight(self) -> float:
         """The weight that the instructor has set, or the default."""
+        if self.is_practice:
+            return 0
         if self.source.weight is not None:
             return self.source.weight
         return EXAM_WEIGHT if self.column.assignment.kind == "exam" else ASSIGNMENT_WEIGHT
 
     def weight_with(self, maximum: float) -> float:
         """Return its weight in the total of a student who can earn `maximum` points in it."""
+        if self.is_practice:
+            return 0
         return self.weight if maximum and self.source.course.is_weighted else maximum
 
     def is_open(self, now: float) -> bool:
@@ -193,7 +202,7 @@ def total_of(units: Sequence[Unit], grades: Sequence[UnitGrade]) -> Total:
     """Return a student's total. Every page and export reads it here."""
     earned = on_time = weights = points = maximum = 0.0
     for unit, grade in zip(units, grades, strict=True):
-        if grade.counts:
+        if grade.counts and not unit.is_practice:
             weight = unit.weight_with(grade.maximum)
             earned += weight * (grade.points or 0) / grade.maximum
             on_time += weight * grade.points_on_time / grade.maximum

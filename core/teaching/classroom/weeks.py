@@ -66,7 +66,7 @@ def _group(course: Course, loose: Iterable[Assignment]) -> None:
 def _weight_by_points(course: Course) -> None:
     """Keep each assignment's share. The default weights suit only a class that has weeks."""
     for column in gradebook.columns_of(course):
-        if column.maximum:
+        if column.maximum and not column.assignment.is_practice:
             course.assignments.filter(pk=column.assignment.pk, weight=None).update(
                 weight=min(column.maximum, WEIGHT_MAX)
             )
@@ -130,10 +130,11 @@ def set_weights(course: Course, typed: Mapping[str, str], reason: Reason) -> Non
         if not row.is_weighted:
             raise BadRequest(tr("weights apply only when you grade by week"))
         for unit in units:
-            unit.source.refresh_from_db(fields=["weight"])
+            unit.source.refresh_from_db(fields=["weight"] if unit.week else ["weight", "is_practice"])
             if unit.weight_field in typed:
                 _set_weight(unit, typed[unit.weight_field], reason)
-        if any(unit.maximum for unit in units) and not any(week_grades.shares_of(units)):
+        has_points = any(unit.maximum and not unit.is_practice for unit in units)
+        if has_points and not any(week_grades.shares_of(units)):
             raise BadRequest(tr("give a weight above 0 to at least one week or assignment that has points"))
 
 
@@ -145,3 +146,6 @@ def _set_weight(unit: Unit, text: str, reason: Reason) -> None:
         log_change(unit.source, GradeChange.Action.WEIGHT, reason, format_change(unit.weight, weight))
         unit.source.weight = weight
         unit.source.save(update_fields=["weight"])
+        if isinstance(unit.source, Assignment):
+            unit.source.is_practice = False
+            unit.source.save(update_fields=["is_practice"])

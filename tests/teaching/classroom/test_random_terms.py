@@ -543,7 +543,7 @@ class CourseTerm(Assigned):
         )
         course, exam = Course.objects.get(), Assignment.objects.get()
         self.people = [Enrollment.objects.get(), course.enrollments.create(name="Bo")]
-        self.units, self.weights = {exam: {exam: 1}}, {exam: 40}
+        self.units, self.weights = {exam: {exam: 1}}, {exam: 0}
         for index in range(3):
             schedule = assignments.Schedule(opens=start + 5 * index * TICK, due=start + (5 * index + 2) * TICK)
             week = course.weeks.create(number=index + 1, **assignments.dates_of(schedule))

@@ -7,7 +7,8 @@ import pytest
 
 from core.models import Assignment, Course, Enrollment, GradeChange
 from core.teaching.campus import outbox
-from core.teaching.classroom import assignments, courses, dates, progress
+from core.teaching.classroom import assignments, courses, dates, exam_settings, progress
+from core.teaching.classroom.grade_history import Reason
 from tests.support.teaching.campus.course_total import PlatformGradebook, resend_form
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.exam_attempts import graded
@@ -33,7 +34,9 @@ class Linked(Assigned):
         return next(csv.DictReader(io.StringIO(self.teacher.get(f"{self.base}gradebook.csv?format=plain{query}").text)))
 
     def add_exam(self, **dates):
-        return assignments.add(self.lab.course, "exam", "cka-short", assignments.Schedule(**dates))
+        exam = assignments.add(self.lab.course, "exam", "cka-short", assignments.Schedule(**dates))
+        exam_settings.count_toward_total(exam, Reason("grace"))
+        return exam
 
 
 @pytest.fixture

@@ -205,9 +205,14 @@ def outage_names() -> list[str]:
     return [lab_name(folder) for folder in _folders_in(DRILLS, "") if folder.match("2[0-9][0-9]-*")]
 
 
+def built_in_drills() -> set[str]:
+    """Return the names of all built-in drills and tasks."""
+    return set(map(lab_name, _folders_in(DRILLS, "")))
+
+
 def drill_pool(edition: str = "") -> set[str]:
     """Return the built-in drills and tasks that an edition has, or all if it has none. Outages are left out."""
-    built_in = set(map(lab_name, _folders_in(DRILLS, ""))).difference(outage_names())
+    built_in = built_in_drills().difference(outage_names())
     return built_in.intersection(pinned_folders(edition)) or built_in
 
 

@@ -21,6 +21,7 @@ def assigned_exam(**policy):
     work = Assigned("exam/cka")
     work.configure(debriefs_open=in_hours(-9), **policy)
     Course.objects.update(current=work.number)
+    Assignment.objects.update(is_practice=False)
     platform = IdentityProvider.objects.create(name="Platform", issuer="http://localhost")
     platform.links.create(assignment_id=work.number, context="course", line_item="http://localhost/items/1")
     Course.objects.get().enrollments.get().identities.create(provider=platform, subject="ada", contexts=["course"])
