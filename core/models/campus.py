@@ -30,6 +30,11 @@ class IdentityProvider(models.Model):
         return self.name
 
     @property
+    def has_one_account_each(self) -> bool:
+        """Whether a student cannot get a second account. With another OpenID provider, anyone may be able to sign up."""
+        return self.kind == self.Kind.LTI or self.locks_student_id
+
+    @property
     def locks_student_id(self) -> bool:
         """Whether the operator has confirmed that people cannot edit the student ID claim."""
         return bool(self.options.get("student_id_is") == "locked")

@@ -107,6 +107,7 @@ class Assignment(models.Model):
     kind = models.CharField(max_length=20, default="lab", help_text="the kind of activity")
     lab = models.CharField(max_length=63, help_text="the name of the lab, drill, exam or game day")
     title = models.CharField(max_length=100, blank=True, help_text="replaces the activity's own title")
+    assigned = models.FloatField(default=0, help_text="wall-clock seconds; 0 if an earlier release has added it")
     opens = models.FloatField(null=True, help_text="wall-clock seconds; null if it is open from the start")
     due = models.FloatField(null=True, help_text="wall-clock time at which the last minute for handing in starts")
     closes = models.FloatField(
@@ -219,6 +220,9 @@ class Enrollment(models.Model):
     )
     joined = models.FloatField(null=True, help_text="wall-clock seconds; null until the person first joins")
     seen = models.FloatField(default=0, help_text="wall-clock time of the last request")
+    unapproved_since = models.FloatField(
+        null=True, help_text="wall-clock time at which the person added this entry; null once someone vouches for it"
+    )
     deletion_requested = models.FloatField(null=True, help_text="wall-clock time at which the person asked for it")
     locked_out = models.FloatField(null=True, help_text="wall-clock time at which wrong words last reached a limit")
     watching_explained = models.FloatField(

@@ -57,7 +57,8 @@ def admit(login: VerifiedLogin, course: Course, *, is_new: bool = False, has_wor
             raise NotJoined(tr(TAKEN))
         if row.is_roster_only or (unconnected.exists() and not is_new):
             return None
-        enrollment = _enroll(login, row, "" if listed else login.claims["student_id"])
+        is_only_entry = login.provider.has_one_account_each and not unconnected.exists()
+        enrollment = _enroll(login, row, "" if listed else login.claims["student_id"], is_approved=is_only_entry)
         if not enrollment.student_id:
             return connect(login, enrollment, Basis.NEW)
         return connect(login, enrollment, Basis.PROOF if is_locked else Basis.CLAIM)
@@ -103,11 +104,12 @@ def _has_work(enrollment: Enrollment) -> bool:
     return enrollment.joined is not None or enrollment.students.exclude(joined=None, override=None).exists()
 
 
-def _enroll(login: VerifiedLogin, course: Course, student_id: str) -> Enrollment:
+def _enroll(login: VerifiedLogin, course: Course, student_id: str, *, is_approved: bool) -> Enrollment:
     roster.check_open(course)
     return course.enrollments.create(
         name=login.claims["name"],
         student_id=student_id,
         is_on_roster=True,
+        unapproved_since=None if is_approved else WallClock().wall(),
         word=recovery_words.generate(roster.ACCESS_WORDS),
     )

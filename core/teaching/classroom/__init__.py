@@ -16,6 +16,7 @@
     grade_changes, grade_history                an instructor's changes to grades, and their history
     exam_corrections, exam_scores               correcting or reopening an exam, and the score that follows
     exam_rules                                  opening the debriefs, and requiring the campus login
+    new_names, new_name_views                   the approval that a new name needs to start an exam
     progress, answers, actions                  the live console of the current assignment
     exam_progress, stuck_students               the console's rows for an exam, and its groups for a lab
     cluster_health, pauses                      a row's main incident and failed requests, and its time without pauses

@@ -75,7 +75,12 @@ def add(course: Course, kind: str, name: str, schedule: Schedule) -> Assignment:
         is_exam = kind == "exam"
         draw = Assignment.Draw.TAUGHT if is_exam and not row.has_earlier_grading else Assignment.Draw.STUDENT
         assignment = row.assignments.create(
-            **values, edition=edition, draw=draw, holds_debriefs=is_exam, is_practice=is_exam
+            **values,
+            assigned=WallClock().wall(),
+            edition=edition,
+            draw=draw,
+            holds_debriefs=is_exam,
+            is_practice=is_exam,
         )
         if row.current_id is None:
             row.current = assignment

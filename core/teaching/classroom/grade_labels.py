@@ -10,7 +10,7 @@ from core.lib.language import tr
 from core.lib.language.speech import decimal
 from core.models import Enrollment, Exam
 from core.simulator.engine.clock import WallClock
-from core.teaching.classroom import dates, gradebook, runs
+from core.teaching.classroom import dates, gradebook, new_names, runs
 from core.teaching.classroom.gradebook import Column, Gradebook, Row
 from core.teaching.classroom.grades import Grade, Status
 from core.teaching.classroom.week_grades import Unit, UnitGrade
@@ -43,11 +43,17 @@ class WorkLabels:
     closes: str = ""
     debriefs_open: str = ""
     is_reopened: bool = False
+    is_new_name: bool = False
 
     @property
     def is_pending(self) -> bool:
         """Whether the student has work left. A reopened exam has a grade, but its timer is running."""
         return self.grade.is_pending or self.is_reopened or self.has_granted_attempt
+
+    @property
+    def awaits_approval(self) -> bool:
+        """Whether the student can start this exam only after the instructor has approved the name."""
+        return self.is_new_name and self.grade.work.joined is None and not self.is_closed
 
     @property
     def has_granted_attempt(self) -> bool:
@@ -91,17 +97,18 @@ class WorkLabels:
 
 def work_of(enrollment: Enrollment) -> list[WorkLabels]:
     """Return every assignment of the person's class, in the order of the gradebook."""
-    now, zone = WallClock().wall(), enrollment.course.time_zone
+    now = WallClock().wall()
     book = gradebook.read(enrollment.course, now, only=enrollment)
     running = Exam.objects.filter(student__enrollment=enrollment, ended=None)
     reopened = set(running.exclude(first_ended=None).values_list("student", flat=True))
     return [
-        _labels(column, grade, now, zone, is_reopened=grade.work.pk in reopened)
+        _labels(column, grade, enrollment, now, is_reopened=grade.work.pk in reopened)
         for column, grade in zip(book.columns, book.rows[0].grades, strict=True)
     ]
 
 
-def _labels(column: Column, grade: Grade, now: float, zone: str, *, is_reopened: bool) -> WorkLabels:
+def _labels(column: Column, grade: Grade, enrollment: Enrollment, now: float, *, is_reopened: bool) -> WorkLabels:
+    zone = enrollment.course.time_zone
     policy = policy_in(column.assignment, grade.work)
     return WorkLabels(
         column,
@@ -114,6 +121,7 @@ def _labels(column: Column, grade: Grade, now: float, zone: str, *, is_reopened:
         extension_field=dates.as_field(grade.work.extension, zone),
         policy=policy,
         is_reopened=is_reopened,
+        is_new_name=new_names.is_new(enrollment, column.assignment),
         is_closed=policy.is_closed(now),
         closes=dates.as_text(policy.closes and policy.closes - 1, zone),  # the last minute that counts
         debriefs_open=dates.as_text(policy.debriefs_open, zone) if policy.holds_debrief(now) else "",

@@ -9,7 +9,7 @@ from core.lib.language import marked, tr
 from core.models import Assignment, AssignmentWork, Course, Enrollment, Identity
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
-from core.teaching.classroom import assignments, courses, former_names, names, recovery_words, runs
+from core.teaching.classroom import assignments, courses, former_names, names, new_names, recovery_words, runs
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.runs.activities import LabActivity
 from core.web.common.errors import BadRequest
@@ -191,7 +191,7 @@ def _enroll(course: Course, name: str) -> Enrollment:
     name = names.clean(name)
     if not names.key(name) or len(name) > NAME_MAX:
         raise NotJoined(tr(NO_NAME, most=NAME_MAX))
-    return Enrollment(course=course, name=name, word=recovery_words.generate())
+    return Enrollment(course=course, name=name, word=recovery_words.generate(), unapproved_since=WallClock().wall())
 
 
 def reset_word(enrollment: Enrollment) -> None:
@@ -221,6 +221,8 @@ def rename(enrollment: Enrollment, name: str, student_id: str) -> None:
         enrollment.name, enrollment.student_id = name, student_id
         enrollment.is_on_roster |= bool(student_id)
         enrollment.save(update_fields=["name", "student_id", "is_on_roster"])
+        if student_id:
+            new_names.approve(course, [enrollment.pk])
 
 
 def request_deletion(enrollment: Enrollment, *, is_wanted: bool) -> None:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 from core.lib.language import tr
 from core.models import Course, Enrollment, Identity
-from core.teaching.classroom import courses, former_names, names, recovery_words
+from core.teaching.classroom import courses, former_names, names, new_names, recovery_words
 from core.teaching.classroom.roster import ACCESS_WORDS, ID_TAKEN, STUDENTS_MAX
 from core.teaching.classroom.roster_file import Entry
 from core.web.common.errors import BadRequest
@@ -75,6 +75,7 @@ def apply(course: Course, entries: Sequence[Entry]) -> Plan:
             enrollment.save(update_fields=["name", "student_id"])
         matched = Identity.objects.filter(enrollment__course=row).exclude(enrollment__in=changes.absent)
         matched.filter(basis=Identity.Basis.NEW).update(basis=Identity.Basis.CLAIM)
+        new_names.approve(row, [each.pk for each in enrollments if each not in changes.absent])
         Enrollment.objects.bulk_create(_enrollment(row, entry) for entry in changes.new)
         if not any(each.is_on_roster for each in enrollments):
             Course.objects.filter(pk=row.pk).update(is_roster_only=True)
@@ -91,6 +92,7 @@ def add(course: Course, name: str, student_id: str) -> Enrollment:
             if other.is_on_roster and names.key(other.student_id) == names.key(student_id):
                 if names.key(other.name) == names.key(name):
                     other.identities.filter(basis=Identity.Basis.NEW).update(basis=Identity.Basis.CLAIM)
+                    new_names.approve(row, [other.pk])
                     return other
                 if student_id:
                     raise BadRequest(tr(ID_TAKEN, name=other.name, id=student_id))

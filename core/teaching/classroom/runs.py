@@ -17,7 +17,7 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle import revocation, suspension
 from core.simulator.engine.loop.control import pause
-from core.teaching.classroom import dates, scores, step_checks, waiting
+from core.teaching.classroom import dates, new_names, scores, step_checks, waiting
 from core.teaching.classroom.faults import assignment_faults
 from core.teaching.classroom.submissions import freezing
 from core.teaching.labs.drills.jobs import JobFailed
@@ -121,6 +121,8 @@ def _start(work: AssignmentWork) -> None:
         opens = dates.as_text(assignment.opens, assignment.course.time_zone)
         raise NotStarted(tr("this assignment opens on {date}", date=opens))
     _refuse_if_closed(work)
+    if work.joined is None and new_names.is_new(work.enrollment, assignment):
+        raise NotStarted(tr(new_names.NEEDS_APPROVAL))
     if assignment.kind == "exam" and assignment.frozen and assignment.closed is None:
         raise NotStarted(tr(FROZEN))
     if place := waiting.place_of(work):

@@ -14,6 +14,7 @@ from core.teaching.classroom import (
     image_views,
     kit_views,
     load_views,
+    new_name_views,
     review_views,
     roster_views,
     staff_views,
@@ -63,6 +64,7 @@ urlpatterns = [
     route(f"{CLASS}/load", load_views.warning, "class-load", ASSISTANTS_READ),
     route(f"{CLASS}/stuck", views.stuck, "class-stuck", ASSISTANTS_READ),
     route(f"{CLASS}/help-answered", help_views.help_answered, "help-answered", ASSISTANTS_WRITE),
+    route(f"{CLASS}/new-names", new_name_views.console_list, "new-names", ASSISTANTS_READ),
     route(f"{CLASS}/projector/", views.projector, "projector", ASSISTANTS_READ),
     route(f"{CLASS}/room/", room_views.room_view, "room-view", ASSISTANTS_READ),
     route(f"{CLASS}/polls/new", room_views.new_poll, "new-poll", TEACH, "classroom/#ask-your-own-question"),
@@ -135,5 +137,6 @@ urlpatterns = [
     path("", include(live_challenge_urls)),
     route("me/poll/<slug:code>/", ballot, "ballot", POLLED),
     route("me/help/<slug:code>/", help_views.ask_for_help, "ask-for-help", replace(ENTER, is_polled=True)),
+    route("me/approval/<slug:code>/", new_name_views.wait_for_approval, "wait-for-approval", POLLED),
     route("me/word", student_views.word, "word", POLLED),
 ]

@@ -71,7 +71,7 @@ WITHOUT_CLUSTER_STATE = {
     "lab-commands",
     *("link", "link-exercise", "link-manifests", "link-cluster"),
     *("live-drill", "live-invitation", "live-team", "switch-team", "take-team-role"),
-    *("ask-for-help", "watching-status", "watching-notice"),
+    *("ask-for-help", "wait-for-approval", "watching-status", "watching-notice"),
     *("challenge", "challenge-run", "challenge-panel", "do-challenge"),
     *("learn", "learn-topic", "learn-continue", "learn-step", "next-assignment"),
     *("open-assignment", "wait-for-cluster", "hand-in-assignment", "game-day-runs", "game-day-report", "ballot"),

@@ -2,7 +2,7 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
-    dependencies = [("core", "0085_attempted_values")]
+    dependencies = [("core", "0086_new_names")]
 
     operations = [
         migrations.AddField(
