@@ -110,6 +110,8 @@ class ExamTask(models.Model):
     outcome = models.CharField(max_length=8, choices=Outcome, default=Outcome.OPEN, db_index=True)
     is_diagnosed = models.BooleanField(default=False, help_text="set when the exam ends")
     awarded = models.FloatField(null=True, help_text="points from an instructor, which replace those of the check")
+    kept_points = models.FloatField(default=0, help_text="the best points from before the exam was reopened")
+    kept_submission = models.BigIntegerField(null=True, help_text="ID of the frozen submission that earned those")
     is_dropped = models.BooleanField(default=False, help_text="its assignment has dropped it, so it earns all points")
     state = models.BinaryField(null=True, help_text="the cluster when the exam ended, until it is checked")
     credit = models.FloatField(default=0, help_text="the share of its points that a partial result earns")
@@ -126,7 +128,12 @@ class ExamTask(models.Model):
 
     @property
     def checked_points(self) -> float:
-        """The points of the check. In private practice, what could not be set up or checked earns its points."""
+        """The points of the best check. Work after a reopening can only add to them."""
+        return max(self.latest_points, self.kept_points)
+
+    @property
+    def latest_points(self) -> float:
+        """The points of the last check. In private practice, what could not be set up or checked earns its points."""
         if self.outcome == self.Outcome.BROKEN:
             return self.maximum
         has_passed = self.outcome in (self.Outcome.PASSED, self.Outcome.UNKNOWN)

@@ -94,5 +94,11 @@ def latest_submission(student: AssignmentWork, task: ExamTask | None = None) -> 
     return student.frozen_submissions.filter(task=task).last()
 
 
+def kept_submission(task: ExamTask) -> FrozenSubmission | None:
+    """Return the submission from before a reopening, if it has earned more than the last one."""
+    is_better = task.kept_points > task.latest_points
+    return task.frozen_submissions.filter(pk=task.kept_submission or 0).first() if is_better else None
+
+
 def _translation(by_language: dict[str, Any]) -> Any:
     return by_language.get(language(), by_language.get(ENGLISH))

@@ -9,6 +9,7 @@ from django.views.decorators.http import require_GET, require_POST
 
 from core.models import AssignmentWork, Cluster, Exam, ExamTask, FrozenSubmission, latest_submission
 from core.models.cluster_ownership import Ownership
+from core.models.submissions import kept_submission
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import dates, gradebook
 from core.teaching.classroom.lookup import course_to_read
@@ -100,7 +101,7 @@ def _points_of(work: AssignmentWork, exam: Exam) -> float:
 
 
 def _task_card(work: AssignmentWork, task: ExamTask) -> Card:
-    if submission := latest_submission(work, task):
+    if submission := kept_submission(task) or latest_submission(work, task):
         card = _frozen(submission)
         card["is_reopened"] = task.exam.ended is None
     else:

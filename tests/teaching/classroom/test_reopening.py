@@ -82,6 +82,10 @@ def test_reopening_discards_what_the_student_did_after_the_end(work):
     assert work.exported()[0] == "0.5"
     write_answer("worse")
     end(work)
+    assert_grade(work, 0.5)
+    (card, _) = work.teacher.get(reverse("review-run", args=[code, student.pk])).context["cards"]
+    assert card["submission"].pk == student.frozen_submissions.first().pk
+    correct(work, 0)
     assert_grade(work, 0)
 
 
@@ -148,3 +152,19 @@ def test_regrading_checks_the_frozen_submission_against_the_corrected_task():
         "regrade",
         "regrade",
     ]
+
+
+def test_a_regrade_checks_the_better_submission_of_a_reopened_exam():
+    work = assigned_exam()
+    upload_task(work.teacher)
+    choose(work, "unseen", "service-unreachable")
+    take_exam(work)
+    work.change("reopen", minutes=10)
+    write_answer("worse")
+    end(work)
+    lesson, goal = (next(DRILLS.glob(f"*{TASK}")) / "lesson.md").read_text(), "name: The file has the cluster IP\n"
+    upload_task(work.teacher, {"unseen/lesson.md": lesson.replace(goal, f"{goal}    points: 3\n")})
+    work.configure("regrade")
+    ending.end_due_exams()
+    outcomes()
+    assert_grade(work, 1)

@@ -4,6 +4,7 @@ from django.db import transaction
 
 from core.lib.language import marked, tr
 from core.models import Assignment, ExamTask, FrozenSubmission
+from core.models.submissions import kept_submission
 from core.teaching.labs.drills.session import DrillSession, lab_of
 from core.teaching.labs.exams import ending
 from core.teaching.labs.loading.registry import UnknownLab, lab_named
@@ -21,9 +22,10 @@ def queue(assignment: Assignment) -> bool:
     if any(task.outcome in ending.UNDECIDED for task in changed):
         raise BadRequest(tr(STILL_GRADING))
     for task, digest in changed.items():
-        _add_pending_copy(task.frozen_submissions.latest("pk"), assignment.edition, digest)
+        _add_pending_copy(kept_submission(task) or task.frozen_submissions.latest("pk"), assignment.edition, digest)
         task.outcome = ExamTask.Outcome.WAITING
-        task.save(update_fields=["outcome"])
+        task.kept_points, task.kept_submission = 0, None
+        task.save(update_fields=["outcome", "kept_points", "kept_submission"])
         if task.run and (lab := lab_of(task.run)).drill:
             DrillSession(task.run, lab).withdraw_verdict()
     transaction.on_commit(ending.wake)

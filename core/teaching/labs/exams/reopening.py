@@ -52,6 +52,7 @@ def resume(exam: Exam, minutes: int, *, is_paused: bool) -> None:
     """Withdraw the verdicts and start the timer, in the caller's transaction. Raises BadRequest."""
     assert exam.ended is not None
     _check_tasks(exam)
+    _keep_points(exam)
     exam.tasks.update(outcome=Outcome.OPEN, met=[], credit=0, is_diagnosed=False, early_check={}, suspended=0)
     for run in LabRun.objects.filter(exam_task__exam=exam).select_related("cluster"):
         if (lab := lab_of(run)).drill:
@@ -63,6 +64,14 @@ def resume(exam: Exam, minutes: int, *, is_paused: bool) -> None:
     exam.heartbeat = now if is_paused else None
     exam.is_paused = is_paused
     exam.save(update_fields=["stopped_seconds", "first_ended", "ended", "deadline", "heartbeat", "is_paused"])
+
+
+def _keep_points(exam: Exam) -> None:
+    for task in exam.tasks.defer("state"):
+        if task.latest_points > task.kept_points:
+            task.kept_points = task.latest_points
+            task.kept_submission = task.frozen_submissions.values_list("pk", flat=True).last()
+            task.save(update_fields=["kept_points", "kept_submission"])
 
 
 def _check_tasks(exam: Exam) -> None:

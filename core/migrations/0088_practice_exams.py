@@ -2,7 +2,7 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
-    dependencies = [("core", "0086_new_names")]
+    dependencies = [("core", "0087_kept_points")]
 
     operations = [
         migrations.AddField(
