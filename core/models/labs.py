@@ -39,6 +39,11 @@ class LabRun(models.Model):
         help_text="an instructor may have injected a fault; if not, grading skips the search for one",
     )
 
+    checks_files = models.BooleanField(
+        default=False,
+        help_text="its grade can depend on files in containers or on nodes, so an instructor gets no shell",
+    )
+
     def __str__(self) -> str:
         return f"{self.lab} in {self.cluster}"
 

@@ -21,6 +21,7 @@ from core.linux.kernel.encoding import from_text
 from core.linux.kernel.inodes import Tree
 from core.models import Assignment, Cluster, LabRun, SavedCheckpoint
 from core.models.prepared import prepared
+from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.faults import NothingToDo, act
@@ -41,7 +42,7 @@ from core.teaching.labs.runs.policy import CLOSED, Policy, policy_of_cluster
 from core.teaching.labs.runs.record_store import is_blocked, store_changes, store_restore, with_work
 from core.teaching.labs.runs.result import hidden_parts
 from core.teaching.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Observe, Predict, Step, Write
-from core.teaching.labs.steps.act import command_goals
+from core.teaching.labs.steps.act import command_goals, reads_cluster_files
 from core.teaching.labs.steps.broken import broken_result
 from core.teaching.labs.steps.order import Arrange
 from core.terminal.workstation.home import history_of
@@ -103,6 +104,16 @@ class LabSession:
         )  # its author may have taken steps away meanwhile, or written others
         if run.pk:  # one that is only graded has no row
             self._begin()
+            self._note_graded_files()
+
+    def _note_graded_files(self) -> None:
+        """The API server has no lab, so the run tells it where to refuse an instructor's shell."""
+        if self.run.checks_files or self.is_read_only:
+            return
+        if self.lab.experiment is not None or any(map(reads_cluster_files, self.lab.steps)):
+            self.run.checks_files = True
+            with turn():
+                LabRun.objects.filter(pk=self.run.pk).update(checks_files=True)
 
     @property
     def step(self) -> Step:

@@ -8,7 +8,7 @@ from core.analysis.references.model import Reference
 from core.lib.language import Quote, phrase
 from core.teaching.labs.broken_references import broken_reference
 from core.teaching.labs.cel_context import CelContext
-from core.teaching.labs.clauses import CheckedGoal, Clause, FileGoal, Never, read_clause
+from core.teaching.labs.clauses import CheckedGoal, Clause, FileGoal, Must, Never, read_clause
 from core.teaching.labs.deviations import Deviation, first_deviation, read_deviations
 from core.teaching.labs.model.step import Finding, Step, StepResult, StepStatus
 from core.teaching.labs.parsing.fields import Fields
@@ -106,6 +106,13 @@ class Make(ActStep):
 def command_goals(step: Step) -> list[CheckedGoal]:
     """Return the goals of a step that need a check."""
     return [goal for goal in step.wants if isinstance(goal, CheckedGoal)] if isinstance(step, ActStep) else []
+
+
+def reads_cluster_files(step: Step) -> bool:
+    """Return whether a goal of a step can depend on a file in a container, in a volume or on a node."""
+    goals = step.wants if isinstance(step, ActStep) else ()
+    reads_snapshots = any(isinstance(goal, Must) and "snapshots" in goal.that.names for goal in goals)
+    return reads_snapshots or bool(command_goals(step))
 
 
 def has_file_goal(step: Step) -> bool:

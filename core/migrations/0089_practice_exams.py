@@ -2,7 +2,7 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
-    dependencies = [("core", "0087_kept_points")]
+    dependencies = [("core", "0088_checks_files")]
 
     operations = [
         migrations.AddField(
