@@ -16,26 +16,24 @@ from core.models.prepared import prepared
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.terminal.workstation import watched_log
+from core.terminal.workstation.log_masking import Masks, mask_of, mask_rows
 from core.terminal.workstation.pending_lines import CLUSTER_KEY, Line, read_with
-from core.terminal.workstation.screen import printable
 
 COMMANDS_MAX = 500  # of one run of a drill
 STUDENT_COMMANDS_MAX = 2000  # of any other cluster, which can last for a term
-LENGTH_MAX = 2000  # characters of one command, with its continuation lines
 
 
 def record_command(cluster_id: int, line: str, *, is_continuation: bool, home_id: int = 0) -> None:
     """Log a line at once, without a batch."""
     entry = resolve(with_log_entry(Line(home_id, cluster_id, is_continuation, WallClock().wall()), line))
     with turn():
-        store([entry])
+        store([entry], {cluster_id: mask_of(cluster_id)})
 
 
 def with_log_entry(line: Line, text: str) -> Line:
     """Mark a line for the log. If the database does not respond, the line stays unresolved."""
     if line.is_continuation or text.strip():
-        log_text = printable(text[:LENGTH_MAX]).encode(errors="replace").decode()
-        line = replace(line, log_text=log_text, is_unresolved=True)
+        line = replace(line, log_text=watched_log.loggable(text), is_unresolved=True)
     with suppress(DatabaseError):
         return resolve(line)
     return line
@@ -53,15 +51,15 @@ def resolve(line: Line) -> Line:
     return line if not drills and _student_homes(line.home, line.cluster) else replace(line, log_text=None)
 
 
-def store(lines: list[Line]) -> None:
+def store(lines: list[Line], masks: Masks) -> None:
     """Add resolved lines to their logs."""
     in_drills = DrillEvent.objects.filter(kind=DrillEvent.Kind.COMMAND)
-    _append(in_drills, "run", [(line.run, line) for line in lines if line.run])
-    _append(StudentCommand.objects.all(), "cluster", [(line.cluster, line) for line in lines if not line.run])
+    _append(in_drills, "run", [(line.run, line) for line in lines if line.run], masks)
+    _append(StudentCommand.objects.all(), "cluster", [(line.cluster, line) for line in lines if not line.run], masks)
 
 
 def commands_of(cluster_id: int, run_id: int | None = None) -> list[Any]:
-    """Return the log of a student's cluster, or of a drill's run, including the lines that wait for their batch."""
+    """Return the masked log of a student's cluster, or of a drill's run, including the lines that wait for their batch."""
     for (ended,) in _ends_of_live_drill(cluster_id):
         return _team_commands(cluster_id, ended)
     rows, lines = read_with(CLUSTER_KEY.format(cluster_id), lambda: list(_rows(cluster_id, run_id)))
@@ -69,6 +67,7 @@ def commands_of(cluster_id: int, run_id: int | None = None) -> list[Any]:
         row = _row_with(line, len(rows), rows[-1] if rows else None) if line.run == run_id else None
         if row and not line.is_continuation:
             rows.append(row)
+    mask_rows(cluster_id, rows)
     return rows
 
 
@@ -81,7 +80,7 @@ def _team_commands(cluster_id: int, ended: float | None) -> list[DrillEvent]:
     ]
 
 
-def _append(table: QuerySet[Any], column: str, lines: list[tuple[int, Line]]) -> None:
+def _append(table: QuerySet[Any], column: str, lines: list[tuple[int, Line]], masks: Masks) -> None:
     """Each line comes with the ID of its log, which `table` has in `column`."""
     if not lines:
         return
@@ -95,6 +94,9 @@ def _append(table: QuerySet[Any], column: str, lines: list[tuple[int, Line]]) ->
         if row := _row_with(line, counts[log], last):
             counts[log] += not line.is_continuation
             changed[log, counts[log]] = row
+    clusters = {log: line.cluster for log, line in lines}
+    for (log, _), row in changed.items():
+        masks[clusters[log]].before_storing(row)
     table.bulk_create(changed.values(), update_conflicts=True, unique_fields=["pk"], update_fields=["text"])
 
 
@@ -126,7 +128,7 @@ def _row_with(line: Line, count: int, last: DrillEvent | StudentCommand | None) 
         return None
     if line.is_continuation:
         if last:
-            last.text = f"{last.text}\n{text}"[:LENGTH_MAX]
+            last.text = watched_log.continued(last.text, text)
         return last
     if line.run:
         return DrillEvent(

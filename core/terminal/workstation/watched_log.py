@@ -15,6 +15,7 @@ from core.models.prepared import prepared
 from core.models.running_exams import running_exams
 from core.models.watched_commands import KEPT_SECONDS
 from core.simulator.engine.clock import WallClock
+from core.terminal.workstation.log_masking import Masks, mask_rows
 from core.terminal.workstation.pending_lines import CLUSTER_KEY, Line, read_with
 from core.terminal.workstation.screen import printable
 
@@ -59,6 +60,11 @@ def loggable(text: str) -> str:
     return plain(text) if len(text) <= LENGTH_MAX else plain(text[: LENGTH_MAX - 1]) + CUT
 
 
+def continued(text: str, line: str) -> str:
+    """Add a line to a command. A shortened command takes no more, even if masks have made room."""
+    return text if text.endswith(CUT) else loggable(f"{text}\n{line}")
+
+
 def plain(text: str) -> str:
     """Replace the characters with which a text could control a terminal, or reorder what a page shows."""
     return REORDERING.sub("\ufffd", printable(text)).encode(errors="replace").decode()
@@ -69,7 +75,7 @@ def with_entry(line: Line, entry: Entry) -> Line:
     return replace(line, watched_entry=orjson.dumps(entry).decode())
 
 
-def store(lines: list[Line]) -> None:
+def store(lines: list[Line], masks: Masks) -> None:
     """Apply the entries of a batch, in a number of statements that does not depend on the lines."""
     if not lines:
         return
@@ -77,6 +83,8 @@ def store(lines: list[Line]) -> None:
     entries = [orjson.loads(line.watched_entry) for line in lines]
     earlier_keys = {entry["key"] for entry in entries} - {entry["key"] for entry in entries if "text" in entry}
     rows = _with_lines(list(WatchedCommand.objects.filter(cluster__in=clusters, key__in=earlier_keys)), lines)
+    for row in rows:
+        masks[row.cluster_id].before_storing(row)
     enrolled = set(Enrollment.objects.filter(pk__in={row.enrollment_id for row in rows}).values_list("pk", flat=True))
     WatchedCommand.objects.bulk_create(
         [row for row in rows if row.enrollment_id in enrolled],
@@ -90,7 +98,9 @@ def store(lines: list[Line]) -> None:
 def commands_in(cluster_id: int) -> list[WatchedCommand]:
     """Return the commands of all authors, oldest first, including those that wait for their batch."""
     rows, lines = read_with(CLUSTER_KEY.format(cluster_id), lambda: list(kept_commands().filter(cluster=cluster_id)))
-    return sorted(_with_lines(rows, [line for line in lines if line.watched_entry]), key=lambda row: row.wall)
+    rows = _with_lines(rows, [line for line in lines if line.watched_entry])
+    mask_rows(cluster_id, rows)
+    return sorted(rows, key=lambda row: row.wall)
 
 
 def _with_lines(rows: list[WatchedCommand], lines: list[Line]) -> list[WatchedCommand]:
@@ -111,7 +121,7 @@ def _update(row: WatchedCommand, entry: Entry) -> None:
     if "status" in entry:
         row.status = entry["status"]
     else:
-        row.text = loggable(f"{row.text}\n{entry['continuation']}")
+        row.text = continued(row.text, entry["continuation"])
 
 
 def _delete_oldest(cluster_ids: set[int]) -> None:

@@ -1,11 +1,18 @@
 """A submission lists the commands that led to its work, from the server's log."""
 
+import re
+from importlib import import_module
+from types import SimpleNamespace
+
 import pytest
 from asgiref.sync import async_to_sync
+from django.apps import apps
+from django.db import connection
 
-from core.models import Cluster, Enrollment, FrozenSubmission
+from core.models import Cluster, DrillEvent, Enrollment, FrozenSubmission, StudentCommand
 from core.simulator.engine.clock import wall_time
 from core.teaching.classroom import personal_data
+from core.terminal.kubectl.client import Client
 from core.terminal.workstation import command_log
 from core.terminal.workstation.command_log import record_command
 from core.terminal.workstation.command_results import CommandResults
@@ -35,6 +42,12 @@ def enter(command, home_id=None):
 
 def submitted():
     return [entry["text"] for entry in FrozenSubmission.objects.last().timeline if entry["kind"] == "command"]
+
+
+def stored_commands():
+    return [
+        row.text for row in (*StudentCommand.objects.all(), *DrillEvent.objects.filter(kind="command").order_by("pk"))
+    ]
 
 
 def test_reopening_discards_the_commands_from_after_the_end():
@@ -73,3 +86,52 @@ def test_the_log_has_a_limit(monkeypatch):
     enter("pwd")
     hand_in(work)
     assert submitted() == ["ls"]
+
+
+@pytest.mark.parametrize("activity", ["lab/mine", "drill/service-unreachable"])
+def test_no_password_is_stored_or_handed_in(activity):
+    work = Assigned(activity)
+    work.open()
+    masked = [
+        "echo -n ••• | base64",
+        "kubectl create secret docker-registry hub --docker-username=ada --docker-password=•••",
+        "kubectl create secret generic db --from-literal=word=••• --from-literal=env=••• --dry-run=client",
+        "kubectl get pods -n staging",
+        "cat > db.yaml <<EOF\ndata:\n  word: •••\nkind: Secret\nEOF",
+        "mysql -uroot -p•••",
+    ]
+    values = iter(["madeUp-1111x", "madeUp-2222x", "madeUp-1111x", "staging", "madeUp-3333x", "madeUp-4444x"])
+    for command in masked:
+        enter(re.sub("•••", lambda _: next(values), command))
+    assert stored_commands() == masked
+    hand_in(work)
+    assert submitted() == masked
+    assert "madeUp" not in review(work).text
+
+
+def test_the_value_of_a_stored_secret_is_masked_whoever_has_created_it():
+    work = Assigned()
+    work.open()
+    enter("echo madeUp-1111x")
+    secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db"}, "stringData": {"a": "madeUp-1111x"}}
+    Client.of(Cluster.objects.get()).ask("create", "secrets", "default", body=secret)
+    assert [command.text for command in command_log.commands_of(Cluster.objects.get().pk)] == ["echo •••"]
+    enter("curl web/madeUp-1111x")
+    assert stored_commands() == ["echo •••", "curl web/•••"]
+
+
+def test_the_commands_of_an_earlier_release_are_masked():
+    work = Assigned()
+    work.open()
+    enter("first")
+    enter("second")
+    hand_in(work)
+    texts = {"first": "echo madeUp-1111x", "second": "docker login --password madeUp-1111x hub"}
+    for old, new in texts.items():
+        StudentCommand.objects.filter(text=old).update(text=new)
+    FrozenSubmission.objects.update(timelines={"en": [{"kind": "command", "text": each} for each in texts.values()]})
+
+    migration = import_module("core.migrations.0090_masked_commands").Migration
+    for operation in migration.operations:
+        operation.code(apps, SimpleNamespace(connection=connection))
+    assert stored_commands() == submitted() == ["echo •••", "docker login --password ••• hub"]
