@@ -4,7 +4,7 @@ import re
 import unicodedata
 from collections.abc import Iterable
 
-from core.lib.kube.masking import MASK
+from core.lib.confidential import MASK
 from core.teaching.classroom import names
 from core.teaching.classroom.command_words import is_fixed_word
 

@@ -1,18 +1,16 @@
 """Reads the commands that others may watch. A command appears about a second after a shell has read it.
 
-The author of a command is its `enrollment`. Pass `is_masked` for an assistant and for the projector, and never save the
-rows that you then get.
+The author of a command is its `enrollment`. Pass `is_masked` for an assistant and for a debrief, and never save the
+rows that you then get. `projected_commands.py` has the rule for the projector.
 """
 
-import re
-from collections.abc import Callable, Collection
+from collections.abc import Collection
 from functools import lru_cache
 from typing import Any
 
 from django.db.models import Max
 
-from core.analysis.readmodel.secret_filter import SecretFilter
-from core.lib.kube.masking import MASK
+from core.lib.confidential.commands import masked_command
 from core.models import Enrollment, WatchedCommand
 from core.models.watched_commands import FAILED
 from core.simulator.engine.clock import WallClock
@@ -23,8 +21,6 @@ from core.terminal.workstation.watched_output import outputs_of
 RECENT = 20
 MASKED_SECONDS = 30  # after which a console masks a failed command again, because a new Secret can have its value
 MASKED_MAX = 1024  # failed commands in the cache
-CREATES_SECRET = re.compile(r"\bcreate\s+secret\b")
-LITERAL = re.compile(r"""(--(?:from-literal|docker-password)[= ]+)(?:"[^"]*"|'[^']*'|\S)+""")
 
 
 def recent_commands(
@@ -35,7 +31,7 @@ def recent_commands(
     if enrollment_id is not None:
         log = log.filter(enrollment=enrollment_id)
     found = list(log.select_related("enrollment").reverse()[:limit])[::-1]
-    return _masked(found) if is_masked else found
+    return _masked(found, cluster_id) if is_masked else found
 
 
 def last_failed(cluster_ids: Collection[int], *, is_masked: bool = False) -> dict[tuple[int, int], WatchedCommand]:
@@ -59,14 +55,11 @@ def command_times(cluster_ids: Collection[int], since: float = 0.0) -> dict[int,
     return times
 
 
-def with_output(
-    cluster_id: int, enrollment_id: int, *, limit: int = RECENT, is_masked: bool = False
-) -> list[tuple[WatchedCommand, str]]:
-    """Return a student's last commands, oldest first, each with the end of its output."""
-    found = recent_commands(cluster_id, enrollment_id=enrollment_id, limit=limit, is_masked=is_masked)
+def with_output(cluster_id: int, enrollment_id: int, *, limit: int = RECENT) -> list[tuple[WatchedCommand, str]]:
+    """Return a student's last commands, oldest first, each with the end of its output, which is not masked."""
+    found = recent_commands(cluster_id, enrollment_id=enrollment_id, limit=limit)
     outputs = outputs_of(enrollment_id) if found else {}
-    shown: Callable[[str], str] = live_filter(cluster_id).text if is_masked else str
-    return [(command, shown(outputs.get(command.key, ""))) for command in found]
+    return [(command, outputs.get(command.key, "")) for command in found]
 
 
 def export(enrollment: Enrollment) -> list[dict[str, Any]]:
@@ -78,21 +71,16 @@ def export(enrollment: Enrollment) -> list[dict[str, Any]]:
     ]
 
 
-def _masked(commands: list[WatchedCommand]) -> list[WatchedCommand]:
-    filters = {cluster_id: live_filter(cluster_id) for cluster_id in {each.cluster_id for each in commands}}
-    for command in commands:
-        command.text = _masked_text(command.text, filters[command.cluster_id])
+def _masked(commands: list[WatchedCommand], cluster_id: int) -> list[WatchedCommand]:
+    """The log has masked what it knew. The whole filter also knows deleted Secrets, and which words are names."""
+    if commands:
+        secret_filter = live_filter(cluster_id)
+        for command in commands:
+            command.text = secret_filter.text(masked_command(command.text))
     return commands
 
 
 @lru_cache(MASKED_MAX)
 def _cached_mask(cluster_id: int, wall: float, text: str, period: int) -> str:
     """A console refreshes every second, and masking reads the Secrets of each student's cluster."""
-    return _masked_text(text, live_filter(cluster_id))
-
-
-def _masked_text(command: str, secret_filter: SecretFilter) -> str:
-    """The filter does not know the values of a Secret that a command has failed to create, so they are masked first."""
-    if CREATES_SECRET.search(command):
-        command = LITERAL.sub(rf"\1{MASK}", command)
-    return secret_filter.text(command)
+    return live_filter(cluster_id).text(masked_command(text))

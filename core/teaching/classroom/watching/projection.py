@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from django.db.models import QuerySet
 from django.urls import reverse
 
-from core.models import Cluster, Course, Enrollment, Projection, WatchedCommand
+from core.models import Cluster, Course, Enrollment, Projection
 from core.models.changes import announce_change
 from core.models.labs import EXPLANATIONS
 from core.models.prepared import prepared
@@ -13,15 +13,13 @@ from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses
 from core.teaching.classroom.submissions.read_only import live_filter
-from core.teaching.classroom.watching import commands, following
+from core.teaching.classroom.watching import following
 from core.teaching.classroom.watching.following import Workplace
-from core.terminal.workstation.watched_log import CUT
+from core.teaching.classroom.watching.projected_commands import ProjectedCommand, projected_commands
 
 Consent = Projection.Consent
 
 VALID_SECONDS = 2 * 3600  # so that a forgotten projection does not reappear in the next lesson
-COMMANDS_SHOWN = 8
-LINES_SHOWN = 16  # of one output, so that its command stays on the screen
 LEVELS = "overview", "components", "internals", "application", "traffic", "connections", "permissions"
 """The views of the diagram, as in static/js/level.js."""
 
@@ -31,7 +29,7 @@ class ProjectedTerminal:
     """All that the room view knows about it. `student_name` and `diagram_url` can be empty."""
 
     student_name: str
-    commands: list[tuple[WatchedCommand, str]]
+    commands: list[ProjectedCommand]
     diagram_url: str
 
 
@@ -86,17 +84,12 @@ def projected_terminal(course: Course) -> ProjectedTerminal | None:
     workplace = following.workplace_in(projection.cluster_id, student)
     if workplace is None or following.is_taking_exam(student):
         return None
-    found = commands.with_output(projection.cluster_id, student.pk, limit=COMMANDS_SHOWN, is_masked=True)
+    is_named = projection.consent == Consent.NAMED
     return ProjectedTerminal(
-        student_name=student.name if projection.consent == Consent.NAMED else "",
-        commands=[(command, _last_lines(output)) for command, output in found],
+        student_name=student.name if is_named else "",
+        commands=projected_commands(projection.cluster_id, student, is_named=is_named),
         diagram_url=_diagram_url(workplace.cluster, projection.level),
     )
-
-
-def _last_lines(output: str) -> str:
-    lines = output.split("\n")
-    return output if len(lines) <= LINES_SHOWN else "\n".join([CUT, *lines[1 - LINES_SHOWN :]])
 
 
 def _is_diagram_safe(cluster: Cluster) -> bool:

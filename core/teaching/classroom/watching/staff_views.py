@@ -44,7 +44,7 @@ def follow(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
 
 
 def _followed_commands(workplace: Workplace, student: Enrollment, *, is_masked: bool) -> list[tuple[Any, str]]:
-    """An assistant gets no output, because a command such as `fold` can print a Secret in a form that is not masked."""
+    """An assistant gets no output, because it can quote a container, and needs no consent of the student."""
     if not is_masked:
         return commands.with_output(workplace.cluster.pk, student.pk)
     found = commands.recent_commands(workplace.cluster.pk, enrollment_id=student.pk, is_masked=True)

@@ -1,6 +1,7 @@
 """The staff follow a student, and the room sees that student's terminal only with consent."""
 
 import json
+import re
 
 import pytest
 from django.db import connection
@@ -15,7 +16,15 @@ from core.teaching.classroom.watching import commands, following, projection
 from core.terminal.workstation.watched_output import cleaned
 from tests.support.teaching.classroom.assignments import Assigned, folder
 from tests.support.teaching.classroom.live import LiveRoom
-from tests.support.teaching.classroom.watching import HTMX, add_command, assistant, no_background_jobs, redis, shells_in
+from tests.support.teaching.classroom.watching import (
+    HTMX,
+    add_command,
+    assistant,
+    flush,
+    no_background_jobs,
+    redis,
+    shells_in,
+)
 from tests.support.teaching.labs.custom_lab import home
 
 __all__ = ["folder", "home", "no_background_jobs", "redis"]
@@ -87,7 +96,7 @@ def test_an_assistant_gets_masked_commands_and_no_output_and_cannot_project(work
         assert "echo •••" in page
         assert not any(text in page for text in (PASSWORD, "never", "stored&", "AlreadyExists"))
     (failed,) = commands.last_failed([Cluster.objects.get().pk], is_masked=True).values()
-    assert failed.text == "kubectl create secret generik --from-literal=••• -n shop"
+    assert failed.text == "kubectl create secret generik --from-literal='key=•••' -n shop"
     assert PASSWORD in work.teacher.get(f"{work.address}follow/").text
     assert browser.post(f"{work.address}project").status_code == 403
 
@@ -141,7 +150,7 @@ def test_an_open_page_is_notified_of_a_follower_and_of_a_request(work, wall_cloc
 def test_the_room_sees_a_terminal_only_while_its_student_agrees(work):
     assert "can reveal the solution" in work.teacher.get(f"{work.address}follow/").text
     assert "Waiting for the consent of Ada" in work.ask()
-    assert "masks Secrets, but it can miss some" in work.browser.get(work.status).text
+    assert "masks Secrets" in work.browser.get(work.status).text
     assert "expose" not in work.room()
 
     assert "without your name" in work.answer("unnamed")
@@ -193,6 +202,54 @@ def test_the_projector_masks_secrets_even_where_an_output_is_cut(work):
     assert not any(text in room for text in (PASSWORD[-6:], "never stored"))
 
 
+def test_no_reader_gets_the_values_of_a_secret_that_was_never_stored(work):
+    work.ask()
+    work.answer("unnamed")
+    manifest = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\ndata: {word: other-Up7731x}"
+    with shells_in(Cluster.objects.get(), work.student) as (shell,):
+        dry_run = shell.run("kubectl create secret generic db --from-literal=word=madeUp7731x --dry-run=client -o yaml")
+        assert "bWFkZVVwNzczMXg=" in dry_run.out
+        shell.run(
+            "kubectl create secret generic db --from-literal=word=$(echo third)-7731 --dry-run=client -o yaml | grep word"
+        )
+        assert shell.run(f"kubectl apply -f - <<EOF\n{manifest}\nEOF").status == 1
+        flush()
+    browser = assistant()
+    for page in (work.room(), browser.get(f"{work.address}follow/").text, browser.get(work.base).text):
+        assert "data: {word: •••}" in page
+        assert not re.search("Up7731x|bWFkZVVwNzczMXg|dGhpcmQtNzczMQ", page)
+    assert work.room().count("  word: •••") == 2
+
+
+def test_the_room_gets_no_output_that_a_program_has_rewritten(work):
+    work.ask()
+    work.answer("unnamed")
+    add_command("echo plain | rev", output="nialp")
+    assert "nialp" in work.room(), "the cluster has no Secret yet"
+    work.create_secret()
+    read = "kubectl get secret db -o jsonpath={.data.password} | base64 -d"
+    with shells_in(Cluster.objects.get(), work.student) as (shell,):
+        assert "ect-h" in shell.run(f"{read} | fold -w 9 | rev | rev; {read} | cut -c5-9").out
+        shell.run(f"{read} | rev > backward.txt")
+        assert PASSWORD[::-1] in shell.run("cat backward.txt").out
+        shell.run("kubectl get secrets | grep db")
+        flush()
+    room = work.room()
+    assert not any(text in room for text in ("correct-h", "ect-h", PASSWORD[::-1]))
+    assert "The output is left out" in room
+    assert "Opaque" in room
+
+
+def test_a_terminal_without_a_name_does_not_show_it_in_a_command(work):
+    add_command("kubectl run ada-test --image nginx", output="pod/ada-test created")
+    work.ask()
+    work.answer("unnamed")
+    assert "pod/•••-test created" in work.room()
+    assert "ada-test" not in work.room()
+    work.answer("named")
+    assert "pod/ada-test created" in work.room()
+
+
 def test_the_room_gets_the_view_of_the_diagram_that_the_student_has(work):
     work.ask()
     work.answer("unnamed", level="application")
@@ -214,6 +271,9 @@ def test_the_room_gets_no_diagram_whose_incidents_could_quote_a_secret(work, hid
         assert shell.run(f"kubectl run web --image nginx --overrides '{overrides}'").status == 0
     assert "AlreadyExists" in work.room()
     assert "<iframe" not in work.room()
+    work.create_secret()
+    add_command("kubectl logs web", output="in any form")
+    assert "in any form" not in work.room()
 
 
 @pytest.mark.long

@@ -73,7 +73,7 @@ def _read_result(cluster_id: int, began: float, student_names: NameFilter) -> di
     for revision, time, *columns in rows.values_list(*WRITE_COLUMNS)[:WRITES_MAX]:
         event = written(*columns)
         name = student_names.text(secrets.text(event.name))
-        kind = student_names.text(event.kind_)  # students choose that of a custom resource
+        kind = student_names.text(secrets.text(event.kind_))  # students choose that of a custom resource
         writes.append(Write(revision, time - began, event.did, kind, name))
     result = {"writes": [asdict(write) for write in writes], "write_count": rows.count()}
     if challenge_run := ChallengeRun.objects.filter(cluster=cluster_id).first():
