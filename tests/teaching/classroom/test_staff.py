@@ -87,12 +87,15 @@ def test_clusters_sockets_and_admin_follow_the_class():
     assert {outsider.post(f"/admin/auth/user/{owner}/{rest}/").status_code for rest in ("password", "delete")} == {403}
 
 
-def test_earlier_classes_and_private_servers_stay_open(settings):
+def test_earlier_classes_and_servers_without_logins_stay_open(settings):
     outsider, owner = login("outsider"), User.objects.create_superuser("grace")
     Course.objects.create(code="ABCDE", opened=0, teacher=owner)
     assert outsider.get("/class/ABCDE/access-words/").status_code == 200
     settings.IS_SHARED = False
-    assert Client().get(f"/class/{courses.create('New', 'UTC', owner).code}/access-words/").status_code == 200
+    page = f"/class/{courses.create('New', 'UTC', owner).code}/access-words/"
+    assert Client().get(page).status_code == 302
+    User.objects.all().delete()
+    assert Client().get(page).status_code == 200
 
 
 def test_reading_the_solution_leaves_the_drill_running():
@@ -180,6 +183,8 @@ def test_an_instructor_chooses_to_change_a_students_cluster(settings, is_shared)
     settings.IS_SHARED = is_shared
     work = Assigned("lab/why-three")
     page, name = work.open(), Cluster.objects.get().name
+    if not is_shared:
+        User.objects.all().delete()
     teacher, run = work.teacher if is_shared else Client(), f"{work.base}runs/{AssignmentWork.objects.get().pk}/"
 
     def abilities(target):

@@ -285,7 +285,7 @@ def test_link_is_for_staff_alone(client: Client) -> None:
 
 def test_somebody_who_is_not_staff_sees_no_table(client: Client) -> None:
     client.force_login(User.objects.create_user("student"))
-    assert client.get(path(Cluster)).headers["Location"].startswith("/admin/login/")
+    assert client.get(path(Cluster)).status_code == 403
 
 
 def test_createsuperuser_makes_somebody_who_sees_the_tables(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -112,8 +112,9 @@ def test_script_has_no_secret_value(client, tmp_path):
 def test_script_has_only_your_commands_since_the_reset(client, tmp_path, django_user_model):
     world = World(members=1, workers=0)
     assert "no command or fault" in save(client, world).text
-    state = take(world.cluster)
-    with learner_at(world) as shell:
+    state, user = take(world.cluster), django_user_model.objects.create_user("grace", is_staff=True)
+    client.force_login(user)
+    with learner_at(world, home=home_of_user(user)) as shell:
         enter(world, shell, "echo undone")
         forks.reset(world.cluster, state)
         shell.run("echo kept")

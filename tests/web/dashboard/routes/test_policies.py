@@ -38,9 +38,9 @@ def test_a_page_without_a_policy_is_open_only_to_hosts(name, settings, client, a
     member.force_login(User.objects.create_user("member"))
     student.post("/join/", {"code": courses.create().code, "name": "Student 1"})
     visitors = (admin_client, client, member, student)
-    assert [each.get("/new/").status_code for each in visitors] == [200, 200, 403, 403]
-    settings.IS_SHARED = True
     assert [each.get("/new/").status_code for each in visitors] == [200, 302, 403, 403]
+    User.objects.all().delete()
+    assert [each.get("/new/").status_code for each in (client, student)] == [200, 403]
 
 
 @pytest.mark.django_db

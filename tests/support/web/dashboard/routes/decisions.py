@@ -158,6 +158,7 @@ class Site:
             "changes allowed": lambda: self.store(INSTRUCTORS, EDITING, self.student.pk),
             "owner's cluster": self.give_to_owner,
             "private server": lambda: setattr(settings, "IS_SHARED", False),
+            "staff's cluster": self.give_to_instructor,
             "drill": lambda: LabRun.objects.update(fog=[EXPLANATIONS]),
             "exam": lambda: LabRun.objects.update(fog=[EXPLANATIONS, BUTTONS]),
             "class paused": lambda: assignments.update(frozen=True),
@@ -167,6 +168,7 @@ class Site:
             "campus login": lambda: assignments.update(requires_campus_login=True),
             "graded lab": lambda: setattr(self, "is_held", True),
             "allowance spent": lambda: setattr(self, "is_limited", True),
+            "no logins": self.remove_logins,  # last, because it ends the users' sessions
         }
 
     def start_other_exam(self):
@@ -179,6 +181,14 @@ class Site:
         self.student.classroom.students.update(cluster=None)
         Cluster.objects.update(owner=self.users["owner"])
         Exam.objects.update(student=None, owner=self.users["owner"])
+
+    def give_to_instructor(self):
+        self.give_to_owner()
+        Cluster.objects.update(owner=self.users["class-owner"])
+
+    def remove_logins(self):
+        settings.IS_SHARED = False
+        User.objects.all().delete()
 
     @contextmanager
     def temporary_state(self):
