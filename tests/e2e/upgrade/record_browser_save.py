@@ -64,7 +64,7 @@ def visit(tab: Tab) -> bytes:
 
     tab.page.goto(f"#manifests={urlsafe_b64encode(MANIFESTS).decode()}")
     tab.press("Apply to a new cluster")
-    tab.page.wait_for_url("**/#/clusters/link/**")
+    tab.page.wait_for_function("() => frames[0].location.pathname.includes('/clusters/link/')")
     tab.frame.locator('body[data-link="live"]').wait_for()
     tab.run("kubectl rollout status deployment tea", "successfully rolled out")
     tab.write_note()

@@ -19,7 +19,7 @@ RUNS = "SELECT lab, step, edition FROM core_labrun"
 PASSED = b'<article data-standing="passed"'
 
 
-@pytest.fixture(params=["209844bf"])
+@pytest.fixture(params=["209844bf", "7cd8a73a"])
 def saved(request):
     return lzma.decompress((FIXTURES / f"{request.param}-save.zip.xz").read_bytes())
 
