@@ -11,7 +11,6 @@ import secrets
 import sqlite3
 from contextlib import suppress
 from io import BytesIO
-from typing import Any
 from zipfile import ZipFile
 
 from django.conf import settings
@@ -20,20 +19,15 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.db.models import F
 
 from core.browser.asgi import cookies
-from core.browser.loop import Pool, host, loop
 from core.browser.settings import EMPTY_DATABASE
 from core.lib.releases import CURRENT_RELEASE, is_newer
 from core.models import Cluster, schema
-from core.models.store import store
 from core.simulator.engine.clock import wall_time
 
 FORMAT = 1
 HEADER, CONTENT = "save.json", "content"
 RESERVED_CLUSTERS = 1000  # caches in the snapshot know the IDs of the warm-up's clusters
 SIZE_MAX = 128 << 20  # bytes of the database
-CHECK_SECONDS, IDLE_SECONDS = 0.5, 30.0
-ACTIVE_SECONDS = 3.0  # after an action, because its effects are stored a little later
-TIME_SHARE = 0.05  # of the thread, apart from the one save that follows each action
 NEWER = "Your saved work is from a newer version of this site. Reload the page to get that version."
 
 
@@ -43,6 +37,10 @@ class DamagedSave(Exception):
 
 class NewerSave(Exception):
     """A later release wrote the save."""
+
+
+class TooLarge(Exception):
+    """The database exceeds `SIZE_MAX`."""
 
 
 def pack(content: bytes) -> bytes:
@@ -55,8 +53,8 @@ def pack(content: bytes) -> bytes:
         "cookies": cookies,
     }
     with ZipFile(file := BytesIO(), "w", strict_timestamps=False) as archive:
+        archive.writestr(CONTENT, content)  # first, so that its pages keep their offsets from one save to the next
         archive.writestr(HEADER, json.dumps(header))
-        archive.writestr(CONTENT, content)
         for path in settings.DATA_DIR.rglob("*"):
             archive.write(path, path.relative_to(settings.DATA_DIR))
     return file.getvalue()
@@ -74,16 +72,17 @@ def unpack(data: bytes) -> tuple[float, bytes]:
         return header["time"], archive.read(CONTENT)
 
 
-def _database() -> sqlite3.Connection:
+def database() -> sqlite3.Connection:
+    """Return the connection below Django's."""
     connection.ensure_connection()
-    database: sqlite3.Connection = connection.connection
-    return database
+    opened: sqlite3.Connection = connection.connection
+    return opened
 
 
 def load_database() -> None:
     """Replace the database by the empty one from the build."""
     asyncio._set_running_loop(None)  # Pyodide's own loop counts as running, so Django would refuse every query
-    _database().deserialize(EMPTY_DATABASE.read_bytes())
+    database().deserialize(EMPTY_DATABASE.read_bytes())
 
 
 def restore(saved: bytes | None) -> None:
@@ -94,11 +93,11 @@ def restore(saved: bytes | None) -> None:
     load_database()
     if saved is None:
         Cluster.objects.create(pk=RESERVED_CLUSTERS, name="reserved", clock_base=0, clock_anchor=0)
-        _database().execute("DELETE FROM core_cluster")  # new clusters get higher IDs
+        database().execute("DELETE FROM core_cluster")  # new clusters get higher IDs
         return
     try:
-        saved_at, database = unpack(saved)
-        _load_and_migrate(database)
+        saved_at, content = unpack(saved)
+        _load_and_migrate(content)
     except NewerSave:
         raise
     except Exception as error:  # zipfile, json, SQLite and the migrations each have several errors
@@ -106,54 +105,23 @@ def restore(saved: bytes | None) -> None:
     Cluster.objects.update(clock_anchor=F("clock_anchor") + (wall_time() - saved_at))
 
 
-def _load_and_migrate(database: bytes) -> None:
+def _load_and_migrate(content: bytes) -> None:
     """Compare it with the empty database first, because importing the migrations would slow every start."""
     current = set(MigrationRecorder(connection).applied_migrations())
-    _database().deserialize(database)
+    database().deserialize(content)
     if set(MigrationRecorder(connection).applied_migrations()) != current:
         if schema.newer_migrations():
             raise NewerSave(NEWER)
         schema.update_schema()
 
 
-class Saver:
-    """Posts saves to the page: soon after an action, and rarely while only the clocks run."""
-
-    def __init__(self) -> None:
-        self._state: object = None
-        self._saved_at = self._duration = self._active_until = 0.0
-        self._is_requested = False
-
-    def note_action(self, **signal: Any) -> None:
-        """Save the changes of the next seconds promptly. Until then, the page asks before it closes."""
-        self._active_until = loop.time() + ACTIVE_SECONDS
-        host.post({"kind": "action"}, b"")
-
-    def request(self) -> None:
-        """Save as soon as no transaction is open, even if nothing has changed."""
-        self._is_requested = True
-        Pool().start(self.check)
-
-    def check(self) -> None:
-        """Save if that is due."""
-        if store.in_slice or connection.in_atomic_block:
-            return
-        now, state = loop.time(), (_database().total_changes, dict(cookies))
-        pause = self._duration / TIME_SHARE + (0 if self._saved_at < self._active_until else IDLE_SECONDS)
-        has_action_ended = self._saved_at < self._active_until <= now
-        if self._is_requested or has_action_ended or (state != self._state and now >= self._saved_at + pause):
-            _post_save(has_all_actions=self._active_until <= now)
-            self._state, self._is_requested = state, False
-            self._saved_at, self._duration = now, loop.time() - now
-
-
-def _post_save(*, has_all_actions: bool) -> None:
+def current() -> bytes:
+    """Return a save of the present state. Raises TooLarge."""
     names = ("page_count", "freelist_count", "page_size")
-    pages, free, page_size = (_database().execute(f"PRAGMA {name}").fetchone()[0] for name in names)
+    pages, free, page_size = (database().execute(f"PRAGMA {name}").fetchone()[0] for name in names)
     if (pages - free) * page_size > SIZE_MAX:
-        host.post({"kind": "save-refused", "limit": SIZE_MAX >> 20}, b"")
-        return
+        raise TooLarge
     if free > pages / 4:
         with suppress(sqlite3.OperationalError):  # a waiting call has a cursor open; the next save tries again
-            _database().execute("VACUUM")
-    host.post({"kind": "save", "has_all_actions": has_all_actions}, pack(_database().serialize()))
+            database().execute("VACUUM")
+    return pack(database().serialize())

@@ -29,23 +29,23 @@ django.setup(set_prefix=False)  # before everything that needs models
 
 # ruff: noqa: E402
 from django.conf import settings
-from django.db.models.signals import post_save
 from django.urls import set_script_prefix
 
 from core.browser import asgi, jobs, saves, wakeups
 from core.browser.asgi import Head, inboxes
 from core.browser.keys.authority import ClusterAuthority
-from core.browser.loop import block, every, host, loop
+from core.browser.loop import block, host, loop
 from core.browser.loop import tick as tick
+from core.browser.saver import Saver
 from core.browser.settings import OFFERED
-from core.models import LabRun
+from core.journal import Announcement, on_commit
 from core.simulator.jobs.execution import prepare_for_copies
 
 FORM_HEADERS = {"content-type": "application/x-www-form-urlencoded", "x-csrftoken": ""}
 TERMINAL_INPUT = re.compile(r'\{"t": ?"(?!shown|transfers|complete)')  # these three change nothing
-COMMAND_END = '{"t":"mode","mode":"command"'
+SAVED_ROOT_END = "/app"  # as in server.js; a figure and the check of an import have another root
 
-saver = saves.Saver()
+saver: Saver | None = None
 _tasks: set[asyncio.Task[Any]] = set()  # the loop keeps only weak references
 
 
@@ -54,14 +54,19 @@ def serve(root: str, saved: Any, wait: Callable[[float], object], post: Callable
 
     `wait` blocks for at most some milliseconds, and passes the messages that arrive to `receive`.
     """
+    global saver
+
+    def post_to_page(head: Head, body: bytes) -> None:
+        post(json.dumps(head), to_js(body))
 
     def post_message(head: Head, body: bytes) -> None:
         if head["kind"] == "job":
             ClusterAuthority(settings.DATA_DIR, 0, loop.time)  # otherwise the job worker would create a CA of its own
             body = saves.pack(body)
-        post(json.dumps(head), to_js(body))
-        if head.get("text", "").startswith(COMMAND_END):
-            saver.note_action()
+        if saver and head["kind"] in ("http", "ws"):
+            saver.send(head, body)
+        else:
+            post_to_page(head, body)
 
     saves.restore(_to_bytes(saved) if hasattr(saved, "__len__") else None)  # JavaScript has both null and undefined
     if OFFERED.exists():
@@ -70,8 +75,10 @@ def serve(root: str, saved: Any, wait: Callable[[float], object], post: Callable
     host.post = post_message
     host.context.run(set_script_prefix, unquote(root))
     wakeups.start()
-    post_save.connect(saver.note_action, LabRun)  # a step can pass long after the last action
-    every(saves.CHECK_SECONDS, saver.check)
+    if root.endswith(SAVED_ROOT_END):
+        saver = Saver(post_to_page)
+        saver.start()
+        on_commit(_note_commit)
 
 
 def receive(head_json: str, body: Any = None) -> None:
@@ -82,7 +89,7 @@ def receive(head_json: str, body: Any = None) -> None:
             _start(_answer(head, content))
         case "ws":
             _pass_to_socket(head, content)
-        case "save":
+        case "save" if saver:
             saver.request()
         case "job" | "job-end":
             jobs.deliver(head, content)
@@ -117,10 +124,18 @@ def _start(call: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
     return task
 
 
+def _note_commit(announcement: Announcement) -> None:
+    if saver and wakeups.line().is_outside_change(announcement):
+        saver.note_work()
+
+
 async def _answer(head: Head, body: bytes) -> None:
-    host.post(*await asgi.respond(head, body))
-    if head.get("method", "GET") != "GET" and not head["url"].endswith("/do/follow"):  # a demo polls with POST
+    response = await asgi.respond(head, body)
+    is_action = head.get("method", "GET") != "GET" and not head["url"].endswith("/do/follow")  # a demo polls with POST
+    if saver and is_action:
         saver.note_action()
+        saver.save_now()
+    host.post(*response)
 
 
 def _pass_to_socket(head: Head, body: bytes) -> None:
@@ -129,5 +144,5 @@ def _pass_to_socket(head: Head, body: bytes) -> None:
         _start(asgi.run_socket(head))
     if inbox := inboxes.get(head["id"]):
         inbox.put_nowait(head if head.get("text") is not None else head | {"bytes": body})
-        if TERMINAL_INPUT.match(head.get("text") or ""):
+        if saver and TERMINAL_INPUT.match(head.get("text") or ""):
             saver.note_action()

@@ -32,8 +32,12 @@ class Wakeups:
 
     def publish(self, announcement: Announcement) -> None:
         """Wake a cluster after a commit, unless its own slice has made it."""
-        if needs_worker(announcement) and announcement.cluster_id not in self._driven:
+        if self.is_outside_change(announcement):
             self.try_wake(announcement.cluster_id)
+
+    def is_outside_change(self, announcement: Announcement) -> bool:
+        """Return whether something other than the cluster's own slice has changed it, such as a command or a click."""
+        return needs_worker(announcement) and announcement.cluster_id not in self._driven
 
     def try_wake(self, cluster_id: int, frames: Iterable[Frame] = ()) -> None:
         """Drive the cluster soon."""

@@ -55,7 +55,7 @@ FILL_STORAGE = """() => {
   const { put } = IDBObjectStore.prototype;
   IDBObjectStore.prototype.put = function (value, key) {
     put.call(this, value, key);
-    if (key === 'latest') this.transaction.abort();
+    if (['latest', 'patch'].includes(key) && !window.hasSpace) this.transaction.abort();
   };
 }"""
 
@@ -190,9 +190,34 @@ def test_a_reload_asks_first_only_while_an_action_is_not_saved(tab):
         tab.page.wait_for_timeout(500)
         assert not tab.page.evaluate(ASKS), "the page's polling is no action"
     tab.page.evaluate(FILL_STORAGE)
-    tab.run("rm note")
+    tab.enter("rm note")
     tab.expect_message("Your work is not being saved")
     assert tab.page.evaluate(ASKS)
+
+
+def test_a_command_ends_only_after_its_save_unless_you_continue_without_saving(tab):
+    start_with_note(tab)
+    message = tab.page.locator("#unsaved")
+    tab.page.evaluate(FILL_STORAGE)
+    tab.enter("kubectl create configmap tea")
+    expect(message).to_contain_text("Your work is not being saved", timeout=START_MS)
+    with tab.page.expect_download() as download:
+        tab.press("Export all work")
+    assert b"configmaps/default/tea" in download.value.path().read_bytes()
+    assert "created" not in tab.screen.inner_text()
+    tab.page.evaluate("window.hasSpace = true")
+    tab.press("Try again")
+    expect(tab.screen).to_contain_text("configmap/tea created", timeout=START_MS)
+    expect(message).to_be_hidden()
+
+    tab.page.evaluate("window.hasSpace = false")
+    tab.enter("rm note")
+    tab.press("Continue without saving")
+    tab.run("echo $((6*7))", "42")
+    expect(message).to_contain_text("Your work is not being saved")
+    tab.page.evaluate("window.hasSpace = true")
+    tab.run("true")
+    expect(message).to_be_hidden(timeout=START_MS)
 
 
 def test_a_reload_asks_first_while_a_command_waits_for_the_worker(tab):
@@ -243,7 +268,7 @@ def test_failures_of_the_storage_the_worker_and_the_save_keep_the_work(tab):
     expect(tab.page.locator("#notice")).to_be_hidden()
 
     tab.page.evaluate(FILL_STORAGE)
-    tab.run("rm note")
+    tab.enter("rm note")
     tab.expect_message("Your work is not being saved")
     tab.page.workers[0].evaluate("setTimeout(() => { for (;;); })")
     tab.page.evaluate("passSeconds(120)")

@@ -1,10 +1,11 @@
-"""A visitor exports and imports all work, and returns without a network."""
+"""A visitor loses the page, exports and imports all work, and returns without a network."""
 
+from contextlib import suppress
 from io import BytesIO
 from zipfile import ZipFile
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Error, expect
 
 from tests.support.browser.tab import LAB, START_MS, Tab, host, tab
 from tests.support.site.play import play_folder
@@ -29,6 +30,31 @@ def choose(tab: Tab, content: bytes) -> None:
     with tab.page.expect_file_chooser() as chooser:
         tab.press("Import all work")
     chooser.value.set_files({"name": "work.cvsave", "mimeType": "application/octet-stream", "buffer": content})
+
+
+def after_crash(tab: Tab, step: str) -> Tab:
+    """End the page's process, which fires no event in the page, and open the lab again."""
+    with tab.page.expect_event("crash"), suppress(Error):
+        tab.page.goto("chrome://crash")
+    tab.page.close()
+    reopened = Tab(tab.page.context)
+    reopened.page.goto(LAB)
+    reopened.expect_step(step)
+    return reopened
+
+
+def test_what_shows_as_done_survives_the_end_of_the_page_without_an_unload_event(tab):
+    tab.page.goto(LAB)
+    tab.expect_step(FIRST_STEP)
+    tab.frame.locator("#lab-on").click()
+    tab.expect_step("Run a Pod")
+    tab = after_crash(tab, "Run a Pod")
+
+    tab.enter("echo kept-$((6*7)) > note; kubectl create configmap tea; sleep 600")
+    expect(tab.screen).to_contain_text("configmap/tea created", timeout=START_MS)
+    tab = after_crash(tab, "Run a Pod")
+    tab.expect_note()
+    tab.run("kubectl get configmap tea -o name", "configmap/tea")
 
 
 def test_a_reminder_leads_to_an_export_that_another_browser_imports(tab, host, browser):

@@ -208,15 +208,6 @@ def test_a_reload_keeps_a_role(open_tab):
     assert json.loads(reloaded.get(f"{page}snapshot.json"))["status"]["manual_roles"] == ["scheduler"]
 
 
-def test_an_action_is_announced_and_then_saved_even_if_saving_is_slow(open_tab):
-    tab = open_tab()
-    tab.expect(kind="save")
-    tab.evaluate("setattr(saves, 'TIME_SHARE', 1e-9)")
-    tab.post("/link/manifests", text=POD)
-    assert tab.expect(kind="action")
-    assert b"nginx:1.27" in tab.expect(kind="save", has_all_actions=True)[1]
-
-
 def test_a_command_is_an_action_but_the_pages_own_messages_are_not(open_tab):
     tab = open_tab()
     tab.post("/link/exercise", name="basics-pods")
@@ -230,7 +221,6 @@ def test_a_command_is_an_action_but_the_pages_own_messages_are_not(open_tab):
     assert tab.expect(0, kind="action") is None
     tab.send(kind="ws", id=terminal, type="websocket.receive", text='{"t":"line","text":"sleep 1"}')
     assert tab.expect(kind="action")
-    assert tab.expect(kind="action"), "the command can change something until it ends"
 
 
 def test_the_polling_of_a_demo_is_no_action(open_tab):
@@ -262,7 +252,7 @@ def test_a_save_waits_for_the_end_of_a_transaction_and_has_a_limit(open_tab):
     assert tab.expect(kind="save")
     tab.evaluate(f"setattr(saves, 'SIZE_MAX', {empty + 100_000})")
     tab.post("/", start="shop")
-    assert tab.expect(kind="save-refused")
+    assert tab.expect(kind="save-failed", is_too_large=True)
     tab.post("/clusters/shop/delete")
     assert len(tab.save()) < (empty + 100_000) * 4 / 3
 

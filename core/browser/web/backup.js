@@ -14,6 +14,8 @@ const FIRST_REMINDER_MS = 20 * 60_000; // within the first visit, because Safari
 const NEXT_REMINDER_MS = 24 * 60 * 60_000;
 const FILE_BYTES_MAX = 256 << 20; // twice the largest database that saves.py saves
 const REMINDER = tr('Your recent work is stored only in this browser, which can delete it. Export it to keep a copy.');
+const HAS_SECRETS = tr('An export includes your Secrets.');
+const OUTDATED = tr('The file has your last save. It lacks the changes that could not be saved.');
 const CHECKING = tr('Checking the file…');
 const NEWER = tr('The file is from a newer version of this site. Your saved work is unchanged.');
 const DAMAGED = tr('The file is damaged, or is not an export of all work. Your saved work is unchanged.');
@@ -46,12 +48,13 @@ export class Backup {
 
   /**
    * @param {Server} server
-   * @param {(save: Uint8Array) => unknown} replaceSave
+   * @param {(save: Uint8Array<ArrayBuffer>) => unknown} replaceSave
    */
   constructor(server, replaceSave) {
     this.server = server;
     this.replaceSave = replaceSave;
     server.onAction = () => this.noteAction();
+    server.saving.extraButtons = [this.exportButton()];
     frame.addEventListener('load', () => {
       this.showControls();
       this.remindIfDue(); // between two pages, it interrupts no task
@@ -72,7 +75,7 @@ export class Backup {
     const text = exportedAt
       ? tr('Your work is stored in this browser. You last exported it on {date}.', { date })
       : tr('Your work is stored only in this browser.');
-    return showBar(text, ...this.controls);
+    return showBar(`${text} ${HAS_SECRETS}`, ...this.controls);
   }
 
   exportButton() {
@@ -88,12 +91,16 @@ export class Backup {
   }
 
   async export() {
-    const current = await this.server.save();
+    const current = await this.server.saving.save();
     const save = current ?? (await readSave('latest')); // the work can be too large to save
     if (!save) return;
     const day = new Date().toISOString().slice(0, 10);
     saveBlob(new Blob([save]), `cluster-viz-${day}.cvsave`); // Safari would unpack a .zip
-    if (!current) return;
+    if (current) this.noteExport();
+    else notify(OUTDATED);
+  }
+
+  noteExport() {
     keep(EXPORTED_AT, String(Date.now()));
     keep(REMIND_AT, '');
     withdraw(REMINDER);

@@ -50,6 +50,13 @@ export function notify(text, ...actions) {
   notice.replaceChildren(html('b', {}, text), ...(actions.length ? actions : [close]));
 }
 
+/** @type {(text: string, ...actions: Element[]) => void} No other message replaces this one. An empty text removes it. */
+export function showUnsaved(text, ...actions) {
+  const unsaved = /** @type {HTMLElement} */ (document.getElementById('unsaved'));
+  if (unsaved.contains(document.activeElement)) frame.contentWindow?.focus();
+  unsaved.replaceChildren(...(text && frame.isConnected ? [html('b', {}, text), ...actions] : []));
+}
+
 /** @param {string} text Closes the message, unless another one has replaced it. */
 export function withdraw(text) {
   if (notice.firstChild?.textContent !== text) return;

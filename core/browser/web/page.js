@@ -4,7 +4,7 @@
 import { linkToOpen, open } from './address.js';
 import { Backup } from './backup.js';
 import { storeDeferredParts } from './download.js';
-import { button, frame, notify, show, showProgress, verbatim } from './messages.js';
+import { button, frame, notify, show, showProgress, showUnsaved, verbatim } from './messages.js';
 import { SAVED_ROOT, Server } from './server.js';
 import { downloadOnce, reload, retry, showBrokenDownload, startServiceWorker } from './startup.js';
 import { saveBlob } from './static/js/dom.js';
@@ -18,6 +18,7 @@ let /** @type {Server | undefined} */ server;
 function stop() {
   frame.remove();
   server?.stop();
+  showUnsaved('');
 }
 
 async function stopForOtherTab() {
@@ -32,7 +33,7 @@ function showBlockedStorage(error) {
   show(tr('Storage is blocked or full'), text, verbatim(error), retry);
 }
 
-/** @param {Uint8Array} [save] */
+/** @param {Uint8Array<ArrayBuffer>} [save] */
 function startFrom(save) {
   stop();
   return writeSave(save).then(() => location.replace(SITE), showBlockedStorage);
@@ -47,7 +48,9 @@ async function offerRecovery(title, detail) {
     tr('Start again'),
     () => confirm(tr('Delete all your progress and clusters?')) && startFrom(undefined),
   );
-  const text = tr('Your saved work is unchanged. If you start again, you lose it, so download it first.');
+  const text = tr(
+    'Your saved work is unchanged. If you start again or use an earlier save, you lose it, so download it first.',
+  );
   show(title, text, verbatim(detail), ...[retry, download, goBack, reset].filter((each) => each !== undefined));
 }
 
@@ -68,22 +71,24 @@ async function start() {
   if (history.state?.hasFailed) notify(tr('The simulator stopped responding, and restarted from the last save.'));
   const link = await linkToOpen();
   showProgress(tr('Starting the simulator'));
-  await Promise.all([startServiceWorker(), becomeOwner(async () => server?.save(), stopForOtherTab)]);
+  await Promise.all([startServiceWorker(), becomeOwner(async () => server?.saving.save(), stopForOtherTab)]);
   const [program, save] = await Promise.all([downloadOnce(), readSave('latest')]);
   if (!program || !frame.isConnected) return;
   showProgress(tr('Starting the simulator'), 0.8);
   server = new Server(SAVED_ROOT, program, save, recover);
   new Backup(server, startFrom);
-  document.addEventListener('visibilitychange', () => document.hidden && server?.send({ head: { kind: 'save' } }));
+  document.addEventListener('visibilitychange', () => document.hidden && server?.saving.requestSave());
   await server.isListening;
   await open(link);
   storeDeferredParts().catch(console.warn);
 }
 
 onhashchange = () => (server && frame.isConnected ? linkToOpen().then(open) : reload());
+// What the page shows as done is saved already. This only warns about an action that is still waiting.
 addEventListener('beforeunload', (event) => {
   const isQueued = server?.unread.some(({ head }) => head.text?.startsWith('{"t":"line"')); // a typed command
-  if (frame.isConnected && (isQueued || server?.lastAction || server?.unansweredPosts.size)) event.preventDefault();
+  if (frame.isConnected && (isQueued || server?.saving.hasUnsavedWork || server?.unansweredPosts.size))
+    event.preventDefault();
 });
 addEventListener('pagehide', () => server?.stop());
 addEventListener('pageshow', (event) => event.persisted && reload());

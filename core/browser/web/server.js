@@ -1,8 +1,9 @@
 // @ts-check
 // Runs the server's worker and the job workers, and relays the messages of sw.js and socket.js.
 import { button, notify, withdraw } from './messages.js';
+import { Saving } from './saving.js';
 import { language, tr } from './static/js/language.js';
-import { SITE, writeSave } from './storage.js';
+import { SITE } from './storage.js';
 
 /** @typedef {{ head: Record<string, any>, body?: Uint8Array<ArrayBuffer> }} Message */
 /** The address of the server that has the visitor's saved work. */
@@ -14,19 +15,19 @@ const BUSY_SECONDS = 15;
 const HUNG_SECONDS = 120;
 const BUSY = tr('The simulator is busy. You can wait, or restart it from the last save.');
 const BUSY_UNSAVED = tr('The simulator is busy. You can wait, or start again from the beginning.');
-const FULL = tr('Your work is not being saved: storage is full or blocked. Free some space, or export your work.');
-const TOO_LARGE = tr('Your work is too large to save. Export the clusters that you need, and delete some.');
 
 export class Server {
   clients = /** @type {Map<string, BroadcastChannel>} */ (new Map());
   unread = /** @type {(Message & { number: number })[]} */ ([]);
   sent = 0;
-  lastAction = /** @type {object | undefined} */ (undefined); // until a save has it
   unansweredPosts = new Set();
   pollId = '';
   silentSeconds = -Infinity; // until the worker has downloaded Pyodide
   onAction = () => {};
-  waitingForSave = /** @type {((save?: Uint8Array<ArrayBuffer>) => void)[]} */ ([]);
+  saving = new Saving(
+    (message) => this.reply(message),
+    () => this.send({ head: { kind: 'save' } }),
+  );
 
   /**
    * @param {string} root
@@ -115,19 +116,12 @@ export class Server {
   receive({ head, body, seen }) {
     this.acknowledge(seen);
     if (head.kind === 'failed') this.onFailure(head.type, head.detail);
-    else if (head.kind === 'action') this.noteAction(head);
-    else if (head.kind === 'save' || head.kind === 'save-refused') this.store({ head, body });
+    else if (head.kind === 'action') this.onAction();
     else if (head.kind === 'job') this.startJob({ head, body });
     else if (head.kind === 'job-end') {
       this.jobWorker?.terminate();
       this.jobWorker = this.spawn(); // each job needs a new one
-    } else if (head.kind !== 'heartbeat') this.reply({ head, body });
-  }
-
-  /** @param {object} action */
-  noteAction(action) {
-    this.lastAction = action;
-    this.onAction();
+    } else if (head.kind !== 'heartbeat') this.saving.receive({ head, body });
   }
 
   /** @param {Message} job */
@@ -137,34 +131,6 @@ export class Server {
     this.jobWorker.onerror = end;
     this.jobWorker.onmessage = ({ data }) => (data.body ? this.send({ head, body: data.body }) : end());
     this.jobWorker.postMessage({ head: { kind: 'run' }, body });
-  }
-
-  /** @param {Message} save */
-  async store({ head, body }) {
-    if (!this.isSaved) return;
-    const waiting = this.waitingForSave.splice(0);
-    const isRefused = head.kind === 'save-refused';
-    if (isRefused) notify(TOO_LARGE);
-    else await this.write({ head, body });
-    for (const resolve of waiting) resolve(isRefused ? undefined : body);
-  }
-
-  /** @param {Message} save */
-  async write({ head, body }) {
-    const { lastAction } = this;
-    try {
-      await writeSave(body);
-      if (head.has_all_actions && lastAction === this.lastAction) this.lastAction = undefined;
-      [FULL, TOO_LARGE].forEach(withdraw);
-    } catch {
-      notify(FULL);
-    }
-  }
-
-  /** @returns {Promise<Uint8Array<ArrayBuffer> | undefined>} The save, even if storage is full, unless it is too large. */
-  save() {
-    this.send({ head: { kind: 'save' } });
-    return new Promise((resolve) => this.waitingForSave.push(resolve));
   }
 
   stop() {

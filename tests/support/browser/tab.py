@@ -27,6 +27,7 @@ class Tab:
     def __init__(self, context: BrowserContext) -> None:
         self.page = context.new_page()
         self.frame = self.page.frame_locator("iframe")
+        self.screen = self.frame.locator("#shell .xterm-accessibility-tree")
 
     def press(self, label: str) -> None:
         self.page.get_by_role("button", name=label, exact=True).click()
@@ -38,18 +39,20 @@ class Tab:
         expect(self.frame.locator("#lab article h3")).to_have_text(title, timeout=START_MS)
         self.frame.locator('body[data-link="live"]').wait_for()
 
-    def run(self, command: str, output: str = "") -> None:
+    def enter(self, command: str) -> None:
         button = self.frame.locator('#pane-bar [data-pane-open="terminal"]')
         if button.get_attribute("aria-pressed") == "false":
             button.dispatch_event("click")
-        screen = self.frame.locator("#shell .xterm-accessibility-tree")
-        eventually(lambda: screen.evaluate(IS_PROMPT), 60)
+        eventually(lambda: self.screen.evaluate(IS_PROMPT), 60)
         self.frame.locator("#shell .xterm:visible textarea").focus()
         self.page.keyboard.insert_text(command)
-        eventually(lambda: not screen.evaluate(IS_PROMPT), 60)
+        eventually(lambda: not self.screen.evaluate(IS_PROMPT), 60)
         self.page.keyboard.press("Enter")
-        eventually(lambda: screen.evaluate(IS_PROMPT), 60)
-        expect(screen).to_contain_text(output)
+
+    def run(self, command: str, output: str = "") -> None:
+        self.enter(command)
+        eventually(lambda: self.screen.evaluate(IS_PROMPT), 60)
+        expect(self.screen).to_contain_text(output)
 
     def write_note(self) -> None:
         """Write a file, and wait until a save has it."""
