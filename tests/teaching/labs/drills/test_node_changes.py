@@ -5,6 +5,7 @@ import pytest
 from core.lib.kube.times import DAY
 from core.teaching.labs.cel_context import CelContext, mark
 from core.teaching.labs.drills.changes.snapshot import snapshot_of
+from core.teaching.labs.drills.changes.wording import part_at
 from core.teaching.labs.expressions import Expression
 from core.teaching.labs.loading.registry import lab_named
 from core.teaching.labs.runner.virtual_cluster import START, VirtualCluster
@@ -66,6 +67,16 @@ def test_edit_changes_only_the_fields_that_it_affects(cluster):
         after = fields_of(cluster)
         assert {path for _, path, _ in before ^ after} == expected, command
         before = after
+
+
+def test_outdated_backup_of_a_manifest_and_a_missing_authority_are_changes(cluster):
+    before = fields_of(cluster)
+    run(cluster, "ssh control-plane-1 'cd /etc/kubernetes/manifests; cp etcd.yaml etcd.bak'")
+    assert fields_of(cluster) == before
+    run(cluster, "ssh control-plane-1 sed -i s/data-dir/old-dir/ /etc/kubernetes/manifests/etcd.bak")
+    run(cluster, "ssh worker-1 'cd /etc/kubernetes/pki; mv ca.crt ca.pem'")
+    parts = {part_at(path) for _, path, _ in before ^ fields_of(cluster)}
+    assert {"a second manifest in the file etcd.bak", "the missing file /etc/kubernetes/pki/ca.crt"} <= parts
 
 
 def test_age_of_a_certificate_is_not_a_change(cluster, monkeypatch):

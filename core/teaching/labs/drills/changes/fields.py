@@ -23,6 +23,7 @@ NAME = "\x01"  # takes the place of the dot before a name
 DOT = "\x02"  # takes the place of a dot in a name
 NAMED_LISTS = frozenset({"containers", "initContainers", "env", "volumes", "volumeMounts", "webhooks"})
 MAPS = frozenset({"labels", "annotations", "data", "binaryData", "matchLabels", "nodeSelector", "selector", "hard"})
+MAPS |= {"missingFiles", "otherManifests"}  # of a node, by file name
 COUNT_IF_EMPTY = frozenset({"emptyDir", "podSelector", "namespaceSelector", "labelSelector", "selector"})
 UNDIVIDED = frozenset({"openAPIV3Schema"})
 CPU_LIMIT = ".resources.limits.cpu"

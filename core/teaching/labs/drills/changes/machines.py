@@ -92,6 +92,8 @@ def _objects_on(node: str, cluster: VirtualCluster, states: Mapping[str, str], n
         "linksToTemporaryFiles": dict.fromkeys(_links_to_temporary_files(files.tree), True),
         "resolvConf": (files.read(settings.resolv_conf) or "").split(),
     }
+    if files.stat(paths.KUBELET_CONF) and not files.stat(paths.CA):  # kubeadm points every joined node's kubelet at it
+        machine["missingFiles"] = {paths.CA: "missing"}
     yield _object("Machine", node, machine)
     with suppress(OptionError, FileNotFoundError):  # the unit's fields show that it cannot start
         yield _object("Kubelet", node, _kubelet_fields(files, now))

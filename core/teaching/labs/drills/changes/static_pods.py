@@ -26,7 +26,7 @@ def static_pods(files: NodeFiles, directory: str, now: float) -> Iterator[Obj]:
         by_name.setdefault(str(key_of(pod)), {})[posixpath.basename(path)] = pod
     for versions in by_name.values():
         *_, last = versions.values()
-        others = {file: True for file, pod in versions.items() if _settings(pod) != _settings(last)}
+        others = {file: "differs" for file, pod in versions.items() if _settings(pod) != _settings(last)}
         yield last | {"otherManifests": others} if others else last
 
 

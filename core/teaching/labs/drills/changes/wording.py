@@ -16,6 +16,7 @@ SPARE_FIELD = noted("The {kind} {name} has a harmless change that your solution 
 SPARE_OBJECT = noted("You also created the {kind} {name}, which does no harm.")
 
 PARTS = {
+    "missingFiles": noted("the missing file {name}"),
     "otherManifests": noted("a second manifest in the file {name}"),
     "env": noted("the environment variable {name}"),
     "metadata.labels": noted("the label named {name}"),
