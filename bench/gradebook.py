@@ -37,6 +37,7 @@ def fill() -> None:
     )
     add_past_term(course)
     assignments.add(course, "exam", "cka", assignments.Schedule(due=now - 86_400))
+    course.assignments.update(is_practice=False)
     for number, assignment in enumerate(course.assignments.all()):
         maximum = assignments.choice_of(assignment).maximum
         steps = min(10, round(maximum))

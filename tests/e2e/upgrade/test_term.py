@@ -27,6 +27,9 @@ from tests.support.wall_clock import stop_wall_clock
 pytestmark = pytest.mark.long
 each_release = pytest.mark.parametrize("release", ["4cfee4b9", "209844bf", "7cd8a73a"])
 
+UNROUNDED = {"8.86": "8.87", "10.77": "10.78", "15.96": "15.95", "28.9": "28.91", "48.65": "48.66"}
+"""The percentages that a release computed from rounded points, each with its exact value."""
+
 
 @pytest.fixture
 def term(release):
@@ -50,12 +53,27 @@ def browser_of(student):
     return browser
 
 
-def check_gradebook(released):
+def corrected(rows, *, is_extension_running):
+    """Apply the two corrections of 0.7.0: percentages are exact, and an extension reopens the first lab of Student 3."""
+    headings, *students = rows
+    exact = UNROUNDED | {old.replace(".", ","): new.replace(".", ",") for old, new in UNROUNDED.items()}
+    reopened = {"Pods: status": "in progress", "Pods: minutes spent": "0"}
+    for row in students:
+        for index, heading in enumerate(headings):
+            if heading.endswith("(%)"):
+                row[index] = exact.get(row[index], row[index])
+            elif is_extension_running and row[1] == "Student 3":
+                row[index] = reopened.get(heading, row[index])
+    return rows
+
+
+def check_gradebook(released, *, is_extension_running):
     """An export can have more columns, but only after the released ones."""
     url = f"/class/{Course.objects.get().code}/gradebook"
     assert re.findall(r"<strong>([\d.]+)%", Client().get(f"{url}/").text) == released["totals"]
     for query, text in released["exports"].items():
         expected, exported = rows_of(text, query), rows_of(Client().get(f"{url}.csv?{query}").text, query)
+        expected = corrected(expected, is_extension_running=is_extension_running)
         assert [row[: len(expected[0])] for row in exported] == expected, query
 
 
@@ -68,7 +86,7 @@ def test_the_totals_and_the_exports_keep_their_figures(term, period, scores_agai
         for work in AssignmentWork.objects.all():
             scores.record(work)
     stop_wall_clock().time = released["time"]
-    check_gradebook(released)
+    check_gradebook(released, is_extension_running=period == 0)
     for number in (1, 3, 4):  # Student 2 is in the exam
         page = browser_of(Enrollment.objects.get(name=f"Student {number}")).get("/me/labs/").text
         assert f"Total: {released['totals'][number - 1]}%" in page

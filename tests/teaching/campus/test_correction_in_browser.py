@@ -37,6 +37,8 @@ def assign_exam(teacher):
     teacher.get_by_label("Time limit in minutes").fill("30")
     save(teacher, "Save changes")
     assignment = teacher.url.removesuffix("tasks/")
+    press(teacher, "Count it anyway")
+    teacher.wait_for_url(assignment)
     course = assignment.partition("assignments/")[0]
     teacher.goto(f"{course}students/")
     teacher.get_by_text("Add one student").click()

@@ -30,6 +30,7 @@ def assign_exam(owner):
     owner.get_by_label("Time limit in minutes").fill("30")
     press(owner, "Save changes")
     expect(owner.locator("#exam-plan")).to_contain_text("2 tasks in 30 minutes")
+    save(owner, "Count it anyway")
     press(owner, "Staff")
     owner.get_by_label("colleague").select_option("co-teacher")
     save(owner, "Save changes")

@@ -7,7 +7,7 @@ import pytest
 from django.test import Client
 
 from core.lib.instance.waits import Waits
-from core.models import AssignmentWork, Cluster, Exam, GradeChange, RoleState, ServerLoad, WaitingStudent
+from core.models import AssignmentWork, Cluster, Enrollment, Exam, GradeChange, RoleState, ServerLoad, WaitingStudent
 from core.simulator.engine import capacity
 from core.simulator.engine.capacity import Sample
 from core.simulator.engine.lifecycle import suspension
@@ -233,6 +233,7 @@ def wait_for(lecture, seconds, **fields):
     dates = {name: lecture.wall.time + fields[name] for name in ("due", "closes") if name in fields}
     assignment = lecture.room.course.assignments.create(**fields | dates)
     ada = lecture.join("Ada", status=302)
+    Enrollment.objects.update(unapproved_since=None)
     path = ada.post(f"/me/assignments/{assignment.pk}/open")["Location"]
     lecture.wall.time += seconds
     ada.get(path)

@@ -30,6 +30,7 @@ class Term(Assigned):
     def __init__(self, *, is_weighted=True, has_earlier_grading=False):
         super().__init__("exam/cka-short", opens=in_hours(2000), due=in_hours(2002))
         Course.objects.update(is_weighted=is_weighted, has_earlier_grading=has_earlier_grading)
+        Assignment.objects.update(is_practice=False)
         assign(self, "all", datetime.now(UTC).date() - timedelta(days=9))
         self.ada = Enrollment.objects.get()
 

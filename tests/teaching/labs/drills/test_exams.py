@@ -138,8 +138,10 @@ def test_what_cannot_be_set_up_or_checked_earns_its_points(four_tasks, client, m
 def test_student_takes_an_exam_that_nobody_else_can_open(four_tasks, client, settings, monkeypatch):
     settings.IS_SHARED = True
     monkeypatch.setattr(jobs, "judge", lambda *_: Verdict())
-    assignment = assignments.add(courses.create(), "exam", "cka", Schedule())
-    ada, bob = (runs.open_run(assignment, roster.admit(assignment.course, name)) for name in ("Ada", "Bob"))
+    course = courses.create()
+    people = [roster.admit(course, name) for name in ("Ada", "Bob")]
+    assignment = assignments.add(course, "exam", "cka", Schedule())
+    ada, bob = (runs.open_run(assignment, person) for person in people)
     other, member, page = Client(), Client(), runs.url_of(ada)
     for browser, student in ((client, ada), (other, bob)):
         browser.post("/join/", {"code": assignment.code, "name": student.name, "word": student.word})
