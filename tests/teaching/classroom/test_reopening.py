@@ -4,11 +4,11 @@ import pytest
 from django.urls import reverse
 
 from core.journal.actors import author
-from core.models import AssignmentWork, Cluster, Component, Course, Exam, ExamTask, GradeChange, Home
+from core.models import AssignmentWork, Cluster, Component, Course, Exam, ExamTask, FrozenSubmission, GradeChange, Home
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.faults import act
-from core.teaching.classroom import courses
+from core.teaching.classroom import courses, retention
 from core.teaching.labs.exams import ending
 from core.teaching.labs.loading.registry import DRILLS
 from tests.support.teaching.classroom.assignments import in_hours
@@ -57,6 +57,16 @@ def test_a_student_continues_after_the_closing_date_and_is_not_late(work):
     end(work)
     assert_grade(work, 0.5)
     assert (grades()[0].handed_in, grades()[0].minutes_late) == (handed_in, 0)
+
+
+def test_the_clusters_of_an_idle_exam_expire_without_its_grade(work, settings):
+    take_exam(work)
+    submissions = list(FrozenSubmission.objects.values())
+    settings.KEEP_IDLE = -1
+    retention.forget_the_old()
+    assert not Cluster.objects.filter(run__exam_task__isnull=False).exists()
+    assert list(FrozenSubmission.objects.values()) == submissions
+    assert_grade(work, 0.5)
 
 
 def test_reopening_discards_what_the_student_did_after_the_end(work):
