@@ -56,7 +56,7 @@ def column_context(session: DrillSession) -> dict[str, Any]:
         "difficulty": say(DIFFICULTIES[drill.card.difficulty]),
         "presentation": _presentation(session),
         "result": result,
-        "backups": [to_text(path) for path in session.record(Ticket.kind).backups],
+        "backups": [f"~{to_text(path)}" for path in session.record(Ticket.kind).backups],
         "ticket": html(say(drill.ticket.text), _pictures(session)),
         "hints": [html(say(hint), _pictures(session)) for hint in drill.ticket.hints[: result.hints]],
         "has_more_hints": result.hints < len(drill.ticket.hints),
