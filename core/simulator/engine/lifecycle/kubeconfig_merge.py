@@ -84,8 +84,8 @@ def _is_list_of(entries: object, key: str) -> bool:
 
 
 def _has_comments(text: str) -> bool:
-    scalars = (token for token in yaml.scan(text) if isinstance(token, yaml.ScalarToken))
-    return text.count("#") > sum(token.value.count("#") for token in scalars)
+    scalars = (str(token.value) for token in yaml.scan(text) if isinstance(token, yaml.ScalarToken))
+    return text.count("#") > sum(scalar.count("#") for scalar in scalars)
 
 
 def _entries(config: Config, section: str) -> dict[str, dict[str, Any]]:
@@ -117,4 +117,4 @@ def _is_same_instance(earlier: dict[str, Any], cluster: dict[str, Any]) -> bool:
         is_same_host = urlsplit(earlier["server"]).hostname == urlsplit(cluster["server"]).hostname
     except ValueError:
         return False
-    return is_same_host or earlier.get(AUTHORITY) == cluster[AUTHORITY]
+    return bool(is_same_host or earlier.get(AUTHORITY) == cluster[AUTHORITY])
