@@ -320,8 +320,11 @@ def test_no_feed_has_a_value_while_the_owner_gets_it(world, settings):
     assistant = staff_browser(world, "assistants")
     clients = [(path, assistant if path.startswith("/ws") else link.client) for path in paths]
 
+    owner = Client()
+    owner.force_login(User.objects.get(username="olga"))
+
     async def listen():
-        sockets = [feed(path, client, cluster) for path, client in [("/ws/clusters/demo/", Client()), *clients]]
+        sockets = [feed(path, client, cluster) for path, client in [("/ws/clusters/demo/", owner), *clients]]
         for socket in sockets:
             assert (await socket.connect(30))[0]
         first = [await read_until(socket, '"t":"report"') for socket in sockets]

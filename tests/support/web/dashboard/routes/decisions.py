@@ -298,6 +298,7 @@ def abbreviate(chosen, every):
 
 def limits_and_help(site):
     """Return a row for each route that has a help page, or another body limit than a path without a route."""
+    site.remove_logins()  # so that an anonymous request gets the limit of each route
     rows, default = ["\n# Help pages, and body limits in bytes\n"], body_limit("/unknown")
     for name, path in sorted(site.http_paths().items()):
         if page := help_url({"request": RequestFactory().get(path)}):
