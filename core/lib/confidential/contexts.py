@@ -16,6 +16,9 @@ PASSWORD_ARGUMENT = re.compile(
     r"""|(?:password|requirepass) (?=\S++\s*+(?:$|-))| (?:-u|--user) [^\s:]++:)["']?([^\s"'@;&|]++)""",
     re.MULTILINE,
 )
+LISTED_ARGUMENT = re.compile(  # in a manifest's `args`, as YAML or JSON
+    r"""(?:--[\w-]*(?:password|requirepass)|\bredis-cli[^;|&]{0,200}?[\s"']-a)["']?(?:,\s*+|\s++- )["']?([^\s"',\]]++)"""
+)
 PRINTED = re.compile(r"""\b(?:echo|printf) (?:-n |["']?%s["']? )?["']?([^\s"']++)["']? *[|>]""")
 REFERENCE_KEY = re.compile(r"(?i)^-*(?:key|secret)$|name$|ref$|file$|topologykey")
 BEFORE_SYNTAX = re.compile(r"""(?:(?:^|[\s"'\[])--|\bimage["']?[=:] *["']?[\w./-]*)$""")
@@ -43,7 +46,7 @@ class PublicValues:
         for found in VARIABLE.finditer(text):
             if self._is_password(found[1], found[2]):
                 yield Span(*found.span(2), found[2])
-        for found in PASSWORD_ARGUMENT.finditer(text):
+        for found in (*PASSWORD_ARGUMENT.finditer(text), *LISTED_ARGUMENT.finditer(text)):
             if found[1] in self._passwords:
                 yield Span(*found.span(1), found[1])
         for found in PRINTED.finditer(text):

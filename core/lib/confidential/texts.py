@@ -20,6 +20,7 @@ TOKENS = {
 """Credentials that their form gives away, by a text that each one has. Group 1 is the credential."""
 
 NAME = r"(?:(?i:password|passwd|passphrase|token|(?:api|access|secret)[_-]?key|(?<![a-z])pass|_pwd|_secret)|SECRET)"
+WHOLE_NAME = rf"(?<![\w.-])(?<!-file[= ])[\w.-]*{NAME}"  # `--from-file=password=PATH` has no password
 VALUE = r"""["']?((?<=")[^"$\n]+(?=")|(?<=')[^'\n]+(?=')|[^\s"'$`,;{}|&>]+)"""
 REST = r"[^;|&\n]{0,500}?"  # of one command
 PASSWORD_ARGUMENTS = tuple(
@@ -42,7 +43,7 @@ CREDENTIALS = tuple(
         r"certificate key:\s+([0-9a-f]{64})",
         rf"""\bcurl {REST}(?<= )(?:-u|--user) +[^\s:]+:(?!\$)([^\s"']+)""",
         r"://[^\s/:@]*:(?!\$)([^\s/]+)@",
-        rf"""{NAME}(?:=|: +|": *)(?!(?:true|false|null|\d+ bytes)\b|[<\[(]){VALUE}""",
+        rf"""{WHOLE_NAME}(?:=|: +|": *)(?!(?:true|false|null|\d+ bytes)\b|[<\[(]){VALUE}""",
         rf"""{NAME}["']?,?\s+"?value"?: *{VALUE}""",
         rf"\bpass:{VALUE}",
     )
@@ -53,7 +54,7 @@ SECRET_COMMAND = re.compile(r"\b(?:create|patch)\b[^;|&\n]{0,500} secrets?[ /]")
 SECRET_MANIFEST = re.compile(r"""kind\\?["']?: *\\?["']?[Ss]ecret\b|secretGenerator:|\bstringData\\?["']?:""")
 LITERAL = re.compile(rf"--from-literal[= ]+({WORD})")
 VARIABLE = re.compile(rf"""(?<![^\s;])(\w+)=(?!"?\$)({WORD})""")
-REFERENCE = re.compile(r"\$\{?\w+\}?|\$\(.*|`.*", re.DOTALL)
+REFERENCE = re.compile(r"\$\w+|\$[{(].*|`.*", re.DOTALL)
 PRINTED = re.compile(rf"(?:\$\(|`)(?:echo|printf) +(?:-n +|['\"]?%s['\"]? +)?({WORD}) *\| *base64")
 SECTION = r"""["']?\b(data|stringData|literals)["']?:"""
 FLOW = re.compile(rf"""{SECTION}\s*[{{\[]((?:"[^"]*"|[^"}}\]])*)""")
