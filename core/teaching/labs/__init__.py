@@ -25,6 +25,7 @@ They share these parts, each of which imports only those below it:
     runner/                 scripts, and the clusters in virtual time that they run on
     parsing/                fields, Markdown and translations, with errors by file and line
     course/                 the topics of the learning path, and their search terms
+    placeholders            what stands for a confidential value in a link or a saved demo
     cel_context             the variables of `expressions`, without the instructor's actions
     expression_mismatch     what an unmet goal found and expected: a `mismatch`, written by `expression_text`
     observations            the sentence about the cluster that a learner gets for an unmet goal

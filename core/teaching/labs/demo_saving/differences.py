@@ -14,8 +14,8 @@ from core.linux.kernel.encoding import to_text
 from core.linux.kernel.inodes import DIRECTORY, FILE, WHITEOUT, Inode, Tree
 from core.models import Cluster, ImageRecord, VolumeContent
 from core.teaching.labs.attribution import OF_CLIENTS
-from core.teaching.labs.demo_saving.placeholders import REPLACED
 
+REPLACED = re.compile(r"REDACTED\d+|UkVEQUNURU\w{6}")  # a placeholder, plain or in Base64
 AUTOMATIC_FILES = re.compile(r"^/(run|var/log|var/lib/(etcd|kubelet/pki))/|/\.\.|_history$")
 GENERATED = re.compile(rf"(-[{ALPHABET}]{{5,10}})+$")
 

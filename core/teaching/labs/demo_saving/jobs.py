@@ -7,11 +7,19 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
 
-from core.journal.actors import SENT_FROM_OUTSIDE
+import orjson
+
+from core.analysis.readmodel.known_secrets import confidential_values
+from core.journal.actors import SENT_BY_PERSON, SENT_FROM_OUTSIDE
+from core.lib.confidential import Value, values_in_text
+from core.lib.confidential.passwords import passwords_in_object
+from core.lib.kube import unreadable
 from core.lib.kube.node_pools import NODE_POOLS
+from core.lib.kube.objects import Obj
 from core.lib.kube.resources import REGISTRY
-from core.lib.language import speaking, tr
+from core.lib.language import retold, speaking, tr
 from core.models import Cluster, SavedCheckpoint, UserCommand
+from core.models.secret_attempts import record_attempt
 from core.simulator.engine.history.rewind import rewound
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put, take
 from core.simulator.jobs.protocol import JobFailed, send_result
@@ -19,16 +27,18 @@ from core.simulator.jobs.runner import copy_name
 from core.teaching.labs.demo_saving.corrections import correct, has_failed
 from core.teaching.labs.demo_saving.differences import Changes, changes_of, unrepeated
 from core.teaching.labs.demo_saving.draft import Scene, join_assignments, script_text
+from core.teaching.labs.demo_saving.logged_values import logged_values
 from core.teaching.labs.demo_saving.names import inline_variables
-from core.teaching.labs.demo_saving.placeholders import Placeholders
 from core.teaching.labs.demo_saving.scenes import add_names_and_waits, steps_of
 from core.teaching.labs.demos.script import Script, read_script
 from core.teaching.labs.demos.virtual import SCENES_MAX, DemoFailed, VirtualDemo
 from core.teaching.labs.drills.saving.capture import Capture, capture
 from core.teaching.labs.parsing.fields import BYTES_MAX, BadLab
+from core.teaching.labs.placeholders import NO_CONTENT, NO_UNREADABLE, Placeholders
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 from core.terminal.workstation import user_log
 
+PLACEHOLDER = "REDACTED{:04}"  # also valid as Base64
 START_SECONDS = 60  # in which the nodes of a cluster without disks start their containers
 SIZE_MAX = BYTES_MAX * 3 // 4  # leaves room for names, waits and comments
 
@@ -41,10 +51,14 @@ class Replay(NamedTuple):
 
 
 def run_job(
-    state: Checkpoint, saved: list[SavedCheckpoint], commands: list[UserCommand], language: str
+    state: Checkpoint, saved: list[SavedCheckpoint], commands: list[UserCommand], language: str, attempted: set[Value]
 ) -> bytes | JobFailed:
-    """Send the number of each scene that is played, and return the script or an error."""
+    """Send the number of each scene that is played, and return the script or an error.
+
+    `attempted` has the values of attempts to write a Secret, which no checkpoint has.
+    """
     cluster = put(state, copy_name())
+    record_attempt(cluster.pk, attempted)
     for checkpoint in saved:  # they have the earlier disks of the nodes
         checkpoint.pk, checkpoint.cluster = None, cluster
         checkpoint.save()
@@ -67,10 +81,11 @@ def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
     scenes[0].before[:0] = [*start.setup, "settle"] if start.setup else []
     while len(script_text(start, scenes, []).encode()) > SIZE_MAX and len(_included(scenes)) > 1:
         _shorten(scenes, -1)
-    hide = Placeholders(cluster, _parsed(start, scenes), commands).apply
-    start.objects = hide(start.objects)
+    placeholders = _placeholders(cluster, start, commands)
+    hide = placeholders.text
+    start.objects, lost = _with_placeholders(start.objects, placeholders)
     for scene in scenes:
-        scene.command, *scene.before = hide([scene.command, *scene.before])
+        scene.command, *scene.before = map(hide, [scene.command, *scene.before])
     variables = add_names_and_waits(cluster, steps)  # only now, because a name can be part of a Secret value
     scenes = list(join_assignments(scenes))
     replay = None
@@ -78,9 +93,32 @@ def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
         replay = _play(start, scenes)
     scenes = _simplified(start, scenes, variables, replay)
     missing = (*uncaptured, *unrepeated(changes_of(cluster, steps[0].time), replay.changes, hide))
-    keys = hide([key.removeprefix("/registry/") for key in missing])
+    keys = [hide(key.removeprefix("/registry/")) for key in missing]
     notes = [tr("a change to {object} that no scene repeats", object=key) for key in keys]
-    return script_text(start, scenes, [*_notes_on_commands(scenes, commands), *notes])
+    return script_text(start, scenes, [*_notes_on_commands(scenes, commands), *notes, *map(hide, lost)])
+
+
+def _placeholders(cluster: Cluster, start: Capture, commands: list[UserCommand]) -> Placeholders:
+    """A command's text can hide that a word is a password, so the objects that people wrote are read too."""
+    known = confidential_values(cluster.pk)
+    writes = cluster.revisions.filter(SENT_BY_PERSON, value__isnull=False).exclude(resource="secrets")
+    written = map(orjson.loads, writes.values_list("value", flat=True))
+    values = [*known.values, *logged_values(commands), *unreadable.chain_each(passwords_in_object, written)]
+    values += values_in_text("\n---\n".join(start.setup))
+    return Placeholders(PLACEHOLDER, start.objects, values, known.public)
+
+
+def _with_placeholders(objects: list[Obj], placeholders: Placeholders) -> tuple[list[Obj], list[str]]:
+    """Return the objects with placeholders, and the notes on what they lack."""
+    shown, notes = [], []
+    for obj in objects:
+        name = unreadable.name_of(obj)
+        if replaced := placeholders.object(obj):
+            shown.append(replaced)
+            notes += (retold(NO_CONTENT.format(key=key, name=name)) for key in placeholders.lost_keys(obj))
+        else:
+            notes.append(retold(NO_UNREADABLE.format(name=name)))
+    return shown, notes
 
 
 def _shorten(scenes: list[Scene], end: int) -> None:

@@ -9,6 +9,7 @@ from django.views.decorators.http import require_http_methods
 
 from core.lib.language import language, retold, tr
 from core.models import UserCommand
+from core.models.secret_attempts import attempts_in
 from core.simulator.engine.lifecycle.checkpoint import take_with_short_lock
 from core.simulator.jobs import positions
 from core.simulator.jobs.client import JobClient
@@ -39,8 +40,13 @@ def save(request: HttpRequest, name: str) -> HttpResponse:
     commands = UserCommand.objects.filter(cluster=cluster, home=home)
     client = JobClient("save-demo", requester_for(visitor), is_connected)
     publish = partial(positions.publish, kind=positions.SCENE)
+
+    def arguments() -> tuple[object, ...]:
+        state = take_with_short_lock(cluster)
+        return state, list(saved), list(commands), language(), attempts_in(cluster.pk).values
+
     try:
-        script = client.file(lambda: (take_with_short_lock(cluster), list(saved), list(commands), language()), publish)
+        script = client.file(arguments, publish)
     except JobFailed as error:
         return HttpResponse(retold(str(error)), TEXT, HTTPStatus.BAD_REQUEST)
     finally:

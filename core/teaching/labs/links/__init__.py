@@ -7,7 +7,6 @@ text is untrusted. Its script runs as a job, on a cluster and a workstation of i
     exercises                resumes or starts an exercise, a demo or a starting point
     setup                    creates the cluster of a description
     draft, trial             describe a cluster as it is now, and test that description
-    secret_data              the placeholders for the data of Secrets
     faults, node_files       the steps of a draft's script, which `timeline` orders
     copy_views               the dialog that copies a link
     access                   which clusters get no link

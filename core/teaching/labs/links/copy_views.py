@@ -6,6 +6,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
+from core.analysis.readmodel.known_secrets import confidential_values
 from core.lib.language import retold, tr
 from core.models import Cluster
 from core.simulator.engine.history.credentials import without_credentials
@@ -32,7 +33,7 @@ def cluster_link(request: HttpRequest, name: str) -> HttpResponse:
     try:
         with jobs.using(JobClient(JOB, requester_for(visitor_of(request)))):
             state = without_credentials(state_for_copy(cluster))
-            copy = jobs.call(copy_of, state, view if view in VIEWS else "")
+            copy = jobs.call(copy_of, state, view if view in VIEWS else "", confidential_values(cluster.pk).values)
     except JobFailed as error:
         refusal = tr("Cannot write a link: {reason}", reason=retold(str(error)))
         return _dialog(request, cluster, "", refusal=refusal, offers_export=True)

@@ -1,15 +1,18 @@
 """Writes the description of a cluster from its current objects and faults. It runs in a job.
 
-A draft has no seed, and no value of a Secret. `trial.py` then tests it.
+A draft has no seed, and no confidential value. `trial.py` then tests it.
 """
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
 from core.kubernetes.scheduler.placement import placement_key
 from core.lib.chaos_mesh import kinds as chaos_mesh
-from core.lib.kube import bootstraptokens
+from core.lib.confidential import Value
+from core.lib.confidential.names import words_of
+from core.lib.kube import bootstraptokens, unreadable
 from core.lib.kube.manifests import manifest_of, template_of
 from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of, labels_of
 from core.lib.kube.pods import is_finished, node_of
@@ -28,8 +31,8 @@ from core.teaching.labs.drills.saving.files import as_yaml
 from core.teaching.labs.links.description import DEFAULTS, Placement
 from core.teaching.labs.links.faults import fault_steps
 from core.teaching.labs.links.node_files import edit_step, net_edits
-from core.teaching.labs.links.secret_data import Placeholders
 from core.teaching.labs.links.timeline import Step, with_waits
+from core.teaching.labs.placeholders import NO_CONTENT, NO_UNREADABLE, Placeholders
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 
 SCALED = ("Deployment", "StatefulSet", "ReplicaSet")
@@ -41,6 +44,7 @@ RESTRICTIONS = (
 )
 GENERATED_SECRETS = (bootstraptokens.TYPE, "helm.sh/release.v1")
 INSTALL_CHAOS_MESH = "kubectl apply -f /usr/share/addons/chaos-mesh.yaml"
+PLACEHOLDER = "secret-{}"  # also valid in a name or a label
 
 HAS_ALIASES = noted("a link cannot have the node names of a course kit")
 NO_SECRET_DATA = noted("The data of Secrets, which is replaced with placeholders")
@@ -57,8 +61,16 @@ class Draft:
 
     settings: dict[str, Any]
     objects: list[Obj]
-    commands: list[str] = field(default_factory=list)
+    commands: list[str]
+    placeholders: Placeholders
     omitted: list[str] = field(default_factory=list)
+
+    def shown(self, obj: Obj) -> Obj | None:
+        """Return an object with placeholders. If the filter cannot read it, list it as omitted instead."""
+        replaced = self.placeholders.object(obj)
+        if replaced is None:
+            self.omitted.append(NO_UNREADABLE.format(name=unreadable.name_of(obj)))
+        return replaced
 
     def as_text(self) -> str:
         """Return the description."""
@@ -67,34 +79,49 @@ class Draft:
         return "---\n".join([settings, *map(as_yaml, self.objects)])
 
 
-def draft_of(cluster: VirtualCluster, view: str = "") -> Draft:
-    """Raises BadCluster."""
+def draft_of(cluster: VirtualCluster, view: str = "", values: Iterable[Value] = ()) -> Draft:
+    """`values` are confidential, beside those in the cluster's current objects. Raises BadCluster."""
     row, found = cluster.cluster, capture.shape_of(cluster)
     if found.has_node_aliases:
         raise BadCluster(HAS_ALIASES)
-    stored = _objects_of(cluster).values()
-    names = {obj["metadata"]["name"] for obj in stored}
-    placeholders = Placeholders((obj for obj in stored if obj["kind"] == "Secret"), names)
-
-    def read(source: VirtualCluster) -> dict[str, Obj]:
-        return {name: placeholders.applied_to(obj) for name, obj in _objects_of(source).items()}
-
-    own, new_parts = capture.compare_with_new(found, cluster, read, row.missing_addons)
-    draft = Draft(_settings(cluster, found, view), found.objects, found.setup)
-    steps = [*_file_steps(draft, cluster), *fault_steps(cluster), *_chaos_mesh_steps(draft, cluster, own)]
+    own, changed, new_parts = capture.compare_with_new(found, cluster, _objects_of, row.missing_addons)
+    faults = list(fault_steps(cluster))
+    placeholders = _placeholders(cluster, [*own.values(), *(now for _, now in changed if now)], values, faults)
+    draft = Draft(_settings(cluster, found, view, placeholders), [], found.setup, placeholders)
+    draft.objects += filter(None, map(draft.shown, found.objects))
+    for built_in, now in changed:
+        if now is None or (now := draft.shown(now)):
+            draft.commands.append(capture.change_command(built_in, now))
+    steps = list(_file_steps(draft, cluster))
+    steps += (step._replace(commands=tuple(map(placeholders.text, step.commands))) for step in faults)
+    steps += _chaos_mesh_steps(draft, cluster, own)
     steps += _terminations(cluster, capture.terminations(cluster, new_parts))
     late = {name: obj for name, obj in own.items() if _is_late_restriction(cluster, obj)}
-    steps += (Step(_created(obj), (_create_command(manifest_of(obj)),)) for obj in late.values())
+    for obj in late.values():
+        if manifest := draft.shown(manifest_of(obj)):
+            steps.append(Step(_created(obj), (_create_command(manifest),)))
     faults_end = max((step.since for step in steps if not step.stops_api), default=row.started)
-    has_changes = bool(steps or found.setup)
+    has_changes = bool(steps or draft.commands)
     for name, obj in own.items():
         if name not in late and not _is_of_chaos_mesh(obj):
-            steps += _add_object(draft, cluster, obj, placeholders, faults_end if has_changes else None)
+            steps += _add_object(draft, cluster, obj, faults_end if has_changes else None)
     if draft.commands:
         draft.commands.append("run 10s")
     draft.commands += with_waits(steps, cluster.now())
-    draft.omitted += _omissions(cluster, own)
+    draft.omitted += _omissions(cluster, own, placeholders)
     return draft
+
+
+def _placeholders(
+    cluster: VirtualCluster, objects: list[Obj], values: Iterable[Value], faults: list[Step]
+) -> Placeholders:
+    """An earlier revision of a Deployment can get into the link, with its own passwords."""
+    replica_sets = cluster.all("replicasets.apps")
+    revisions = [{"apiVersion": "apps/v1", "kind": "ReplicaSet", **each} for each in replica_sets]
+    names = {word for step in faults for command in step.commands for word in re.findall(r"\w+", command)}
+    names.update(word for row in cluster.cluster.components.all() for word in words_of(row.target))
+    names.update(key_of(each).name for resource in ("namespaces", "services") for each in cluster.all(resource))
+    return Placeholders(PLACEHOLDER, [*objects, *revisions], values, names)
 
 
 def _objects_of(cluster: VirtualCluster) -> dict[str, Obj]:
@@ -114,34 +141,34 @@ def _is_late_restriction(cluster: VirtualCluster, obj: Obj) -> bool:
     return any(_created(pod) < _created(obj) for pod in pods)
 
 
-def _settings(cluster: VirtualCluster, found: capture.Capture, view: str) -> dict[str, Any]:
+def _settings(cluster: VirtualCluster, found: capture.Capture, view: str, placeholders: Placeholders) -> dict[str, Any]:
     optional = {
         "profile": found.profile,
         "layout": found.layout,
         "without": list(cluster.cluster.missing_addons),
         "leniencies": sorted(cluster.cluster.leniency_names),
         "view": view,
-        "placement": _placement(cluster) if found.workers > 1 else {},
+        "placement": _placement(cluster, placeholders) if found.workers > 1 else {},
     }
     changed = {name: value for name, value in optional.items() if value != DEFAULTS[name]}
     return {"members": found.members, "workers": found.workers, **found.options, **changed}
 
 
-def _placement(cluster: VirtualCluster) -> Placement:
+def _placement(cluster: VirtualCluster, placeholders: Placeholders) -> Placement:
     """The oldest Pods come first, because the later ones can be their replacements."""
     placement: Placement = {}
     for pod in sorted(cluster.all("pods"), key=_created):
         has_fixed_node = (controller_of(pod) or {}).get("kind") in ("DaemonSet", "Node")
         if node_of(pod) and not has_fixed_node:
-            placement.setdefault(placement_key(pod), []).append(node_of(pod))
+            placement.setdefault(placeholders.text(placement_key(pod)), []).append(node_of(pod))
     return placement
 
 
-def _add_object(
-    draft: Draft, cluster: VirtualCluster, obj: Obj, placeholders: Placeholders, faults_end: float | None
-) -> Iterator[Step]:
+def _add_object(draft: Draft, cluster: VirtualCluster, obj: Obj, faults_end: float | None) -> Iterator[Step]:
     """Add an object as it was before the faults, and yield the steps that bring it to its current state."""
-    manifest, after_faults = manifest_of(obj), faults_end or 0.0
+    manifest, after_faults = draft.shown(manifest_of(obj)), faults_end or 0.0
+    if manifest is None:
+        return
     kind = obj["kind"] if obj["apiVersion"] in ("v1", "apps/v1") else ""
     is_late = faults_end is not None and _created(obj) + 1 > after_faults
     if kind == "Pod" and not node_of(obj) and is_late:
@@ -149,19 +176,19 @@ def _add_object(
         return
     draft.objects.append(manifest)
     if is_deleting(obj):
-        draft.commands.append(f"kubectl delete {argument_of(obj)} --wait=false")
+        draft.commands.append(f"kubectl delete {argument_of(manifest)} --wait=false")
     pods = _pods_of(cluster, obj) if kind in SCALED else []
     is_rolling = kind == "Deployment" and not is_rolled_out(obj, pods)
-    if is_rolling and (previous := _previous_revision(cluster, obj)) and previous["spec"]["replicas"]:
-        manifest["spec"]["template"] = template_of(placeholders.applied_to({"apiVersion": "apps/v1", **previous}))
-        patch = quoted_json([{"op": "replace", "path": "/spec/template", "value": template_of(obj)}])
+    if is_rolling and (previous := _previous_revision(draft, cluster, obj)):
+        patch = quoted_json([{"op": "replace", "path": "/spec/template", "value": template_of(manifest)}])
+        manifest["spec"]["template"] = template_of(previous)
         since = _rollout_start(cluster, obj)
-        yield Step(since, (f"kubectl patch {argument_of(obj)} --type=json -p {patch}",))
+        yield Step(since, (f"kubectl patch {argument_of(manifest)} --type=json -p {patch}",))
     placed = sum(bool(node_of(pod)) for pod in pods)
     if kind in SCALED and faults_end is not None and placed < obj["spec"]["replicas"]:
         manifest["spec"]["replicas"] = placed
         since = max([after_faults, *(_created(pod) for pod in pods if not node_of(pod))])
-        yield Step(since, (f"kubectl scale {argument_of(obj)} --replicas={obj['spec']['replicas']}",))
+        yield Step(since, (f"kubectl scale {argument_of(manifest)} --replicas={obj['spec']['replicas']}",))
 
 
 def _pods_of(cluster: VirtualCluster, workload: Obj) -> list[Obj]:
@@ -170,11 +197,12 @@ def _pods_of(cluster: VirtualCluster, workload: Obj) -> list[Obj]:
     return [pod for pod in pods if controller_of(pod) and matches(selector, labels_of(pod)) and not is_finished(pod)]
 
 
-def _previous_revision(cluster: VirtualCluster, deployment: Obj) -> Obj | None:
-    """Compare the stored templates, because a placeholder makes the Deployment differ from its own ReplicaSet."""
-    key = key_of(deployment)
-    stored = next(each for each in cluster.all("deployments.apps", key.namespace) if key_of(each) == key)
-    return capture.previous_revision(cluster, stored)
+def _previous_revision(draft: Draft, cluster: VirtualCluster, deployment: Obj) -> Obj | None:
+    """Return the ReplicaSet that a rollout is replacing, with placeholders."""
+    previous = capture.previous_revision(cluster, deployment)
+    if previous is None or not previous["spec"]["replicas"]:
+        return None
+    return draft.shown({"apiVersion": "apps/v1", **previous})
 
 
 def _rollout_start(cluster: VirtualCluster, deployment: Obj) -> float:
@@ -198,7 +226,8 @@ def _terminations(cluster: VirtualCluster, commands: list[str]) -> Iterator[Step
 
 def _file_steps(draft: Draft, cluster: VirtualCluster) -> Iterator[Step]:
     for node, edit in net_edits(cluster):
-        if step := edit_step(cluster, node, edit):
+        step = edit_step(cluster, node, edit)
+        if step and all(draft.placeholders.text(command) == command for command in step.commands):
             yield step
         else:
             draft.omitted.append(NO_FILE.format(path=to_text(edit.path), node=node))
@@ -221,15 +250,19 @@ def _chaos_mesh_steps(draft: Draft, cluster: VirtualCluster, own: dict[str, Obj]
             owners.discard(owner)
             manifest = manifest_of(obj)
             manifest["metadata"].pop("finalizers", None)
-            yield Step(_created(obj), (_create_command(manifest),))
+            if shown := draft.shown(manifest):
+                yield Step(_created(obj), (_create_command(shown),))
     if not any(obj["kind"] == chaos_mesh.SCHEDULE for obj in objects):  # its runs have owners of their own
         draft.omitted += (NO_FAULT.format(name=owner) for owner in sorted(owners))
 
 
-def _omissions(cluster: VirtualCluster, own: dict[str, Obj]) -> Iterator[str]:
+def _omissions(cluster: VirtualCluster, own: dict[str, Obj], placeholders: Placeholders) -> Iterator[str]:
     row = cluster.cluster
     if any(obj["kind"] == "Secret" for obj in own.values()):
         yield NO_SECRET_DATA
+    for obj in own.values():
+        keys = unreadable.chain_each(placeholders.lost_keys, [obj])
+        yield from (NO_CONTENT.format(key=key, name=unreadable.name_of(obj)) for key in keys)
     if any(secret.get("type") == GENERATED_SECRETS[1] for secret in cluster.all("secrets")):
         yield NO_RELEASES
     if row.programmes.filter(ended=None).exists():

@@ -3,6 +3,7 @@
 What the new cluster refuses is removed from the description, so that a copied link always opens.
 """
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from math import ceil
 
@@ -12,6 +13,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.failure_series import SERIES_SECONDS
 from core.journal.events import FailuresCounted, Intervened, RequestsCounted
 from core.kubernetes.scheduler.placement import placement_key
+from core.lib.confidential import Value
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
@@ -54,11 +56,11 @@ def state_for_copy(cluster: Cluster, now: float | None = None) -> Checkpoint:
     return with_recent_events(state_of(cluster, now), kinds, SERIES_SECONDS)
 
 
-def copy_of(state: Checkpoint, view: str = "") -> Copy:
-    """Raises ScriptFailed."""
+def copy_of(state: Checkpoint, view: str = "", values: Collection[Value] = ()) -> Copy:
+    """`values` are the confidential ones that `state` can lack, such as those of deleted Secrets. Raises ScriptFailed."""
     try:
         with VirtualCluster.restore(state) as cluster:
-            draft, original = draft_of(cluster, view), _problems_of(cluster)
+            draft, original = draft_of(cluster, view, values), _problems_of(cluster)
         failing = {key for key, problem in original.items() if problem.warn_at <= state.time}
         result, _ = metered(TRIAL_WORK, _try, draft, failing)
     except BadCluster as error:

@@ -33,7 +33,8 @@ def saved_in_this_process(world):
     """Like `save`, but patches apply to the job."""
     wait(world, 5)
     (context := copy_context()).run(send_result.set, lambda scene: None)
-    return HttpResponse(context.run(jobs.run_job, take(world.cluster), [], list(UserCommand.objects.all()), "en"))
+    commands = list(UserCommand.objects.all())
+    return HttpResponse(context.run(jobs.run_job, take(world.cluster), [], commands, "en", set()))
 
 
 def played(response, tmp_path):

@@ -68,7 +68,7 @@ def test_setting_in_a_secret_does_not_break_a_manifest(client, tmp_path):
     response = save(client, world)
     (secret, _), _, (_, table) = played(response, tmp_path)
     assert re.search(r"web +NodePort .* 5432:.*app=web", table)
-    assert (secret.count("=REDACTED"), omissions(response)) == (5, [])
+    assert (secret.partition(" db ")[2], omissions(response)) == (f"{SETTINGS} --from-literal=password=REDACTED0001", [])
 
 
 def test_node_pool_in_the_script_is_not_listed_as_omitted():
@@ -139,6 +139,15 @@ def test_changed_and_deleted_files_of_a_node_are_listed(client):
     assert [each.split()[3] for each in omissions(save(client, world))] == [
         *("node:/etc/a", "node:/etc/b", "node:/etc/c", "node:/etc/hostname")
     ]
+
+
+def test_a_plain_word_in_a_secret_leaves_a_scheme_alone(client):
+    world = World(members=1, workers=0)
+    with learner_at(world) as shell:
+        enter(world, shell, "kubectl create secret generic db --from-literal=protocol=http", "echo curl http://web")
+    response = save(client, world)
+    assert "> echo curl http://web\n" in response.text
+    assert omissions(response) == []
 
 
 def test_typed_input_is_listed(client):

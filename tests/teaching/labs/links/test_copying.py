@@ -1,7 +1,7 @@
 """A copied link gives the same incidents in a new cluster, and reveals neither a Secret nor a hidden cause."""
 
 import re
-from base64 import b64decode, b64encode
+from base64 import b64encode
 from hashlib import sha256
 from html import unescape
 from random import Random
@@ -15,7 +15,6 @@ from core.models import ChaosExperiment, Cluster, Exam, LabRun
 from core.simulator.engine.creation.beginning import Beginning
 from core.teaching.labs.links.description import parse_description
 from core.teaching.labs.links.fragments import cluster_fragment
-from core.teaching.labs.links.secret_data import Placeholders
 from core.teaching.labs.links.setup import set_up
 from core.teaching.labs.links.timeline import Step, with_waits
 from core.teaching.labs.links.trial import copy_of, state_for_copy
@@ -214,23 +213,6 @@ def test_the_dialog_does_not_call_the_failed_requests_of_the_original_new(client
     assert (copy.missing, copy.added) == ([], [])
 
 
-def secret(**values):
-    data = {key: b64encode(value.encode()).decode() for key, value in values.items()}
-    return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db"}, "data": data}
-
-
-def test_equal_values_stay_equal_and_different_ones_differ():
-    one, other = secret(a="swordfish", b="s3cr3t!", c=""), secret(d="swordfish", e="swordfish\n", f="db-host")
-    data = {"plain": "swordfish", "url": "pg://u:s3cr3t!@db-host", "own": "not a swordfish"}
-    config = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "swordfish"}, "data": data}
-    placeholders = Placeholders([one, other], names=["db-host"])
-    replaced = placeholders.applied_to(one)["data"] | placeholders.applied_to(other)["data"]
-    values = [b64decode(value).decode() for value in replaced.values()]
-    assert values == ["secret-1", "secret-2", "", "secret-1", "secret-3", "secret-4"]
-    expected = data | {"plain": "secret-1", "url": "pg://u:secret-2@db-host"}
-    assert placeholders.applied_to(config) == config | {"data": expected}
-
-
 def test_a_fault_that_stops_the_api_comes_last_and_waits_are_limited():
     steps = [Step(0, ("kill etcd-0",), stops_api=True), Step(10, ("kill scheduler",)), Step(5000, ("kill node/a",))]
     expected = ["kill scheduler", "run 60s", "kill node/a", "kill etcd-0", "run 420s"]
@@ -247,13 +229,14 @@ def paused_world():
 def test_the_dialog_shows_the_whole_text_and_its_link_opens(client, settings):
     settings.PLAY_URL = "https://example.edu/play/"
     world = paused_world()
-    world.create("secrets", secret(password="hunter-2000") | {"metadata": {"name": "db", "namespace": "default"}})
+    metadata = {"name": "db", "namespace": "default"}
+    world.create("secrets", {"metadata": metadata, "stringData": {"password": "hunter-2000"}})
     world.create("configmaps", {"metadata": {"name": "page", "namespace": "default"}, "data": {"a": "</pre><b>"}})
     assert "Copy a link to this cluster" in client.get("/clusters/test/").text
     page = client.get("/clusters/test/link?view=traffic").text
     text = unescape(re.search(r"<pre[^>]*>(.*)</pre>", page, re.DOTALL)[1])
     assert f'value="https://example.edu/play/#{cluster_fragment(text)}"' in page
-    for expected in ("Other passwords stay", "The data of Secrets", "Copy embed code"):
+    for expected in ("cannot recognize an unmarked password", "The data of Secrets", "Copy embed code"):
         assert expected in page
     assert "<b>" not in page
     assert "seed" not in text

@@ -75,13 +75,26 @@ class FaultCommand(NamedTuple):
     since: float
 
 
+class Differences(NamedTuple):
+    """How a cluster differs from a new one, which has `new_parts`.
+
+    `own` has the objects that a new cluster lacks. `changed` has each other object that differs, as a new cluster has
+    it and as it is now, or with None if it is deleted.
+    """
+
+    own: dict[str, Obj]
+    changed: list[tuple[Obj, Obj | None]]
+    new_parts: Collection[str]
+
+
 def capture(state: Checkpoint) -> Capture:
     """Return the description of a cluster."""
     with VirtualCluster.restore(state) as cluster:
         found, parts = shape_of(cluster), cluster.look().parts
         if found.workers > WORKERS_MAX or found.has_node_aliases:
             return found
-        own, new_parts = compare_with_new(found, cluster, objects_of)
+        own, changed, new_parts = compare_with_new(found, cluster, objects_of)
+        found.setup += (change_command(*versions) for versions in changed)
         for obj in sorted(own.values(), key=lambda obj: obj["kind"] in LAST_KINDS):
             _add_object(found, cluster, obj)
         found.setup += terminations(cluster, new_parts)
@@ -109,11 +122,8 @@ def compare_with_new(
     cluster: VirtualCluster,
     read: Callable[[VirtualCluster], dict[str, Obj]],
     without: tuple[str, ...] = (),
-) -> tuple[dict[str, Obj], Collection[str]]:
-    """Add the node pools, and the commands that change what a new cluster has. `read` is like `objects_of`.
-
-    Return the objects that a new cluster lacks, and the parts that it has.
-    """
+) -> Differences:
+    """Add the node pools, and the commands that change the machines of a new cluster. `read` is like `objects_of`."""
     parts, row = cluster.look().parts, cluster.cluster
     for pool in cluster.all(NODE_POOLS) if row.options.autoscale else ():
         found.objects.append(manifest := manifest_of(pool))
@@ -134,8 +144,10 @@ def compare_with_new(
     found.setup += (f"add node/{name}" for name in found.added_machines)
     proxies = row.components.filter(kind="kube-proxy").exclude(mode=ProxyMode.IPTABLES).order_by("target")
     found.setup += (f"switch {proxy.target} {proxy.mode}" for proxy in proxies)
-    found.setup += _changes(built_in, current)
-    return {name: obj for name, obj in current.items() if name not in built_in and obj["kind"] != "Node"}, new_parts
+    own = {name: obj for name, obj in current.items() if name not in built_in and obj["kind"] != "Node"}
+    versions = ((obj, current.get(name)) for name, obj in built_in.items())
+    changed = [(old, now) for old, now in versions if now is None or merge_patch(manifest_of(old), manifest_of(now))]
+    return Differences(own, changed, new_parts)
 
 
 def terminations(cluster: VirtualCluster, new_parts: Collection[str]) -> list[str]:
@@ -202,13 +214,13 @@ def quoted_json(value: Any) -> str:
     return shlex.quote(re.sub(r"(?<=\{)\{", r"\\u007b", json.dumps(value, separators=(",", ":"))))
 
 
-def _changes(built_in: dict[str, Obj], current: dict[str, Obj]) -> Iterator[str]:
-    for name, obj in built_in.items():
-        if name not in current:
-            yield f"kubectl delete {argument_of(obj)} --wait=false"
-        elif patch := merge_patch(manifest_of(obj), manifest_of(current[name])):
-            quoted = quoted_json(patch).replace(AUTHORITY, f"""'"$({READ_AUTHORITY})"'""")
-            yield f"kubectl patch {argument_of(obj)} --type=merge -p {quoted}"
+def change_command(built_in: Obj, current: Obj | None) -> str:
+    """Return the command that changes or deletes an object of a new cluster."""
+    if current is None:
+        return f"kubectl delete {argument_of(built_in)} --wait=false"
+    patch = merge_patch(manifest_of(built_in), manifest_of(current))
+    quoted = quoted_json(patch).replace(AUTHORITY, f"""'"$({READ_AUTHORITY})"'""")
+    return f"kubectl patch {argument_of(built_in)} --type=merge -p {quoted}"
 
 
 def _add_object(found: Capture, cluster: VirtualCluster, obj: Obj) -> None:
