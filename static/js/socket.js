@@ -46,7 +46,8 @@ export class Feed {
     const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
     this.number = null;
     this.dialled = performance.now();
-    const extras = `${this.on.report ? '&reports=1' : ''}${this.on.notice ? '&notices=1' : ''}`;
+    const projected = new URLSearchParams(location.search).has('projected') ? '&projected=1' : '';
+    const extras = `${this.on.report ? '&reports=1' : ''}${this.on.notice ? '&notices=1' : ''}${projected}`;
     this.socket = new WebSocket(`${scheme}://${location.host}${this.socketPath}?since=${this.at.join('.')}${extras}`);
     this.socket.onmessage = (event) => this.receive(JSON.parse(event.data));
     this.socket.onopen = () => document.hidden && this.tellPresence();

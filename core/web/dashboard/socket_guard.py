@@ -31,6 +31,7 @@ from core.models.cluster_ownership import is_in_paused_live_drill
 from core.models.exam_pause import is_in_locked_exam
 from core.models.running_exams import RunningExam
 from core.web.common.access.links import COOKIE, embedded_link_at, link_at
+from core.web.common.access.projector import as_projected
 from core.web.common.access.rights import Permission
 from core.web.common.access.student_sessions import exams_of
 from core.web.common.access.visitor import Visitor
@@ -212,6 +213,7 @@ def _access(scope: Scope) -> tuple[Visitor | None, RunningExam | None]:
     visitor = visitor_at(found, scope["cookies"]) if found is not None else None
     if found is None or visitor is None or needs_changes_allowed(visitor, found, "GET"):
         return None, None
+    visitor = as_projected(visitor, scope.get("query_string", b"").decode("latin-1"))
     if not is_allowed(visitor, found):
         return None, visitor.exam_closing_work
     is_admitted = exam_access.admit(_session_of(scope["cookies"]), visitor, found)

@@ -7,12 +7,10 @@ from django.urls import reverse
 
 from core.models import Cluster, Course, Enrollment, Projection
 from core.models.changes import announce_change
-from core.models.labs import EXPLANATIONS
 from core.models.prepared import prepared
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses
-from core.teaching.classroom.submissions.read_only import live_filter
 from core.teaching.classroom.watching import following
 from core.teaching.classroom.watching.following import Workplace
 from core.teaching.classroom.watching.projected_commands import ProjectedCommand, projected_commands
@@ -92,18 +90,11 @@ def projected_terminal(course: Course) -> ProjectedTerminal | None:
     )
 
 
-def _is_diagram_safe(cluster: Cluster) -> bool:
-    """The diagram has the instructor's login, so its incidents can quote a container. A drill's diagram has none."""
-    run = getattr(cluster, "run", None)
-    hides_incidents = run is not None and EXPLANATIONS in run.fog
-    return hides_incidents or not live_filter(cluster.pk).has_pod_with_secret()
-
-
 def _diagram_url(cluster: Cluster, level: str) -> str:
     """The room gets no diagram while the student's own is closed."""
-    if level not in LEVELS or not _is_diagram_safe(cluster):
+    if level not in LEVELS:
         return ""
-    return f"{reverse('stage', args=[cluster.name])}?beside=1&level={level}"
+    return f"{reverse('stage', args=[cluster.name])}?beside=1&level={level}&projected=1"
 
 
 def _open_request(enrollment: Enrollment, projection_id: int) -> QuerySet[Projection]:

@@ -44,6 +44,7 @@ class Visitor:
     editing: int | str | None = field(default=None, compare=False)
     exams: tuple[RunningExam, ...] = ()
     member: TeamMember | None = None
+    is_projected: bool = field(default=False, kw_only=True)  # see `projector.py`
     must_log_in: bool = field(default=False, compare=False)
 
     @property
@@ -111,7 +112,8 @@ class Visitor:
 
     def rights(self, name: str = "") -> frozenset[Permission]:
         """Return the permissions in the cluster `name`, or the site-wide ones if `name` is empty."""
-        return MAY[self.role(name)]
+        rights = MAY[self.role(name)]
+        return rights & MAY[Role.ASSISTANT] if self.is_projected and name else rights
 
     def reviewed(self, name: str) -> Ownership | None:
         """Return the student or the team that works in the cluster `name`, if the visitor is there as an instructor."""

@@ -19,6 +19,7 @@ from core.lib.language import marked, tr
 from core.models import TeamMember, maker
 from core.models.logins import requires_login
 from core.web.common import hooks
+from core.web.common.access.projector import as_projected
 from core.web.common.access.rights import LOOKS_ON, Permission
 from core.web.common.access.student_sessions import exams_of, identify, record_seen
 from core.web.common.access.visitor import EDITING, Visitor
@@ -82,6 +83,7 @@ def check_permissions(get_response: Callable[[HttpRequest], HttpResponse]) -> Ca
     def middleware(request: HtmxHttpRequest) -> HttpResponse:
         found = route_of(request)
         visitor = visitor_with(request.session, request.user, cluster_in(found))
+        visitor = as_projected(visitor, request.META.get("QUERY_STRING", ""), request.META.get("HTTP_REFERER", ""))
         was_postponed = hasattr(request, "visitor")
         request.visitor = visitor
         if visitor.enrollment is not None and not was_postponed:

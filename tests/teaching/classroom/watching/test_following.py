@@ -2,18 +2,21 @@
 
 import json
 import re
+from html import unescape
 
 import pytest
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from core.models import AssignmentWork, Cluster, Enrollment, LabRun, Projection
+from core.models import AssignmentWork, Cluster, Enrollment, Projection
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import roster
 from core.teaching.classroom.notices.versions import PageKey, read_versions
 from core.teaching.classroom.watching import commands, following, projection
 from core.terminal.workstation.watched_output import cleaned
+from core.web.common.access.rights import MAY, Role
+from core.web.dashboard.socket_guard import admitted
 from tests.support.teaching.classroom.assignments import Assigned, folder
 from tests.support.teaching.classroom.live import LiveRoom
 from tests.support.teaching.classroom.watching import (
@@ -260,19 +263,38 @@ def test_the_room_gets_the_view_of_the_diagram_that_the_student_has(work):
     assert "<iframe" not in work.room()
 
 
-@pytest.mark.parametrize("hidden", [{}, {"scheduler": "hidden in this step"}])
-def test_the_room_gets_no_diagram_whose_incidents_could_quote_a_secret(work, hidden):
-    LabRun.objects.update(fog=hidden)
+def test_the_diagram_in_the_room_has_only_the_rights_of_an_assistant(work):
+    work.create_secret()
+    cluster = Cluster.objects.get()
+    with shells_in(cluster, work.student) as (shell,):
+        assert shell.run(f"kubectl create configmap copy --from-literal=word={PASSWORD}").status == 0
     work.ask()
     work.answer("unnamed", level="application")
+    (address,) = map(unescape, re.findall(r'<iframe[^>]*src="([^"]*)"', work.room()))
+    assert work.teacher.get(address).status_code == 200
+    panel = f"/clusters/{cluster.name}/inspect/object/configmaps/default/copy"
+    assert PASSWORD in work.teacher.get(panel).text
+    projected = work.teacher.get(panel, headers={"Referer": f"http://testserver{address}"}).text
+    assert "•••" in projected
+    assert PASSWORD not in projected
+
+    cookies = {name: cookie.value for name, cookie in work.teacher.cookies.items()}
+    scope = {"path": f"/ws/clusters/{cluster.name}/", "cookies": cookies}
+    assert admitted(scope | {"query_string": b"since=1.1"}).rights(cluster.name) > MAY[Role.ASSISTANT]
+    assert admitted(scope | {"query_string": b"since=1.1&projected=1"}).rights(cluster.name) == MAY[Role.ASSISTANT]
+
+
+def test_the_room_gets_no_logs_while_a_pod_uses_a_secret(work):
+    work.create_secret()
+    add_command("kubectl logs web", output="in any form")
+    work.ask()
+    work.answer("unnamed")
+    assert "in any form" in work.room()
     container = {"name": "web", "image": "nginx", "envFrom": [{"secretRef": {"name": "db"}}]}
     overrides = json.dumps({"spec": {"containers": [container]}})
     with shells_in(Cluster.objects.get(), work.student) as (shell,):
         assert shell.run(f"kubectl run web --image nginx --overrides '{overrides}'").status == 0
-    assert "AlreadyExists" in work.room()
-    assert "<iframe" not in work.room()
-    work.create_secret()
-    add_command("kubectl logs web", output="in any form")
+    assert "kubectl logs web" in work.room()
     assert "in any form" not in work.room()
 
 
