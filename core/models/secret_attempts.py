@@ -4,6 +4,7 @@ They are no part of the simulation, so checkpoints, cluster files, backups and D
 """
 
 from collections.abc import Collection
+from contextlib import suppress
 from hashlib import sha256
 from typing import Any, NamedTuple
 
@@ -54,15 +55,16 @@ def record_attempt(cluster_id: int, values: Collection[Value]) -> None:
         return
     shortest_first = sorted(values, key=lambda value: (len(value.text), value))
     rows = {row.digest: row for row in (_row(cluster_id, value) for value in shortest_first[:VALUES_MAX])}
-    stored = AttemptedValue.objects.filter(cluster=cluster_id)
-    new = rows.keys() - set(stored.filter(digest__in=rows).values_list("digest", flat=True))
+    stored = _digests(cluster_id)
+    new = sorted(rows.keys() - {digest for _, digest in stored})
     if not new:
         return
-    with turn(), transaction.atomic():
-        if not Cluster.objects.select_for_update().filter(pk=cluster_id).exists():  # IDs then commit in their order
-            return
-        AttemptedValue.objects.bulk_create([rows[digest] for digest in sorted(new)], ignore_conflicts=True)
-        stored.filter(pk__in=stored.order_by("-pk").values("pk")[VALUES_MAX:]).delete()
+    oldest = stored[: max(len(stored) + len(new) - VALUES_MAX, 0)]
+    with turn(), suppress(Cluster.DoesNotExist), transaction.atomic():
+        Cluster.read(cluster_id, lock=True)  # so that IDs commit in their order
+        AttemptedValue.objects.bulk_create([rows[digest] for digest in new], ignore_conflicts=True)
+        if oldest:
+            AttemptedValue.objects.filter(cluster=cluster_id, pk__lte=oldest[-1][0]).delete()
 
 
 def _row(cluster_id: int, value: Value) -> AttemptedValue:
@@ -84,3 +86,8 @@ def _decoded(data: bytes | memoryview) -> str:
 @prepared
 def _rows_after(cluster_id: int, after: int) -> models.QuerySet[AttemptedValue, tuple[Any, ...]]:
     return AttemptedValue.objects.filter(cluster=cluster_id, pk__gt=after).values_list("pk", "key", "value")
+
+
+@prepared
+def _digests(cluster_id: int) -> models.QuerySet[AttemptedValue, tuple[int, str]]:
+    return AttemptedValue.objects.filter(cluster=cluster_id).order_by("pk").values_list("pk", "digest")

@@ -18,7 +18,7 @@ def log_filter(values: Collection[Value]) -> ConfidentialValues:
 def masked_command(text: str, filters: Iterable[ConfidentialValues] = ()) -> str:
     """Mask what the filters know, and what the command itself gives as a password or writes to a Secret."""
     if own := own_values(text):
-        text = log_filter(own).mask(text)
+        text = _own_filter(own).mask(text)
     for known in filters:
         text = known.mask(text)
     return text
@@ -34,3 +34,9 @@ def masked_log(texts: list[str]) -> list[str]:
 def own_values(text: str) -> frozenset[Value]:
     """Return `values_in_text`, for a short text that is read again and again."""
     return frozenset(values_in_text(text))
+
+
+@lru_cache(CACHED_MAX)
+def _own_filter(values: frozenset[Value]) -> ConfidentialValues:
+    """Two logs store each command."""
+    return log_filter(values)

@@ -1,7 +1,7 @@
 """Masks commands before a log stores them. A log outlives the Secrets of its cluster, so a reader could not do that."""
 
 import threading
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache, partial
 from typing import Any
@@ -61,22 +61,16 @@ class LogMask:
         """Mask new values in the stored commands, because a command can precede its Secret. Call this in a transaction."""
         if not (values := self._unapplied):
             return
-        for log in _logs_of(self._cluster_id):
-            found = [row for row in log.only("text") if any(value.text in row.text for value in values)]
-            log.bulk_update(self._changed(found), ["text"], batch_size=100)
+        for model, log in LOGS.items():
+            for pk, text in log(self._cluster_id):
+                has_value = any(value.text in text for value in values)
+                if has_value and (masked := self.text(text)) != text:
+                    model.objects.filter(pk=pk).update(text=masked)
         transaction.on_commit(partial(self._note_applied, values))
 
     def _note_applied(self, values: frozenset[Value]) -> None:
         with self._lock:
             self._unapplied -= values
-
-    def _changed(self, rows: Iterable[Row]) -> list[Row]:
-        changed = []
-        for row in rows:
-            if (text := self.text(row.text)) != row.text:
-                row.text = text
-                changed.append(row)
-        return changed
 
     def _add(self, values: set[Value]) -> None:
         if not (new := values - self._values):
@@ -113,14 +107,6 @@ def _cached_mask(cluster_id: int, epoch: object) -> LogMask:
     return LogMask(cluster_id)
 
 
-def _logs_of(cluster_id: int) -> list[QuerySet[Any]]:
-    return [
-        DrillEvent.objects.filter(run__cluster=cluster_id, kind=DrillEvent.Kind.COMMAND),
-        StudentCommand.objects.filter(cluster=cluster_id),
-        WatchedCommand.objects.filter(cluster=cluster_id),
-    ]
-
-
 @prepared
 def _epoch(cluster_id: int) -> QuerySet[Cluster, tuple[Any, ...]]:
     """A reset increments the topology, and can bring back a Secret with an older revision."""
@@ -131,3 +117,25 @@ def _epoch(cluster_id: int) -> QuerySet[Cluster, tuple[Any, ...]]:
 def _secrets_after(cluster_id: int, revision: int) -> QuerySet[ClusterObject, tuple[int, str]]:
     secrets = ClusterObject.objects.filter(cluster=cluster_id, resource="secrets", revision__gt=revision)
     return secrets.values_list("revision", "value")
+
+
+@prepared
+def _drill_commands(cluster_id: int) -> QuerySet[DrillEvent, tuple[int, str]]:
+    return DrillEvent.objects.filter(run__cluster=cluster_id, kind=DrillEvent.Kind.COMMAND).values_list("pk", "text")
+
+
+@prepared
+def _student_commands(cluster_id: int) -> QuerySet[StudentCommand, tuple[int, str]]:
+    return StudentCommand.objects.filter(cluster=cluster_id).values_list("pk", "text")
+
+
+@prepared
+def _watched_commands(cluster_id: int) -> QuerySet[WatchedCommand, tuple[int, str]]:
+    return WatchedCommand.objects.filter(cluster=cluster_id).values_list("pk", "text")
+
+
+LOGS: dict[type[Row], Callable[[int], list[tuple[int, str]]]] = {
+    DrillEvent: _drill_commands,
+    StudentCommand: _student_commands,
+    WatchedCommand: _watched_commands,
+}
