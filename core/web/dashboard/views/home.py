@@ -119,8 +119,10 @@ def cards(request: HttpRequest) -> HttpResponse:
 
 
 def shown(visitor: Visitor) -> dict[str, Any]:
-    """A card for each cluster that somebody may open; of other members', the name and the owner. Those of classes are
-    only counted: each class has a page of its own."""
+    """Return a card for each cluster that the visitor may open. Those of classes are only counted.
+
+    A member also gets the names and owners of other members' clusters.
+    """
     everything = visitor.clusters().select_related("challenge_run")
     own = [cluster for cluster in everything if not cluster.guest]
     of_members = Cluster.objects.filter(owner__is_staff=False, instructors=None, forked_in=None)
