@@ -78,6 +78,7 @@ MIDDLEWARE = [
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
     "core.web.common.guards.middleware.check_permissions",
+    "core.web.dashboard.hidden_names.hide_names",
     "core.web.common.body_refusals.body_refusals",
     "core.teaching.classroom.student_views.resume_in_turn",
 ]

@@ -20,6 +20,7 @@ from core.analysis.readmodel.history import NO_HISTORY, History, Version, path_o
 from core.analysis.readmodel.history import Objects as Objects
 from core.analysis.readmodel.last_writes import StoredWrite, last_writes
 from core.analysis.readmodel.newest_counts import NewestCounts
+from core.analysis.readmodel.pod_secrets import SecretValues
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.readmodel.secret_filter import SecretFilter
 from core.journal.actors import is_person
@@ -47,7 +48,6 @@ from core.lib.kube.objects import Key, Obj, controller_of
 from core.lib.kube.quantities import counts
 from core.lib.kube.registry import BUILT_IN, Registry
 from core.lib.kube.resources import CRDS, Resource
-from core.lib.kube.secret_values import SecretValues
 from core.lib.kube.times import parse_timestamp
 from core.lib.kube.unreadable import ControlFlow
 from core.lib.language import marked, tr

@@ -1,85 +1,29 @@
-"""Collects the Secret values of a whole cluster. Each process caches them, from the first read-only visitor on."""
+"""Collects the Secret values of a whole cluster, for the filter. Each process caches them from the first use on."""
 
-import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator
+from itertools import chain
 from threading import Lock
-from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
 import orjson
 from django.db.models import Q
 
+from core.analysis.readmodel.history import ROOT
 from core.journal.actors import SENT_BY_PERSON
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.kubernetes.kubelet.redaction import secret_variables
-from core.lib.apimachinery.validation.configuration import TOKEN_TYPE
 from core.lib.confidential import ConfidentialValues, Value, names_in_object, values_in_entry, values_in_object
 from core.lib.confidential.names import words_of
-from core.lib.kube import bootstraptokens
-from core.lib.kube.masking import LENGTH_MIN, LONG_MIN, forms_of, is_distinctive, values_of
+from core.lib.confidential.secrets import GENERATED_TYPES, PUBLIC_KEYS
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.resources import CHATTER
-from core.lib.kube.secret_values import WORD, all_containers, secret_names
-from core.models import Revision
+from core.lib.kube.secret_uses import all_containers, secret_names
+from core.models import ClusterObject, Revision
 from core.models.paging import paged
 from core.models.secret_attempts import attempts_in
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.nodes.disks import Disks
-
-PUBLIC_KEYS = re.compile(r"namespace|token-id|expiration|description|auth-extra-groups|usage-bootstrap-\w+")
-GENERATED_TYPES = (TOKEN_TYPE, bootstraptokens.TYPE)
-SPLIT_MAX = 16_384  # characters; a longer value, such as a Helm release, is masked only as a whole or by line
-
-
-class Values(NamedTuple):
-    """What to mask. A manifest keeps plain words, because a mask there would give the value away."""
-
-    in_text: frozenset[str] = frozenset()
-    in_manifests: frozenset[str] = frozenset()
-    by_end: Mapping[str, Sequence[str]] = {}  # by their first and by their last characters
-
-    def candidates(self, text: str, is_manifest: bool) -> frozenset[str]:
-        """Return the values that a text can have. A large Secret has thousands of lines."""
-        values = self.in_manifests if is_manifest else self.in_text
-        if len(values) <= len(text):
-            return values
-        ends = {text[start : start + LENGTH_MIN] for start in range(len(text))}
-        return values.intersection(value for end in ends for value in self.by_end.get(end, ()))
-
-    def without_names(self, keys: Iterable[str]) -> "Values":
-        """Remove the words in the names of objects, which every page shows. `keys` are those in etcd."""
-        names = [key.rpartition("/")[2] for key in keys]
-        words = {word for name in names for word in (name, *name.split("-"))}
-        if self.in_text.isdisjoint(words):
-            return self
-        return Values(self.in_text - words, self.in_manifests - words, self.by_end)
-
-
-class _Known:
-    def __init__(self) -> None:
-        self.lock = Lock()
-        self.secrets_version: object = object()
-        self.revision = 0  # up to which the names of objects were removed from the values
-        self.values = Values()
-
-
-_known: WeakKeyDictionary[WatchCache, _Known] = WeakKeyDictionary()
-
-
-def known_values(cluster_id: int, cache: WatchCache) -> Values:
-    """Return the values in stored Secrets and in the variables of containers, except the names of objects."""
-    known = _known.setdefault(cache, _Known())
-    with known.lock:
-        with cache.lock:
-            version, revision = cache.versions.get("secrets"), cache.revision
-        if version != known.secrets_version:
-            known.values = _collect(cluster_id, cache)
-            known.secrets_version, known.revision = version, 0
-        if known.values.in_text and revision > known.revision:
-            known.values = known.values.without_names(_keys_after(cluster_id, known.revision))
-            known.revision = revision
-        return known.values
 
 
 class _Collected:
@@ -88,6 +32,7 @@ class _Collected:
     def __init__(self) -> None:
         self.lock = Lock()
         self.secrets_version: object = object()
+        self.loaded_at = 0
         self.secrets_revision = 0
         self.names_revision = 0
         self.last_attempt = 0
@@ -104,7 +49,9 @@ def confidential_values(cluster_id: int) -> ConfidentialValues:
     known = _collected.setdefault(cache, _Collected())
     with known.lock:
         with cache.lock:
-            version, revision = cache.versions.get("secrets"), cache.revision
+            version, revision, loaded_at = cache.versions.get("secrets"), cache.revision, cache.loaded_at
+        if loaded_at != known.loaded_at:  # a reset can bring back older revisions
+            known.loaded_at, known.secrets_revision, known.names_revision = loaded_at, 0, 0
         values = known.values
         if version != known.secrets_version:
             new = {
@@ -131,11 +78,16 @@ def _secrets_after(cluster_id: int, revision: int) -> Iterator[Obj]:
 
 
 def _names_after(cluster_id: int, revision: int) -> set[str]:
-    """Return the names of all objects, and the public words of what people wrote."""
-    names = {word for key in _keys_after(cluster_id, revision) for word in words_of(key.removeprefix("/registry/"))}
-    rows = Revision.objects.filter(Q(version=1) | SENT_BY_PERSON, cluster_id=cluster_id, revision__gt=revision)
-    rows = rows.filter(value__isnull=False).exclude(resource__in={*CHATTER, "secrets"})
-    for (value,) in paged(rows, "pk", ["value"], 100):
+    """Return the names in new objects and in what people wrote. The history can have lost older ones."""
+    rows = Revision.objects.filter(cluster_id=cluster_id, revision__gt=revision).exclude(resource__in=CHATTER)
+    written = paged(rows.filter(Q(version=1) | SENT_BY_PERSON, value__isnull=False), "pk", ["value"], 100)
+    names: set[str] = set()
+    if not revision:
+        keys = rows.order_by().values_list("key", flat=True).distinct()
+        names.update(*(words_of(key.removeprefix(ROOT)) for key in keys))
+        stored = ClusterObject.objects.filter(cluster_id=cluster_id).exclude(resource__in=CHATTER)
+        written = chain(written, paged(stored, "pk", ["value"], 100))
+    for (value,) in written:
         names |= names_in_object(orjson.loads(value))
     return names
 
@@ -151,44 +103,12 @@ def _in_containers(cluster_id: int, cache: WatchCache) -> Iterator[Value]:
 
 def stored_secrets(cluster_id: int) -> Iterator[Obj]:
     """Yield each stored version of each Secret, without its public keys."""
-    rows = Revision.objects.filter(cluster_id=cluster_id, resource="secrets", value__isnull=False)
-    for (value,) in paged(rows, "pk", ["value"], 20):
-        yield without_public_keys(orjson.loads(value))
-
-
-def without_public_keys(secret: Obj) -> Obj:
-    """Remove the keys that only describe a generated token."""
-    data = secret.get("data") or {}
-    if secret.get("type") in GENERATED_TYPES:
-        data = {key: each for key, each in data.items() if not PUBLIC_KEYS.fullmatch(key)}
-    return secret | {"data": data}
-
-
-def _collect(cluster_id: int, cache: WatchCache) -> Values:
-    values = {value for secret in stored_secrets(cluster_id) for value in values_of(secret)}
-    disks = Disks(cluster_id)
-    for pod in cache.all("pods"):
-        if node_of(pod) and secret_names(pod):
-            values.update(text for _, text in _named_variables(pod, disks, cache))
-    return indexed(values)
-
-
-def indexed(values: Iterable[str]) -> Values:
-    """Return the forms of the values, ready for a search."""
-    forms: set[str] = set()
-    parts: set[str] = set()  # a request can have one word of a configuration file
-    for value in values:
-        if len(value) > SPLIT_MAX:
-            forms.update(line for line in map(str.strip, value.splitlines()) if len(line) >= LONG_MIN)
-        else:
-            forms.update(form for form in forms_of(value) if len(form) >= LENGTH_MIN)
-            parts.update(WORD.findall(value))
-    in_text = frozenset(forms.union(filter(is_distinctive, parts)))
-    by_end: dict[str, list[str]] = {}
-    for value in in_text:
-        for end in (value[:LENGTH_MIN], value[-LENGTH_MIN:]):
-            by_end.setdefault(end, []).append(value)
-    return Values(in_text, frozenset(filter(is_distinctive, forms)), by_end)
+    for secret in _secrets_after(cluster_id, 0):
+        data = secret.get("data") or {}
+        is_generated = secret.get("type") in GENERATED_TYPES
+        yield secret | {
+            "data": {key: each for key, each in data.items() if not (is_generated and PUBLIC_KEYS.fullmatch(key))}
+        }
 
 
 def _named_variables(pod: Obj, disks: Disks, cache: WatchCache) -> Iterator[tuple[str, str]]:
@@ -197,8 +117,3 @@ def _named_variables(pod: Obj, disks: Disks, cache: WatchCache) -> Iterator[tupl
         spec = specs.get(record.name, {})
         names = secret_variables(record.config, spec, lambda kind, name: cache.get(kind, key.namespace, name))
         yield from ((name, record.config.env.get(name, "")) for name in names)
-
-
-def _keys_after(cluster_id: int, revision: int) -> Iterable[str]:
-    rows = Revision.objects.filter(cluster_id=cluster_id, revision__gt=revision).exclude(resource__in=CHATTER)
-    return rows.order_by().values_list("key", flat=True).distinct()

@@ -9,9 +9,9 @@ from core.kubernetes.proxy.iptables import rules_of, table_text
 from core.kubernetes.proxy.services import service_ports
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Rules, Sandbox
+from core.lib.confidential import MASK
 from core.lib.impairments import Links
 from core.lib.kube.failed_calls import Cause
-from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import containers_of, is_finished, node_of
 from core.linux.kernel.interfaces import TCP

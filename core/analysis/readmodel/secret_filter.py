@@ -4,18 +4,17 @@ A notice replaces the text that a container wrote, if its Pod uses a Secret. Sec
 """
 
 import re
-from base64 import b64encode
-from collections.abc import Callable, Iterable
 from dataclasses import fields, is_dataclass, replace
-from functools import cached_property, partial
+from functools import cached_property
 from math import inf
 from typing import Any, TypeVar, cast
 
 import orjson
 from django.db.models import Max
 
+from core.analysis.readmodel.aliases import Aliases, aliases_for
 from core.analysis.readmodel.history import ROOT, path_of
-from core.analysis.readmodel.known_secrets import Values, indexed, known_values, without_public_keys
+from core.analysis.readmodel.known_secrets import confidential_values
 from core.journal.events import CallTyped, FailuresCounted, Reported, RequestAnswered, RequestSampled
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.kubernetes.kubelet.inspection import Inspection
@@ -23,14 +22,14 @@ from core.kubernetes.kubelet.pod.rules.restart import HOOK_ERROR, RUN_ERROR
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Container
 from core.kubernetes.runtime.volume_mounts import PROJECTIONS, SERVICE_ACCOUNT
+from core.lib.confidential import MASK, ConfidentialValues, values_in_text
 from core.lib.kube import unreadable
 from core.lib.kube.events import about, happened_at
 from core.lib.kube.failed_calls import CONNECTIONS, Cause, FailedCall
-from core.lib.kube.masking import ENCODED_CREDENTIAL, MASK, masked, values_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import runtime_uid
 from core.lib.kube.resources import CHATTER
-from core.lib.kube.secret_values import secret_names
+from core.lib.kube.secret_uses import secret_names
 from core.lib.kube.server_reasons import ServerReason
 from core.lib.kube.stops import QUOTING
 from core.lib.kube.times import parse_timestamp
@@ -44,17 +43,12 @@ from core.simulator.engine.lifecycle.servers import server_of
 T = TypeVar("T")
 
 NOTICE = marked("[hidden in a read-only view, because the Pod uses a Secret]")
-SEARCH_MAX = 50_000_000  # values × characters; a text that needs a longer search is masked as a whole
-TEXT_FIELDS = frozenset({"message", "gist", "say", "why", "note", "detail", "error", "request"})
-MANIFEST_FIELDS = frozenset(
-    {"annotations", "data", "command", "args", "value", "values", "desired", "actual", "reason"}
-    | {"labels", "matchLabels", "selector", "nodeSelector", "path", "url"}
-    | {"parameters", "volumeAttributes", "mountOptions"}
+TEXT_FIELDS = frozenset(
+    {"message", "gist", "say", "why", "note", "detail", "error", "request", "reason"}
+    | {"annotations", "data", "command", "args", "value", "values", "desired", "actual"}
+    | {"labels", "matchLabels", "selector", "nodeSelector", "path", "url", "routes"}
 )
-"""The fields of objects and references that hold any text. Other fields hold the names and keywords that code reads."""
-COMPACT_FIELDS = frozenset({"selector", "routes", "word"})  # the same, for the objects in the feed
-CUSTOM_GROUP = re.compile(r"[^/.]+\.[^/]+(?<!\.k8s\.io)/")  # any field of its objects can hold text
-ENCODED_MASK = b64encode(MASK.encode()).decode()
+"""The fields that hold any text. Other fields can hold the names and keywords that code reads."""
 PROBE = re.compile(r".*? probe (?:failed|warning|errored[^:]*): ?|")
 BEFORE_OUTPUT = {
     "Unhealthy": PROBE,
@@ -74,7 +68,6 @@ class SecretFilter:
     def __init__(self, cluster_id: int) -> None:
         self._cluster_id = cluster_id
         self._pods: dict[str, list[Obj]] = {}
-        self._masked: dict[tuple[str, bool], str] = {}
 
     def output(self, pod: Obj, text: str) -> str:
         """Filter text that a container of the Pod wrote."""
@@ -83,6 +76,10 @@ class SecretFilter:
     def text(self, text: str) -> str:
         """Mask text that no container wrote."""
         return self._text(text)
+
+    def document(self, text: str) -> str:
+        """Mask a file or an answer, which can also have a Secret that never reached the cluster."""
+        return self._values.with_values(values_in_text(text)).mask(text) if self._knows_values else self._text(text)
 
     def output_of_any_pod(self, text: str) -> str:
         """Filter text that can quote any container of the cluster."""
@@ -94,23 +91,22 @@ class SecretFilter:
 
     def masked(self, value: T) -> T:
         """Mask the text in JSON, a named tuple or a dataclass."""
-        return cast("T", self._walk(value, None))
+        return cast("T", self._walk(value))
 
     def api_object(self, obj: Obj) -> Obj:
-        """Filter any version of an object. The caller hides the data of a Secret."""
+        """Filter any version of an object. The caller hides the data of a Secret, and `aliases` hides names."""
         kind = obj.get("kind") if "/" not in obj.get("apiVersion", "") else None
-        if kind == "Secret":
-            return obj | {"metadata": self.masked(obj.get("metadata", {}))}
         if kind == "Pod" and "status" in obj and _may_use_secret(obj):
             obj = obj | {"status": _without_output(obj["status"])}
         elif kind == "Event" and about(obj).get("kind") == "Pod" and obj.get("message"):
             message = self._event_message(about(obj), happened_at(obj), obj.get("reason", ""), obj["message"])
             obj = obj | {"message": message}
-        elif kind == "ConfigMap" and obj.get("binaryData"):
-            obj = obj | {"binaryData": {key: self._base64(data) for key, data in obj["binaryData"].items()}}
-        elif CUSTOM_GROUP.match(obj.get("apiVersion", "")):
-            obj = self._with_masked(obj, obj.keys() - {"apiVersion", "kind", "metadata"})
-        return self.masked(obj)
+        return self._values.mask_beside_names(obj) if self._knows_values else self.masked(obj)
+
+    @cached_property
+    def aliases(self) -> Aliases:
+        """Replaces the values in names. Apply it to a finished response, because code looks objects up by name."""
+        return aliases_for(self._values.in_names if self._knows_values else frozenset())
 
     def journal_event(self, event: Any) -> Any:
         """Filter a journal event."""
@@ -125,12 +121,12 @@ class SecretFilter:
 
     def feed_message(self, message: dict[str, Any]) -> dict[str, Any]:
         """Filter a snapshot or a batch."""
-        objects, shown = message["objects"], partial(self._with_masked, names=COMPACT_FIELDS)
-        if isinstance(objects, dict):
-            objects = {resource: shown(columns) for resource, columns in objects.items()}
-        else:
-            objects = [[resource, key, state and shown(state), *rest] for resource, key, state, *rest in objects]
-        return message | {"objects": objects, "journal": list(map(self._feed_entry, message["journal"]))}
+        shown = {
+            "objects": self._columns(message["objects"]),
+            "journal": list(map(self._feed_entry, message["journal"])),
+        }
+        rest = {name: self._columns(part) for name, part in message.items() if name not in shown}
+        return self.aliases.in_json(message | rest | shown)
 
     def disk(self, disk: Disk) -> Disk:
         """Filter the logs, termination messages, and the output of probes and hooks on a node's disk."""
@@ -152,7 +148,7 @@ class SecretFilter:
                 mounts.append(mount._replace(files=files))
             else:
                 mounts.append(mount)
-        config, calls = self._walk((found.config, found.calls), partial(self._text, is_manifest=True))
+        config, calls = self._walk((found.config, found.calls), is_text=True)
         return replace(found, mounts=tuple(mounts), config=config, calls=calls)
 
     @cached_property
@@ -165,8 +161,8 @@ class SecretFilter:
         return any(_may_use_secret(orjson.loads(value)) for (value,) in paged(rows, "pk", ["value"]))
 
     @cached_property
-    def _values(self) -> Values:
-        return known_values(self._cluster_id, self._cache)
+    def _values(self) -> ConfidentialValues:
+        return confidential_values(self._cluster_id)
 
     @cached_property
     def _knows_values(self) -> bool:
@@ -177,45 +173,47 @@ class SecretFilter:
             unreadable.report(error, "Secrets")
             return False
 
-    def _text(self, text: str, is_manifest: bool = False) -> str:
-        if (text, is_manifest) not in self._masked:
-            if not self._knows_values:
-                return text and MASK
-            values = self._values.candidates(text, is_manifest)
-            if len(values) * len(text) > SEARCH_MAX:
-                return MASK
-            self._masked[text, is_manifest] = masked(ENCODED_CREDENTIAL.sub(MASK, text), values, public=[tr(NOTICE)])
-        return self._masked[text, is_manifest]
+    def _text(self, text: str, key: str = "") -> str:
+        if not self._knows_values:
+            return text and MASK
+        notice = tr(NOTICE)  # anyone could fill a gap in it
+        return notice.join(self._values.mask(part, key) for part in text.split(notice))
 
-    def _base64(self, data: str) -> str:
-        """The result stays valid, because panels decode it."""
-        return data if not data or self._text(data, is_manifest=True) == data else ENCODED_MASK
+    def _string(self, text: str, field: str, is_text: bool) -> str:
+        if not self._knows_values:
+            return text and MASK if is_text else text
+        if not self._values.find(text, field):
+            return text
+        return self._text(text, field) if is_text or " " in text else self._values.mask_field(text, field)
 
-    def _with_masked(self, obj: Obj, names: Iterable[str]) -> Obj:
-        mask = partial(self._text, is_manifest=True)
-        return obj | {name: self._walk(obj[name], mask) for name in names if name in obj}
+    def _columns(self, value: Any) -> Any:
+        """The feed has thousands of strings, and mostly none with a value."""
+        return value if self._knows_values and self._values.is_clean(value) else self._walk(value)
 
     def _output(self, has_secret: bool, text: str) -> str:
         return tr(NOTICE) if text and has_secret else self._text(text)
 
-    def _walk(self, value: Any, mask: Callable[[str], str] | None, field: str = "") -> Any:
-        if mask is None and (field in TEXT_FIELDS or field in MANIFEST_FIELDS):
-            mask = partial(self._text, is_manifest=field in MANIFEST_FIELDS)
+    def _walk(self, value: Any, field: str = "", is_text: bool = False) -> Any:
+        is_text = is_text or field in TEXT_FIELDS
         if isinstance(value, str):
-            if mask is None or mask(value) == value:
+            shown = self._string(value, field, is_text)
+            if shown == value:
                 return value
-            return value.format(**self._walk(value.values, mask)) if isinstance(value, Phrase) else mask(value)
-        if field == "managedFields":
-            return value
+            return value.format(**self._walk(value.values, is_text=True)) if isinstance(value, Phrase) else shown
         if isinstance(value, dict):
-            return {name: self._walk(part, mask, name) for name, part in value.items()}
+            return {self._key(name): self._walk(part, name, is_text) for name, part in value.items()}
         if hasattr(value, "_asdict"):
-            return value._replace(**self._walk(value._asdict(), mask))
+            return value._replace(**{name: self._walk(part, name, is_text) for name, part in value._asdict().items()})
         if isinstance(value, list | tuple):
-            return type(value)(self._walk(item, mask) for item in value)
+            return type(value)(self._walk(item, field, is_text) for item in value)
         if is_dataclass(value) and not isinstance(value, type):
-            return replace(value, **self._walk({each.name: getattr(value, each.name) for each in fields(value)}, mask))
+            names = (each.name for each in fields(value))
+            return replace(value, **{name: self._walk(getattr(value, name), name, is_text) for name in names})
         return value
+
+    def _key(self, name: Any) -> Any:
+        """A plain word is the name of a field."""
+        return self._string(name, "", False) if isinstance(name, str) and not name.isalpha() else name
 
     def _event_message(self, pod: Obj, time: float, reason: str, message: str) -> str:
         start = BEFORE_OUTPUT[reason].match(message) if reason in BEFORE_OUTPUT else None
@@ -236,7 +234,7 @@ class SecretFilter:
     def _request_fields(self, request: dict[str, Any]) -> dict[str, Any]:
         """A container can put any text into these parts of an API request."""
         names = (name for name in ("resource", "subresource", "namespace", "name", "client") if request.get(name))
-        return {name: self._text(request[name], is_manifest=name.endswith("resource")) for name in names}
+        return {name: self._string(request[name], name, is_text=name == "client") for name in names}
 
     def _failed_call(self, call: FailedCall) -> FailedCall:
         call = call.with_reason(ServerReason(call.reason))  # the rest can quote either Pod's configuration
@@ -301,10 +299,8 @@ class CheckpointFilter(SecretFilter):
         return not self._rows or any(map(_may_use_secret, self._objects("resource", "pods")))
 
     @cached_property
-    def _values(self) -> Values:
-        secrets = map(without_public_keys, self._objects("resource", "secrets"))
-        values = indexed({value for secret in secrets for value in values_of(secret)})
-        return values.without_names(row["key"] for row in self._rows)
+    def _values(self) -> ConfidentialValues:
+        return ConfidentialValues.of(orjson.loads(row["value"]) for row in self._rows)
 
     def _stored_pods(self, path: str) -> list[Obj]:
         return self._objects("key", path)

@@ -15,12 +15,12 @@ from core.analysis.references.model import Field, Kind, Reference, State
 from core.journal.events import FailuresCounted
 from core.journal.recovery import HISTORY
 from core.journal.traffic import WINDOW, failed_percent, is_failing
+from core.lib.confidential import MASK
 from core.lib.kube.failed_calls import CONNECTIONS, Cause, FailedCall
 from core.lib.kube.ingresses import INGRESSES
-from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, annotations_of, key_of
 from core.lib.kube.pods import is_finished, workload_of
-from core.lib.kube.secret_values import secret_names
+from core.lib.kube.secret_uses import secret_names
 from core.lib.kube.services import selects
 from core.lib.kube.users import users_of
 from core.lib.language import Phrase, phrase

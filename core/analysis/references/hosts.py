@@ -10,8 +10,8 @@ from core.analysis.references.model import Field, Kind, Path, Reference, State
 from core.analysis.references.names import CONFIGMAPS, SECRETS
 from core.kubernetes.kubelet.environment import source_values
 from core.kubernetes.kubelet.pod.projected import projected_volumes, sources_of
+from core.lib.confidential.secrets import WORD
 from core.lib.kube.objects import Key, Obj, key_of, labels_of
-from core.lib.kube.secret_values import WORD
 from core.lib.kube.services import selects_labels
 from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import phrase

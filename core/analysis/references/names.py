@@ -3,7 +3,7 @@
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.lib.kube.ingresses import service_backends
 from core.lib.kube.objects import Obj
-from core.lib.kube.secret_values import config_sources
+from core.lib.kube.secret_uses import config_sources
 from core.lib.kube.storage import CLAIMS, claims_of
 
 CONFIGMAPS, SECRETS = "configmaps", "secrets"

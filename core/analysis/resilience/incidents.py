@@ -10,12 +10,12 @@ from core.analysis.incidents.grouping import incidents, is_noticed_first
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.resilience.manifests.model import Document
-from core.analysis.resilience.redaction import HIDDEN
+from core.analysis.resilience.masks import HIDDEN
 from core.analysis.resilience.results import Assumption, Incident
 from core.analysis.why.chains import chain_of
 from core.analysis.why.mismatches import path_text
 from core.journal.traffic import counted_between
-from core.lib.kube.masking import MASK
+from core.lib.confidential import MASK
 from core.lib.kube.requests import ADMIN
 from core.lib.kube.resources import REGISTRY
 from core.lib.language import ENGLISH, LANGUAGES, noted, retold, speaking

@@ -12,10 +12,10 @@ from core.analysis.incidents.grouping import incidents
 from core.analysis.resilience.baseline import Baseline
 from core.analysis.resilience.incidents import note_at
 from core.analysis.resilience.manifests import Document, Manifests
+from core.analysis.resilience.masks import HIDDEN
 from core.analysis.resilience.measuring.copies import temporary_copy
-from core.analysis.resilience.redaction import HIDDEN
 from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options, StartFix
-from core.lib.kube.masking import MASK
+from core.lib.confidential import MASK
 from core.lib.language import noted
 
 NAMED_ITEM = re.compile(r"\[(?!\d+\])")

@@ -44,7 +44,7 @@ from core.kubernetes.runtime.tasks import observe
 from core.kubernetes.runtime.volume_mounts import DISK
 from core.lib.kube.pods import node_of
 from core.lib.kube.quantities import parse
-from core.lib.kube.secret_values import secret_names
+from core.lib.kube.secret_uses import secret_names
 from core.lib.language import marked, tr
 from core.linux.kernel.errors import SystemCallError
 from core.linux.kernel.filesystem import FileSystem

@@ -11,10 +11,10 @@ from core.analysis.why.answer import Clause, fails
 from core.analysis.why.policies import blocked, peer_of
 from core.analysis.why.view import View
 from core.journal.events import EdgeCount, Outcome
+from core.lib.confidential import MASK
 from core.lib.impairments import Links
 from core.lib.impairments.links import combined
 from core.lib.kube.failed_calls import FailedCall
-from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready, node_of
 from core.lib.kube.rates import parse_rate, rate_at

@@ -5,9 +5,10 @@ from collections.abc import Iterable, Iterator
 
 from core.lib.confidential.spans import Span
 from core.lib.confidential.texts import is_about_secret
-from core.lib.confidential.words import PASSWORD_KEY, Value, is_distinctive, is_setting
+from core.lib.confidential.words import PASSWORD_KEY, Value, is_distinctive, is_setting, is_telling
 
 CONTEXT_MAX = 200  # characters before a value
+SCAN_MAX = 100  # values; with more, the patterns are quicker than a search for each
 WORD = r"[\w.-]++"
 ASSIGNMENT = re.compile(rf"""(?<![\w.-])(?=({WORD})[\\"']*+(=|: *+)[\\"']*+([^\s\\"',;&|}})]++))""")
 VARIABLE = re.compile(rf"""name"?: *"?({WORD})"?,?\s+"?value"?: *["']?([^\s"',}}]++)""")
@@ -21,7 +22,8 @@ LISTED_ARGUMENT = re.compile(  # in a manifest's `args`, as YAML or JSON
 )
 PRINTED = re.compile(r"""\b(?:echo|printf) (?:-n |["']?%s["']? )?["']?([^\s"']++)["']? *[|>]""")
 REFERENCE_KEY = re.compile(r"(?i)^-*(?:key|secret)$|name$|ref$|file$|topologykey")
-BEFORE_SYNTAX = re.compile(r"""(?:(?:^|[\s"'\[])--|\bimage["']?[=:] *["']?[\w./-]*)$""")
+BEFORE_FLAG = re.compile(r"""(?:^|[\s"'\[])--$""")
+BEFORE_IMAGE = re.compile(r"""\bimage["']?[=:] *["']?[\w./-]*$""")
 SCHEME_END = re.compile(r"[a-z+]*://")
 
 
@@ -36,7 +38,7 @@ class PublicValues:
 
     def spans(self, text: str, key: str = "") -> Iterator[Span]:
         """Yield the occurrences after a key or a flag. `key` is that of the whole text, if it has one."""
-        if not self._keys:
+        if len(self._keys) <= SCAN_MAX and not any(each in text for each in self._keys):
             return
         if key and self._is_password(key, text):
             yield Span(0, len(text), text)
@@ -67,8 +69,9 @@ class PublicValues:
 
 
 def is_syntax(text: str, span: Span) -> bool:
-    """Return whether a plain word is a URL's scheme, a flag or a part of an image's name here."""
+    """Return whether a plain word is a URL's scheme, a flag or a short word of an image's name here."""
     if is_distinctive(span.value):
         return False
     before = text[max(0, span.start - CONTEXT_MAX) : span.start]
-    return bool(SCHEME_END.match(text, span.end) or BEFORE_SYNTAX.search(before))
+    is_image = not is_telling(span.value) and BEFORE_IMAGE.search(before)
+    return bool(is_image or SCHEME_END.match(text, span.end) or BEFORE_FLAG.search(before))

@@ -16,9 +16,9 @@ from core.lib.confidential.spans import Placeholder, Span, substituted
 
 CACHED_MAX = 200  # characters of a run
 DIGIT = "[A-Za-z0-9+/_-]"
-READABLE = re.compile(
-    rb"(?:[\t\n\r -~]|[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}){4,}"
-)
+CHARACTER = rb"[\t\n\r -~]|[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}"
+READABLE = re.compile(rb"(?:%b){4,}" % CHARACTER)
+READABLE_IN_LONG_RUN = re.compile(rb"(?:%b){6,}" % CHARACTER)  # compressed data has many shorter stretches
 FILLER = re.compile(r"[\s:=]")
 STANDARD = str.maketrans("-_", "+/")
 URL_SAFE = str.maketrans("+/", "-_")
@@ -91,10 +91,11 @@ def _stretches(name: str, run: str) -> tuple[Stretch, ...]:
     digits = FILLER.sub("", run)
     is_dense = run.startswith(digits)
     positions = range(len(digits)) if is_dense else [index for index, each in enumerate(run) if not FILLER.match(each)]
+    readable = READABLE if len(run) <= CACHED_MAX else READABLE_IN_LONG_RUN
     stretches = []
     for shift in range(encoding.digits):
         data = encoding.decode(digits[shift:])
-        for found in READABLE.finditer(data):
+        for found in readable.finditer(data):
             first, last = found.start() // encoding.size, -(-found.end() // encoding.size)  # groups
             start, end = shift + first * encoding.digits, shift + last * encoding.digits
             before, after = data[first * encoding.size : found.start()], data[found.end() : last * encoding.size]

@@ -58,18 +58,18 @@ def _with_backslashes(text: str) -> str:
 
 ESCAPINGS = (
     Escaping("percent", "%", re.compile(PERCENT), unquote_plus, partial(quote, safe="")),
-    Escaping("form", "+", re.compile(rf"\+|{PERCENT}"), unquote_plus, quote_plus),
     Escaping("backslash", "\\", re.compile(BACKSLASH), _without_backslash, _with_backslashes),
     Escaping("html", "&", re.compile(r"&#?\w{1,8};"), html.unescape, html.escape),
     Escaping("quotes", "'", re.compile(r"""'"'"'|'\\''|''"""), lambda escape: "'", str),
 )
+FORM = Escaping("form", "+", re.compile(rf"\+|{PERCENT}"), unquote_plus, quote_plus)
 WHITESPACE = Escaping("folded", "\n", re.compile(r"\s{2,}|\n"), lambda escape: " ", str)
 """YAML indents the lines of a value, and folds a long line at its spaces."""
 
 
-def escaped_spans(text: str, search: Search) -> Iterator[Span]:
-    """Yield what `search` finds in each line that has escapes, once it is unescaped."""
-    for escaping in ESCAPINGS:
+def escaped_spans(text: str, search: Search, *, has_spaces: bool) -> Iterator[Span]:
+    """Yield what `search` finds in each line that has escapes, once it is unescaped. `has_spaces` is of the values."""
+    for escaping in (*ESCAPINGS, FORM) if has_spaces else ESCAPINGS:
         position = text.find(escaping.sign)
         while position >= 0:
             start, end = _line_around(text, position)

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import cached_property
 
 from core.lib.confidential.spans import Placeholder, Span
-from core.lib.confidential.words import LENGTH_MIN, LONG_MIN, Value, is_distinctive, is_setting
+from core.lib.confidential.words import LENGTH_MIN, LONG_MIN, Value, is_setting, is_telling
 
 SHORTENED_MAX = 4096  # characters that a shortened text keeps of a value
 CUTS = {"…": LENGTH_MIN, "...": LONG_MIN, "”": LONG_MIN}
@@ -61,8 +61,8 @@ class Index:
             self._add_encoded(text, "hex", bytes.hex)
             return
         spellings = [" ".join(text.split())]
-        if len(text) >= LONG_MIN or is_distinctive(text):
-            spellings += [text.lower(), text.upper()]  # as a host name, or in the name of a variable
+        if is_telling(text):
+            spellings.append(text.lower())  # as a host name
         for spelling in spellings:
             self._values.setdefault(spelling, text)
         if TOKEN.fullmatch(text) and not is_setting(value.key):
@@ -76,7 +76,7 @@ class Index:
                 self._encoders[spelling] = name, encode
 
     def _starts(self, text: str) -> Iterator[int]:
-        if len(self._lengths) > min(SCAN_MAX, 2 * len(text)):
+        if len(self._lengths) > min(SCAN_MAX, len(text)):
             lengths = self._lengths
             yield from [start for start in range(len(text)) if text[start : start + LENGTH_MIN] in lengths]
             return
@@ -137,7 +137,7 @@ class Index:
 
 def _stands_alone(text: str, start: int, spelling: str) -> bool:
     """A short word counts only as a whole, so that `info` does not damage "informer"."""
-    if len(spelling) >= LONG_MIN or is_distinctive(spelling):
+    if is_telling(spelling):
         return True
     return bool(WORD_START.match(text, start) and WORD_END.match(text, start + len(spelling)))
 

@@ -9,7 +9,7 @@ from typing import Any
 from urllib.parse import unquote
 
 from core.lib.confidential.spans import MASK
-from core.lib.confidential.words import LONG_MIN, PASSWORD_KEY, Value, is_distinctive
+from core.lib.confidential.words import LONG_MIN, PASSWORD_KEY, Value, is_setting, is_telling
 
 GENERATED_TYPES = ("kubernetes.io/service-account-token", "bootstrap.kubernetes.io/token")
 PUBLIC_KEYS = re.compile(r"namespace|ca\.crt|token-id|expiration|description|auth-extra-groups|usage-bootstrap-\w+")
@@ -21,6 +21,7 @@ URL_PATH = re.compile(r"""://[^\s/]*+(/[^\s"';]{9,}+)""")  # which a server logs
 PAIR = re.compile(r"""(?<![\w.-])([\w.-]++)["']? *+[:=] *+(?!//)("[^"\n]++"|'[^'\n]++'|[^\s"',;&]++)""")
 DIRECTIVE = re.compile(r"""(?i)(?<![\w.-])([\w.-]*(?:pass|password|secret|token|key)) +["']?([^\s"',;&=:]++)""")
 LINE = re.compile(r"""(?:export +|- +)?["']?([\w.-]++)["']? *(?:=|: ) *([^=\s].*)""")
+VARIABLE = re.compile(r"(?:export )?[A-Z][A-Z0-9_]*=[^=]")
 USER_AND_PASSWORD = re.compile(r"[\w.@-]++:(?!//|\d{1,5}$)(\S++)")
 WORD = re.compile(r"[\w-]++(?:\.[\w-]++)*")
 RANDOM_WORD = re.compile(r"(?=.*\d)(?=.*[A-Za-z]).{8,}")
@@ -61,7 +62,7 @@ def values_in_entry(key: str, text: str, depth: int = 0) -> set[Value]:
         return set()
     values = {Value(text, key)}
     if len(text) > SPLIT_MAX:
-        values.update(Value(line, key) for line in map(str.strip, text.splitlines()) if _is_telling(line))
+        values.update(Value(line, key) for line in map(str.strip, text.splitlines()) if _is_content(line))
     elif depth < DEPTH_MAX and not text.isalpha():
         for part in set(_parts(key, text)) - values:
             values |= values_in_entry(part.key, part.text, depth + 1)
@@ -83,8 +84,9 @@ def _parts(key: str, text: str) -> Iterator[Value]:
         decoded = b64decode(text, validate=True).decode()
         if len(decoded) >= LONG_MIN // 2 and decoded.strip().isprintable():
             yield Value(decoded, key)
-    if "\n" in text:
+    if "\n" in text or VARIABLE.match(text):
         yield from _lines(key, text)
+    if "\n" in text:
         return
     for password in URL_PASSWORD.findall(text):
         yield from (Value(password, "password"), Value(unquote(password), "password"))
@@ -93,25 +95,26 @@ def _parts(key: str, text: str) -> Iterator[Value]:
     yield from (Value(unquoted(value), name) for name, value in pairs if PASSWORD_KEY.search(name))
     if login := USER_AND_PASSWORD.fullmatch(text):
         yield Value(login[1], key)
-    yield from (Value(word, key) for word in WORD.findall(text) if RANDOM_WORD.match(word))
+    yield from (Value(word, "name") for word in WORD.findall(text) if RANDOM_WORD.match(word) and word != text)
 
 
 def _lines(key: str, text: str) -> Iterator[Value]:
     for line in map(str.strip, text.splitlines()):
         if found := LINE.fullmatch(line):
             yield from _settings([(found[1], unquoted(found[2])), (found[1], unquoted(found[2].partition(" #")[0]))])
-        elif _is_telling(line):
+        elif _is_content(line):
             yield Value(line, key)
 
 
 def _settings(pairs: list[tuple[str, str]]) -> Iterator[Value]:
     """A configuration file also has values such as `true` and `info`, which say nothing."""
     for key, text in pairs:
-        if PASSWORD_KEY.search(key) or len(text) >= LONG_MIN or is_distinctive(text):
+        is_variable = key.isupper() and not is_setting(key)
+        if PASSWORD_KEY.search(key) or is_variable or is_telling(text):
             yield Value(text, key)
 
 
-def _is_telling(line: str) -> bool:
+def _is_content(line: str) -> bool:
     return len(line) >= LONG_MIN and not line.startswith("-----")
 
 

@@ -18,6 +18,7 @@ TOKENS = {
     "eyJhbGci": re.compile(r"(eyJhbGci[\w+/=.…-]*)"),  # a JSON Web Token
 }
 """Credentials that their form gives away, by a text that each one has. Group 1 is the credential."""
+ENCODED_TOKEN = re.compile("LS0tLS1CRUdJTi|ZXlKaGJHY2")  # how they begin in Base64
 
 NAME = r"(?:(?i:password|passwd|passphrase|token|(?:api|access|secret)[_-]?key|(?<![a-z])pass|_pwd|_secret)|SECRET)"
 WHOLE_NAME = rf"(?<![\w.-])(?<!-file[= ])[\w.-]*{NAME}"  # `--from-file=password=PATH` has no password
@@ -67,7 +68,7 @@ ASSIGNMENT = re.compile(r"""[\s-]*["']?([\w.-]+)["']?[:=] *(.*)""", re.DOTALL)
 def values_in_text(text: str) -> set[Value]:
     """Return what a text tries to write to a Secret or gives as a password, and the tokens in it."""
     values = {Value(span.value, "token") for span in token_spans(text)}
-    for variant in {text, _expanded(text)}:
+    for variant in {text, expanded(text, text)}:
         for document in variant.split("\n---"):
             if is_about_secret(document):
                 values.update(_in_document(document))
@@ -83,16 +84,21 @@ def token_spans(text: str) -> Iterator[Span]:
             yield from (Span(*found.span(1), found[1]) for found in pattern.finditer(text))
 
 
+def may_have_token(text: str) -> bool:
+    """Return whether a text can have a private key or a JSON Web Token, plain or in Base64."""
+    return any(sign in text for sign in TOKENS) or bool(ENCODED_TOKEN.search(text))
+
+
 def is_about_secret(text: str) -> bool:
     """Return whether a text has the manifest of a Secret, or a command that writes one."""
     return bool(SECRET_COMMAND.search(text) or SECRET_MANIFEST.search(text))
 
 
-def _expanded(text: str) -> str:
-    """Fill in the shell variables that the text itself sets."""
+def expanded(text: str, assignments: str) -> str:
+    """Return a text with the values of the shell variables that `assignments` sets."""
     if "$" not in text:
         return text
-    return Template(text).safe_substitute({name: _shell_word(word) for name, word in VARIABLE.findall(text)})
+    return Template(text).safe_substitute({name: _shell_word(word) for name, word in VARIABLE.findall(assignments)})
 
 
 def _passwords(text: str) -> Iterator[str]:

@@ -1,46 +1,48 @@
 """Finds confidential values in text and in objects, and masks or replaces them."""
 
 import re
-from base64 import b64decode, b64encode
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from copy import copy
 from functools import partial
-from typing import Any, Self, TypeVar, cast
+from hashlib import blake2b
+from typing import Any, Self, TypeVar
+
+import orjson
 
 from core.lib.confidential.contexts import PublicValues, is_syntax
 from core.lib.confidential.encodings import encoded_spans
 from core.lib.confidential.escapes import WHITESPACE, escaped_spans, unescaped_spans
 from core.lib.confidential.index import Index
-from core.lib.confidential.names import KEYWORD_FIELD, LABELS_FIELD, names_in_object
+from core.lib.confidential.names import names_in_object
+from core.lib.confidential.objects import Rewriter
 from core.lib.confidential.secrets import values_in_object
 from core.lib.confidential.spans import MASK, Placeholder, Span, disjoint, substituted
-from core.lib.confidential.texts import token_spans
-from core.lib.confidential.words import Value, is_distinctive, is_public
+from core.lib.confidential.texts import may_have_token, token_spans
+from core.lib.confidential.words import Value, is_public, is_telling
 
 T = TypeVar("T")
-Replacement = Callable[[str, Span], str]  # gets the whole text
 
 DEPTH_MAX = 3  # of encodings inside encodings
 CACHE_MAX = 2_000_000  # characters
 ENTRY_SIZE = 100  # what an entry of the cache costs beside its text, in characters
 SCHEME = re.compile(r"[a-z][a-z0-9+]*://")
-KEYWORD = re.compile(r"[A-Z][A-Za-z]*")
-CUSTOM_GROUP = re.compile(r"[^/.]+\.[^/]+(?<!\.k8s\.io)/")
-FREE_MAPS = re.compile(
-    rf"{LABELS_FIELD.pattern}|annotations|data|stringData|binaryData|parameters|volumeAttributes|f:.*"
-)
-"""The fields of built-in objects whose keys a user chooses."""
+NAME = re.compile(r"[\w.-]+", re.ASCII)
+STRING = re.compile(r'"([^"\\]*(?:\\.[^"\\]*)*)"')  # in JSON
+INDEXES_MAX = 3  # each one costs a search
+CLEAN_MAX = 50_000  # digests of objects
 
 
 class ConfidentialValues:
     """An immutable set of values. `public` has the names that the outlet shows anyway (`words.is_public`).
 
     Private keys and JSON Web Tokens are confidential even if they are not among the values.
+    `in_names` has the confidential parts of the public names, as they are spelled there.
     """
 
     def __init__(self, values: Iterable[Value | str] = (), public: Iterable[str] = ()) -> None:
         self.public = frozenset(public)
         self.values: frozenset[Value] = frozenset()
+        self.in_names: frozenset[str] = frozenset()
         self._public_values: frozenset[Value] = frozenset()
         self._indexes: tuple[Index, ...] = ()
         self._add(_as_values(values))
@@ -72,6 +74,7 @@ class ConfidentialValues:
             return type(self)(self.values, self.public | new)
         result = copy(self)
         result.public = self.public | new
+        result.in_names = self.in_names | _parts_of_names(new, self._indexes)
         return result
 
     def is_public(self, text: str) -> bool:
@@ -96,11 +99,43 @@ class ConfidentialValues:
 
     def mask_object(self, obj: T) -> T:
         """Return a copy of a Kubernetes object, or of other JSON, with masks in all its strings and keys."""
-        return _Rewriter(self, partial(_masked, MASK)).object(obj)
+        return Rewriter(self.find, partial(_masked, MASK)).object(obj)
+
+    def mask_beside_names(self, obj: T) -> T:
+        """Like `mask_object`, but leave `in_names` in the fields that identify an object, for the caller to replace.
+
+        An object without a value is returned itself.
+        """
+        digest = blake2b(orjson.dumps(obj), digest_size=16).digest()
+        if digest in self._clean:
+            return obj
+        shown = Rewriter(self.find, partial(_masked, MASK), self.in_names).object(obj)
+        if shown == obj:
+            self._remember_clean(digest)
+        return shown
+
+    def is_clean(self, data: Any) -> bool:
+        """Return whether no string or key of some JSON has a value. It is quicker than a mask, and remembers the result."""
+        text = orjson.dumps(data)
+        digest = blake2b(text, digest_size=16).digest()
+        if digest not in self._clean:
+            strings = {
+                each if "\\" not in each else orjson.loads(f'"{each}"') for each in STRING.findall(text.decode())
+            }
+            if any(map(self._search, strings)):
+                return False
+            self._remember_clean(digest)
+        return True
+
+    def mask_field(self, text: str, field: str) -> str:
+        """Mask a string that code can read, outside an object. A keyword stays, and so does `in_names`."""
+        if not self.find(text, field):
+            return text
+        return Rewriter(self.find, partial(_masked, MASK), self.in_names).field(text, field)
 
     def replace_in_object(self, obj: T, placeholder: Placeholder) -> T:
         """Return a copy of an object, with `replace` applied to all its strings and keys."""
-        return _Rewriter(self, lambda text, span: span.rewritten(placeholder)).object(obj)
+        return Rewriter(self.find, lambda text, span: span.rewritten(placeholder)).object(obj)
 
     def _add(self, values: frozenset[Value]) -> None:
         public = {value for value in values if is_public(value, self.public)}
@@ -111,8 +146,21 @@ class ConfidentialValues:
         self._in_context = PublicValues(self._public_values)
         if values:
             self._indexes += (Index(values - public, public),)
+            self.in_names |= _parts_of_names(self.public, self._indexes[-1:])
+        if len(self._indexes) > INDEXES_MAX:
+            later = self.values - self._first_values
+            self._indexes = (self._indexes[0], Index(later - self._public_values, later & self._public_values))
+        elif len(self._indexes) == 1:
+            self._first_values = self.values
+        self._has_spaces = any(index.has_spaces for index in self._indexes)
+        self._clean: set[bytes] = set()
         self._cache: dict[tuple[str, int], tuple[Span, ...]] = {}
         self._cache_size = 0
+
+    def _remember_clean(self, digest: bytes) -> None:
+        if len(self._clean) >= CLEAN_MAX:
+            self._clean.clear()
+        self._clean.add(digest)
 
     def _search(self, text: str, depth: int = 0) -> tuple[Span, ...]:
         spans = self._cache.get((text, depth))
@@ -125,87 +173,31 @@ class ConfidentialValues:
         return spans
 
     def _spans(self, text: str, depth: int) -> Iterator[Span]:
+        if not (self.values or may_have_token(text)):
+            return
         yield from self._literal_spans(text)
         yield from self._in_context.spans(text)
         yield from token_spans(text)
         if depth < DEPTH_MAX:
             search = partial(self._search, depth=depth + 1)
             yield from encoded_spans(text, search)
-            yield from escaped_spans(text, search)
-        if "\n" in text and any(index.has_spaces for index in self._indexes):
+            yield from escaped_spans(text, search, has_spaces=self._has_spaces)
+        if "\n" in text and self._has_spaces:
             yield from unescaped_spans(text, WHITESPACE, self._literal_spans)
 
     def _literal_spans(self, text: str) -> list[Span]:
         return [span for index in self._indexes for span in index.spans(text) if not is_syntax(text, span)]
 
 
-class _Rewriter:
-    """Rewrites the strings of an object. A plain word stays where it is a field's name, a keyword or an image."""
-
-    def __init__(self, values: ConfidentialValues, replacement: Replacement) -> None:
-        self._values = values
-        self._replacement = replacement
-        self._is_custom = False
-
-    def object(self, obj: T) -> T:
-        self._is_custom = isinstance(obj, dict) and bool(CUSTOM_GROUP.match(str(obj.get("apiVersion"))))
-        if isinstance(obj, dict) and obj.get("kind") == "Secret" and isinstance(obj.get("data"), dict):
-            return cast("T", self._walk(obj | {"data": None}, "") | {"data": self._walk(obj["data"], "binaryData")})
-        return cast("T", self._walk(obj, ""))
-
-    def _walk(self, value: Any, field: str) -> Any:
-        match value:
-            case str():
-                is_keyword = field == "image" or (KEYWORD.fullmatch(value) and KEYWORD_FIELD.fullmatch(field))
-                return self._text(value, field, keeps_words=bool(is_keyword))
-            case {"name": str(name), "value": str(text)}:
-                return self._map(value, field) | {"value": self._text(text, name)}
-            case dict():
-                return self._map(value, field)
-            case list() | tuple():
-                return [self._walk(item, field) for item in value]
-            case int() if is_distinctive(str(value)):
-                shown = self._text(str(value), field)
-                return value if shown == str(value) else shown
-        return value
-
-    def _map(self, entries: dict[Any, Any], field: str) -> dict[Any, Any]:
-        is_free = bool(FREE_MAPS.fullmatch(field))
-        has_own_keys = is_free or (self._is_custom and field not in ("", "metadata"))
-        result: dict[Any, Any] = {}
-        for key, value in entries.items():
-            shown = self._text(key, keeps_words=not has_own_keys) if isinstance(key, str) else key
-            while shown != key and (shown in result or shown in entries):  # two keys can get the same mask
-                shown += MASK[0]
-            if isinstance(value, str) and is_free:
-                result[shown] = self._base64(value, key) if field == "binaryData" else self._text(value, str(key))
-            else:
-                result[shown] = self._walk(value, str(key))
-        return result
-
-    def _text(self, text: str, key: str = "", *, keeps_words: bool = False) -> str:
-        spans = self._values.find(text, key)
-        if spans and keeps_words:
-            spans = tuple(span for span in spans if span.encodings or is_distinctive(span.value))
-        return substituted(text, spans, partial(self._replacement, text)) if spans else text
-
-    def _base64(self, stored: str, key: str) -> str:
-        """The result is valid Base64 again."""
-        try:
-            text = b64decode(stored, validate=True).decode(errors="surrogateescape")
-        except ValueError:
-            return self._text(stored, key)
-        shown = self._text(text, key)
-        if shown == text:  # the stored text can itself be a value, which happens to be valid Base64
-            shown = self._text(stored, key)
-            if shown == stored:
-                return stored
-        return b64encode(shown.encode(errors="surrogateescape")).decode()
-
-
 def _as_values(values: Iterable[Value | str]) -> frozenset[Value]:
     entries = (Value(each) if isinstance(each, str) else each for each in values)
     return frozenset(value for value in entries if value.text.strip())
+
+
+def _parts_of_names(names: Iterable[str], indexes: Iterable[Index]) -> set[str]:
+    text = "\n".join(names)
+    parts = {text[span.start : span.end] for index in indexes for span in index.spans(text) if not span.encodings}
+    return {part for part in parts if NAME.fullmatch(part) and is_telling(part)}
 
 
 def _masked(mask: str, text: str, span: Span) -> str:

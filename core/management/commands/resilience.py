@@ -13,6 +13,7 @@ from django.core.management.base import BaseCommand
 
 from core.analysis.resilience.advice.patches import DIFF, KUBECTL, KUSTOMIZE
 from core.analysis.resilience.analysis import analyze
+from core.analysis.resilience.baseline.model import Baseline
 from core.analysis.resilience.cli import arguments, files, text
 from core.analysis.resilience.manifests import BadInput, Manifests, read_paths
 from core.analysis.resilience.presentation import patches
@@ -90,14 +91,16 @@ class Command(BaseCommand):
                 for item in items:
                     if isinstance(item, Progress):
                         self.show_progress(item)
+                    elif isinstance(item, Baseline):
+                        redact = item.redact
                     elif isinstance(item, Row):
-                        self.show_row(item)
+                        self.show_row(redact.names(item))
         finally:
             self.erase_progress()
         if self.shown:
             self.stderr.write("\n")
         assert isinstance(item, Report)
-        return item
+        return redact.names(item)
 
     def write_files(self, report: Report, earlier: Report | None, page: Path | None, folder: Path | None) -> None:
         if page:

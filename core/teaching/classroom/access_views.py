@@ -22,6 +22,7 @@ from core.web.common.guards import drill_routes
 from core.web.common.guards.attempts import Tries
 from core.web.common.guards.middleware import is_allowed, refusal
 from core.web.common.security import HtmxHttpRequest, ViewFunction, embeddable
+from core.web.dashboard.hidden_names import with_aliases
 from core.web.dashboard.views.sharing import embedded_dashboard
 
 from_one_place = Tries(60, name="login-address")  # a class shares one address
@@ -97,7 +98,9 @@ def _as_viewer(
     before = get_script_prefix()
     set_script_prefix(prefix)  # so every link and every button on these pages leads to a page below this address
     try:
-        return _page(request, request.visitor, link.cluster.name, views)
+        return with_aliases(
+            request, link.cluster_id, lambda _: _page(request, request.visitor, link.cluster.name, views)
+        )
     finally:
         set_script_prefix(before)
 

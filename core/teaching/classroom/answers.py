@@ -13,7 +13,7 @@ from typing import Any
 from core.models import Assignment, AssignmentWork
 from core.teaching.classroom.assignments import lab_of
 from core.teaching.classroom.progress import Seat
-from core.teaching.classroom.submissions.read_only import filter_of_run
+from core.teaching.classroom.submissions.read_only import live_filter
 from core.teaching.labs.answer_types import Choice, Say
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.question import Question
@@ -128,7 +128,7 @@ def table(
         for step in lab.steps if lab else ():
             if run and (record := run.steps.get(step.id)):
                 if hides_secrets and isinstance(step, Write) and record["given"] is not None:
-                    mask = filter_of_run(run).text
+                    mask = live_filter(run.cluster_id).document
                     record = record | {"given": mask(record["given"]), "first": mask(_first(record))}
                 yield {
                     "student": work.name,

@@ -14,7 +14,7 @@ from core.models import ArchivedRun, Assignment, AssignmentWork, Course, LabRun
 from core.teaching.classroom import assignments, grade_changes
 from core.teaching.classroom.grades import Work, minutes_late
 from core.teaching.classroom.lookup import course_to_edit
-from core.teaching.classroom.submissions.read_only import filter_of_run
+from core.teaching.classroom.submissions.read_only import masked_answer
 from core.teaching.classroom.submissions.views import is_assistant
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.parsing.numbers import read_number
@@ -87,8 +87,7 @@ def _sheets(course: Course, *, hides_secrets: bool) -> Iterator[Sheet]:
 
 def _rows(work: AssignmentWork, run: LabRun | ArchivedRun, lab: Lab, *, hides_secrets: bool) -> list[Row]:
     answers = written_answers(run, lab)
-    show = filter_of_run(run).text if answers and hides_secrets else str
-    return [Row(work, run, answer, show(answer.text)) for answer in answers]
+    return [Row(work, run, each, masked_answer(run, each.step.id) if hides_secrets else each.text) for each in answers]
 
 
 def _runs(assignment: Assignment) -> Iterator[tuple[AssignmentWork, LabRun | ArchivedRun]]:

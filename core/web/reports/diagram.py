@@ -5,12 +5,13 @@ from collections.abc import Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
+from core.analysis.readmodel.aliases import aliases_for
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.resilience.baseline import Baseline
 from core.analysis.resilience.incidents import view_of
+from core.analysis.resilience.masks import Redactor
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.presentation import IMPACTS
-from core.analysis.resilience.redaction import Redactor
 from core.analysis.resilience.results import Finding, Impact
 from core.lib.kube.objects import Obj
 from core.lib.language import LANGUAGES, speaking, tr
@@ -30,7 +31,7 @@ def diagrams_of(baseline: Baseline, findings: Sequence[Finding]) -> dict[str, An
                 document = _without_fields(document_of(view, Query()))
                 _add_findings(document, view, findings, baseline.redact)
             documents[code] = asdict(document)
-    return documents
+    return aliases_for(baseline.redact.values.in_names).in_json(documents)
 
 
 def _without_fields(document: Document) -> Document:

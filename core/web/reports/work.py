@@ -6,11 +6,13 @@ from io import BytesIO
 
 from django.utils import translation
 
+from core.analysis.readmodel.secret_filter import CheckpointFilter
 from core.analysis.resilience import injection
 from core.analysis.resilience.analysis import analyze
 from core.analysis.resilience.baseline import Baseline
 from core.analysis.resilience.manifests import BadInput, read_files
-from core.analysis.resilience.results import Experiment, Options, Report
+from core.analysis.resilience.masks import rewritten
+from core.analysis.resilience.results import Experiment, Options, Report, Row
 from core.lib.language import speaking
 from core.models import Cluster
 from core.simulator.engine.history import clusterfile
@@ -39,14 +41,16 @@ def report(source: dict[str, bytes] | Checkpoint, options: Options, workers: int
                 continue
             if isinstance(result, Report) and result.rows:
                 yield diagrams_of(baseline, result.findings or ())
-            yield result
+            yield baseline.redact.names(result) if isinstance(result, Row | Report) else result
     except BadInput as error:
         yield list(error.problems)
 
 
 def recording(stored: StoredBaseline, experiment: Experiment, language: str) -> Iterator[bytes]:
     """Repeat a row's experiment, and yield its recording."""
-    runner = injection.replay(_unpacked(stored), experiment)
+    checkpoint = _unpacked(stored)
+    experiment = rewritten(experiment, CheckpointFilter(checkpoint).aliases.resolved)
+    runner = injection.replay(checkpoint, experiment)
     start = runner.now() - experiment.seconds - LEAD_IN
     Cluster.objects.filter(pk=runner.cluster.pk).update(clock_base=runner.now(), paused=True)
     runner.cluster.refresh_from_db()

@@ -15,12 +15,12 @@ from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secret_filter import NOTICE, SecretFilter
 from core.kubernetes.apiserver.tables import table
 from core.kubernetes.scheduler.plugins.noderesources import NodeResourcesFit
+from core.lib.confidential import MASK, values_in_object
 from core.lib.kube import unreadable
-from core.lib.kube.masking import MASK, values_of
 from core.lib.kube.objects import controller_of, is_deleting
 from core.lib.kube.pods import held_by, node_of, workload_of
 from core.lib.kube.podsummary import summary
-from core.lib.kube.secret_values import secret_names
+from core.lib.kube.secret_uses import secret_names
 from core.linux.network.objects import SLICES
 from core.simulator.engine.creation import demo
 from core.web.dashboard.application.containers import pod_rows
@@ -214,7 +214,7 @@ def test_an_unreadable_pod_or_secret_lets_no_value_through(plant):
     world.create("secrets", {"metadata": {"name": "odd", "namespace": "default"}, "stringData": {"a": "hunter2-x9"}})
     plant(secret_names)
     assert SecretFilter(world.cluster.pk).output(world.get("pods", "default", "odd"), "hunter2-x9") == NOTICE
-    plant(values_of)
+    plant(values_in_object)
     assert SecretFilter(world.cluster.pk).text("the password is hunter2-x9") == MASK
     assert "hunter2" not in json.dumps(SecretFilter(world.cluster.pk).masked({"message": "hunter2-x9"}))
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.models import AssignmentWork, Cluster
+from core.models import AssignmentWork, Cluster, FrozenSubmission
 from core.simulator.engine.creation import clusters
 from core.teaching.classroom import roster
 from core.teaching.labs.loading.loader import read_lab
@@ -61,5 +61,7 @@ def test_an_assistant_grades_an_answer_without_its_secrets(home, settings):
     assert "It is •••" in assistant.get(url).text
     for path in ("", "results.csv", "results.json", run, f"{run}review/"):
         assert "planted" not in assistant.get(work.base + path, follow=True).text, path
+    FrozenSubmission.objects.update(cluster=None)  # no submission has the Secret
     clusters.delete(Cluster.objects.get())
     assert "It is •••" in assistant.get(url).text
+    assert "It is planted-1." in colleague.get(url).text

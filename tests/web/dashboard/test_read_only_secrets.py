@@ -273,6 +273,69 @@ def test_copies_of_a_value_in_manifests_are_masked():
     assert "a=•••x" in pages["snapshot.json"]
 
 
+NAMED = """
+{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: plantedhorse, user: postgres, protocol: http}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: app-plantedhorse, labels: {plantedhorse: plantedhorse}}
+spec:
+  containers:
+  - name: plantedhorse
+    image: nginx:1.27
+    workingDir: /plantedhorse
+    env:
+    - {name: URL, value: 'redis://default:plantedhorse@redis'}
+    - {name: HEX, value: 706c616e746564686f727365}
+    - {name: OTHER, value: 'http://postgres'}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: copy, namespace: kube-system}, data: {plantedhorse: OnBsYW50ZWRob3JzZQ==}}
+---
+apiVersion: v1
+kind: Event
+metadata: {name: own}
+involvedObject: {kind: Pod, name: app-plantedhorse, namespace: default}
+type: Warning
+reason: plantedhorse
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: copy}
+spec:
+  rules:
+  - host: plantedhorse.example
+    http: {paths: [{path: /plantedhorse, pathType: Exact, backend: {service: {name: copy, port: {number: 80}}}}]}
+"""
+
+
+def test_a_plain_password_is_hidden_in_names_keys_and_reasons():
+    world = World("demo", members=1, workers=1)
+    mark_watched(world.cluster)
+    hand.kubectl(world, "apply -f -", stdin=NAMED.encode())
+    world.run(20)
+    with in_virtual_time(world):
+        visitor = Visitor(world)
+        alias = re.search(r"app-hidden-\w+", visitor.get("snapshot.json"))[0]
+        paths = [f"inspect/{panel}/default/{alias}" for panel in ("object/pods", "pod", "versions/pods", "follow/pods")]
+        paths += ["inspect/object/configmaps/kube-system/copy", "inspect/object/events/default/own", "text/"]
+        paths += [
+            "snapshot.json",
+            "replay.json?at=0&step=10",
+            "outlook.json",
+            f"application.json?focus=pod/default/{alias}",
+        ]
+        pages = {path: visitor.get(path) for path in paths}
+        pages["recording"] = content_of(period_of(view_of(world).cluster, "", ""))
+    assert {path: found for path, page in pages.items() if (found := leaks(page))} == {}
+    manifest = pages[paths[0]]
+    assert [
+        text for text in ("redis://default:•••@redis", "http://postgres", "nginx:1.27") if text not in manifest
+    ] == []
+    assert "706c616e" not in manifest
+    assert "OnBsYW50" not in pages["inspect/object/configmaps/kube-system/copy"]
+    assert alias in str(pages["recording"])
+
+
 def test_any_field_of_a_custom_object_is_masked(world):
     obj = {"apiVersion": "example.com/v1", "kind": "Database", "metadata": {"name": "db"}, "spec": {"pw": "planted-1"}}
     assert SecretFilter(view_of(world).cluster.pk).api_object(obj) == obj | {"spec": {"pw": "•••"}}

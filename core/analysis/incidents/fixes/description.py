@@ -15,7 +15,7 @@ from core.analysis.incidents.fixes.verification import Outcome, Result
 from core.analysis.references.stores import loses_data, store_of
 from core.analysis.why.answer import Clause, Verdict
 from core.analysis.why.formatting import short_list
-from core.lib.kube.masking import MASK
+from core.lib.confidential import MASK
 from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import marked, tr

@@ -18,7 +18,7 @@ from core.lib.kube.objects import Obj, clone, controller_of, is_deleting, is_tru
 from core.lib.kube.pods import container_statuses, is_finished, is_mirror, template_of
 from core.lib.kube.requests import DRY_RUN, PatchType, Request
 from core.lib.kube.resources import REGISTRY
-from core.lib.kube.secret_values import config_sources
+from core.lib.kube.secret_uses import config_sources
 from core.lib.kube.storage import CLAIMS, phase_of
 from core.lib.kube.times import timestamp
 from core.lib.kube.wellknown import RESTARTED

@@ -14,7 +14,7 @@ from core.analysis.resilience.baseline.stand_ins import declare_target_ports, li
 from core.analysis.resilience.baseline.startup import Startup
 from core.analysis.resilience.faults.chaos_mesh import warnings_of
 from core.analysis.resilience.manifests.model import Manifests, bad_input
-from core.analysis.resilience.redaction import Redactor
+from core.analysis.resilience.masks import Redactor
 from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options
 from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configmaps
 from core.lib.kube.objects import clone

@@ -13,8 +13,8 @@ from core.analysis.resilience.baseline.selection import NO_OPERATOR, WITHOUT_POD
 from core.analysis.resilience.baseline.settling import objects_of, redacting, require_workloads, settle
 from core.analysis.resilience.baseline.startup import Startup
 from core.analysis.resilience.manifests.model import Document
+from core.analysis.resilience.masks import Redactor
 from core.analysis.resilience.measuring.application import RESOURCES
-from core.analysis.resilience.redaction import Redactor
 from core.analysis.resilience.results import Assumption, Options
 from core.journal.effects import undo_of
 from core.lib.chaos_mesh import is_chaos_mesh

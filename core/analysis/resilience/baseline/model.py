@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 
 from core.analysis.resilience.manifests.model import Document
-from core.analysis.resilience.redaction import Redactor
+from core.analysis.resilience.masks import Redactor
 from core.analysis.resilience.results import Assumption, Incident
 from core.lib.kube.objects import Obj
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint

@@ -14,8 +14,8 @@ from core.analysis.resilience.baseline.startup import Startup
 from core.analysis.resilience.baseline.users import Users
 from core.analysis.resilience.incidents import incident_of
 from core.analysis.resilience.manifests.model import BadInput, Document
+from core.analysis.resilience.masks import Redactor
 from core.analysis.resilience.measuring.application import RESOURCES
-from core.analysis.resilience.redaction import Redactor
 from core.analysis.resilience.results import Assumption, Incident, Options
 from core.lib.kube.controlplane import is_control_plane
 from core.lib.kube.errors import ApiError

@@ -10,7 +10,7 @@ from core.analysis.resilience.findings.fields import Field
 from core.analysis.resilience.findings.sentences import EVENTS, cost_of
 from core.analysis.resilience.findings.weaknesses import COSTS, WEAKNESSES, Weakness
 from core.analysis.resilience.manifests import Document
-from core.analysis.resilience.redaction import Redactor
+from core.analysis.resilience.masks import Redactor
 from core.analysis.resilience.results import Finding, Impact
 from core.analysis.resilience.table import Result
 from core.lib.language import noted

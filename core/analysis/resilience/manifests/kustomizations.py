@@ -11,7 +11,7 @@ from typing import cast
 from core.analysis.resilience.manifests import real_kustomize, sources
 from core.analysis.resilience.manifests.model import BadInput, Document, bad_input
 from core.analysis.resilience.manifests.parsing import Parser
-from core.analysis.resilience.redaction import Redactor
+from core.analysis.resilience.masks import Redactor
 from core.analysis.resilience.results import Assumption
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj

@@ -17,7 +17,7 @@ from core.analysis.why.unknown_image import assumptions
 from core.analysis.why.view import View
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj
-from core.lib.kube.secret_values import secret_names
+from core.lib.kube.secret_uses import secret_names
 from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.lib.language import marked, tr
 

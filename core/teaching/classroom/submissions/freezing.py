@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Any
 
 from django.db import transaction
-from django.db.models.signals import post_save
+from django.db.models.signals import post_save, pre_save
 from django.dispatch import receiver
 
 from core.linux.kernel.inodes import Tree
@@ -19,6 +19,7 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.clusterfile import Header, write
 from core.simulator.engine.history.clusterfile.layout import fields_of
 from core.simulator.engine.lifecycle.checkpoint import PARTS, Checkpoint, Table
+from core.teaching.classroom.submissions.read_only import with_masked_answers
 from core.teaching.labs.drills.session import DrillSession, check_scored
 from core.teaching.labs.exams import early_checks
 from core.teaching.labs.expressions import BadExpression
@@ -130,6 +131,14 @@ def _on_scored_check(session: DrillSession, state: Checkpoint, home: Tree, **_: 
     submission.reason = Reason.CHECK
     submission.cluster, submission.copied = _file_of(state), submission.time
     submission.save()
+
+
+@receiver(pre_save, sender=ArchivedRun)
+def _mask_answers(instance: ArchivedRun, *, raw: bool, **_: Any) -> None:
+    """Assistants read the answers after the cluster's Secrets are gone."""
+    is_archiving = not raw and instance.pk is None and instance.source_id is not None
+    if is_archiving and instance.student_id is not None:
+        instance.steps = with_masked_answers(instance.steps, instance.source_id)
 
 
 @receiver(post_save, sender=ArchivedRun)

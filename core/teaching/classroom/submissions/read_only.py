@@ -6,10 +6,13 @@ from dataclasses import replace
 from typing import Any
 
 from core.analysis.readmodel.secret_filter import CheckpointFilter, SecretFilter
+from core.lib.language import marked, tr
 from core.models import ArchivedRun, Cluster, DrillEvent, FrozenSubmission, LabRun
 from core.simulator.engine.history.clusterfile import BadFile, read
 from core.simulator.engine.lifecycle.servers import server_of
 from core.teaching.labs.drills.timeline import Entry
+
+UNKNOWN_SECRETS = marked("[hidden from assistants, because the Secrets of the deleted cluster are unknown]")
 
 
 def filter_of(submission: FrozenSubmission) -> SecretFilter:
@@ -20,13 +23,19 @@ def filter_of(submission: FrozenSubmission) -> SecretFilter:
     return live_filter(submission.source_id)
 
 
-def filter_of_run(run: LabRun | ArchivedRun) -> SecretFilter:
-    """Return the filter for the answers of a run. Once its cluster is deleted, the last submission has the Secrets."""
+def masked_answer(run: LabRun | ArchivedRun, step_id: str) -> str:
+    """Return a written answer with masks. A run whose cluster is deleted has them from `with_masked_answers`."""
+    record = run.steps[step_id]
     if isinstance(run, LabRun):
-        return live_filter(run.cluster_id)
-    submissions = FrozenSubmission.objects.filter(student=run.student_id, source_id=run.source_id)
-    submission = submissions.exclude(cluster=None).order_by("pk").last()
-    return filter_of(submission) if submission else CheckpointFilter(None)
+        return live_filter(run.cluster_id).document(record["given"])
+    return str(record["masked"]) if "masked" in record else tr(UNKNOWN_SECRETS)
+
+
+def with_masked_answers(steps: dict[str, Any], cluster_id: int | None) -> dict[str, Any]:
+    """Return the records of a run with a masked copy of each text that the student gave. The cluster must still exist."""
+    texts = {name: record["given"] for name, record in steps.items() if isinstance(record.get("given"), str)}
+    rule = live_filter(cluster_id if texts else None)
+    return steps | {name: steps[name] | {"masked": rule.document(text)} for name, text in texts.items()}
 
 
 def live_filter(cluster_id: int | None) -> SecretFilter:
@@ -42,13 +51,13 @@ def filtered_card(card: dict[str, Any], rule: SecretFilter) -> dict[str, Any]:
     return card | {
         "verdicts": [_verdict(verdict, rule) for verdict in card["verdicts"]],
         "timeline": [_entry(entry, rule) for entry in card["timeline"]],
-        "files": [file._replace(text=rule.text(file.text)) for file in card["files"]],
+        "files": [file._replace(text=rule.document(file.text)) for file in card["files"]],
     }
 
 
 def _verdict(verdict: dict[str, Any], rule: SecretFilter) -> dict[str, Any]:
     """The reason for an unmet goal can quote a response or a command's output, and does not record from which Pod."""
-    answers = {name: rule.text(verdict.get(name, "")) for name in ("answer", "passing_answer")}
+    answers = {name: rule.document(verdict.get(name, "")) for name in ("answer", "passing_answer")}
     goals = [goal | {"reason": rule.output_of_any_pod(goal.get("reason", ""))} for goal in verdict["goals"]]
     return verdict | answers | {"goals": goals}
 

@@ -8,7 +8,7 @@ from typing import Any
 import orjson
 
 from core.lib.apimachinery.clienttime import to_client_time
-from core.lib.kube.masking import MASK
+from core.lib.confidential import MASK
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.timerecord import without_record

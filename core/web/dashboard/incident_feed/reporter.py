@@ -123,6 +123,7 @@ class Reporter:
 
     def _read(self, viewers: list[Viewer]) -> tuple[list[str], float]:
         """Return the message for each viewer, and the wall seconds after which time alone makes it stale."""
+        from core.analysis.readmodel.secret_filter import SecretFilter
         from core.web.dashboard.incident_feed.times import IncidentTimes
         from core.web.dashboard.inspect.panel_access import as_seen  # on first use, like the panels
         from core.web.dashboard.outlook import report_of
@@ -138,6 +139,8 @@ class Reporter:
                 each: report_of(as_seen(view, each), may_work=bool(each), track=times.track) for each in set(rights)
             }
         messages = {each: orjson.dumps({"t": "report", "report": report}).decode() for each, report in reports.items()}
+        if frozenset() in messages:
+            messages[frozenset()] = SecretFilter(self._cluster_id).aliases.in_text(messages[frozenset()])
         hears_steps = all(viewer.reports_steps for viewer in viewers)
         return [messages[each] for each in rights], _lifetime(view, reports[rights[0]], hears_steps=hears_steps)
 

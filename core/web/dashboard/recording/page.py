@@ -19,10 +19,10 @@ from core.web.dashboard.history.document import standalone, translated
 from core.web.dashboard.incident_reports import pane_html
 from core.web.dashboard.lanes import Period
 from core.web.dashboard.recording import assets
+from core.web.dashboard.recording.contents import shareable_content
 from core.web.dashboard.recording.explanations import explanations_of, turning_points
 from core.web.dashboard.recording.parts import parts_of
 from core.web.dashboard.recording.reconciliations import traces_of
-from core.web.dashboard.recording.redaction import confidential_values, redacted
 
 STEP = 0.01  # seconds in a batch: as fine as the times that History selects
 
@@ -45,8 +45,8 @@ def content_of(period: Period, on_percent: Callable[[int], object] = lambda _: N
         "parts": list(parts_of(period, history)),
         "traces": traces_of(period, history),
     }
-    shareable = redacted(content, confidential_values(cluster))
-    for each in shareable["explanations"]:  # in HTML, the redaction would miss escaped values and damage the markup
+    shareable = shareable_content(content, cluster)
+    for each in shareable["explanations"]:  # rendered last, so that no mask damages the markup
         each["health"]["pane"] = pane_html(cluster, each["health"]["pane"])
     return shareable
 

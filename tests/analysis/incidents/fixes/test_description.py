@@ -2,7 +2,7 @@
 
 from core.analysis.incidents.fixes.description import fix_of
 from core.analysis.incidents.fixes.model import Edit, Operation, Verb
-from core.lib.kube.masking import MASK
+from core.lib.confidential import MASK
 
 
 def test_the_diff_of_a_secret_shows_only_its_type():

@@ -11,7 +11,7 @@ import yaml
 from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.resilience.advice.patches import patch_of, with_changes
 from core.analysis.resilience.manifests import read_files
-from core.analysis.resilience.redaction import Redactor
+from core.analysis.resilience.masks import Redactor
 from core.lib.apimachinery.patches import strategic
 from core.lib.kube.resources import find_by_kind
 from tests.support.analysis.resilience.advice.examples import WEB, all_candidates, budget, web

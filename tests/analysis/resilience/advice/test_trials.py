@@ -12,9 +12,9 @@ from core.analysis.resilience.baseline import Baseline, deploy
 from core.analysis.resilience.findings.attribution import diagnose
 from core.analysis.resilience.findings.failures import failures_in
 from core.analysis.resilience.manifests import read_files
+from core.analysis.resilience.masks import Redactor
 from core.analysis.resilience.measuring.application import Target
 from core.analysis.resilience.measuring.run import Measurement
-from core.analysis.resilience.redaction import Redactor
 from core.analysis.resilience.results import FIRST_BASELINE, Figures, Incident, Options, Row, Verdict
 from core.analysis.resilience.table import NOT_PLACED, Result, Table
 from tests.support.analysis.resilience.advice.examples import budget, web

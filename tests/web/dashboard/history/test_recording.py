@@ -10,6 +10,7 @@ import orjson
 import pytest
 from django.core.management import CommandError, call_command
 
+from core.lib.confidential import ConfidentialValues
 from core.models import Cluster, JournalEntry, LabRun, Prediction, Revision
 from core.models.store import store
 from core.simulator.engine.lifecycle import checkpoint
@@ -18,10 +19,10 @@ from core.simulator.jobs import positions
 from core.web.common.job_position import browser_key
 from core.web.dashboard.feed import replay
 from core.web.dashboard.recording import assets
+from core.web.dashboard.recording.contents import without_quotations
 from core.web.dashboard.recording.jobs import record
 from core.web.dashboard.recording.page import content_of
 from core.web.dashboard.recording.period import period_of
-from core.web.dashboard.recording.redaction import redacted
 from tests.support.web.dashboard.history.incident import HOST_PATH, MARKUP, PASSWORD, TOKEN, incident
 from tests.support.web.dashboard.routes.policies import POLICIES
 from tests.support.world import START
@@ -52,7 +53,7 @@ def test_recording_holds_nothing_confidential(client, settings):
 def test_redaction_keeps_names_and_drops_text_that_it_cannot_check():
     content = [{"word": "info", "say": "informer at info"}, {"k": "request", "message": "x"}, {"error": "/a/b.py"}]
     expected = [{"word": "info", "say": "informer at •••"}, {"k": "request", "message": ""}, {"error": "•••"}]
-    assert redacted(content, {"info"}) == expected
+    assert without_quotations(content, ConfidentialValues(["info"])) == expected
 
 
 def test_job_reports_its_progress_and_records_what_the_cluster_shows(client, monkeypatch):

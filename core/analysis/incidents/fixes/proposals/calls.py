@@ -15,8 +15,8 @@ from core.analysis.references.inputs import PODS, Inputs
 from core.analysis.references.model import Field, State
 from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.similarity import has_same_stem, is_near
+from core.lib.confidential import MASK
 from core.lib.kube.failed_calls import ABSOLUTE, FailedCall
-from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import workload_of
 from core.lib.kube.services import selects

@@ -6,7 +6,7 @@ from core.analysis.why.calls import connections, stale_routes
 from core.analysis.why.calls.stops.stopped_call import StoppedCall
 from core.analysis.why.subjects import Subject
 from core.kubernetes.proxy.services import ServicePort, service_ports
-from core.lib.kube.masking import MASK
+from core.lib.confidential import MASK
 from core.lib.kube.objects import Key
 from core.lib.language import tr
 from core.linux.kernel.interfaces import ICMP

@@ -27,7 +27,7 @@ from core.teaching.labs.demos.export.secret_values import CREDENTIALS, entries_o
 from core.teaching.labs.demos.script import Script
 from core.teaching.labs.parsing.text import html
 from core.web.dashboard.history.diffs import HIDDEN
-from core.web.dashboard.recording.redaction import TEXT_FIELDS
+from core.web.dashboard.recording.contents import TEXT_FIELDS
 
 HTML_FIELDS = ("caption", "panel", "part")
 TAG_AND_TEXT = re.compile(r"(<nav.*?</nav>|<[^>]*>)([^<]*)", re.DOTALL)

@@ -8,7 +8,7 @@ from django.utils import translation
 
 from core.lib.language import speaking
 from core.teaching.labs.demos.export.capture import capture
-from core.teaching.labs.demos.export.masking import masked
+from core.teaching.labs.demos.export.masks import masked
 from core.teaching.labs.demos.export.warnings import scene_warnings
 from core.teaching.labs.demos.script import Script
 from core.teaching.labs.demos.virtual import VirtualDemo

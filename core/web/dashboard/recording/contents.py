@@ -1,48 +1,47 @@
-"""Removes confidential values from the text of a recording.
+"""Reduces the content of a recording to what may leave the server.
 
-A recording holds no whole objects, and its diffs hide such values. Quoted messages keep only the text that
-`messages.py` allows. Known values are then also removed from all other text, such as the simulator's own notes.
+A recording holds no whole objects, and its diffs hide most values. Quoted messages keep only the text that `messages.py`
+allows. The filter then searches all that remains, such as the simulator's own notes and the names of objects.
 """
 
 import re
-from collections.abc import Callable, Iterator
-from functools import cache
-from pathlib import Path
+from collections.abc import Iterator
 from typing import Any
 
 import orjson
-from django.conf import settings
 from django.db.models import Q
 
+from core.analysis.readmodel.exports import TEXT_FIELDS, ExportFilter
+from core.analysis.readmodel.known_secrets import confidential_values
 from core.journal import events
-from core.lib.kube.masking import LENGTH_MIN, forms_of, masked, values_of
+from core.lib.confidential import ConfidentialValues, Value
+from core.lib.confidential.words import LENGTH_MIN
 from core.models import Cluster, Revision
 from core.models.paging import paged
 from core.web.dashboard.feed.gists import gist
 from core.web.dashboard.history.diffs import HIDDEN
-from core.web.dashboard.inspect.veil import SECRETS
 from core.web.dashboard.recording.messages import shareable
 
 LENGTH_MAX = 4096
-TEXT_FIELDS = frozenset({"message", "gist", "say", "why", "note", "detail", "text"})
-"""Text even without a space. Any other string without one is a name or a keyword, which the player needs."""
 USER_INFO = re.compile(r"[^\s/:@\"]{1,100}:[^\s/@\"]{1,500}@(?!sha\d+:)")  # of a URL that was mistaken for a name
 
 
-def confidential_values(cluster: Cluster) -> set[str]:
-    """Return the values of Secrets, ConfigMaps, environment variables and host paths in all stored revisions."""
+def shareable_content(content: Any, cluster: Cluster) -> Any:
+    """Return JSON `content` without confidential values. Its text also loses the values of the configuration."""
+    return ExportFilter(confidential_values(cluster.pk)).json(without_quotations(content, _configuration(cluster)))
+
+
+def _configuration(cluster: Cluster) -> ConfidentialValues:
+    """Return the values of ConfigMaps, environment variables and host paths in all stored revisions."""
     rows = Revision.objects.filter(cluster=cluster, value__isnull=False)
-    values = {str(settings.DATA_DIR), str(settings.BASE_DIR), str(Path.home())}
-    for resource, value in paged(rows.filter(resource__in=(SECRETS, "configmaps")), "pk", ["resource", "value"], 20):
-        obj = orjson.loads(value or "")
-        values.update((obj.get("data") or {}).values())
-        for text in values_of(obj) if resource == SECRETS else ():
-            values.update(text.splitlines(), forms_of(text[:LENGTH_MAX]))
-    templates = rows.filter(Q(value__contains='"env"') | Q(value__contains='"hostPath"'))
-    for (value,) in paged(templates, "pk", ["value"]):
-        values.update(_in_spec(orjson.loads(value or "").get("spec")))
+    texts: set[str] = set()
+    for (value,) in paged(rows.filter(resource="configmaps"), "pk", ["value"], 20):
+        texts.update((orjson.loads(value).get("data") or {}).values())
+    for (value,) in paged(rows.filter(Q(value__contains='"env"') | Q(value__contains='"hostPath"')), "pk", ["value"]):
+        texts.update(_in_spec(orjson.loads(value).get("spec")))
     names = {key.rpartition("/")[2] for key in rows.order_by().values_list("key", flat=True).distinct()}
-    return {value.strip() for value in values if LENGTH_MIN <= len(value.strip()) <= LENGTH_MAX} - names
+    values = {text for text in map(str.strip, texts) if LENGTH_MIN <= len(text) <= LENGTH_MAX} - names
+    return ConfidentialValues(Value(text, "name") for text in values)
 
 
 def _in_spec(value: Any, parent: str = "") -> Iterator[str]:
@@ -57,25 +56,21 @@ def _in_spec(value: Any, parent: str = "") -> Iterator[str]:
                 yield from _in_spec(part, name)
 
 
-def redacted(content: Any, values: set[str]) -> Any:
-    """Return JSON `content` without `values` in its text."""
-    return _walk(content, "", cache(lambda text: masked(text, values)))
-
-
-def _walk(value: Any, field: str, redact: Callable[[str], str]) -> Any:
+def without_quotations(value: Any, configuration: ConfidentialValues, field: str = "") -> Any:
+    """Return JSON without the text that can quote a manifest, a request or a program."""
     if isinstance(value, str):
         if field == "error":  # an exception of the simulator can name any file of the server
             return value and HIDDEN
         if "@" in value:
             value = USER_INFO.sub(f"{HIDDEN}@", value)
-        return redact(value) if " " in value or field in TEXT_FIELDS else value
+        return configuration.mask(value) if " " in value or field in TEXT_FIELDS else value
     if isinstance(value, list | tuple):
-        return [_walk(item, field, redact) for item in value]
+        return [without_quotations(item, configuration, field) for item in value]
     if not isinstance(value, dict):
         return value
     if "k" in value:
         value = value | _safe_fields(value)
-    return {name: _walk(part, name, redact) for name, part in value.items()}
+    return {name: without_quotations(part, configuration, name) for name, part in value.items()}
 
 
 def _safe_fields(entry: dict[str, Any]) -> dict[str, Any]:
