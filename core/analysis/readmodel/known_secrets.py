@@ -14,7 +14,6 @@ from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.kubernetes.kubelet.redaction import secret_variables
 from core.lib.confidential import ConfidentialValues, Value, names_in_object, values_in_entry, values_in_object
 from core.lib.confidential.names import words_of
-from core.lib.confidential.secrets import GENERATED_TYPES, PUBLIC_KEYS
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.resources import CHATTER
@@ -99,16 +98,6 @@ def _in_containers(cluster_id: int, cache: WatchCache) -> Iterator[Value]:
         if node_of(pod) and secret_names(pod):
             for name, text in _named_variables(pod, disks, cache):
                 yield from values_in_entry(name, text)
-
-
-def stored_secrets(cluster_id: int) -> Iterator[Obj]:
-    """Yield each stored version of each Secret, without its public keys."""
-    for secret in _secrets_after(cluster_id, 0):
-        data = secret.get("data") or {}
-        is_generated = secret.get("type") in GENERATED_TYPES
-        yield secret | {
-            "data": {key: each for key, each in data.items() if not (is_generated and PUBLIC_KEYS.fullmatch(key))}
-        }
 
 
 def _named_variables(pod: Obj, disks: Disks, cache: WatchCache) -> Iterator[tuple[str, str]]:
