@@ -149,12 +149,12 @@ def _regular_deadline(assignment: Assignment) -> float | None:
 
 
 def _is_reopened(work: Work, assignment: Assignment, now: float) -> bool:
-    """Return whether an extension is running, and the student has points left to earn and has not handed in since."""
+    """Return whether an extension is running, and the student has not handed in since, or before with full points."""
     if work.extension is None or work.extension == work.used_extension:
         return False
-    has_full_points = work.maximum is not None and 0 < work.maximum <= work.points
+    is_complete = bool(work.submissions) and 0 < (work.maximum or 0) <= work.points
     is_later = work.extension > (_regular_deadline(assignment) or inf)
-    return is_later and not has_full_points and not minutes_late(now, work.deadline(work.extension))
+    return is_later and not is_complete and not minutes_late(now, work.deadline(work.extension))
 
 
 def counted(work: Work, assignment: Assignment, now: float) -> Work:

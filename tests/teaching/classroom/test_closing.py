@@ -55,10 +55,10 @@ def is_handed_in(kind, due, closes, extension, way):
     """The rules of the manual. A closing date does not move the deadline of an exam that has started."""
     if way in ("collect", "hand in"):
         return True
-    if way == "end the class" and kind != "exam" and not (due or closes):
-        return kind not in ("cluster", "challenge")  # which have no points
     if extension and extension > 0:
         return False
+    if way == "end the class" and kind != "exam" and not (due or closes):
+        return kind not in ("cluster", "challenge")  # which have no points
     if kind == "exam":
         return way == "end the class"
     return bool(closes and closes < 0) or way == "end the class"
