@@ -1,7 +1,8 @@
 """Reads the text around a value: does it mark the value as a password, or as a part of the syntax?"""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
+from functools import cache, partial
 
 from core.lib.confidential.spans import Span
 from core.lib.confidential.texts import is_about_secret
@@ -10,7 +11,7 @@ from core.lib.confidential.words import PASSWORD_KEY, Value, is_distinctive, is_
 CONTEXT_MAX = 200  # characters before a value
 SCAN_MAX = 100  # values; with more, the patterns are quicker than a search for each
 WORD = r"[\w.-]++"
-ASSIGNMENT = re.compile(rf"""(?<![\w.-])(?=({WORD})[\\"']*+(=|: *+)[\\"']*+([^\s\\"',;&|}})]++))""")
+ASSIGNMENT = re.compile(rf"""(?<![\w.-])(?=({WORD})[\\"']*+(=|: *+)[\\"']*+([^\s\\"',;&|}})]{{1,300}}+))""")
 VARIABLE = re.compile(rf"""name"?: *"?({WORD})"?,?\s+"?value"?: *["']?([^\s"',}}]++)""")
 PASSWORD_ARGUMENT = re.compile(
     r"""(?:://[^\s/:@]*+:(?=[^\s/@]++@)|\b(?:mysql|mariadb)[^;|&\n]{0,200}? -p|\bredis-cli[^;|&\n]{0,200}? -a """
@@ -42,8 +43,11 @@ class PublicValues:
             return
         if key and self._is_password(key, text):
             yield Span(0, len(text), text)
+        is_in_secret = cache(partial(is_about_secret, text))
         for found in ASSIGNMENT.finditer(text):
-            if found[3] in self._keys and (self._is_password(found[1], found[3]) or self._is_entry(found)):
+            if found[3] not in self._keys:
+                continue
+            if self._is_password(found[1], found[3]) or self._is_entry(found, is_in_secret):
                 yield Span(*found.span(3), found[3])
         for found in VARIABLE.finditer(text):
             if self._is_password(found[1], found[2]):
@@ -59,13 +63,13 @@ class PublicValues:
         is_password_key = PASSWORD_KEY.search(key) and not REFERENCE_KEY.search(key)
         return bool(is_password_key) and text in self._passwords and text not in ("true", "false")
 
-    def _is_entry(self, found: re.Match[str]) -> bool:
+    def _is_entry(self, found: re.Match[str], is_in_secret: Callable[[], bool]) -> bool:
         """Whether a value follows its own key, in a Secret or in a list of variables."""
         text, (key, separator, value) = found.string, found.groups()
         if not any(own and (key == own or key.endswith(f"_{own}")) for own in self._keys[value]):
             return False
         is_variable = separator == "=" and text[found.start() - 1 : found.start()] in ("", "\n") and "_" in key
-        return is_variable or is_about_secret(text)
+        return is_variable or is_in_secret()
 
 
 def is_syntax(text: str, span: Span) -> bool:

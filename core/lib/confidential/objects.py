@@ -15,6 +15,7 @@ T = TypeVar("T")
 KEYWORD = re.compile(r"[A-Z][A-Za-z]*")
 GENERATED = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|(?:\d+\.){3}\d+(?:/\d+)?")
 """A timestamp, a UID or an address. A value such as a PIN is in it only by chance."""
+PASSWORD_FLAG = re.compile(r"--[\w-]*(?:pass|password|token)")
 NUMBER_FIELD = re.compile(r"resourceVersion|cpu|memory|storage|ephemeral-storage|pods")
 CUSTOM_GROUP = re.compile(r"[^/.]+\.[^/]+(?<!\.k8s\.io)/")
 FREE_MAPS = re.compile(
@@ -59,6 +60,9 @@ class Rewriter:
                 return self._map(value, field) | {"value": self._text(text, name)}
             case dict():
                 return self._map(value, field)
+            case list() if field in ("command", "args"):  # a flag is the key of the next item
+                flags = [item if PASSWORD_FLAG.fullmatch(str(item)) else field for item in value]
+                return [self._walk(item, flag) for item, flag in zip(value, [field, *flags], strict=False)]
             case list() | tuple():
                 return [self._walk(item, field) for item in value]
             case int() if self._is_custom and is_distinctive(str(value)):

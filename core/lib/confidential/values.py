@@ -45,6 +45,7 @@ class ConfidentialValues:
         self.in_names: frozenset[str] = frozenset()
         self._public_values: frozenset[Value] = frozenset()
         self._indexes: tuple[Index, ...] = ()
+        self._first_values: frozenset[Value] = frozenset()  # those of the first index
         self._add(_as_values(values))
 
     @classmethod

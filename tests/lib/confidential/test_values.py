@@ -118,6 +118,7 @@ def test_settings_in_a_secret_do_not_damage_a_pod():
     def pod(password):
         variables = [{"name": "PGPASSWORD", "value": password}, {"name": "URL", "value": "http://shop-db:5432"}]
         container = {"image": "acme/ledger:17", "command": ["ledger", "--user", "postgres"], "env": variables}
+        container["args"] = ["--password", password]
         spec = {"containers": [container | {"ports": [{"containerPort": 5432}]}], "restartPolicy": "Never"}
         return {"kind": "Pod", "metadata": {"name": "shop-db"}, "spec": spec}
 
