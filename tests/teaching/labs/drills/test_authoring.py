@@ -96,7 +96,10 @@ def test_check_reports_all_problems_in_one_run(tmp_path):
         (tmp_path / name).write_text(text)
     with pytest.raises(CommandError, match="1 of 1 failed"):
         call_command("drill", "check", str(tmp_path), "--seed", "4", stdout=(out := io.StringIO()))
-    problems = [line.partition("(seed 4): ")[2] for line in out.getvalue().splitlines() if not line.startswith(" ")]
+    lines = [line for line in out.getvalue().splitlines() if not line.startswith(" ")]
+    # A new Pod is Pending at first, with or without a scheduler.
+    lines.remove(f"{tmp_path.name}: not proven: the symptom remains after the repair “restart”, so no check tests it")
+    problems = [line.partition("(seed 4): ")[2] for line in lines]
     expected = [
         "the ticket needs 'hints'",
         "'object' names pod/missing",
