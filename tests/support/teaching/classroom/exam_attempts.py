@@ -12,7 +12,10 @@ SKIPPED = {"outcome": "skipped"}
 
 @pytest.fixture
 def exam(wall_clock):
-    return assignments.add(courses.create("Cloud"), "exam", "cka-short", assignments.Schedule())
+    assignment = assignments.add(courses.create("Cloud"), "exam", "cka-short", assignments.Schedule())
+    assignment.is_practice = False
+    assignment.save(update_fields=["is_practice"])
+    return assignment
 
 
 def enroll(exam, name, **fields):
