@@ -19,7 +19,8 @@ PASSWORD_ARGUMENT = re.compile(
     re.MULTILINE,
 )
 LISTED_ARGUMENT = re.compile(  # in a manifest's `args`, as YAML or JSON
-    r"""(?:--[\w-]*(?:password|requirepass)|\bredis-cli[^;|&]{0,200}?[\s"']-a)["']?(?:,\s*+|\s++- )["']?([^\s"',\]]++)"""
+    r"""(?:(?<![\w-])--[\w-]*(?:password|requirepass)|\bredis-cli[^;|&]{0,200}?[\s"']-a)"""
+    r"""["']?(?:,\s*+|\s++- )["']?([^\s"',\]]++)"""
 )
 PRINTED = re.compile(r"""\b(?:echo|printf) (?:-n |["']?%s["']? )?["']?([^\s"']++)["']? *[|>]""")
 REFERENCE_KEY = re.compile(r"(?i)^-*(?:key|secret)$|name$|ref$|file$|topologykey")

@@ -11,6 +11,7 @@ from core.lib.confidential.secrets import unquoted, values_in_data, values_in_en
 from core.lib.confidential.spans import Span
 from core.lib.confidential.words import Value
 
+EXPANSION_MAX = 1_000_000  # characters that variables can add to a text
 WORD = r"""(?:"(?:\\.|[^"\\\n])*"|'[^'\n]*+'|\\.|[^\s"';|&\\])+"""
 QUOTED_PART = re.compile(r"""\$?'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)""")
 TOKENS = {
@@ -23,13 +24,14 @@ ENCODED_TOKEN = re.compile("LS0tLS1CRUdJTi|ZXlKaGJHY2")  # how they begin in Bas
 NAME = r"(?:(?i:password|passwd|passphrase|token|(?:api|access|secret)[_-]?key|(?<![a-z])pass|_pwd|_secret)|SECRET)"
 WHOLE_NAME = rf"(?<![\w.-])(?<!-file[= ])[\w.-]*{NAME}"  # `--from-file=password=PATH` has no password
 VALUE = r"""["']?((?<=")[^"$\n]+(?=")|(?<=')[^'\n]+(?=')|[^\s"'$`,;{}|&>]+)"""
-REST = r"[^;|&\n]{0,500}?"  # of one command
+REST = r"(?:(?! -- )[^;|&\n]){0,500}?"  # of one command; `kubectl exec` runs another one after `--`
+SEARCHED_KEY = r"\bgrep(?: +-\w+){0,5} +[\w.-]+: "  # a file's name follows it
 PASSWORD_ARGUMENTS = tuple(
     re.compile(pattern)
     for pattern in (
-        rf"--(?:[a-z-]*-)?(?:password|token|certificate-key|requirepass)(?:=| +)(?!-)({WORD})",
+        rf"(?<![\w-])--(?:[a-z-]*-)?(?:password|token|certificate-key|requirepass)(?:=| +)(?!-)({WORD})",
         rf"\b(?:docker|podman|registry) login {REST}(?<= )-p +({WORD})",
-        rf"\b(?:mysql|mariadb){REST} -p({WORD})",
+        rf"\b(?:mysql|mariadb){REST} -p(?!['\"]?\[?{{)({WORD})",  # `kubectl patch sts mysql -p` takes JSON
         rf"\bredis-cli{REST} (?:-a|--pass) +({WORD})",
     )
 )
@@ -39,13 +41,14 @@ CREDENTIALS = tuple(
         r"^((?=.*[A-Z])[A-Za-z0-9+/]{64})$",  # a line of PEM
         r"(?<![\w.-])((?=[a-z.]*\d)[a-z0-9]{6}\.[a-z0-9]{16})(?![\w-])",  # a bootstrap token
         r"""^ *"?client-key-data"?: "?([^\s"]{16,})""",
-        r"Authorization: (?:Bearer|Basic) ([\w+/=.~-]+)",
+        r"(?i:Authorization: (?:Bearer|Basic)) ([\w+/=.~-]+)",
         r'"auth": ?"((?=\w*[A-Z])[A-Za-z0-9+/=]{12,})"',  # `user:password` in a Docker configuration
         r"certificate key:\s+([0-9a-f]{64})",
-        rf"""\bcurl {REST}(?<= )(?:-u|--user) +[^\s:]+:(?!\$)([^\s"']+)""",
+        rf"""\bcurl {REST}(?<= )(?:-u *|--user[= ] *)[^\s:]+:(?!\$)([^\s"']+)""",
         r"://[^\s/:@]*:(?!\$)([^\s/]+)@",
-        rf"""{WHOLE_NAME}(?:=|: +|": *)(?!(?:true|false|null|\d+ bytes)\b|[<\[(]){VALUE}""",
+        rf"""{SEARCHED_KEY}|{WHOLE_NAME}(?:=|: +|": *)(?!(?:true|false|null|\d+ bytes)\b|[<\[(]){VALUE}""",
         rf"""{NAME}["']?,?\s+"?value"?: *{VALUE}""",
+        rf"""(?<!\S)[A-Z_]*{NAME}=(\w+[,{{}}][^\s"'$`;|&<>()=]*[^\s"'$`;|&<>()=,])(?![^\s;])""",  # a whole shell word
         rf"\bpass:{VALUE}",
     )
 )
@@ -53,6 +56,9 @@ CREDENTIALS = tuple(
 
 SECRET_COMMAND = re.compile(r"\b(?:create|patch)\b[^;|&\n]{0,500} secrets?[ /]")
 SECRET_MANIFEST = re.compile(r"""kind\\?["']?: *\\?["']?[Ss]ecret\b|secretGenerator:|\bstringData\\?["']?:""")
+CONFIG_MAP_COMMAND = re.compile(r"\bcreate +(?:configmap|cm) (?:\\\n|[^;|&\n])*")
+CONFIG_MAP_GENERATOR = re.compile(r"^configMapGenerator:.*\n(?:(?!.*secretGenerator)[ #-].*\n?|\n)*", re.MULTILINE)
+METADATA_OPERATION = re.compile(r'\{(?=[^{}]*"path": *"/metadata/)[^{}]*\}')  # of a JSON patch
 LITERAL = re.compile(rf"--from-literal[= ]+({WORD})")
 VARIABLE = re.compile(rf"""(?<![^\s;])(\w+)=(?!"?\$)({WORD})""")
 REFERENCE = re.compile(r"\$\w+|\$[{(].*|`.*", re.DOTALL)
@@ -98,7 +104,9 @@ def expanded(text: str, assignments: str) -> str:
     """Return a text with the values of the shell variables that `assignments` sets."""
     if "$" not in text:
         return text
-    return Template(text).safe_substitute({name: _shell_word(word) for name, word in VARIABLE.findall(assignments)})
+    size_max = EXPANSION_MAX // text.count("$")
+    variables = {name: _shell_word(word) for name, word in VARIABLE.findall(assignments) if len(word) <= size_max}
+    return Template(text).safe_substitute(variables)
 
 
 def _passwords(text: str) -> Iterator[str]:
@@ -109,6 +117,7 @@ def _passwords(text: str) -> Iterator[str]:
 
 
 def _in_document(text: str) -> Iterator[Value]:
+    text = CONFIG_MAP_GENERATOR.sub("", CONFIG_MAP_COMMAND.sub("", text))
     for literal in LITERAL.findall(text):
         yield from values_in_entry(*_entry(_shell_word(literal)))
     for word in PRINTED.findall(text):
@@ -118,7 +127,7 @@ def _in_document(text: str) -> Iterator[Value]:
     for _, field, section in BLOCK.findall(text):
         lines = section.splitlines() + re.findall("(?m)^(.*?) #", section)  # also without a comment
         items += [(field, line) for line in lines]
-    items += [("data", f"value: {each}") for each in JSON_PATCH.findall(text)]
+    items += [("data", f"value: {each}") for each in JSON_PATCH.findall(METADATA_OPERATION.sub("", text))]
     for field, item in items:
         key, value = _entry(item)
         if not REFERENCE.fullmatch(value):

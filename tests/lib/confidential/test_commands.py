@@ -1,0 +1,69 @@
+"""What a log masks in a command, and which of its values count as an attempt to write a Secret."""
+
+import pytest
+
+from core.lib.confidential import MASK
+from core.lib.confidential.attempts import attempted_in_text
+from core.lib.confidential.commands import masked_command
+from core.lib.confidential.texts import EXPANSION_MAX, expanded
+
+CREATE_SECRET = "kubectl create secret generic db --from-literal=word=Tr0ub4dor"
+CREATE_CONFIG_MAP = "kubectl create configmap web \\\n  --from-literal=greeting=welcome-back"
+SECRET_GENERATOR = "secretGenerator:\n- name: db\n  literals:\n  - WORD=Tr0ub4dor\n"
+CONFIG_MAP_GENERATOR = "configMapGenerator:\n- name: web\n  literals:\n  - GREETING=welcome-back\n"
+PATCH = (
+    '[{"op":"add","path":"/metadata/labels/app","value":"welcome-back"},'
+    '{"op":"add","path":"/stringData/word","value":"Tr0ub4dor"}]'
+)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"{CREATE_SECRET} && {CREATE_CONFIG_MAP}",
+        f"{CREATE_CONFIG_MAP}; {CREATE_SECRET}",
+        SECRET_GENERATOR + CONFIG_MAP_GENERATOR,
+        CONFIG_MAP_GENERATOR + SECRET_GENERATOR,
+        f"kubectl patch secret db --type=json -p '{PATCH}'",
+    ],
+)
+def test_a_setting_or_a_label_beside_a_secret_is_not_confidential(text: str) -> None:
+    assert {value.text for value in attempted_in_text(text)} == {"Tr0ub4dor"}
+    assert masked_command(text) == text.replace("Tr0ub4dor", MASK)
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "kubectl create configmap web -n secrets --from-literal=greeting=welcome-back",
+        """kubectl patch sts mysql -p'{"spec":{"replicas":3}}'""",
+        "kubectl exec mysql-0 -- netstat -plant",
+        "grep -n token: deployment.yaml",
+    ],
+)
+def test_a_command_without_a_password_stays(command: str) -> None:
+    assert masked_command(command) == command
+
+
+@pytest.mark.parametrize(
+    ("command", "password"),
+    [
+        ("export PGPASSWORD={}", "ab,cdefgh"),
+        ("DB_PASSWORD={} ./migrate", "abc{defgh12"),
+        ("helm install db ./chart --set auth.password={},replicas=2", "Tr0ub4dor"),
+        ("curl --user=admin:{} http://web", "Tr0ub4dor"),
+        ("curl -uadmin:{} http://web", "Tr0ub4dor"),
+        ("curl -H 'authorization: bearer {}' http://web", "Tr0ub4dor"),
+        ("kubectl exec mysql-0 -- mysql -uroot -p{}", "Tr0ub4dor"),
+        ("grep 'password: {}' deployment.yaml", "Tr0ub4dor"),
+    ],
+)
+def test_a_whole_password_is_masked(command: str, password: str) -> None:
+    assert masked_command(command.format(password)) == command.format(MASK)
+
+
+def test_variables_cannot_multiply_the_size_of_a_text() -> None:
+    script = f"LONG={'x' * 10_000} SHORT=Tr0ub4dor; echo word=$SHORT {'$LONG ' * 1000}"
+    result = expanded(script, script)
+    assert "word=Tr0ub4dor" in result
+    assert len(result) <= len(script) + EXPANSION_MAX
