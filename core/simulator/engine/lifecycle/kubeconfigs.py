@@ -48,7 +48,7 @@ def keep(cluster: Cluster) -> Path:
     """See to it that the cluster's file is there and right; where it is. Raises OSError."""
     path, url, authority = path_of(cluster.name), api_url(), authority_pem(settings.DATA_DIR)
     found = _read(path)
-    token = next((token for token in _tokens(found) if _holds(cluster, token)), "")
+    token = _valid_token(cluster, found)
     if not token or (f"{url}/clusters/{cluster.name}", authority) not in _doors(found):
         username, groups = KNOWN_USERS[USER]
         is_instructor = not cluster.allows(SERVER_KUBECONFIGS)
@@ -58,6 +58,10 @@ def keep(cluster: Cluster) -> Path:
         path.parent.mkdir(mode=0o700, exist_ok=True)
         _merge_into(path, kubeconfig_with(cluster, USER, token, url, authority))
     return path
+
+
+def _valid_token(cluster: Cluster, config: object) -> str:
+    return next((token for token in _tokens(config) if _holds(cluster, token)), "")
 
 
 def _merge_into(path: Path, text: str) -> None:
@@ -85,6 +89,12 @@ def for_remote_host(cluster: Cluster, host: str, *, is_instructor: bool = False)
     token = issue_token(cluster, *KNOWN_USERS[USER], WallClock().wall(), is_instructor=is_instructor)
     url, server_name = (public_api_url(), "") if settings.PUBLIC.origin else (api_url(host), "kubernetes")
     return kubeconfig_with(cluster, USER, token, url, authority_pem(settings.DATA_DIR), server_name)
+
+
+def for_local_instructor(cluster: Cluster) -> str:
+    """Return a kubeconfig with the token of the cluster's own file. That file can also have credentials of real clusters."""
+    token = _valid_token(cluster, _read(keep(cluster)))
+    return kubeconfig_with(cluster, USER, token, api_url(), authority_pem(settings.DATA_DIR))
 
 
 def for_local_student(cluster: Cluster) -> str:

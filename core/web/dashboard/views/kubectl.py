@@ -32,7 +32,7 @@ def kubeconfig(request: HttpRequest, name: str) -> HttpResponse:
     elif is_student:
         text = kubeconfigs.for_local_student(cluster)
     else:
-        text = kubeconfigs.keep(cluster).read_text()
+        text = kubeconfigs.for_local_instructor(cluster)
     headers = {"Content-Disposition": f'attachment; filename="{name}.yaml"', "Cache-Control": "no-store"}
     return HttpResponse(text, "application/yaml", headers=headers)
 

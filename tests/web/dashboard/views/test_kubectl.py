@@ -37,6 +37,16 @@ def test_download_is_the_file_and_nobody_keeps_a_copy(client: Client) -> None:
     assert answer.headers["Content-Disposition"] == 'attachment; filename="lab.yaml"'
 
 
+def test_download_has_no_entry_that_another_tool_added_to_the_file(client: Client) -> None:
+    World("lab")
+    own = client.get("/clusters/lab/kubeconfig").content
+    config = yaml.safe_load(own)
+    config["users"].insert(0, {"name": "me", "user": {"token": "of-a-real-cluster"}})
+    path_of("lab").write_text(yaml.safe_dump(config))
+    assert client.get("/clusters/lab/kubeconfig").content == own
+    assert "of-a-real-cluster" in path_of("lab").read_text()
+
+
 @pytest.mark.parametrize(
     "where",
     [
