@@ -13,6 +13,8 @@ from core.analysis.resilience.serialization import decoded
 VERSION = 1
 FIRST_BASELINE, BASELINE = 1, 2  # editions of the rules for nodes, users and availability
 DEFAULT_NODES, NODES_MAX = -1, 20
+WORST = "worst-"  # precedes the key of a fault that is repeated in the worst placement
+DRAIN_ALL_KEY = "drain-all"
 
 
 class Verdict(StrEnum):
@@ -179,6 +181,11 @@ class Row:
     unjudged: tuple[str, ...] = ()  # why some targets were not judged, or could do worse than their figures
     workloads: tuple[str, ...] = ()
     lost_data: tuple[str, ...] = ()
+
+    @property
+    def base_fault(self) -> str:
+        """The fault that an extra row repeats in the worst placement or on all nodes. For any other row, its own."""
+        return "drain" if self.fault == DRAIN_ALL_KEY else self.fault.removeprefix(WORST)
 
     @property
     def is_judged(self) -> bool:

@@ -17,7 +17,7 @@ from core.analysis.resilience.measuring.application import Application, Target, 
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.run import Measurement, measure
 from core.analysis.resilience.measuring.survey import survey
-from core.analysis.resilience.results import FIRST_BASELINE, Experiment, Options, Progress, Row, Verdict
+from core.analysis.resilience.results import FIRST_BASELINE, WORST, Experiment, Options, Progress, Row, Verdict
 from core.analysis.resilience.verdicts import row_of
 from core.lib.kube.pods import node_of, workload_of
 from core.lib.language import noted
@@ -27,7 +27,6 @@ from core.simulator.jobs.execution import can_fork
 WORKERS_MAX = 4
 ABORTED = Measurement(flaw=noted("The simulation failed, or exceeded its limit of CPU time or memory."))
 NOT_PLACED = noted("The manifests allow a worse placement, but the report could not start the Pods in it.")
-WORST = "worst-"
 WORST_TITLES = {
     "drain": noted("A node is drained in the worst placement"),
     "node": noted("A node loses power in the worst placement"),

@@ -12,8 +12,8 @@ from core.analysis.resilience.findings.attribution import Diagnosis
 from core.analysis.resilience.findings.failures import Failure, failures_in
 from core.analysis.resilience.findings.sentences import effect_of
 from core.analysis.resilience.manifests import BadInput, Manifests
-from core.analysis.resilience.results import Advice, Figures, Finding, Impact, Options, Progress, Row
-from core.analysis.resilience.table import NOT_PLACED, WORST, Table
+from core.analysis.resilience.results import WORST, Advice, Figures, Finding, Impact, Options, Progress, Row
+from core.analysis.resilience.table import NOT_PLACED, Table
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import workload_of

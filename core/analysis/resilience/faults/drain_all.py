@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from core.analysis.resilience.faults import drain
 from core.analysis.resilience.faults.fault import Fault
 from core.analysis.resilience.measuring.application import Application, Target
-from core.analysis.resilience.results import Experiment
+from core.analysis.resilience.results import DRAIN_ALL_KEY, Experiment
 from core.lib.kube.objects import key_of
 from core.lib.language import noted
 
@@ -19,4 +19,4 @@ def targets(application: Application) -> Iterator[Target]:
         yield Target("nodes", TITLE, Experiment(drain_nodes=nodes), stops_pods=True)
 
 
-DRAIN_ALL = Fault("drain-all", TITLE, targets, drain.FAULT.without_targets)
+DRAIN_ALL = Fault(DRAIN_ALL_KEY, TITLE, targets, drain.FAULT.without_targets)

@@ -31,7 +31,7 @@ class ApplicationResult:
         """Grade a report. A fault that does not apply misses the objective too, because the application avoids it."""
         objective = Objective(faults={fault: Objective(max_outage_s=seconds) for fault, seconds in limits.items()})
         outages = {row.fault: _worst_outage(row) for row in report.rows if row.is_judged}
-        met = outages.keys() - {row.fault for row in objective.missed(report)}
+        met = outages.keys() - {row.base_fault for row in objective.missed(report)}
         return cls(limits, outages, [fault for fault in limits if fault not in met], (), report.to_json(), cpu)
 
     @property

@@ -11,7 +11,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from core.analysis.resilience.results import FIRST_BASELINE
+from core.analysis.resilience.results import FIRST_BASELINE, Options, Report, Row, Verdict
 from core.lib.kube import requests
 from core.models import ExperimentRun, LabRun, SavedCheckpoint
 from core.simulator.engine.history import forks
@@ -22,7 +22,8 @@ from core.simulator.jobs.queue import Job, JobQueue
 from core.teaching.classroom import assignments, courses
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.game_days import proofs, starting
-from core.teaching.labs.game_days.own_application import session
+from core.teaching.labs.game_days.application_result import ApplicationResult
+from core.teaching.labs.game_days.own_application import page, session
 from core.teaching.labs.game_days.own_application.jobs import measure_application
 from core.teaching.labs.game_days.own_application.session import ApplicationSession
 from core.teaching.labs.loading.loader import read_lab
@@ -155,6 +156,17 @@ def test_application_with_a_database_and_a_job_can_pass():
 
 @pytest.mark.long
 @pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize(("extra", "fault"), [("worst-node", "node"), ("drain-all", "drain")])
+def test_data_that_only_an_extra_run_loses_misses_its_fault(extra, fault):
+    limits = {"node": 60, "drain": 0}
+    rows = tuple(Row(each, each, Verdict.SURVIVED) for each in limits)
+    loss = Row(extra, extra, Verdict.FAILED, lost_data=("StatefulSet/default/db",))
+    assert ApplicationResult.of(Report(Options(), rows=rows), limits, 100).is_met
+    result = ApplicationResult.of(Report(Options(), rows=rows, extra_rows=(loss,)), limits, 100)
+    assert result.missed == [fault]
+    assert "data loss" in page._side(read_lab(FOLDER), 1, result)["cells"][fault].text
+
+
 def test_stores_that_a_report_does_not_judge_keep_their_verdict():
     copy = VirtualCluster.restore(empty())
     for name, kind, replicas, volume in (

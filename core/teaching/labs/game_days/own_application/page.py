@@ -1,6 +1,7 @@
 """The template contexts of the resilience step, and of the comparison of two of its runs."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from core.analysis.resilience import presentation
@@ -62,9 +63,15 @@ def _side(lab: Lab, number: int, result: ApplicationResult) -> dict[str, Any]:
         "number": number,
         "result": result,
         "problems": sentences(lab, result.problems),
-        "cells": {row.fault: _cell(row, result) for row in report.rows} if report else {},
+        "cells": {row.fault: _cell(_with_extra_losses(row, report), result) for row in report.rows} if report else {},
         "images": _images(report) if report else [],
     }
+
+
+def _with_extra_losses(row: Row, report: Report) -> Row:
+    """The page has no extra rows, but their lost data misses the limit of the fault that they repeat."""
+    lost = {name for each in (row, *report.extra_rows) if each.base_fault == row.fault for name in each.lost_data}
+    return replace(row, lost_data=tuple(sorted(lost)))
 
 
 def _cell(row: Row, result: ApplicationResult) -> Cell:
