@@ -17,7 +17,7 @@ BARE = "#!/bin/bash\nprintf '3.11.2\\nlacks the module ensurepip (Debian: apt in
 # As much of a Python as is asked of it here: a real environment takes seconds to make.
 GOOD = """#!/bin/bash
 case "$1 $2" in
-  "-m venv") rm -rf "$4"; mkdir -p "$4/bin"; cp "$0" "$4/bin/python" ;;
+  "-m venv") rm -rf "$4"; mkdir -p "$4/bin"; cp "$0" "$4/bin/python"; : >"$4/pyvenv.cfg" ;;
   "-m pip") echo "$@"; cat "${@: -1}" ;;
   *) cat >/dev/null; echo 3.11.7 ;;
 esac
@@ -80,6 +80,14 @@ def test_no_usable_python_is_one_sentence(
     assert words in said
     assert said.count("\n") == 1
     assert not (project / ".venv").exists()
+
+
+def test_a_folder_that_is_no_environment_is_not_emptied(project: Path):
+    (project / ".venv").mkdir()
+    (project / ".venv/notes.txt").write_text("mine")
+    code, output = setup(project, {"python3": GOOD})
+    assert (code, ".venv is not a virtual environment" in output) == (1, True)
+    assert (project / ".venv/notes.txt").read_text() == "mine"
 
 
 def test_environment_is_made_once_and_anew_when_it_no_longer_fits(project: Path):
