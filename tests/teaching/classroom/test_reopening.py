@@ -76,6 +76,7 @@ def test_reopening_discards_what_the_student_did_after_the_end(work):
     work.change("reopen", minutes=10)
     assert results(work)[0] == ("open", "", "")
     assert [home.exam for home in Home.objects.filter(files__content=b"later")] == [None]
+    assert "~/backup-N" in text_of(work.browser, reverse("exam", args=[Exam.objects.get().pk]))
     student, code = AssignmentWork.objects.get(), Course.objects.get().code
     review = text_of(work.teacher, reverse("review-run", args=[code, student.pk]))
     assert "The exam was reopened" in review

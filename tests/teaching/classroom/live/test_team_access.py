@@ -178,8 +178,14 @@ def test_each_member_gets_the_files_once_and_the_kit(room, monkeypatch):
         home.reload()
         return home
 
+    own = HomeDirectory(homes[1])
+    own.reload()
+    own.add({"/app.yaml": Inode(FILE, "homework")})
+    own.save()
     assert "/app.yaml" not in open_terminal("instructor", 1).files()
     assert [open_terminal(*each).files()["/app.yaml"].data for each in ((1, 1), (2, 1), (4, 2))] == ["broken"] * 3
+    assert open_terminal(1, 1).files()["/backup-1/app.yaml"].data == "homework"
+    assert [room.cluster(team).run.steps["ticket"]["backups"] for team in (1, 2)] == [["/backup-1/app.yaml"], []]
     home = open_terminal(2, 1)
     home.add({"/app.yaml": Inode(FILE, "repaired", mtime=5)})
     home.save()
