@@ -5,16 +5,19 @@ import os
 import re
 import shutil
 import subprocess
+from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import NamedTuple
+from typing import IO, NamedTuple
 
 from core.hosting.python_packages import ensure_importable
+from core.lib.instance.outputs import OutputKind, check_replaceable
 from core.lib.kube.definitions import RELEASE
 
 RATTLER = "py-rattler==0.30.0"  # the conda client; too large to be a run-time dependency
 DOWNLOAD_SECONDS = 900
 START_SECONDS = 60
+DIGESTS = ".installed"  # the file that lists the SHA-256 digest of each program that was installed into its folder
 
 
 class ClientPackage(NamedTuple):
@@ -45,6 +48,22 @@ async def download_package(spec: str, prefix: Path, cache: Path) -> None:
     await rattler.install(records, prefix, cache_dir=cache / "packages", show_progress=False)
 
 
+def check_folder(folder: Path) -> None:
+    """Raise ForeignFile if the folder has a kubectl or a Helm that `install_client` did not put there."""
+
+    def recognizes(file: IO[bytes]) -> bool:
+        return _digest(file) in (folder / DIGESTS).read_text(errors="replace").split()
+
+    for name in CLIENTS:
+        check_replaceable(
+            folder / name, OutputKind("recorded as an installed program", recognizes, "move or delete it first")
+        )
+
+
+def _digest(file: IO[bytes]) -> str:
+    return sha256(file.read()).hexdigest()
+
+
 def install_client(name: str, folder: Path) -> str:
     """Install a program into `folder`, and return its version. On InstallError, an earlier copy is unchanged."""
     package = CLIENTS[name]
@@ -59,6 +78,8 @@ def install_client(name: str, folder: Path) -> str:
             shutil.copy(work / "prefix" / "bin" / name, program)
             shutil.rmtree(work / "prefix")  # the program must run without the package's libraries
             version = _read_version(program, package)
+            with program.open("rb") as file, (folder / DIGESTS).open("a") as digests:
+                print(_digest(file), file=digests)
             program.replace(folder / name)
     except TimeoutError:
         raise InstallError("the download timed out") from None

@@ -55,6 +55,23 @@ def test_a_failure_keeps_the_earlier_programs(offer, settings, script, reason):
     assert {path: path.read_text() for path in settings.CLIENTS_DIR.iterdir()} == before
 
 
+@pytest.mark.parametrize("is_installed", [False, True])
+def test_a_program_that_the_host_put_there_is_not_replaced(offer, settings, is_installed):
+    offer("echo v1")
+    settings.CLIENTS_DIR.mkdir()
+    if is_installed:
+        call_command("install_clients")
+    (settings.CLIENTS_DIR / "helm").write_text("my own build")
+    before = {path: path.read_text() for path in settings.CLIENTS_DIR.iterdir()}
+    offer("echo v2")
+    with pytest.raises(CommandError, match=r"bin/helm exists and is not .*; move or delete it first"):
+        call_command("install_clients")
+    assert {path: path.read_text() for path in settings.CLIENTS_DIR.iterdir()} == before
+    (settings.CLIENTS_DIR / "helm").unlink()
+    call_command("install_clients")
+    assert "v2" in (settings.CLIENTS_DIR / "kubectl").read_text()
+
+
 def test_rattler_is_no_run_time_dependency_and_has_the_tested_version():
     run_time, _, tools = (ROOT / "requirements.txt").read_text().partition("\n\n")
     assert "rattler" not in run_time

@@ -19,6 +19,7 @@ class OutputKind(NamedTuple):
 
     name: str
     recognizes: Callable[[IO[bytes]], bool]
+    remedy: str = "choose another file, or delete this one first"
 
 
 def check_replaceable(path: Path, kind: OutputKind) -> None:
@@ -28,7 +29,7 @@ def check_replaceable(path: Path, kind: OutputKind) -> None:
     with suppress(OSError), path.open("rb") as file:
         if not file.peek(1) or kind.recognizes(file):
             return
-    raise ForeignFile(f"{path} exists and is not {kind.name}; choose another file, or delete this one first")
+    raise ForeignFile(f"{path} exists and is not {kind.name}; {kind.remedy}")
 
 
 def page_kind(name: str, body_class: str) -> OutputKind:

@@ -6,14 +6,17 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import CommandError
 
-from core.hosting.clients import CLIENTS, InstallError, install_client, skew_warning
-from core.management.commands._command import ClusterCommand
+from core.hosting.clients import CLIENTS, InstallError, check_folder, install_client, skew_warning
+from core.lib.instance.outputs import ForeignFile
+from core.management.commands._command import ClusterCommand, command_errors
 
 
 class Command(ClusterCommand):
     help = "Download the real kubectl and Helm for the terminal into the data folder. You do not need root."
 
     def handle(self, *args: Any, **options: Any) -> None:
+        with command_errors(ForeignFile):
+            check_folder(settings.CLIENTS_DIR)
         for name in CLIENTS:
             self.stdout.write(f"Downloading {name} from conda-forge…")
             self.stdout.flush()
