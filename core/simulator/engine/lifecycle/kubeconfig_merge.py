@@ -32,10 +32,8 @@ def merged(existing: bytes, new: str) -> str:
         return new
     config, own = _parse(existing), yaml.safe_load(new)
     _check_names(config, own)
-    if is_own_output(existing) and config["clusters"][0]["name"] == own["clusters"][0]["name"]:
-        is_other_user = config["users"][0]["name"] != own["users"][0]["name"]
-        if is_other_user:  # a file for a user with few permissions must not keep the administrator's token
-            return new
+    if is_own_output(existing) and _user_of(config) != _user_of(own):
+        return new  # a file for a user with few permissions must not keep the administrator's token
     current = _entries(config, "contexts").get(config.get("current-context") or "")
     if current is None or _is_simulated(config, str(current.get("cluster"))):
         config["current-context"] = own["current-context"]
@@ -59,6 +57,10 @@ def is_own_output(content: bytes) -> bool:
             return False
     name = config["clusters"][0]["name"]
     return _is_simulated(config, name) and config["users"][0]["name"].endswith(f"@{name}")
+
+
+def _user_of(config: Config) -> str:
+    return str(config["users"][0]["name"]).rpartition("@")[0]
 
 
 def _parse(content: bytes) -> Config:
