@@ -4,6 +4,7 @@ import gzip
 import json
 import os
 import subprocess
+import sys
 import zipfile
 from argparse import _SubParsersAction
 from pathlib import Path
@@ -197,8 +198,10 @@ def test_a_kubeconfig_that_would_lose_something_is_refused(run, old, new, messag
     assert Path("out").read_text() == text
 
 
-def test_a_kubeconfig_for_another_user_has_no_token_of_the_administrator(run):
-    run("kubeconfig test --output out")
+@pytest.mark.parametrize("earlier", ["test", "other"])
+def test_a_kubeconfig_for_another_user_has_no_token_of_the_administrator(run, earlier):
+    clusters.create("other", members=1, workers=0)
+    run(f"kubeconfig {earlier} --output out")
     run("kubeconfig test --user ada --output out")
     assert "admin" not in Path("out").read_text()
 
@@ -207,6 +210,13 @@ def test_a_site_is_not_built_into_a_folder_with_other_files(tmp_path):
     (tmp_path / "index.html").write_text("mine")
     with pytest.raises(BuildError, match="html is not part"):
         build(tmp_path, new_parser().parse_args([str(tmp_path)]), str(tmp_path))
+
+
+def test_scenes_are_not_drawn_into_a_folder_with_other_files(tmp_path):
+    (tmp_path / "sheet-layout.html").write_text("mine")
+    command = [sys.executable, "-m", "tests.support.web.dashboard.scenes", tmp_path]
+    result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False, timeout=300)
+    assert (result.returncode, f"{tmp_path} has other files" in result.stderr) == (2, True)
 
 
 @pytest.mark.parametrize("name", ["data/notes.txt", "data/bin/tool", "data/kubeconfig/real.yaml", "venv", None])

@@ -19,6 +19,7 @@ from tests.support.web.dashboard.scenes.activities import ACTIVITIES, started
 from tests.support.web.dashboard.scenes.sheet import SCENES, WINDOWS, opened, record, resize
 
 NAMES = [*SCENES, *ACTIVITIES]
+MARKER = ".scenes"  # an empty file in each folder that this command has drawn into
 SHEET = """<!DOCTYPE html><title>Scenes</title>
 <style>
   body { display: grid; grid-template-columns: repeat(3, 1fr); gap: 16px; font: 20px sans-serif; }
@@ -54,7 +55,10 @@ def main() -> None:
     options = parser.parse_args()
     if unknown := set(options.names) - set(NAMES):
         parser.error(f"unknown scene {min(unknown)!r}; choose from: {', '.join(NAMES)}")
+    if any(options.folder.glob("*")) and not (options.folder / MARKER).exists():
+        parser.error(f"{options.folder} has other files; choose a new or empty folder")
     options.folder.mkdir(parents=True, exist_ok=True)
+    (options.folder / MARKER).touch()
     call_command("migrate", verbosity=0)
     print("running the clusters")
     names = [name for name in options.names if name in SCENES]
