@@ -34,7 +34,7 @@ def with_aliases(request: HttpRequest, cluster_id: int, get_response: GetRespons
     if not aliases:
         return get_response(request)
     request.path_info = aliases.resolved(request.path_info)
-    request.GET = QueryDict(aliases.resolved(request.GET.urlencode()))  # type: ignore[assignment]
+    request.GET = QueryDict(aliases.resolved(request.GET.urlencode()))
     response = get_response(request)
     if not response.streaming and response.get("Content-Type", "").startswith(TEXT_TYPES):
         response.content = aliases.in_text(response.text)
