@@ -34,6 +34,7 @@ from core.teaching.labs.links.node_files import edit_step, net_edits
 from core.teaching.labs.links.timeline import Step, with_waits
 from core.teaching.labs.placeholders import NO_CONTENT, NO_UNREADABLE, Placeholders
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.terminal.kubectl.manifest.documents import DOCUMENTS_MAX
 
 SCALED = ("Deployment", "StatefulSet", "ReplicaSet")
 RESTRICTIONS = (
@@ -47,6 +48,7 @@ INSTALL_CHAOS_MESH = "kubectl apply -f /usr/share/addons/chaos-mesh.yaml"
 PLACEHOLDER = "secret-{}"  # also valid in a name or a label
 
 HAS_ALIASES = noted("a link cannot have the node names of a course kit")
+TOO_MANY = noted("a link can have at most {most:d} objects, and this cluster has more")
 NO_SECRET_DATA = noted("The data of Secrets, which is replaced with placeholders")
 NO_RELEASES = noted("Helm’s records of its releases")
 NO_FILE = noted("The change to {path} on {node}")
@@ -85,6 +87,7 @@ def draft_of(cluster: VirtualCluster, view: str = "", values: Iterable[Value] = 
     if found.has_node_aliases:
         raise BadCluster(HAS_ALIASES)
     own, changed, new_parts = capture.compare_with_new(found, cluster, _objects_of, row.missing_addons)
+    _check_count(own.values())
     faults = list(fault_steps(cluster))
     placeholders = _placeholders(cluster, [*own.values(), *(now for _, now in changed if now)], values, faults)
     draft = Draft(_settings(cluster, found, view, placeholders), [], found.setup, placeholders)
@@ -110,6 +113,13 @@ def draft_of(cluster: VirtualCluster, view: str = "", values: Iterable[Value] = 
     draft.commands += with_waits(steps, cluster.now())
     draft.omitted += _omissions(cluster, own, placeholders)
     return draft
+
+
+def _check_count(objects: Iterable[Obj]) -> None:
+    """Refuse before the search for confidential values. The script can create Pods, restrictions and experiments."""
+    count = sum(obj["kind"] not in ("Pod", *RESTRICTIONS) and not _is_of_chaos_mesh(obj) for obj in objects)
+    if count > DOCUMENTS_MAX:
+        raise BadCluster(TOO_MANY.format(most=DOCUMENTS_MAX))
 
 
 def _placeholders(

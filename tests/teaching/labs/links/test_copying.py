@@ -253,6 +253,14 @@ def test_a_state_that_is_too_large_for_a_link_is_offered_as_a_file(client):
     assert client.post("/link/cluster", {"text": response.context["copy"].text}).url == "/clusters/link/"
 
 
+@pytest.mark.long
+def test_a_cluster_with_too_many_objects_is_refused_with_the_limit(client):
+    world = paused_world()
+    for number in range(201):
+        world.create("secrets", {"metadata": {"name": f"s{number}", "namespace": "default"}})
+    assert "a link can have at most 200 objects" in client.get("/clusters/test/link").text
+
+
 @pytest.mark.parametrize(
     "kind", ["assignment", "exam", "fork in a class", "hidden fault", "hidden part", "hidden cause"]
 )
