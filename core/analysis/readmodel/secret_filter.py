@@ -4,6 +4,7 @@ A notice replaces the text that a container wrote, if its Pod uses a Secret. Sec
 """
 
 import re
+from collections.abc import Iterable
 from dataclasses import fields, is_dataclass, replace
 from functools import cached_property
 from math import inf
@@ -22,7 +23,7 @@ from core.kubernetes.kubelet.pod.rules.restart import HOOK_ERROR, RUN_ERROR
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Container
 from core.kubernetes.runtime.volume_mounts import PROJECTIONS, SERVICE_ACCOUNT
-from core.lib.confidential import MASK, ConfidentialValues, values_in_text
+from core.lib.confidential import MASK, ConfidentialValues, Value, values_in_text
 from core.lib.kube import unreadable
 from core.lib.kube.events import about, happened_at
 from core.lib.kube.failed_calls import CONNECTIONS, Cause, FailedCall
@@ -289,8 +290,10 @@ class SecretFilter:
 class CheckpointFilter(SecretFilter):
     """Filters the objects of a checkpoint, and text about them. Without a checkpoint, any Pod can have used a Secret."""
 
-    def __init__(self, checkpoint: Checkpoint | None) -> None:
+    def __init__(self, checkpoint: Checkpoint | None, values: Iterable[Value] = ()) -> None:
+        """`values` are confidential too. A checkpoint can lack earlier versions of Secrets, and has no attempts."""
         super().__init__(0)
+        self._more_values = values
         rows = checkpoint.parts[Revision] if checkpoint else ()
         self._rows = [row for row in rows if row["value"] and row["resource"] not in CHATTER]
 
@@ -300,7 +303,8 @@ class CheckpointFilter(SecretFilter):
 
     @cached_property
     def _values(self) -> ConfidentialValues:
-        return ConfidentialValues.of(orjson.loads(row["value"]) for row in self._rows)
+        stored = ConfidentialValues.of(orjson.loads(row["value"]) for row in self._rows)
+        return stored.with_values(self._more_values)
 
     def _stored_pods(self, path: str) -> list[Obj]:
         return self._objects("key", path)

@@ -5,6 +5,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
+from core.analysis.readmodel.known_secrets import confidential_values
 from core.analysis.readmodel.secret_filter import CheckpointFilter, SecretFilter
 from core.lib.language import marked, tr
 from core.models import ArchivedRun, Cluster, DrillEvent, FrozenSubmission, LabRun
@@ -18,8 +19,10 @@ UNKNOWN_SECRETS = marked("[hidden from assistants, because the Secrets of the de
 def filter_of(submission: FrozenSubmission) -> SecretFilter:
     """Return the filter for the submission's copy of the cluster, or else for the live cluster."""
     if submission.cluster:
+        source = Cluster.objects.filter(pk=submission.source_id or 0).first()
+        values = confidential_values(source.pk).values if source else frozenset()
         with suppress(BadFile):
-            return CheckpointFilter(read(io.BytesIO(submission.cluster))[1])
+            return CheckpointFilter(read(io.BytesIO(submission.cluster))[1], values)
     return live_filter(submission.source_id)
 
 
