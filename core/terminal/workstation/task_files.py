@@ -128,7 +128,8 @@ def provide_files(run: LabRun, home_id: int | None = None, *, is_for_exam: bool 
 def _write_with_backup(files: Tree, run: LabRun, home_id: int) -> list[str]:
     """Return the new paths of the learner's versions. A file that is as another variant provided it needs no copy."""
     home = _load(home_id)
-    own, replaced = home.files(), {}
+    own = home.files()
+    replaced: Tree = {}
     for path in sorted(files.keys() & own.keys()):
         if not own[path].kind == files[path].kind == DIRECTORY:
             replaced |= home.remove(path)
