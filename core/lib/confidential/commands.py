@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable
 from functools import lru_cache
 
 from core.lib.confidential.texts import values_in_text
-from core.lib.confidential.values import ConfidentialValues
+from core.lib.confidential.values import ConfidentialValues, masked_by_all
 from core.lib.confidential.words import Value
 
 CACHED_MAX = 1024  # texts
@@ -18,10 +18,8 @@ def log_filter(values: Collection[Value]) -> ConfidentialValues:
 def masked_command(text: str, filters: Iterable[ConfidentialValues] = ()) -> str:
     """Mask what the filters know, and what the command itself gives as a password or writes to a Secret."""
     if own := own_values(text):
-        text = _own_filter(own).mask(text)
-    for known in filters:
-        text = known.mask(text)
-    return text
+        filters = (_own_filter(own), *filters)
+    return masked_by_all(filters, text)
 
 
 def masked_log(texts: list[str]) -> list[str]:

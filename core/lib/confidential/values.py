@@ -190,6 +190,12 @@ class ConfidentialValues:
         return [span for index in self._indexes for span in index.spans(text) if not is_syntax(text, span)]
 
 
+def masked_by_all(filters: Iterable[ConfidentialValues], text: str) -> str:
+    """Mask what any of the filters finds. One after another, a mask on a part of a value would hide it from the next."""
+    spans = disjoint(span for each in filters for span in each.find(text))
+    return substituted(text, spans, partial(_masked, MASK, text))
+
+
 def _as_values(values: Iterable[Value | str]) -> frozenset[Value]:
     entries = (Value(each) if isinstance(each, str) else each for each in values)
     return frozenset(value for value in entries if value.text.strip())

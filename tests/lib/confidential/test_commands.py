@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.lib.confidential import MASK
+from core.lib.confidential import MASK, Value
 from core.lib.confidential.attempts import attempted_in_text
-from core.lib.confidential.commands import masked_command
+from core.lib.confidential.commands import log_filter, masked_command
 from core.lib.confidential.texts import EXPANSION_MAX, expanded
 
 CREATE_SECRET = "kubectl create secret generic db --from-literal=word=Tr0ub4dor"
@@ -60,6 +60,18 @@ def test_a_command_without_a_password_stays(command: str) -> None:
 )
 def test_a_whole_password_is_masked(command: str, password: str) -> None:
     assert masked_command(command.format(password)) == command.format(MASK)
+
+
+def test_a_known_value_is_masked_whole_if_the_command_marks_only_its_start() -> None:
+    known = log_filter([Value("correct horse battery", "phrase")])
+    assert masked_command("echo password: correct horse battery > app.yaml", [known]) == (
+        f"echo password: {MASK} > app.yaml"
+    )
+
+
+def test_a_newer_value_leaves_no_part_of_an_older_one_that_contains_it() -> None:
+    newer, older = (log_filter([Value(text, "word")]) for text in ("Tr0ub4dor", "Tr0ub4dor-and-staple"))
+    assert masked_command("./login Tr0ub4dor-and-staple", [newer, older]) == f"./login {MASK}"
 
 
 def test_variables_cannot_multiply_the_size_of_a_text() -> None:
