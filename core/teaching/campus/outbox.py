@@ -66,10 +66,15 @@ def _differs(score: OutgoingScore, stored: OutgoingScore | None) -> bool:
     """A score from an earlier release gets its date only with its next change, so an upgrade sends nothing."""
     if stored is None or stored.points is None:
         return score.points is not None
-    if (score.points, score.maximum) != (stored.points, stored.maximum):
+    if _as_shown(score) != _as_shown(stored):
         return True
     was_sent_undated = stored.retry_at is None and stored.handed_in is None and stored.accepted_hand_in == 0
     return score.handed_in != stored.handed_in and not was_sent_undated
+
+
+def _as_shown(score: OutgoingScore) -> list[float | None]:
+    """A new score replaces a grade that was edited on the platform, so a change that no page shows sends none."""
+    return [None if number is None else round(number, 2) for number in (score.points, score.maximum)]
 
 
 def deliver_due() -> None:
