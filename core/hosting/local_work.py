@@ -19,8 +19,11 @@ from core.simulator.engine.clock import WallClock
 FOLDER = "/without-login"
 
 
-def adopt_local_work(user: User) -> None:
-    """Move the terminal's files, the progress, the practice exams and the resilience runs to the user."""
+def adopt_local_work() -> None:
+    """Move the terminal's files, the progress, the practice exams and the resilience runs to the oldest instructor."""
+    user = User.objects.filter(is_staff=True, is_active=True).order_by("pk").first()
+    if user is None:
+        return
     with turn(), transaction.atomic():
         _adopt_home(user)
         ArchivedRun.objects.filter(owner=None, student=None).update(owner=user)

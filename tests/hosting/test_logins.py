@@ -5,6 +5,7 @@ from django.contrib.auth.models import User
 from django.core.management import call_command
 
 from core.linux.kernel.inodes import FILE, Inode
+from core.management.commands.up import prepare_database
 from core.models import ArchivedRun, Exam, ResilienceRun
 from core.terminal.workstation.home import HomeDirectory, home_of_user
 from core.web.dashboard.socket_guard import admitted
@@ -64,6 +65,14 @@ def test_the_first_instructor_gets_the_work_that_was_done_without_a_login():
     grace = User.objects.get(username="grace")
     assert files_of(grace) == {"/notes.txt": "mine"}
     assert {model.objects.get().owner for model in (ArchivedRun, Exam, ResilienceRun)} == {grace}
+
+
+def test_a_start_gives_an_existing_instructor_that_work_and_keeps_the_password():
+    grace = User.objects.create_user("grace", password="made-up", is_staff=True)
+    write(None, "/notes.txt", "mine")
+    prepare_database()
+    assert files_of(grace) == {"/notes.txt": "mine"}
+    assert User.objects.get().check_password("made-up")
 
 
 def test_adopted_files_replace_none_of_the_instructor():

@@ -32,6 +32,5 @@ class Command(ClusterCommand):
         user.is_active = True
         user.set_password(password)
         user.save()
-        if user == users._default_manager.filter(is_staff=True, is_active=True).order_by("pk").first():
-            adopt_local_work(user)
+        adopt_local_work()
         self.stdout.write(f"{name} can log in with the password {password}")

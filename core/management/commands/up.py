@@ -20,6 +20,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
 from django.utils.module_loading import import_string
 
+from core.hosting.local_work import adopt_local_work
 from core.hosting.logins import login_notice
 from core.lib.instance import instances, paths, programs, public
 from core.lib.instance.environment import count, port, unusable, without_passwords
@@ -381,6 +382,7 @@ def prepare_database() -> None:
         select_missing_leniencies()
         restrict_older_forks()
         restrict_unowned_runs()
+        adopt_local_work()
         keep_all()
         resume_clocks()
 
