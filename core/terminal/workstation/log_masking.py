@@ -1,5 +1,6 @@
 """Masks commands before a log stores them. A log outlives the Secrets of its cluster, so a reader could not do that."""
 
+import re
 import threading
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
@@ -19,6 +20,7 @@ from core.models.secret_attempts import attempts_in, record_attempt
 
 CLUSTERS_MAX = 256  # whose values a process keeps
 FILTERS_MAX = 8  # of one cluster, after which they are merged
+SIGN_OF_ENCODING = re.compile(r"""[\\%]|['"]{2}|base64|xxd""")  # the whole filter on each stored command is too slow
 
 Row = DrillEvent | StudentCommand | WatchedCommand
 
@@ -63,8 +65,8 @@ class LogMask:
             return
         for model, log in LOGS.items():
             for pk, text in log(self._cluster_id):
-                has_value = any(value.text in text for value in values)
-                if has_value and (masked := self.text(text)) != text:
+                can_have_value = SIGN_OF_ENCODING.search(text) or any(value.text in text for value in values)
+                if can_have_value and (masked := self.text(text)) != text:
                     model.objects.filter(pk=pk).update(text=masked)
         transaction.on_commit(partial(self._note_applied, values))
 

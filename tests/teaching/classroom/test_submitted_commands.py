@@ -120,6 +120,15 @@ def test_the_value_of_a_stored_secret_is_masked_whoever_has_created_it():
     assert stored_commands() == ["echo •••", "curl web/•••"]
 
 
+def test_an_earlier_command_loses_a_value_that_it_has_escaped_or_encoded():
+    work = Assigned()
+    work.open()
+    enter("echo -n madeUp\\$1111x > word.txt")
+    enter("echo bWFkZVVwJDExMTF4 | base64 -d")
+    enter("kubectl create secret generic db --from-literal='word=madeUp$1111x'")
+    assert stored_commands()[:2] == ["echo -n ••• > word.txt", "echo ••• | base64 -d"]
+
+
 def test_the_commands_of_an_earlier_release_are_masked():
     work = Assigned()
     work.open()
