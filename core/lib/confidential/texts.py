@@ -54,7 +54,8 @@ CREDENTIALS = tuple(
 )
 """In each pattern, group 1 is a credential."""
 
-SECRET_COMMAND = re.compile(r"\b(?:create|patch)\b[^;|&\n]{0,500} secrets?[ /]")
+MISTYPED_COMMAND = r"(?<!\S)(?:secrets?|generic) (?=(?:\\\n|[^;|&\n]){0,500}--from-literal)"  # `create secrte generic`
+SECRET_COMMAND = re.compile(rf"(?:\b(?:create|patch)\b[^;|&\n]{{0,500}} secrets?[ /]|{MISTYPED_COMMAND})")
 SECRET_MANIFEST = re.compile(r"""kind\\?["']?: *\\?["']?[Ss]ecret\b|secretGenerator:|\bstringData\\?["']?:""")
 CONFIG_MAP_COMMAND = re.compile(r"\bcreate +(?:configmap|cm) (?:\\\n|[^;|&\n])*")
 CONFIG_MAP_GENERATOR = re.compile(r"^configMapGenerator:.*\n(?:(?!.*secretGenerator)[ #-].*\n?|\n)*", re.MULTILINE)

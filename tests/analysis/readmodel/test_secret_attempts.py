@@ -55,6 +55,9 @@ def world():
         "create -f misspelled.yaml",
         "apply -f broken.yaml",
         "kustomize .",
+        f"create secrte generic db --from-literal=word={VALUE}",
+        f"craete secret generic db --from-literal=word={VALUE}",
+        f"secret create db --from-literal word={VALUE}",
     ],
 )
 def test_an_attempt_in_the_terminal(world, arguments):

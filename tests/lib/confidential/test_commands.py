@@ -37,6 +37,8 @@ def test_a_setting_or_a_label_beside_a_secret_is_not_confidential(text: str) -> 
     [
         "kubectl create configmap web -n secrets --from-literal=greeting=welcome-back",
         """kubectl patch sts mysql -p'{"spec":{"replicas":3}}'""",
+        "kubectl create configmap generic web --from-literal=greeting=welcome-back",
+        "kubectl -n web create cm not-secret --from-literal=greeting=welcome-back",
         "kubectl exec mysql-0 -- netstat -plant",
         "grep -n token: deployment.yaml",
     ],
@@ -48,6 +50,9 @@ def test_a_command_without_a_password_stays(command: str) -> None:
 @pytest.mark.parametrize(
     ("command", "password"),
     [
+        ("kubectl create secrte generic db --from-literal=word={}", "Tr0ub4dor"),
+        ("kubectl craete secret generic db \\\n  --from-literal=word={}", "Tr0ub4dor"),
+        ("kubectl create generic db --from-literal=word={}", "Tr0ub4dor"),
         ("export PGPASSWORD={}", "ab,cdefgh"),
         ("DB_PASSWORD={} ./migrate", "abc{defgh12"),
         ("helm install db ./chart --set auth.password={},replicas=2", "Tr0ub4dor"),

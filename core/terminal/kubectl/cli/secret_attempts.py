@@ -41,7 +41,8 @@ class Attempt:
         command = self._command
         words = command.words if command else self._process.args
         has_manifest = command is not None and is_about_secret(command.text or "")
-        if has_manifest or any("secret" in word.lower() for word in words):
+        names_secret = any("secret" in word.lower() for word in words)
+        if has_manifest or names_secret or is_about_secret(" ".join(words)):
             await in_thread(partial(_store, self._process.cluster.pk, words, command), WRITE_POOL)
 
 
