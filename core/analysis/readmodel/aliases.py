@@ -13,6 +13,7 @@ from django.utils.crypto import salted_hmac
 
 from core.lib.confidential import ConfidentialValues
 
+SALT = "core.readmodel.aliases"
 T = TypeVar("T")
 
 ALIAS = re.compile(r"hidden-[0-9a-f]{8}")
@@ -46,4 +47,4 @@ aliases_for = lru_cache(64)(Aliases)
 
 def _alias(part: str) -> str:
     """The server's secret keeps a reader from testing guesses."""
-    return "hidden-" + salted_hmac(__name__, part, algorithm="sha256").hexdigest()[:8]
+    return "hidden-" + salted_hmac(SALT, part, algorithm="sha256").hexdigest()[:8]
