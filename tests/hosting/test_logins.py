@@ -67,7 +67,7 @@ def test_the_first_instructor_gets_the_work_that_was_done_without_a_login():
     assert {model.objects.get().owner for model in (ArchivedRun, Exam, ResilienceRun)} == {grace}
 
 
-def test_a_start_gives_an_existing_instructor_that_work_and_keeps_the_password():
+def test_a_start_gives_an_existing_instructor_that_work_and_keeps_the_password(own_database):
     grace = User.objects.create_user("grace", password="made-up", is_staff=True)
     write(None, "/notes.txt", "mine")
     prepare_database()

@@ -36,6 +36,7 @@ ELSEWHERE = {
     "providerID": "said by the cloud, read by people",
     "externalID": "deprecated, read by nobody in a real cluster either",
     "deprecatedTopology": "deprecated, read by nobody in a real cluster either",
+    "stringData": "defaulting moves it into `data`",
     "preserveUnknownFields": "validation refuses it unless it is false, as in Kubernetes",
 }
 TESTED_BY_EFFECT = ("persistentvolumeclaims", "pods", "services", *TEMPLATES)  # in tests/e2e/fields

@@ -68,7 +68,10 @@ def test_setting_in_a_secret_does_not_break_a_manifest(client, tmp_path):
     response = save(client, world)
     (secret, _), _, (_, table) = played(response, tmp_path)
     assert re.search(r"web +NodePort .* 5432:.*app=web", table)
-    assert (secret.partition(" db ")[2], omissions(response)) == (f"{SETTINGS} --from-literal=password=REDACTED0001", [])
+    assert (secret.partition(" db ")[2], omissions(response)) == (
+        f"{SETTINGS} --from-literal=password=REDACTED0001",
+        [],
+    )
 
 
 def test_node_pool_in_the_script_is_not_listed_as_omitted():

@@ -26,6 +26,7 @@ def bar_of(*acts: Act) -> ActionBar:
         ("drop", "", "to_break", "its cache stale"),
         ("fill", "", "to_break", "the NOSPACE alarm"),
         ("drain", "", "to_manage", "evicts its Pods"),
+        ("drain", "force", "to_manage", "deletes Pods that have no controller"),
         ("add", "", "to_manage", "Joins another machine"),
         ("remove", "", "to_manage", "change the quorum"),
         ("replicate", "", "to_manage", "waits for the Lease"),
