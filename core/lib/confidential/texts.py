@@ -61,6 +61,10 @@ CONFIG_MAP_COMMAND = re.compile(r"\bcreate +(?:configmap|cm) (?:\\\n|[^;|&\n])*"
 CONFIG_MAP_GENERATOR = re.compile(r"^configMapGenerator:.*\n(?:(?!.*secretGenerator)[ #-].*\n?|\n)*", re.MULTILINE)
 METADATA_OPERATION = re.compile(r'\{(?=[^{}]*"path": *"/metadata/)[^{}]*\}')  # of a JSON patch
 LITERAL = re.compile(rf"--from-literal[= ]+({WORD})")
+CREATE_ARGUMENTS = re.compile(rf"\bcreate +secret((?:(?: |\\\n)+(?![#<>]){WORD}){{1,100}})")
+OTHER_PAIR = re.compile(rf" (?:--from-file|-o|--output|--template|-l|--labels?)[= ]*{WORD}")
+MISTYPED_LITERAL = re.compile(r"(?:-[\w-]+=)?(\w[\w.-]*)=(.+)", re.DOTALL)  # with any flag, or none
+SPLIT_LITERAL = re.compile(rf"--from-literal[= ]+([\w.-]+)(?: *= +| +=?)(?![-#<>]|\\\n|\d>)({WORD})")  # `key = value`
 VARIABLE = re.compile(rf"""(?<![^\s;])(\w+)=(?!"?\$)({WORD})""")
 REFERENCE = re.compile(r"\$\w+|\$[{(].*|`.*", re.DOTALL)
 PRINTED = re.compile(rf"(?:\$\(|`)(?:echo|printf) +(?:-n +|['\"]?%s['\"]? +)?({WORD}) *\| *base64")
@@ -121,6 +125,8 @@ def _in_document(text: str) -> Iterator[Value]:
     text = CONFIG_MAP_GENERATOR.sub("", CONFIG_MAP_COMMAND.sub("", text))
     for literal in LITERAL.findall(text):
         yield from values_in_entry(*_entry(_shell_word(literal)))
+    for key, value in _mistyped_literals(text):
+        yield from values_in_entry(key, value)
     for word in PRINTED.findall(text):
         yield from values_in_entry("", _shell_word(word))
     text = text.replace('\\"', '"') if '{\\"' in text else text  # JSON in double quotes
@@ -133,6 +139,16 @@ def _in_document(text: str) -> Iterator[Value]:
         key, value = _entry(item)
         if not REFERENCE.fullmatch(value):
             yield from values_in_data(key, value) if field == "data" else values_in_entry(key, value)
+
+
+def _mistyped_literals(text: str) -> Iterator[tuple[str, str]]:
+    """Yield the keys and values that `kubectl create secret` refuses because of a wrong flag or a space."""
+    for arguments in CREATE_ARGUMENTS.findall(text):
+        for word in re.findall(WORD, OTHER_PAIR.sub("", arguments)):
+            if found := MISTYPED_LITERAL.fullmatch(_shell_word(word)):
+                yield found[1], found[2]
+    for key, word in SPLIT_LITERAL.findall(text):
+        yield key, _shell_word(word)
 
 
 def _entry(text: str) -> tuple[str, str]:
