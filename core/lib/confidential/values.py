@@ -15,6 +15,7 @@ from core.lib.confidential.escapes import WHITESPACE, escaped_spans, unescaped_s
 from core.lib.confidential.index import Index
 from core.lib.confidential.names import names_in_object
 from core.lib.confidential.objects import Rewriter
+from core.lib.confidential.quotes import split_spans
 from core.lib.confidential.secrets import values_in_object
 from core.lib.confidential.spans import MASK, Placeholder, Span, disjoint, substituted
 from core.lib.confidential.texts import may_have_token, token_spans
@@ -183,6 +184,8 @@ class ConfidentialValues:
             search = partial(self._search, depth=depth + 1)
             yield from encoded_spans(text, search)
             yield from escaped_spans(text, search, has_spaces=self._has_spaces)
+        if depth == 0:  # an outer escaping would also escape the quotes
+            yield from split_spans(text, partial(self._search, depth=1))
         if "\n" in text and self._has_spaces:
             yield from unescaped_spans(text, WHITESPACE, self._literal_spans)
 

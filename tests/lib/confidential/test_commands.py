@@ -1,8 +1,11 @@
 """What a log masks in a command, and which of its values count as an attempt to write a Secret."""
 
+import re
+import shlex
+
 import pytest
 
-from core.lib.confidential import MASK, Value
+from core.lib.confidential import MASK, ConfidentialValues, Value
 from core.lib.confidential.attempts import attempted_in_text
 from core.lib.confidential.commands import log_filter, masked_command
 from core.lib.confidential.texts import EXPANSION_MAX, expanded
@@ -95,3 +98,13 @@ def test_variables_cannot_multiply_the_size_of_a_text() -> None:
     result = expanded(script, script)
     assert "word=Tr0ub4dor" in result
     assert len(result) <= len(script) + EXPANSION_MAX
+
+
+@pytest.mark.parametrize(
+    "spelling", ["'Summer2024'!", """"Summer2024"'!'""", "Summer'2024!'", r'"Summer"2024\!', "'Summer2024!'"]
+)
+def test_a_value_that_quotes_split_is_masked_and_replaced(spelling: str) -> None:
+    command = f"kubectl create secret generic db --from-literal=word={spelling} -n shop"
+    assert re.sub("['\"]", "", masked_command(command)).endswith(f"--from-literal=word={MASK} -n shop")
+    replaced = ConfidentialValues(["Summer2024!"]).replace(command, lambda value: "secret-1")
+    assert shlex.split(replaced)[-3:] == ["--from-literal=word=secret-1", "-n", "shop"]
