@@ -102,7 +102,7 @@ def _placeholders(cluster: Cluster, start: Capture, commands: list[UserCommand])
     """A command's text can hide that a word is a password, so the objects that people wrote are read too."""
     known = confidential_values(cluster.pk)
     writes = cluster.revisions.filter(SENT_BY_PERSON, value__isnull=False).exclude(resource="secrets")
-    written = map(orjson.loads, writes.values_list("value", flat=True))
+    written = (orjson.loads(value) for value in writes.values_list("value", flat=True) if value)
     values = [*known.values, *logged_values(commands), *unreadable.chain_each(passwords_in_object, written)]
     values += values_in_text("\n---\n".join(start.setup))
     return Placeholders(PLACEHOLDER, start.objects, values, known.public)
@@ -110,7 +110,7 @@ def _placeholders(cluster: Cluster, start: Capture, commands: list[UserCommand])
 
 def _with_placeholders(objects: list[Obj], placeholders: Placeholders) -> tuple[list[Obj], list[str]]:
     """Return the objects with placeholders, and the notes on what they lack."""
-    shown, notes = [], []
+    shown, notes = list[Obj](), list[str]()
     for obj in objects:
         name = unreadable.name_of(obj)
         if replaced := placeholders.object(obj):
