@@ -17,6 +17,7 @@ from core.lib.language import speaking
 from core.models import Cluster
 from core.simulator.engine.history import clusterfile
 from core.simulator.engine.history.clusterfile.layout import PARTS, fields_of
+from core.simulator.engine.history.past import earliest
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Table
 from core.web.dashboard.lanes import Period
 from core.web.dashboard.recording.page import recording_of
@@ -51,9 +52,10 @@ def recording(stored: StoredBaseline, experiment: Experiment, language: str) -> 
     checkpoint = _unpacked(stored)
     experiment = rewritten(experiment, CheckpointFilter(checkpoint).aliases.resolved)
     runner = injection.replay(checkpoint, experiment)
-    start = runner.now() - experiment.seconds - LEAD_IN
     Cluster.objects.filter(pk=runner.cluster.pk).update(clock_base=runner.now(), paused=True)
     runner.cluster.refresh_from_db()
+    history_start = earliest(runner.cluster)  # a copy's history begins with its first write, such as a heartbeat
+    start = max(runner.now() - experiment.seconds - LEAD_IN, history_start)
     with speaking(language), translation.override(language):
         page = recording_of(Period(runner.cluster, start, runner.now()))
     yield page

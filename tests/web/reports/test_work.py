@@ -36,6 +36,14 @@ def test_a_replay_has_the_failures_of_its_row_and_no_secret():
         assert value not in payload + html(report)
 
 
+def test_a_replay_starts_with_the_history_if_that_is_shorter_than_the_lead_in(monkeypatch):
+    monkeypatch.setattr(work, "LEAD_IN", 30)
+    *results, report = work.report({"web.yaml": MANIFEST}, Options(faults=("drain",), advice=False), 1)
+    (stored,) = (result for result in results if isinstance(result, StoredBaseline))
+    (page,) = work.recording(stored, report.rows[0].experiment, "en")
+    assert b'id="payload"' in page
+
+
 def test_the_diagram_has_each_finding_on_its_field_and_no_secret():
     manifest = MANIFEST.replace(b"envFrom:", f"args: [{PASSWORD}]\n          envFrom:".encode())
     baseline = deploy(read_files({"web.yaml": manifest}), Options(nodes=1))
