@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from core.lib.confidential.prose import is_count
 from core.lib.confidential.secrets import values_in_entry
 from core.lib.confidential.texts import NAME, REFERENCE, values_in_text
 from core.lib.confidential.words import Value
@@ -27,7 +28,7 @@ def passwords_in_object(value: Any, key: str = "") -> Iterator[Value]:
         case list():
             for item in value:
                 yield from passwords_in_object(item)
-        case str() if PASSWORD_NAME.search(key) and not REFERENCE.fullmatch(value):
+        case str() if PASSWORD_NAME.search(key) and not REFERENCE.fullmatch(value) and not is_count(key, value):
             yield from values_in_entry(key, value)
         case str() if not value.isalnum():
             yield from values_in_text(value)

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator
 from string import Template
 
+from core.lib.confidential.prose import is_count, is_message
 from core.lib.confidential.secrets import unquoted, values_in_data, values_in_entry
 from core.lib.confidential.spans import Span
 from core.lib.confidential.words import Value
@@ -23,7 +24,7 @@ ENCODED_TOKEN = re.compile("LS0tLS1CRUdJTi|ZXlKaGJHY2")  # how they begin in Bas
 
 NAME = r"(?:(?i:password|passwd|passphrase|token|(?:api|access|secret)[_-]?key|(?<![a-z])pass|_pwd|_secret)|SECRET)"
 WHOLE_NAME = rf"(?<![\w.-])(?<!-file[= ])[\w.-]*{NAME}"  # `--from-file=password=PATH` has no password
-VALUE = r"""["']?((?<=")[^"$\n]+(?=")|(?<=')[^'\n]+(?=')|[^\s"'$`,;{}|&>]+)"""
+VALUE = r"""["']?(?P<value>(?<=")[^"$\n]+(?=")|(?<=')[^'\n]+(?=')|[^\s"'$`,;{}|&>]+)"""
 REST = r"(?:(?! -- )[^;|&\n]){0,500}?"  # of one command; `kubectl exec` runs another one after `--`
 SEARCHED_KEY = r"\bgrep(?: +-\w+){0,5} +[\w.-]+: "  # a file's name follows it
 PASSWORD_ARGUMENTS = tuple(
@@ -46,13 +47,16 @@ CREDENTIALS = tuple(
         r"certificate key:\s+([0-9a-f]{64})",
         rf"""\bcurl {REST}(?<= )(?:-u *|--user[= ] *)[^\s:]+:(?!\$)([^\s"']+)""",
         r"://[^\s/:@]*:(?!\$)([^\s/]+)@",
-        rf"""{SEARCHED_KEY}|{WHOLE_NAME}(?:=|: +|": *)(?!(?:true|false|null|\d+ bytes)\b|[<\[(]){VALUE}""",
-        rf"""{NAME}["']?,?\s+"?value"?: *{VALUE}""",
         rf"""(?<!\S)[A-Z_]*{NAME}=(\w+[,{{}}][^\s"'$`;|&<>()=]*[^\s"'$`;|&<>()=,])(?![^\s;])""",  # a whole shell word
         rf"\bpass:{VALUE}",
     )
 )
 """In each pattern, group 1 is a credential."""
+NO_VALUE = r"(?:true|false|null|\d+ bytes)\b|[<\[(]"
+NAMED_VALUES = (
+    re.compile(rf"""{SEARCHED_KEY}|(?P<name>{WHOLE_NAME})(?P<separator>=|: +|": *)(?!{NO_VALUE}){VALUE}"""),
+    re.compile(rf"""(?<![\w.-])(?P<name>[\w.-]*{NAME})(?P<separator>["']?,?\s+"?value"?: *){VALUE}"""),
+)
 
 MISTYPED_COMMAND = r"(?<!\S)(?:secrets?|generic) (?=(?:\\\n|[^;|&\n]){0,500}--from-literal)"  # `create secrte generic`
 SECRET_COMMAND = re.compile(rf"(?:\b(?:create|patch)\b[^;|&\n]{{0,500}} secrets?[ /]|{MISTYPED_COMMAND})")
@@ -119,6 +123,10 @@ def _passwords(text: str) -> Iterator[str]:
         yield from map(_shell_word, pattern.findall(text))
     for pattern in CREDENTIALS:
         yield from pattern.findall(text)
+    for pattern in NAMED_VALUES:
+        for found in pattern.finditer(text):
+            if found["value"] and not is_count(found["name"], found["value"]) and not is_message(found):
+                yield found["value"]
 
 
 def _in_document(text: str) -> Iterator[Value]:

@@ -126,3 +126,34 @@ def test_an_unreadable_object_is_left_out(plant):
     objects = [resource("ConfigMap", "odd"), resource("Secret", data={"a": "?x"}), resource("ConfigMap")]
     placeholders = Placeholders("secret-{}", objects, ())
     assert list(map(placeholders.object, objects)) == [None, None, objects[2]]
+
+
+@pytest.mark.parametrize(
+    "script",
+    [
+        'echo "token: expired"; test -f expired',
+        'echo "Bad token: renewing" >&2; touch renewing',
+        "echo password: incorrect > status",
+        'read -p "Password: " word; echo "thanks"',
+        "MAX_TOKEN=4096 serve --buffer 4096",
+    ],
+)
+def test_a_count_or_a_message_is_no_password(script):
+    container = {"args": ["sh", "-c", script], "env": [{"name": "MAX_TOKEN", "value": "4096"}]}
+    assert list(replaced(pod(**container))) == pod(**container)["spec"]["containers"]
+
+
+@pytest.mark.parametrize(
+    ("form", "password"),
+    [
+        ("DB_PASSWORD={} serve", "4096"),
+        ("ADMIN_PASSWORD={} serve", "123456"),
+        ("API_TOKEN={} serve", "swordfish"),
+        ('echo "token: {}" > app.yaml', "swordfish"),
+        ('echo "token: {}"', "Tr0ub4dor"),
+        ('echo "password: {}"', "swordfish"),
+    ],
+)
+def test_a_number_or_a_word_can_be_a_password(form, password):
+    (container,) = replaced(pod(args=[form.format(password)]))
+    assert container["args"] == [form.format("secret-1")]
