@@ -7,12 +7,14 @@ import re
 from collections.abc import Iterator
 from string import Template
 
+from core.lib.confidential.config_maps import list_items, without_commands
 from core.lib.confidential.prose import is_count, is_message
 from core.lib.confidential.secrets import unquoted, values_in_data, values_in_entry
 from core.lib.confidential.spans import Span
 from core.lib.confidential.words import Value
 
 EXPANSION_MAX = 1_000_000  # characters that variables can add to a text
+CONFIG_MAPS_MAX = 1000  # of a List; each one copies the text
 WORD = r"""(?:"(?:\\.|[^"\\\n])*"|'[^'\n]*+'|\\.|[^\s"';|&\\])+"""
 QUOTED_PART = re.compile(r"""\$?'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)""")
 TOKENS = {
@@ -61,8 +63,6 @@ NAMED_VALUES = (
 MISTYPED_COMMAND = r"(?<!\S)(?:secrets?|generic) (?=(?:\\\n|[^;|&\n]){0,500}--from-literal)"  # `create secrte generic`
 SECRET_COMMAND = re.compile(rf"(?:\b(?:create|patch)\b[^;|&\n]{{0,500}} secrets?[ /]|{MISTYPED_COMMAND})")
 SECRET_MANIFEST = re.compile(r"""kind\\?["']?: *\\?["']?[Ss]ecret\b|secretGenerator:|\bstringData\\?["']?:""")
-CONFIG_MAP_COMMAND = re.compile(r"\bcreate +(?:configmap|cm) (?:\\\n|[^;|&\n])*")
-CONFIG_MAP_GENERATOR = re.compile(r"^configMapGenerator:.*\n(?:(?!.*secretGenerator)[ #-].*\n?|\n)*", re.MULTILINE)
 METADATA_OPERATION = re.compile(r'\{(?=[^{}]*"path": *"/metadata/)[^{}]*\}')  # of a JSON patch
 LITERAL = re.compile(rf"--from-literal[= ]+({WORD})")
 CREATE_ARGUMENTS = re.compile(rf"\bcreate +secret((?:(?: |\\\n)+(?![#<>]){WORD}){{1,100}})")
@@ -130,7 +130,7 @@ def _passwords(text: str) -> Iterator[str]:
 
 
 def _in_document(text: str) -> Iterator[Value]:
-    text = CONFIG_MAP_GENERATOR.sub("", CONFIG_MAP_COMMAND.sub("", text))
+    text = without_commands(text)
     for literal in LITERAL.findall(text):
         yield from values_in_entry(*_entry(_shell_word(literal)))
     for key, value in _mistyped_literals(text):
@@ -138,6 +138,9 @@ def _in_document(text: str) -> Iterator[Value]:
     for word in PRINTED.findall(text):
         yield from values_in_entry("", _shell_word(word))
     text = text.replace('\\"', '"') if '{\\"' in text else text  # JSON in double quotes
+    for config_map in list_items(text)[:CONFIG_MAPS_MAX]:
+        if not is_about_secret(config_map):
+            text = text.replace(config_map, "", 1)
     items = [(field, item) for field, section in FLOW.findall(text) for item in FLOW_ITEM.findall(section)]
     for _, field, section in BLOCK.findall(text):
         lines = section.splitlines() + re.findall("(?m)^(.*?) #", section)  # also without a comment

@@ -1,9 +1,11 @@
 """What a log masks in a command, and which of its values count as an attempt to write a Secret."""
 
+import json
 import re
 import shlex
 
 import pytest
+import yaml
 
 from core.lib.confidential import MASK, ConfidentialValues, Value
 from core.lib.confidential.attempts import attempted_in_text
@@ -14,6 +16,9 @@ CREATE_SECRET = "kubectl create secret generic db --from-literal=word=Tr0ub4dor"
 CREATE_CONFIG_MAP = "kubectl create configmap web \\\n  --from-literal=greeting=welcome-back"
 SECRET_GENERATOR = "secretGenerator:\n- name: db\n  literals:\n  - WORD=Tr0ub4dor\n"
 CONFIG_MAP_GENERATOR = "configMapGenerator:\n- name: web\n  literals:\n  - GREETING=welcome-back\n"
+SECRET = {"kind": "Secret", "metadata": {"name": "db"}, "stringData": {"word": "Tr0ub4dor"}}
+CONFIG_MAP = {"data": {"greeting": "welcome-back"}, "kind": "ConfigMap", "metadata": {"name": "web"}}
+LISTS = [{"kind": "List", "items": items} for items in ([SECRET, CONFIG_MAP], [CONFIG_MAP, SECRET])]
 PATCH = (
     '[{"op":"add","path":"/metadata/labels/app","value":"welcome-back"},'
     '{"op":"add","path":"/stringData/word","value":"Tr0ub4dor"}]'
@@ -25,6 +30,10 @@ PATCH = (
     [
         f"{CREATE_SECRET} && {CREATE_CONFIG_MAP}",
         f"{CREATE_CONFIG_MAP}; {CREATE_SECRET}",
+        f"{CREATE_SECRET}; {CREATE_CONFIG_MAP.replace('create', 'create -n shop --save-config')}",
+        CREATE_SECRET.replace("create", "create -n cm"),
+        *map(yaml.safe_dump, LISTS),
+        *map(json.dumps, LISTS),
         SECRET_GENERATOR + CONFIG_MAP_GENERATOR,
         CONFIG_MAP_GENERATOR + SECRET_GENERATOR,
         f"kubectl patch secret db --type=json -p '{PATCH}'",
