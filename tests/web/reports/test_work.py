@@ -13,6 +13,7 @@ from core.analysis.resilience.baseline import deploy
 from core.analysis.resilience.manifests import read_files
 from core.analysis.resilience.results import Options
 from core.lib.language import speaking
+from core.simulator.jobs.runner import Runner
 from core.web.reports import work
 from core.web.reports.diagram import diagrams_of
 from core.web.reports.document import html
@@ -36,8 +37,14 @@ def test_a_replay_has_the_failures_of_its_row_and_no_secret():
         assert value not in payload + html(report)
 
 
-def test_a_replay_starts_with_the_history_if_that_is_shorter_than_the_lead_in(monkeypatch):
-    monkeypatch.setattr(work, "LEAD_IN", 30)
+def test_a_replay_starts_with_the_history_if_the_baseline_ends_on_a_heartbeat(monkeypatch):
+    state = Runner.state
+
+    def state_on_heartbeat(runner):
+        runner.align_with_heartbeats()
+        return state(runner)
+
+    monkeypatch.setattr(Runner, "state", state_on_heartbeat)
     *results, report = work.report({"web.yaml": MANIFEST}, Options(faults=("drain",), advice=False), 1)
     (stored,) = (result for result in results if isinstance(result, StoredBaseline))
     (page,) = work.recording(stored, report.rows[0].experiment, "en")
