@@ -35,6 +35,7 @@ function showBlockedStorage(error) {
 
 /** @param {Uint8Array<ArrayBuffer>} [save] */
 function startFrom(save) {
+  server?.saving.close();
   stop();
   return writeSave(save).then(() => location.replace(SITE), showBlockedStorage);
 }

@@ -19,6 +19,7 @@ export class Saving {
   stored = 0;
   newest = /** @type {Message | undefined} */ (undefined); // replaces a save whose turn has not come
   isWriting = false;
+  isClosed = false;
   problem = '';
   continuesUnsaved = false;
   extraButtons = /** @type {HTMLElement[]} */ ([]);
@@ -39,6 +40,7 @@ export class Saving {
 
   /** @param {Message} message From the worker. */
   receive(message) {
+    if (this.isClosed) return;
     const { kind } = message.head;
     if (kind === 'save' || kind === 'save-failed') {
       this.received += 1;
@@ -47,6 +49,13 @@ export class Saving {
     } else if (kind === 'await-save') this.needed = this.received;
     else this.held.push({ message, needs: this.needed });
     this.release();
+  }
+
+  /** Starts no further write, so that none overwrites a save that replaces this work. */
+  close() {
+    this.isClosed = true;
+    this.newest = undefined;
+    for (const resolve of this.waiting.splice(0)) resolve(undefined);
   }
 
   release() {
