@@ -31,11 +31,13 @@ def hide_names(get_response: GetResponse) -> GetResponse:
 def with_aliases(request: HttpRequest, cluster_id: int, get_response: GetResponse) -> HttpResponse:
     """Resolve the aliases in a request, and put them into its response."""
     aliases = SecretFilter(cluster_id).aliases
-    if not aliases:
-        return get_response(request)
-    request.path_info = aliases.resolved(request.path_info)
-    request.GET = QueryDict(aliases.resolved(request.GET.urlencode()))
+    if aliases:
+        request.path_info = aliases.resolved(request.path_info)
+        request.GET = QueryDict(aliases.resolved(request.GET.urlencode()))
     response = get_response(request)
+    aliases = SecretFilter(cluster_id).aliases or aliases  # the view can have read a newer object
+    if not aliases:
+        return response
     if not response.streaming and response.get("Content-Type", "").startswith(TEXT_TYPES):
         response.content = aliases.in_text(response.text)
     for header, value in list(response.items()):

@@ -10,6 +10,7 @@ import pytest
 from asgiref.sync import async_to_sync, sync_to_async
 from channels.testing import WebsocketCommunicator
 from django.contrib.auth.models import User
+from django.http import HttpResponse
 from django.test import Client
 from django.urls import reverse
 
@@ -29,6 +30,7 @@ from core.web.common.guards.permissions import CLUSTERS
 from core.web.common.policies import declared
 from core.web.dashboard import socket_guard
 from core.web.dashboard.feed.scribe import mark_watched
+from core.web.dashboard.hidden_names import with_aliases
 from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.inspect.pod.facts import upcoming
 from core.web.dashboard.inspect.registry import PANELS
@@ -334,6 +336,17 @@ def test_a_plain_password_is_hidden_in_names_keys_and_reasons():
     assert "706c616e" not in manifest
     assert "OnBsYW50" not in pages["inspect/object/configmaps/kube-system/copy"]
     assert alias in str(pages["recording"])
+
+
+def test_a_name_that_appears_during_a_request_gets_its_alias(rf):
+    world = World("demo", members=1, workers=1)
+    hand.kubectl(world, "create secret generic login --from-literal=a=plantedhorse")
+
+    def view(request):
+        hand.kubectl(world, "create configmap app-plantedhorse")
+        return HttpResponse("app-plantedhorse")
+
+    assert re.fullmatch(r"app-hidden-\w+", with_aliases(rf.get("/"), world.cluster.pk, view).text)
 
 
 def test_any_field_of_a_custom_object_is_masked(world):
