@@ -51,7 +51,10 @@ def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
         "can_copy": rule is None,
         **_cluster_context(submission, request.GET.get("object", ""), rule),
     }
-    return render(request, "classroom/submission.html", context)
+    response = render(request, "classroom/submission.html", context)
+    if rule:
+        response.content = rule.aliases.in_text(response.text)
+    return response
 
 
 @never_cache
