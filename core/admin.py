@@ -87,7 +87,8 @@ JSON = (
     "bill",
     "steps",
 )  # fields shown indented, and in no list
-SECRET = ("signing_key", "word")  # shown to nobody: with them one signs in as any service account, or as a student
+# Shown to nobody: with them one signs in as any service account or as a student, or reads a Secret.
+SECRET = ("signing_key", "word", "packed_values")
 BYTES = ("packed",)  # a file of its own
 
 admin.site.site_header = admin.site.site_title = "cluster-viz"

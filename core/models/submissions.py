@@ -51,6 +51,9 @@ class FrozenSubmission(models.Model):
     timelines = JSONField(default=dict, help_text="language → the commands and, in a drill, the API writes")
     packed_files = models.BinaryField(default=b"", help_text="compressed JSON")
     cluster = models.BinaryField(null=True, help_text="a cluster file; null if no copy could be made")
+    packed_values = models.BinaryField(
+        default=b"", help_text="confidential values of the deleted cluster that it repeats"
+    )
     staff_copies = models.ManyToManyField(Cluster, blank=True, related_name="copied_submissions")
 
     class Meta:

@@ -16,6 +16,7 @@ from django.db import connection
 from django.urls import reverse
 
 from core.journal.actors import author
+from core.lib.confidential import Value
 from core.models import (
     Assignment,
     AssignmentWork,
@@ -29,6 +30,7 @@ from core.models import (
     LabRun,
 )
 from core.models.refusals import FULL, NotWritable
+from core.models.secret_attempts import record_attempt
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.history import clusterfile, forks
 from core.teaching.classroom import courses, grade_changes, personal_data, retention, runs, scores
@@ -336,6 +338,31 @@ def test_an_assistant_reviews_work_without_its_secrets():
     submission.save()
     clusters.delete(Cluster.objects.get())
     assert shown(assistant) == ["echo •••", "uses a Secret"]
+
+
+@pytest.mark.parametrize("has_copy", [True, False])
+def test_an_assistant_sees_no_attempted_value_after_the_cluster_is_deleted(has_copy):
+    work, colleague, assistant, _ = staffed("cluster/managed")
+    world = work_on("alpha")
+    record_attempt(world.cluster.pk, {Value(text, "a") for text in ("planted-1", "planted-2", "unrepeated-3")})
+    data = {"a": base64.b64encode(b"planted-1").decode()}
+    world.create("configmaps", {"metadata": {"name": "copy", "namespace": "default"}, "data": data})
+    world.create("configmaps", {"metadata": {"name": "app-planted-1", "namespace": "default"}})
+    write("/note.txt", "try planted-2")
+    hand_in(work)
+    submission = FrozenSubmission.objects.get()
+    (uid,) = (obj["metadata"]["uid"] for obj in contents.objects_of(submission) if obj["metadata"]["name"] == "copy")
+    if not has_copy:
+        FrozenSubmission.objects.update(cluster=None)
+    clusters.delete(Cluster.objects.get())
+
+    def shown(browser):
+        page = browser.get(f"{work.base}submissions/{submission.pk}/?object={uid}").text
+        return [text for text in ("planted", "cGxhbnRl", "try •••") if text in page]
+
+    assert "planted" in shown(colleague)
+    assert shown(assistant) == ["try •••"]
+    assert b"unrepeated" not in bytes(FrozenSubmission.objects.get().packed_values)
 
 
 @pytest.mark.parametrize("is_expired", [True, False])

@@ -8,6 +8,7 @@ from functools import lru_cache
 
 from django.conf import settings
 from django.db import IntegrityError, transaction
+from django.dispatch import Signal
 
 from core.journal import announce_creation, announce_end
 from core.kubernetes.apiserver.access.bootstrap import bootstrap_objects
@@ -65,6 +66,8 @@ PREPARED_MAX = 16  # shapes whose prepared state a process keeps
 
 _preparing = threading.Lock()
 Objects = Iterable[tuple[str, Obj]]  # each with its resource
+
+deleting = Signal()  # sent with `cluster_id` in the transaction, while the cluster still has its objects
 
 
 def create(
@@ -223,6 +226,7 @@ def delete(cluster: Cluster) -> None:
     pk = cluster.pk
     with suppress(Cluster.DoesNotExist), store.transaction(pk):
         ArchivedRun.archive(pk, wall_time())
+        deleting.send(Cluster, cluster_id=pk)
         empty(cluster)
         cluster.delete()
     kubeconfigs.drop(cluster.name)

@@ -16,9 +16,11 @@ from core.linux.kernel.inodes import Tree
 from core.models import ArchivedRun, AssignmentWork, Cluster, FrozenSubmission, LabRun, SavedCheckpoint
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
+from core.simulator.engine.creation.clusters import deleting
 from core.simulator.engine.history.clusterfile import Header, write
 from core.simulator.engine.history.clusterfile.layout import fields_of
 from core.simulator.engine.lifecycle.checkpoint import PARTS, Checkpoint, Table
+from core.teaching.classroom.submissions.kept_values import keep_values
 from core.teaching.classroom.submissions.read_only import with_masked_answers
 from core.teaching.labs.drills.session import DrillSession, check_scored
 from core.teaching.labs.exams import early_checks
@@ -149,3 +151,8 @@ def _on_archived_run(instance: ArchivedRun, *, created: bool, raw: bool, **_: An
     is_frozen = work.frozen_submissions.filter(points__gte=work.points).exists()
     if not is_frozen and (submission := _capture_current(work, Reason.DELETION)):
         submission.save()
+
+
+@receiver(deleting)
+def _on_deleting(cluster_id: int, **_: Any) -> None:
+    keep_values(cluster_id)

@@ -11,6 +11,7 @@ from core.lib.language import marked, tr
 from core.models import ArchivedRun, Cluster, DrillEvent, FrozenSubmission, LabRun
 from core.simulator.engine.history.clusterfile import BadFile, read
 from core.simulator.engine.lifecycle.servers import server_of
+from core.teaching.classroom.submissions.kept_values import kept_values
 from core.teaching.labs.drills.timeline import Entry
 
 UNKNOWN_SECRETS = marked("[hidden from assistants, because the Secrets of the deleted cluster are unknown]")
@@ -18,12 +19,12 @@ UNKNOWN_SECRETS = marked("[hidden from assistants, because the Secrets of the de
 
 def filter_of(submission: FrozenSubmission) -> SecretFilter:
     """Return the filter for the submission's copy of the cluster, or else for the live cluster."""
+    source = Cluster.objects.filter(pk=submission.source_id or 0).first()
     if submission.cluster:
-        source = Cluster.objects.filter(pk=submission.source_id or 0).first()
-        values = confidential_values(source.pk).values if source else frozenset()
+        values = confidential_values(source.pk).values if source else kept_values(submission)
         with suppress(BadFile):
             return CheckpointFilter(read(io.BytesIO(submission.cluster))[1], values)
-    return live_filter(submission.source_id)
+    return live_filter(source.pk) if source else CheckpointFilter(None, kept_values(submission))
 
 
 def masked_answer(run: LabRun | ArchivedRun, step_id: str) -> str:
