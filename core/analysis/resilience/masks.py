@@ -14,7 +14,7 @@ from core.lib.confidential.names import words_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import ADMIN
 
-T = TypeVar("T", Row, Report, Experiment)
+T = TypeVar("T", bound=Row | Report | Experiment)
 
 HIDDEN = "[redacted]"
 
