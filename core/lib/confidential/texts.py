@@ -5,6 +5,7 @@ A rejected command or a dry run stores nothing, and its manifest can be invalid.
 
 import re
 from collections.abc import Iterator
+from difflib import get_close_matches
 from string import Template
 
 from core.lib.confidential.config_maps import list_items, without_commands
@@ -38,6 +39,9 @@ PASSWORD_ARGUMENTS = tuple(
         rf"\bredis-cli{REST} (?:-a|--pass) +({WORD})",
     )
 )
+LONG_FLAG = re.compile(
+    rf"(?<!\S)--?(?:[a-z]+[_-]){{0,4}}([a-z]{{6,10}})(?:=| +)(?!-)({WORD})"
+)  # its last word, and its value
 CREDENTIALS = tuple(
     re.compile(pattern, re.MULTILINE)
     for pattern in (
@@ -121,6 +125,9 @@ def expanded(text: str, assignments: str) -> str:
 def _passwords(text: str) -> Iterator[str]:
     for pattern in PASSWORD_ARGUMENTS:
         yield from map(_shell_word, pattern.findall(text))
+    for flag, word in LONG_FLAG.findall(text):
+        if get_close_matches(flag, ["password"], cutoff=0.8):  # a command with `--pasword` fails, but is logged
+            yield _shell_word(word)
     for pattern in CREDENTIALS:
         yield from pattern.findall(text)
     for pattern in NAMED_VALUES:

@@ -73,6 +73,8 @@ def test_a_command_without_a_password_stays(command: str) -> None:
         ("kubectl create secret generic db -from-literal word={}", "Tr0ub4dor"),
         ("kubectl create secret generic db 'word={}' -n shop", "Tr0ub;4dor"),
         ("kubectl create secret db word={}", "Tr0ub4dor"),
+        ("kubectl create secret docker-registry hub --docker-pasword={}", "Tr0ub4dor"),
+        ("kubectl create secret docker-registry hub -docker_passwrod {}", "Tr0ub4dor"),
         ("kubectl create secret generic db --from-literal=pw = {}", "Tr0ub4dor"),
         ("kubectl create secret generic db --from-literal=pw= {}", "Tr0ub4dor"),
         ("kubectl create secret generic db --from-literal pw {}", "Tr0ub4dor"),
