@@ -111,6 +111,7 @@ def _assignment(work: AssignmentWork) -> dict[str, Any]:
         "maximum": work.maximum,
         "point_history": work.point_history,
         "submissions": submissions,
+        "reopened_submissions": [] if submissions else work.submissions,  # which an extension has taken back
         "frozen_submissions": [_submission(each, is_held=is_held) for each in work.frozen_submissions.all()],
         "commands": [command.text for each in Cluster.objects.filter(student=work) for command in commands_of(each.pk)],
         "attempt": work.attempt,

@@ -134,14 +134,15 @@ def test_work_is_graded_kept_and_exported(client, base):
     extension = {"action": "extend", "assignment": past.pk}
     assert "must end after" in client.post(manage, extension | {"due": in_days(-2)}, follow=True).text
     client.post(manage, extension | {"due": in_days(1)})
-    assert [row["Past: status"] for row in exported(client, base).values()] == ["overdue", "handed in", "overdue"]
+    assert [row["Past: status"] for row in exported(client, base).values()] == ["overdue", "in progress", "overdue"]
     assert "(extended)" in kim.get("/me/labs/").text
 
     german = client.get(f"{base}gradebook.csv?lang=de").content
     assert german.startswith(b"\xef\xbb\xbf")
     assert b'\r\n"=""007""";Kim Lee;1;' in german
     assert "'=Özge".encode() in german
-    assert kim.get("/me/?as=json").json()["assignments"][0]["submissions"] == student.submissions
+    data = kim.get("/me/?as=json").json()["assignments"][0]
+    assert (data["submissions"], data["reopened_submissions"]) == ([], student.submissions)
     kim.post("/me/", {"deed": "forget"})
     assert "007" in exported(client, base)
     client.post(f"{base}do/remove", {"student": student.enrollment_id})
