@@ -17,7 +17,7 @@ NEEDS_APPROVAL = marked("your name is new in this class, so your instructor must
 def is_new(enrollment: Enrollment, assignment: Assignment) -> bool:
     """Return whether the person needs approval to start the assignment for the first time."""
     joined = enrollment.unapproved_since
-    return assignment.kind == "exam" and joined is not None and joined >= _new_from(assignment)
+    return assignment.kind == "exam" and joined is not None and joined > _new_from(assignment)
 
 
 def _new_from(exam: Assignment) -> float:
@@ -31,7 +31,7 @@ def awaiting_approval(course: Course, now: float) -> list[Enrollment]:
     exams = list(course.assignments.filter(kind="exam"))
     if not exams:
         return []
-    people = course.enrollments.filter(unapproved_since__gte=min(map(_new_from, exams)))
+    people = course.enrollments.filter(unapproved_since__gt=min(map(_new_from, exams)))
     return [
         person
         for person in people.order_by("unapproved_since", "pk").prefetch_related("students")

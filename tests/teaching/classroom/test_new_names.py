@@ -21,7 +21,6 @@ def work(wall_clock, monkeypatch):
     """Ada has joined before the exam was assigned. Its tasks get no clusters."""
     monkeypatch.setattr(activity, "open_task", lambda _task: None)
     assigned = Assigned("exam/cka-short")
-    Assignment.objects.update(assigned=wall_clock.time + 1)
     wall_clock.advance(2)
     return assigned
 
