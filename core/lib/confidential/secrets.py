@@ -10,8 +10,10 @@ from urllib.parse import unquote
 
 from core.lib.confidential.spans import MASK
 from core.lib.confidential.words import LONG_MIN, PASSWORD_KEY, Value, is_setting, is_telling
+from core.lib.kube import bootstraptokens
+from core.lib.kube.wellknown import TOKEN_SECRET
 
-GENERATED_TYPES = ("kubernetes.io/service-account-token", "bootstrap.kubernetes.io/token")
+GENERATED_TYPES = (TOKEN_SECRET, bootstraptokens.TYPE)
 PUBLIC_KEYS = re.compile(r"namespace|ca\.crt|token-id|expiration|description|auth-extra-groups|usage-bootstrap-\w+")
 """The keys that only describe a generated token."""
 SPLIT_MAX = 16_384  # characters; of a longer value, such as a Helm release, only the lines count as parts

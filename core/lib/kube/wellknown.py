@@ -38,6 +38,7 @@ KUBERNETES, ORPHAN, FOREGROUND = "kubernetes", "orphan", "foregroundDeletion"
 """The finalizers of Kubernetes itself: of a namespace that has content, and what becomes of an object's dependents."""
 
 TLS_SECRET, REGISTRY_SECRET = "kubernetes.io/tls", "kubernetes.io/dockerconfigjson"  # types of Secrets
+TOKEN_SECRET = "kubernetes.io/service-account-token"
 REGISTRY_SECRET_KEYS = {"kubernetes.io/dockercfg": ".dockercfg", REGISTRY_SECRET: ".dockerconfigjson"}  # by type
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 RESTARTED = "kubectl.kubernetes.io/restartedAt"

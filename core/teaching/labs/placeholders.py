@@ -13,13 +13,13 @@ from itertools import count
 from typing import Any
 from urllib.parse import unquote
 
-from core.lib.apimachinery.validation.configuration import TOKEN_TYPE
 from core.lib.confidential import ConfidentialValues, Value, names_in_object, values_in_entry, values_in_object
 from core.lib.confidential.passwords import COMMAND_FIELDS, passwords_in_object
 from core.lib.confidential.words import PASSWORD_KEY, is_public, is_setting
 from core.lib.kube import unreadable
 from core.lib.kube.manifests import manifest_of
 from core.lib.kube.objects import Obj
+from core.lib.kube.wellknown import TOKEN_SECRET
 from core.lib.language import noted
 from core.linux.programs.registry import PROGRAMS
 
@@ -190,7 +190,7 @@ def _is_secret(obj: Obj) -> bool:
 
 def _entries(obj: Obj) -> Iterator[tuple[str, str]]:
     """The new cluster fills the Secret of a ServiceAccount token."""
-    if _is_secret(obj) and obj.get("type") != TOKEN_TYPE:
+    if _is_secret(obj) and obj.get("type") != TOKEN_SECRET:
         for key, stored in (obj.get("data") or {}).items():
             yield key, b64decode(stored).decode(errors="surrogateescape")
 

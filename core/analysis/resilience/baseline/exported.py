@@ -4,12 +4,11 @@ from core.analysis.resilience.baseline.plan import Plan, spec_of
 from core.analysis.resilience.manifests.model import Document
 from core.analysis.resilience.measuring.application import RESOURCES
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
-from core.lib.apimachinery.validation.configuration import TOKEN_TYPE
 from core.lib.kube.objects import Obj, annotations_of, controller_of, labels_of
 from core.lib.kube.pods import TEMPLATE_HASH, is_finished
 from core.lib.kube.services import has_virtual_ip
 from core.lib.kube.storage import BIND_COMPLETED, BOUND_BY_CONTROLLER, PROVISIONED_BY, PROVISIONERS, SELECTED_NODE
-from core.lib.kube.wellknown import JOB_UID, LAST_APPLIED
+from core.lib.kube.wellknown import JOB_UID, LAST_APPLIED, TOKEN_SECRET
 from core.lib.language import noted, noted_n
 from core.terminal.kubectl.cli.kustomize.items import maps_at
 
@@ -88,7 +87,7 @@ def _is_created_by_cluster(document: Document, keys: set[str]) -> bool:
     return _is_exported(obj) and (
         document.namespace == "kube-system"
         or document.kind in ("Endpoints", "EndpointSlice")
-        or obj.get("type") == TOKEN_TYPE
+        or obj.get("type") == TOKEN_SECRET
         or PROVISIONED_BY in annotations_of(obj)
         or is_finished(obj)
     )

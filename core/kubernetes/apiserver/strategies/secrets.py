@@ -8,10 +8,10 @@ import base64
 from core.kubernetes.apiserver.access import tokens
 from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.strategies.base import Strategy
-from core.lib.apimachinery.validation.configuration import ACCOUNT_ANNOTATION, TOKEN_TYPE
+from core.lib.apimachinery.validation.configuration import ACCOUNT_ANNOTATION
 from core.lib.kube.objects import Obj, annotations_of
 from core.lib.kube.times import DAY
-from core.lib.kube.wellknown import TLS_SECRET
+from core.lib.kube.wellknown import TLS_SECRET, TOKEN_SECRET
 from core.lib.kubeadm import pki
 
 LIFETIME = int(100 * 365 * DAY)
@@ -23,7 +23,7 @@ class SecretStrategy(Strategy):
 
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
         """Add the token, the namespace and the cluster's CA certificate."""
-        if obj.get("type") != TOKEN_TYPE:
+        if obj.get("type") != TOKEN_SECRET:
             return
         request, metadata, name = batch.trace.request, obj["metadata"], annotations_of(obj).get(ACCOUNT_ANNOTATION, "")
         if (account := batch.find("serviceaccounts", request.namespace, name)) is None:
@@ -41,7 +41,9 @@ class SecretStrategy(Strategy):
 
     def as_created(self, obj: Obj) -> Obj:
         """Return the response to a create, omitting a generated token, which you need read permission to see."""
-        return {name: value for name, value in obj.items() if name != "data"} if obj.get("type") == TOKEN_TYPE else obj
+        return (
+            {name: value for name, value in obj.items() if name != "data"} if obj.get("type") == TOKEN_SECRET else obj
+        )
 
 
 def _token(secret: Obj, account: Obj, batch: Batch) -> str:

@@ -12,10 +12,9 @@ from core.lib.apimachinery.causes import Cause, forbidden, invalid_value, requir
 from core.lib.apimachinery.decode import JSON_ENDS
 from core.lib.apimachinery.validation.common import checked, immutable
 from core.lib.kube.objects import Obj
-from core.lib.kube.wellknown import REGISTRY_SECRET_KEYS, TLS_SECRET
+from core.lib.kube.wellknown import REGISTRY_SECRET_KEYS, TLS_SECRET, TOKEN_SECRET
 
 DATA_BYTES_MAX = 1024 * 1024
-TOKEN_TYPE = "kubernetes.io/service-account-token"
 ACCOUNT_ANNOTATION = "kubernetes.io/service-account.name"
 DOCKER_KEYS = REGISTRY_SECRET_KEYS
 REDACTED = "<secret contents redacted>"
@@ -53,7 +52,7 @@ def secret(obj: Obj) -> Iterator[Cause]:
         size += len(value) * 3 // 4
     if size > DATA_BYTES_MAX:
         yield too_long("data", DATA_BYTES_MAX)
-    if kind == TOKEN_TYPE:
+    if kind == TOKEN_SECRET:
         if not (obj["metadata"].get("annotations") or {}).get(ACCOUNT_ANNOTATION):
             yield required(f"metadata.annotations[{ACCOUNT_ANNOTATION}]")
     elif kind in DOCKER_KEYS:

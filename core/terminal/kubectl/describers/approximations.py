@@ -1,10 +1,9 @@
 """Recognizes the objects that the real kubectl describes with more detail, or in a random order."""
 
 from core.kubernetes.apiserver.tables.columns import at
-from core.lib.apimachinery.validation.configuration import TOKEN_TYPE
 from core.lib.kube.objects import Obj, annotations_of
 from core.lib.kube.pods import template_of
-from core.lib.kube.wellknown import LAST_APPLIED
+from core.lib.kube.wellknown import LAST_APPLIED, TOKEN_SECRET
 from core.terminal.kubectl.describers.volumes import SOURCES
 
 UNDESCRIBED_FIELDS = {"dataSource", "scopes", "overhead"}  # of a spec
@@ -17,7 +16,7 @@ def is_approximated(obj: Obj) -> bool:
     annotations = [value for key, value in annotations_of(obj).items() if key != LAST_APPLIED]
     return (
         _has_random_order(obj)
-        or obj.get("type") == TOKEN_TYPE
+        or obj.get("type") == TOKEN_SECRET
         or not UNDESCRIBED_FIELDS.isdisjoint(spec)
         or not all(map(str.isascii, annotations))  # kubectl cuts them by bytes
         or {"containers", "resources"} <= pod_spec.keys()

@@ -19,13 +19,12 @@ from core.analysis.references.table import references_of
 from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.similarity import has_same_stem, is_related, is_related_key, is_sibling
-from core.lib.apimachinery.validation.configuration import TOKEN_TYPE
 from core.lib.kube.ingresses import is_backend_port
 from core.lib.kube.objects import Key, Obj, controller_of, is_deleting, key_of
 from core.lib.kube.pods import workload_of
 from core.lib.kube.services import selects
 from core.lib.kube.storage import is_bound
-from core.lib.kube.wellknown import REGISTRY_SECRET, TLS_SECRET
+from core.lib.kube.wellknown import REGISTRY_SECRET, TLS_SECRET, TOKEN_SECRET
 
 USES = (
     *(Kind.VARIABLE, Kind.MOUNT, Kind.PULL_SECRET, Kind.TLS, Kind.CLAIM, Kind.SERVICE_ACCOUNT),
@@ -33,7 +32,7 @@ USES = (
 )
 """The references that take their target for one purpose. A Gateway, in contrast, is shared."""
 SECRET_TYPES: dict[str, str] = {Kind.PULL_SECRET: REGISTRY_SECRET, Kind.TLS: TLS_SECRET}
-SYSTEM_TYPES = (TOKEN_TYPE, "helm.sh/release.v1")
+SYSTEM_TYPES = (TOKEN_SECRET, "helm.sh/release.v1")
 TOGETHER_SECONDS = 120  # between the creation of a claim and of the workload for which it was made
 WEB_PORTS = {80, 443, 3000, 5000, 8000, 8080}  # too common to identify a server
 SERVER_PORTS = {

@@ -12,12 +12,12 @@ from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.kubernetes.apiserver.verbs.computed import AUTOMANAGED
 from core.kubernetes.controllers.network.endpoints import MANAGED_BY
 from core.kubernetes.runtime.descriptions.configmaps import KIT, SHARED_NAMESPACE
-from core.lib.apimachinery.validation.configuration import TOKEN_TYPE
 from core.lib.kube import bootstraptokens
 from core.lib.kube.customresources import CustomResource
 from core.lib.kube.node_pools import POOL_LABEL
 from core.lib.kube.objects import Obj, annotations_of, controller_of, is_deleting, key_of, labels_of
 from core.lib.kube.resources import SERVED
+from core.lib.kube.wellknown import TOKEN_SECRET
 from core.lib.kubeadm import documents
 from core.teaching.labs.drills.baseline import AUTOMATIC_TAINTS
 from core.teaching.labs.drills.changes.fields import FieldValues, field_values
@@ -52,7 +52,7 @@ MAINTAINED = frozenset(
 MAINTAINED_IF_LABELLED = {"Endpoints": next(iter(MANAGED_BY)), "APIService": AUTOMANAGED, "Node": POOL_LABEL}
 DELETION = "deletionTimestamp"
 BUILT_IN_FINALIZER = re.compile(r"^[^/]*$|\b(?:kubernetes|k8s)\.io/")
-TOKENS = (TOKEN_TYPE, bootstraptokens.TYPE)
+TOKENS = (TOKEN_SECRET, bootstraptokens.TYPE)
 KUBEADM_CONFIG = ("kube-system", "kubeadm-config")
 (BUILT_IN_RBAC,) = BOOTSTRAPPING
 
