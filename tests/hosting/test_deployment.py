@@ -5,6 +5,7 @@ import json
 import sqlite3
 import subprocess
 import tempfile
+import time
 import zipfile
 from collections import Counter
 from contextlib import ExitStack, closing, suppress
@@ -135,8 +136,10 @@ def check_deleting_returns_space(machine, teacher):
 def check_postgresql(backup, again):
     """The backup goes into an empty PostgreSQL database, then over a full one, and comes out the same.
 
-    A restore only holds back the scores, and skips the IDs that a learning platform can have links to.
+    A restore only holds back the scores, counts as a use of each class, and skips the IDs that a learning platform
+    can have links to.
     """
+    started = time.time()
     with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
         machine = Machine(environment={"DATABASE_URL": url})
         with machine.folder:
@@ -145,7 +148,9 @@ def check_postgresql(backup, again):
             machine.manage("backup", str(again))
     first, second = contents(backup), contents(again)
     assert first.keys() == second.keys()
-    first["core_course"] = [row | {"holds_scores": 1} for row in first["core_course"]]
+    (restored,) = {row["used"] for row in second["core_course"]}
+    assert restored >= started
+    first["core_course"] = [row | {"holds_scores": 1, "used": restored} for row in first["core_course"]]
     sequences = Counter({row["name"]: row["seq"] for row in first["sqlite_sequence"]})
     sequences.update(core_classroom=SKIPPED_IDS, core_week=SKIPPED_IDS)
     first["sqlite_sequence"] = [{"name": name, "seq": last} for name, last in sorted(sequences.items())]

@@ -66,4 +66,4 @@ def test_the_recipes_take_effect_in_a_server_and_pass_their_tests(commit, tmp_pa
                 check_page(machine, *page)
         assert "was rebooted" in str(machine.control("POST", "/test/faults", verb="reboot", target="node/worker-1"))
         assert "Traceback" not in machine.log()
-    run_tests(tmp_path, *(name for name in files if "/test_" in name))
+    run_tests(tmp_path, "-m", "not system", *(name for name in files if "/test_" in name))

@@ -49,7 +49,7 @@ OPEN_ROUTES = {
     *("login", "logout", "admin-login", "join", "join-class", "campus-enter", "oidc-login", "oidc-callback"),
     *("lti-login", "lti-launch", "lti-keys", "home", "my-labs", "ballot", "word", "trouble", "job-position"),
     *("manual", "manual-page", "glossary", "api-docs", "api-openapi", "check", "kinds", "schema"),
-    *("live-invitation", "live-team", "watching-status", "watching-notice"),
+    *("live-invitation", "live-team", "watching-status", "watching-notice", "wait-for-approval"),
 }
 
 

@@ -46,6 +46,7 @@ def test_a_new_exam_holds_its_debriefs_until_the_instructor_opens_them():
 def test_an_exam_of_an_earlier_release_opens_its_debriefs_at_once():
     work = Assigned("exam/cka")
     work.number = Course.objects.get().assignments.create(kind="exam", lab="cka").pk
+    Enrollment.objects.update(unapproved_since=None)  # as the upgrade leaves it
     work.configure()
     work.browser.post(f"{work.open()}end")
     outcomes()

@@ -27,6 +27,7 @@ def die(*_):
 
 def test_overload_earns_nothing_and_other_undecided_tasks_go_to_the_instructor(monkeypatch):
     work = Assigned("exam/cka")
+    work.configure("count")
     page = work.open()
     Cluster.objects.update(speed=2)  # marks the first task
     work.browser.post(f"{page}tasks/2")
@@ -50,6 +51,7 @@ def test_overload_earns_nothing_and_other_undecided_tasks_go_to_the_instructor(m
 
 def test_a_cluster_that_can_never_be_copied_goes_to_the_instructor(monkeypatch):
     work = Assigned("exam/cka")
+    work.configure("count")
     page = work.open()
     monkeypatch.setattr(early_checks, "snapshot_of", fail)
     work.browser.post(f"{page}end")

@@ -40,6 +40,7 @@ def test_a_private_task_is_pinned_and_a_started_exam_is_fixed():
     by_estimate = choose(work, "unseen")
     assert ("1 task in 5 minutes" in by_estimate, 'value="5"' in by_estimate) == (True, False)
     assert "2 tasks in 45 minutes" in choose(work, "unseen", NAME, NAME, minutes=45)
+    work.configure("count")
     assert work.exported()[1] == "4"
     uploads.remove("mine")
     work.configure("regrade")
@@ -92,6 +93,7 @@ def test_uploads_and_homework_join_no_draw():
 def test_an_early_verdict_counts_only_for_unchanged_work_and_a_busy_server_only_delays(is_changed, monkeypatch):
     work = Assigned("exam/cka")
     choose(work, TASK, NAME, "node-is-not-ready")
+    work.configure("count")
     page = work.open()
     address = create_service()
     write_answer("wrong" if is_changed else address)

@@ -161,7 +161,7 @@ def test_a_student_with_a_cluster_never_waits(lecture):
     lecture.run(56)
     lecture.join("Ada", word=AssignmentWork.objects.get().word, status=302)
     assert lecture.place(ada) == 0
-    second = lecture.room.course.assignments.create(kind="exam", lab="cka")
+    second = lecture.room.course.assignments.create(kind="exam", lab="cka", assigned=lecture.wall.time)
     assert ada.get(f"/me/assignments/{second.pk}/wait")["Location"] == "/me/labs/"  # a link starts nothing
     assert ada.post(f"/me/assignments/{second.pk}/open").status_code == 303
 

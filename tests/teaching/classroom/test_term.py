@@ -49,6 +49,9 @@ def set_up_course(teacher: Page) -> dict[str, tuple[str, str]]:
         teacher.get_by_label("Due").fill(due)
         press(teacher, "Assign")
         expect(teacher.locator("#assignments")).to_contain_text(title)
+    teacher.locator("#assignments").get_by_role("link", name=EXAM).click()
+    with teacher.expect_navigation():
+        press(teacher, "Count it anyway")
     press(teacher, "Students")
     file = {"name": "roster.csv", "mimeType": "text/csv", "buffer": ROSTER.encode("cp1252")}
     teacher.get_by_label("CSV or Excel file").set_input_files(file)

@@ -94,7 +94,7 @@ def test_button_is_pressed_by_whoever_is_logged_in(world: World, client: Client)
     assert answer.status_code == 200
     assert "<output>5</output>" in answer.content.decode()
     assert Revision.objects.latest("revision").actor == "kubernetes-admin"
-    client.force_login(get_user_model().objects.create_user("alice"))
+    client.force_login(get_user_model().objects.create_user("alice", is_staff=True))
     client.post(DO, data, headers={"HX-Request": "true"})
     assert (replicas(world), Revision.objects.latest("revision").actor) == (6, "alice")
 

@@ -1,11 +1,13 @@
 """Panels and the text view show unmet references, except for what their reader may not see."""
 
+import re
 from dataclasses import replace
 
 import pytest
 
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
 from core.analysis.references.model import Kind, State
+from core.lib.confidential import MASK
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import Visitor
 from core.web.dashboard.inspect.disclosure import disclosed_references
@@ -16,6 +18,7 @@ from tests.support.web.dashboard.recorded_site import in_virtual_time
 
 pytestmark = pytest.mark.django_db
 READ_ONLY = frozenset({Permission.LOOK})
+FOUND = re.compile(r"Found: <code>(.*?)</code>")
 
 
 def listed(client, world, path, **headers):
@@ -62,7 +65,9 @@ def test_a_read_only_visitor_gets_the_same_states_without_files(client, monkeypa
     before = listed(client, world, "text/", HX_Request="true")
     assert "&lt;b&gt;bonjour" in before
     monkeypatch.setattr(Visitor, "rights", lambda self, name="": READ_ONLY)
-    assert listed(client, world, "text/", HX_Request="true").count("hello") == before.count("hello") - 1
+    after = listed(client, world, "text/", HX_Request="true")
+    assert FOUND.findall(before) == ["hello", "hello", "blue", "hello"]  # three variables, and a file
+    assert FOUND.findall(after) == [MASK, MASK, "blue"]  # B_GREETING has that value, and can be from the Secret
 
 
 def test_a_container_that_cannot_start_lists_only_the_cause(client):
