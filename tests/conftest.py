@@ -5,7 +5,6 @@ import gc
 import sys
 import time
 from collections.abc import Iterator
-from contextlib import nullcontext
 from unittest.mock import patch
 
 import pytest
@@ -18,7 +17,6 @@ from cluster_viz.cli import START_GC_THRESHOLD
 from core.lib.instance.frame_stack import call_with_reserve
 from core.lib.instance.public import EMBED_ORIGINS
 from core.lib.kube.unreadable import guard
-from core.moved.finder import AliasingLoader
 from core.simulator.engine import memory
 from core.simulator.engine.clock import WallClock
 from tests.support.chromium import PATIENCE
@@ -95,16 +93,6 @@ def no_background_wakeups() -> Iterator[None]:
         patch("core.simulator.processes.wakeups.on_commit", autospec=True),
         patch("core.simulator.processes.tasks.timers", autospec=True),
     ):
-        yield
-
-
-@pytest.fixture(scope="session", autouse=True)
-def no_released_names() -> Iterator[None]:
-    """Otherwise, code that uses an old name would pass whenever an earlier test has imported an old path.
-
-    An extension that has imported an old path before the first test needs the old names.
-    """
-    with nullcontext() if AliasingLoader.is_enabled else patch("core.moved.finder.add_aliases", autospec=True):
         yield
 
 

@@ -25,18 +25,12 @@ FORMATS = {str(path.relative_to(ROOT)) for path in ROOT.glob("cluster_viz/locale
 BY_OTHERS = {
     "cluster_viz/settings.py",
     "core/apps.py",
-    "core/moved/reported_replicas.py",
-    "core/moved/route_tables.py",
-    "core/moved/worker_roles.py",
     *FORMATS,
 }
-"""Files whose names Django or released programs look for."""
+"""Files whose names Django looks for."""
 
 ENTRIES = {
     "core/teaching/labs/game_days/own_application/measuring.py",  # a job of the report server
-    "core/moved/reported_replicas.py",
-    "core/moved/route_tables.py",  # the aliases name it
-    "core/moved/worker_roles.py",
     "core/web/common/access/sessions.py",  # SESSION_ENGINE
     "core/browser/background.py",  # BACKGROUND
     "core/simulator/processes/redis_clients.py",  # WAKEUPS

@@ -21,7 +21,6 @@ from core.lib.glossary.terms import CONTEXT, parse_terms
 from core.lib.language import ENGLISH, LANGUAGES
 from core.lib.language.notes import NOTED
 from core.lib.language.speech import compiled
-from core.moved.folders import find_files
 
 ROOT = Path(__file__).parents[2]
 OTHERS = [code for code in LANGUAGES if code != ENGLISH]
@@ -137,7 +136,7 @@ def gathered() -> dict[Message, list[str]]:
     found: dict[Message, list[str]] = defaultdict(list)
     for pattern, read in SOURCES.items():
         folder, star, rest = pattern.partition("*")
-        paths = find_files(ROOT / folder, star + rest).values() if star else [ROOT / pattern]
+        paths = (ROOT / folder).glob(star + rest) if star else [ROOT / pattern]
         for path in sorted(paths):
             for message in sorted(set(read(path.read_text()))):
                 found[message].append(os.path.relpath(path, ROOT))

@@ -12,7 +12,6 @@ from core.lib.instance.outputs import OutputKind
 from core.lib.kube.leniencies import leniencies_named
 from core.lib.releases import CURRENT_RELEASE
 from core.management.commands._command import ClusterCommand, command_errors, save
-from core.moved.folders import find_files, locations
 from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed, JobStalled
@@ -98,7 +97,7 @@ class Command(ClusterCommand):
             script = load_script(folder)
             found, size, problems = script.translations, f"{len(script.acts)} scene{pluralize(script.acts)}", []
         else:
-            is_built_in = folder.resolve().parent in map(Path.resolve, locations(CATALOGUE))
+            is_built_in = folder.resolve().parent == CATALOGUE.resolve()
             lab, problems = check_lab(folder, is_trusted=is_built_in)
             problems += concept_problems(lab) if lab and is_built_in else []
             for warning in unread_in_folder(folder):
@@ -192,7 +191,7 @@ def folder_of(name: str) -> Path:
     """Return the folder of a built-in exercise or of the demo scripts, an existing path, or the script of a demo."""
     if name == SCRIPTS:
         return SHIPPED
-    built_in = (path for home in (CATALOGUE, DRILLS, GAME_DAYS) for path in find_files(home, "*").values())
+    built_in = (path for home in (CATALOGUE, DRILLS, GAME_DAYS) for path in sorted(home.iterdir()))
     found = [path for path in built_in if name in (path.name, lab_name(path))]
     path = found[0] if found else Path(name)
     return path if path.exists() else script_registry.script_file(name)

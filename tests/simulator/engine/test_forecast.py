@@ -15,7 +15,6 @@ from core.simulator.engine.creation import clusters, demo
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.faults import NothingToDo, act
-from tests.support.upgrade.modules import released_module
 from tests.support.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -91,13 +90,6 @@ def test_estimates_go_on_until_the_copy_has_recovered(world):
 def test_what_is_so_already_cannot_be_predicted(world):
     with pytest.raises(NothingToDo):
         told(world, PlannedFault("restart", "etcd-0"))
-
-
-def test_released_names_and_keywords_still_predict(world):
-    released = released_module("core.engine.analysis.forecast")
-    state = checkpoint.take(world.cluster, now=world.now)
-    impact = released.foretell(state=state, wish=released.Wish("pause", "scheduler"), ahead=5)
-    assert report_of(impact)["fault"]["target"] == "scheduler"
 
 
 def test_a_fault_whose_history_is_compacted_is_forgotten(world):

@@ -5,8 +5,6 @@ import pytest
 from bench.manifests import deployment
 from core.kubernetes.client import LoopId
 from core.models import Failure, RoleState
-from core.moved import worker_roles
-from core.simulator.engine.components import CONTROL_LOOPS
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
 from core.simulator.engine.roles import CONTROL_PLANE, NODES, ROLES
@@ -38,14 +36,3 @@ def test_a_failure_is_stored_with_the_role_of_its_component():
         host.failures.loop_failed(loop, LookupError("broken"), host.now())
     host.transport.execute((), host.save)
     assert dict(Failure.objects.values_list("component", "role")) == {"scheduler": "control-plane", "kubelet": "nodes"}
-
-
-def test_the_released_table_reads_and_changes_the_control_loops(monkeypatch):
-    assert worker_roles.LOOPS["kubelet"] == (NODES, CONTROL_LOOPS["kubelet"])
-    monkeypatch.setitem(worker_roles.LOOPS, "scheduler", (CONTROL_PLANE, ()))
-    assert CONTROL_LOOPS["scheduler"] == ()
-
-
-def test_units_can_be_selected_by_role():
-    components = World(members=1, workers=1).cluster.components.all()
-    assert {unit.kind for unit in worker_roles.units_of(NODES, components)} == {"kubelet", "kube-proxy"}

@@ -25,7 +25,7 @@ VERSION_WORDS = (["--version"], [CURRENT_RELEASE])  # the flag, and its output
 def test_the_map_has_every_package_once():
     folders = ("", "teaching", "web", "analysis", "terminal", "simulator", "kubernetes", "linux", "lib")
     packages = [path.parent for folder in folders for path in (ROOT / "core" / folder).glob("*/__init__.py")]
-    listed = ["core/migrations", "core/moved", *re.findall(r"^\| \**`(\S+)`", as_table(), re.MULTILINE)]
+    listed = ["core/migrations", *re.findall(r"^\| \**`(\S+)`", as_table(), re.MULTILINE)]
     assert sorted(ROOT / name for name in listed) == sorted(packages)
 
 

@@ -23,7 +23,6 @@ import yaml
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import TEMPLATES
 from core.lib.kube.resources import REGISTRY
-from tests.support.data_files import data_files
 
 FieldPath = tuple[str | int, ...]
 ROWS = {row.kind: row for row in REGISTRY.values()}
@@ -55,7 +54,7 @@ Loader.add_constructor("!only", Loader.pair)
 
 CASES = {
     f"{path.stem}: {name}": case
-    for path in data_files(Path(__file__).with_name("cases"), "*.yaml")
+    for path in sorted(Path(__file__).with_name("cases").glob("*.yaml"))
     for name, case in yaml.load(path.read_text(), Loader).items()
 }
 

@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
-from tests.support.data_files import TESTS, data_files
+SCENARIOS = Path(__file__).parents[2] / "e2e/scenarios"
 
 
 def scenario_files(pattern: str) -> list[Path]:
-    return data_files(TESTS / "e2e/scenarios", pattern)
+    return sorted(SCENARIOS.glob(pattern))

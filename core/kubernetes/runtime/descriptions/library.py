@@ -3,13 +3,11 @@
 from functools import cache
 from pathlib import Path
 
-from core.moved.folders import find_files
-
 SHIPPED = Path(__file__).with_name("shipped")
 
 
 @cache
 def shipped_descriptions() -> dict[str, str]:
     """Return the text of each shipped description, by the full name of its repository."""
-    paths = find_files(SHIPPED, "**/*.toml")
-    return {name.removesuffix(".toml"): path.read_text(encoding="utf-8") for name, path in paths.items()}
+    paths = {path.relative_to(SHIPPED).as_posix(): path for path in SHIPPED.glob("**/*.toml")}
+    return {name.removesuffix(".toml"): path.read_text(encoding="utf-8") for name, path in sorted(paths.items())}

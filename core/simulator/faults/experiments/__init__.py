@@ -11,7 +11,6 @@ Start with: `parsing.py`.
 from functools import cache
 from pathlib import Path
 
-from core.moved.folders import locate
 from core.simulator.faults.experiments.parsing import Plan, parse
 
 __all__ = ["SHIPPED", "Plan", "parse", "shipped", "text_of"]
@@ -25,7 +24,7 @@ def text_of(slug: str) -> str:
     """Return the text of a built-in experiment. Raises KeyError."""
     if slug not in SHIPPED:
         raise KeyError(slug)
-    return locate(Path(__file__).with_name("shipped") / f"{slug}.txt").read_text()
+    return (Path(__file__).with_name("shipped") / f"{slug}.txt").read_text()
 
 
 @cache

@@ -10,7 +10,6 @@ from django.conf import settings
 from django.http import Http404, HttpRequest
 
 from core.lib.language import phrase, tr
-from core.moved.folders import find_files, locations
 from core.teaching.catalog import CATALOG
 from core.teaching.labs.course.topics import topics
 from core.teaching.labs.demos.script import Script, read_script
@@ -47,8 +46,7 @@ def by_topic() -> list[tuple[str, list[Script]]]:
 def load_script(path: Path) -> Script:
     """Read a script strictly, with the translations in its folder. Raises BadLab."""
     script = read_script(path, is_strict=True)
-    folder = SHIPPED if path.parent in locations(SHIPPED) else path.parent
-    return replace(script, translations=read_translations(folder, captions_of([script])))
+    return replace(script, translations=read_translations(path.parent, captions_of([script])))
 
 
 def scripts_beside(path: Path) -> list[Script]:
@@ -67,7 +65,7 @@ def _valid_scripts(paths: Iterable[Path]) -> list[Script]:
 
 def script_files() -> dict[str, Path]:
     """Return the file of each built-in script by name."""
-    return {path.stem: path for path in find_files(SHIPPED, "*.txt").values()}
+    return {path.stem: path for path in sorted(SHIPPED.glob("*.txt"))}
 
 
 @cache

@@ -20,7 +20,6 @@ from django.http import Http404
 from core.kubernetes.runtime.descriptions.configmaps import name_in
 from core.lib.language import phrase, tr
 from core.lib.releases import COMMITS
-from core.moved.folders import locate, locations
 from core.teaching.catalog import ARCHIVED, CATALOG, RELEASED
 from core.teaching.labs.kinds import LAB
 from core.teaching.labs.loading.curriculum import ORDER
@@ -97,13 +96,13 @@ def drill_catalog(edition: str = "") -> LabCatalog:
 
 def game_day_catalog() -> dict[str, Lab]:
     """Return the game days by name."""
-    return _catalog_of("game-day", [*_folders_in(GAME_DAYS, ""), *_added_folders("")]).labs
+    return _catalog_of("game-day", [*list_exercises(GAME_DAYS, ""), *_added_folders("")]).labs
 
 
 def _catalog_of(kind: str, candidates: Iterable[Path]) -> LabCatalog:
     """Return the exercises of one kind: the built-in ones and then the added ones, each in the kind's order."""
     labs, problems = _catalog(candidates)
-    built_in = {lab_name(folder) for folder in _folders_in(catalog_folder(kind), "")}
+    built_in = {lab_name(folder) for folder in list_exercises(catalog_folder(kind), "")}
     found = [lab for lab in labs.values() if lab.kind == kind]
     found.sort(key=lambda lab: (lab.name not in built_in, formats()[kind].sort_key(lab)))
     return LabCatalog({lab.name: lab for lab in found}, problems)
@@ -187,7 +186,7 @@ def folders(ending: str = "", edition: str = "") -> Iterator[Path]:
 
 def pinned_folders(edition: str, ending: str = "") -> dict[str, Path]:
     """Return the folders of an edition by the name of their exercise."""
-    return {lab_name(folder): folder for home in unpack(edition) for folder in _folders_in(home, ending)}
+    return {lab_name(folder): folder for home in unpack(edition) for folder in list_exercises(home, ending)}
 
 
 def current_folders(names: Collection[str]) -> dict[str, Path]:
@@ -202,12 +201,12 @@ def current_folders(names: Collection[str]) -> dict[str, Path]:
 
 def outage_names() -> list[str]:
     """Return the built-in outages without reading them. Their folders have the numbers from 200 to 299."""
-    return [lab_name(folder) for folder in _folders_in(DRILLS, "") if folder.match("2[0-9][0-9]-*")]
+    return [lab_name(folder) for folder in list_exercises(DRILLS, "") if folder.match("2[0-9][0-9]-*")]
 
 
 def built_in_drills() -> set[str]:
     """Return the names of all built-in drills and tasks."""
-    return set(map(lab_name, _folders_in(DRILLS, "")))
+    return set(map(lab_name, list_exercises(DRILLS, "")))
 
 
 def drill_pool(edition: str = "") -> set[str]:
@@ -224,7 +223,7 @@ def is_unchanged_built_in(folder: Path) -> bool:
 def _source_of(folder: Path) -> tuple[Path, tuple[int, ...]]:
     """Return the arguments of `_read`. An unchanged copy of a built-in exercise shares the cache entry of its original."""
     for home in (DRILLS, CATALOGUE, GAME_DAYS) if folder.parent.parent == editions_folder() else ():
-        original = locate(home / folder.name)
+        original = home / folder.name
         if original.is_dir() and _is_copy(folder, original, written := _written(original)):
             return original, written
     return folder, _written(folder)
@@ -239,29 +238,20 @@ def _original_folders(ending: str, *, has_added: bool) -> Iterator[Path]:
     yield from builtin_folders(ending)
     for each in formats().values():
         if each.catalog:
-            yield from _folders_in(each.catalog, ending)
+            yield from list_exercises(each.catalog, ending)
     if has_added:
         yield from _added_folders(ending)
 
 
 def _added_folders(ending: str) -> Iterator[Path]:
     for home in added_homes():
-        yield from _folders_in(home, ending)
+        yield from list_exercises(home, ending)
 
 
 def builtin_folders(ending: str = "") -> list[Path]:
     """Return the folders of the built-in labs, in the order of the curriculum. A lab that it omits comes last."""
     places = {name: place for place, name in enumerate(ORDER)}
-    return sorted(_folders_in(CATALOGUE, ending), key=lambda folder: places.get(lab_name(folder), len(places)))
-
-
-def _folders_in(home: Path, ending: str) -> list[Path]:
-    """Return the exercises in a folder, followed by the others in its earlier locations."""
-    found: dict[str, Path] = {}
-    for location in locations(home):
-        for folder in list_exercises(location, ending):
-            found.setdefault(folder.name, folder)
-    return list(found.values())
+    return sorted(list_exercises(CATALOGUE, ending), key=lambda folder: places.get(lab_name(folder), len(places)))
 
 
 def list_exercises(home: Path, ending: str) -> list[Path]:

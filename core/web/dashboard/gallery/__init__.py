@@ -6,7 +6,6 @@ cluster size and suggestions, which are translated when they are shown. The othe
 Start with: `starts/guestbook.yaml`.
 """
 
-import logging
 import re
 from collections.abc import Iterable
 from contextlib import suppress
@@ -22,15 +21,12 @@ from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.language import noted, tr
 from core.models import Cluster, SavedCheckpoint
-from core.moved.folders import locate
 from core.simulator.engine.creation import clusters, prepared
 from core.simulator.engine.creation.beginning import Beginning
 from core.simulator.engine.history import checkpoints
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.shape import NameTaken
 from core.terminal.kubectl.manifest.resources import requests_for
-
-logger = logging.getLogger(__name__)
 
 STARTS = ("guestbook", "shop", "election", "quorum", "node", "rollout", "storage")
 APPLICATIONS = ("shop", "guestbook")  # the examples that `cluster create --app` installs
@@ -71,10 +67,8 @@ def start_named(slug: str) -> Start:
         raise UnknownStart(
             tr("unknown starting point {name!r}; choose from: {names}", name=slug, names=", ".join(STARTS))
         )
-    path = locate(Path(__file__).with_name("starts") / f"{slug}.yaml")
+    path = Path(__file__).with_name("starts") / f"{slug}.yaml"
     card, *objects = yaml.load_all(path.read_text(), LOADER)
-    if card.pop("recording", None) is not None:  # files for 0.3.0 and earlier have it
-        logger.warning("%s: `recording` has no effect, because the gallery has no previews; remove the field", path)
     for entry in card["tries"]:
         entry["command"] = MANAGE.sub(COMMAND, entry.get("command", ""))
     tries = tuple(Try(**entry) for entry in card.pop("tries"))

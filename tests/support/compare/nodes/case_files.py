@@ -8,9 +8,8 @@ import yaml
 
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import find_by_kind
-from tests.support.data_files import data_files
 
-FILES = data_files(Path(__file__).with_name("cases"), "*.yaml")
+FILES = sorted(Path(__file__).with_name("cases").glob("*.yaml"))
 IMAGE, POD = "busybox:1.36", "case"
 CONDITIONS = ("finished", "ready", "running", "waiting", "restarts", "event", "log")
 ACTIONS = ("sleep", "create", "patch", "resize", "debug", "delete", "evict")

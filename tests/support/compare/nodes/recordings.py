@@ -5,8 +5,6 @@ from typing import Any
 
 import yaml
 
-from tests.support.data_files import data_files, read_data
-
 FOLDER = Path(__file__).parent / "recorded"
 SUMMARY = "summary"
 
@@ -17,7 +15,8 @@ class _Dumper(yaml.SafeDumper):
 
 
 def read(name: str, folder: Path = FOLDER) -> dict[str, Any]:
-    return yaml.safe_load(read_data(folder, f"{name}.yaml")) or {}
+    path = folder / f"{name}.yaml"
+    return (yaml.safe_load(path.read_text()) or {}) if path.exists() else {}
 
 
 def update(name: str, entries: dict[str, Any], folder: Path = FOLDER) -> None:
@@ -29,7 +28,7 @@ def update(name: str, entries: dict[str, Any], folder: Path = FOLDER) -> None:
 def as_tables() -> str:
     summary = read(SUMMARY)
     lines = [f"The real nodes ran {summary.pop('versions')}.", "", "| Area | Cases |", "|---|---|"]
-    areas = sorted(path.stem for path in data_files(FOLDER, "*.yaml") if path.stem != SUMMARY)
+    areas = sorted(path.stem for path in sorted(FOLDER.glob("*.yaml")) if path.stem != SUMMARY)
     lines += [f"| {area.capitalize()} | {len(read(area))} |" for area in areas]
     lines += ["", "| Disruption | Figure | Real | Simulated |", "|---|---|---|---|"]
     for name, sides in summary.items():

@@ -6,9 +6,8 @@ from pathlib import Path
 import yaml
 
 from tests.support.compare.resilience.agreement import Outcome
-from tests.support.data_files import data_files
 
-DESIGNS = {path.stem: path for path in data_files(Path(__file__).with_name("designs"), "*.yaml")}
+DESIGNS = {path.stem: path for path in sorted(Path(__file__).with_name("designs").glob("*.yaml"))}
 FOLDER = Path(__file__).parent / "recorded"
 HEADER = "# Measured on a real cluster. `python -m tests.support.compare.resilience` replaces this file.\n"
 

@@ -6,11 +6,10 @@ from pathlib import Path
 from tests.support.compare.sequences.commands import Step
 from tests.support.compare.sequences.outcomes import output_of
 from tests.support.compare.sequences.sides import Outcome
-from tests.support.data_files import data_files
 from tests.support.scenarios import transcript
 from tests.support.terminal.kubectl.cli.recording import format_result
 
-TRANSCRIPTS = data_files(Path(__file__).with_name("recorded"), "*.txt")
+TRANSCRIPTS = sorted(Path(__file__).with_name("recorded").glob("*.txt"))
 
 
 def steps_of(path: Path) -> list[Step]:

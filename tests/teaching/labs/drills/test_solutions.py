@@ -5,7 +5,6 @@ import random
 import pytest
 
 from core.teaching.labs.loading.loader import lab_name
-from tests.support.data_files import data_files
 from tests.support.soak import cases
 from tests.support.teaching.labs.drills.proving import FOLDERS
 from tests.support.teaching.labs.drills.solutions.grading import grade
@@ -14,7 +13,7 @@ from tests.support.teaching.labs.drills.solutions.parsing import CASES, read_sol
 pytestmark = pytest.mark.long
 
 NAMES = sorted(
-    (path.stem for path in data_files(CASES, "*")), key=lambda name: random.Random(f"solutions {name}").random()
+    (path.stem for path in sorted(CASES.glob("*"))), key=lambda name: random.Random(f"solutions {name}").random()
 )
 BY_NAME = {folder.name: folder for folder in FOLDERS}
 

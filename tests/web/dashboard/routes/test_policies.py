@@ -8,12 +8,10 @@ from django.test import Client
 from django.urls import get_resolver, path, resolve
 
 from core.teaching.classroom import courses
-from core.web.common.access.rights import Permission
 from core.web.common.policies import ENTER, route
 from core.web.dashboard import socket_guard
 from core.web.dashboard.api.operations import OPERATIONS
 from core.web.dashboard.routing import SOCKETS
-from tests.support.upgrade.modules import released_module
 from tests.support.web.dashboard.routes.policies import HTTP_ROUTES, POLICIES
 
 
@@ -66,11 +64,3 @@ def test_a_socket_without_a_policy_is_open_only_to_hosts(monkeypatch, settings):
 def test_a_second_declaration_cannot_open_a_route():
     with pytest.raises(ImproperlyConfigured, match="'classes' already has another policy"):
         route("new/", resolve("/class/").func, "classes", ENTER)
-
-
-def test_the_released_tables_follow_the_policies():
-    permissions = released_module("core.dashboard.guards.permissions")
-    assert [permissions.BY_ROUTE[name] for name in ("admin", "feed")] == [Permission.TEACH, Permission.LOOK]
-    assert permissions.BY_METHOD["DELETE", "/api/clusters/{name}"] == Permission.KEEP
-    assert released_module("core.dashboard.manual.topics").TOPICS["class-kit"] == "kits/"
-    assert released_module("core.hosting.limits").ROUTES["import-roster"].size == 2 << 20

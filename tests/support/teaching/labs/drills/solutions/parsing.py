@@ -6,7 +6,6 @@ from pathlib import Path
 from typing import NamedTuple
 
 from core.teaching.labs.drills.script import read_script
-from tests.support.data_files import read_data
 
 CASES = Path(__file__).parent / "cases"
 HEADING = re.compile(r"(cause|correct|false)((?: \d+)*): (.+)")
@@ -24,7 +23,8 @@ class Solution(NamedTuple):
 
 def read_solutions(folder, cases=CASES):
     file, cause = f"{folder.name}.txt", ""
-    for section in re.split(r"(?m)^== ", read_data(cases, file))[1:]:
+    stored = (cases / file).read_text() if (cases / file).exists() else ""
+    for section in re.split(r"(?m)^== ", stored)[1:]:
         line, _, text = section.partition("\n")
         heading = HEADING.fullmatch(line)
         assert heading, f"{file}: invalid heading {line!r}"

@@ -1,4 +1,4 @@
-"""Applies the extension recipes of a manual to a copy of the source."""
+"""Applies the extension recipes of the manual to a copy of the source."""
 
 import os
 import re
@@ -7,23 +7,17 @@ import subprocess
 import sys
 from pathlib import Path
 
-from core.moved import new_path
 from tests.support.machine import ROOT
-from tests.support.upgrade.replaced_hunks import REPLACEMENTS
 
 Step = tuple[str, str, str]
 """`Create` or `Edit`, a file's path, and its text or a diff."""
 
 RECIPES = ("controller", "scheduler plugin", "fault", "impairment", "panel", "route", "lab")
-RELEASED = ROOT / "tests/e2e/upgrade/fixtures/recipes"
 STEP = re.compile(r"(Create|Edit)\s`([^`]+)`:\n\n```\w+\n(.*?)^```$", re.MULTILINE | re.DOTALL)
-DOTTED_PATH = re.compile(r"\bcore(?:\.\w+)+")
 FORMAT_IN_DIFF = re.compile(r"^-FORMAT = (\d+)$", re.MULTILINE)
 FORMAT_IN_SOURCE = re.compile(r"^FORMAT = (\d+)$", re.MULTILINE)
 FORMAT_NUMBER = re.compile(r"(FORMAT = |format_number < )(\d+)")
-REMEDY = """
-If the recipe is in docs/internals/extending.md, update it there.
-If it belongs to a release, add a hunk that applies to tests/support/upgrade/replaced_hunks.py."""
+REMEDY = "\nUpdate the recipe in docs/internals/extending.md."
 
 
 def manual_steps(recipe: str) -> list[Step]:
@@ -32,14 +26,6 @@ def manual_steps(recipe: str) -> list[Step]:
     section = re.split(f"\n## Add an? {recipe}\n", page)[1].partition("\n## ")[0]
     steps = STEP.findall(section)
     assert 2 * len(steps) == section.count("```"), f"a block of the {recipe} recipe names no file"
-    return steps
-
-
-def released_steps(commit: str) -> list[Step]:
-    """Return the steps of all recipes in a release's manual."""
-    text = "".join(path.read_text() for path in sorted(RELEASED.glob(f"{commit}*.txt")))
-    steps = STEP.findall(text)
-    assert steps, f"copy the recipes of {commit} to {RELEASED.relative_to(ROOT)}"
     return steps
 
 
@@ -93,40 +79,6 @@ def apply_step(root: Path, verb: str, name: str, block: str) -> None:
     else:
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(block)
-
-
-def merge_step(root: Path, verb: str, name: str, block: str) -> None:
-    """Apply an earlier release's step as a merge does: a new file stays in place, and an edit follows its file."""
-    if verb == "Edit":
-        name = current_file(name)
-        text = (root / name).read_text()
-        block = "".join(current_line(line, text) for line in block.splitlines(keepends=True))
-        block = "@@\n".join(current_hunk(hunk, text) for hunk in block.split("@@\n"))
-    apply_step(root, verb, name, block)
-
-
-def current_file(name: str) -> str:
-    module = name.removesuffix(".py").removesuffix("/__init__").replace("/", ".")
-    path = (new_path(module) or module).replace(".", "/")
-    return f"{path}.py" if (ROOT / f"{path}.py").exists() else f"{path}/__init__.py"
-
-
-def current_hunk(hunk: str, text: str) -> str:
-    """Return a released hunk if it still applies, and otherwise its replacement."""
-    if text.count(old_lines(hunk)) == 1 or has_hunk(text, hunk):
-        return hunk
-    return REPLACEMENTS.get(hunk, hunk)
-
-
-def current_line(line: str, text: str) -> str:
-    """Return a diff's line of context as `text` has it now. The user's own lines never change."""
-    if not line.startswith(" "):
-        return line
-    line = DOTTED_PATH.sub(lambda found: new_path(found[0]) or found[0], line)
-    if line.startswith(" from "):
-        start = f"from {line.split()[1]} import "
-        return next(f" {each}\n" for each in text.splitlines() if each.startswith(start))
-    return line
 
 
 def run_tests(root: Path, *arguments: str) -> str:
