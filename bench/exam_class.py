@@ -14,7 +14,7 @@ from typing import Any
 
 from django.db import transaction
 
-from core.models import Cluster, Course, ExamTask, FrozenSubmission, Student
+from core.models import AssignmentWork, Cluster, Course, ExamTask, FrozenSubmission
 from core.models.paging import paged
 from core.models.turns import turn
 from core.teaching.classroom import assignments, courses, roster, runs, topic_assignments
@@ -43,7 +43,7 @@ def fill(students: int, unchecked: int) -> None:
     assignment.save()
     add_past_term(assignment.course)
     people = (roster.admit(assignment.course, f"Student {number}") for number in range(students))
-    seats = [_seat(runs.student_in(assignment, person), number, unchecked) for number, person in enumerate(people)]
+    seats = [_seat(runs.work_in(assignment, person), number, unchecked) for number, person in enumerate(people)]
     print(json.dumps({"code": assignment.code, "seats": seats}))
 
 
@@ -62,9 +62,9 @@ def _size_of(value: object) -> int:
     return len(value if isinstance(value, bytes | memoryview) else json.dumps(value))
 
 
-def _seat(student: Student, number: int, unchecked: int) -> dict[str, Any]:
+def _seat(student: AssignmentWork, number: int, unchecked: int) -> dict[str, Any]:
     exam = start_exam(FORMATS["cka"], 1 + number // STUDENTS_PER_DRAW, student=student)
-    Student.objects.filter(pk=student.pk).update(joined=exam.started)
+    AssignmentWork.objects.filter(pk=student.pk).update(joined=exam.started)
     tasks = list(exam.tasks.all()[: len(SOLVED)])
     first = unchecked * number % len(tasks)  # so that every task is the last one of some students
     tasks = tasks[first:] + tasks[:first]
@@ -80,11 +80,11 @@ def _seat(student: Student, number: int, unchecked: int) -> dict[str, Any]:
     return {"name": student.name, "word": student.word, "exam": exam.pk, "cluster": cluster.name, "idle": idle}
 
 
-def _store_work(student: Student, task: ExamTask) -> Cluster:
+def _store_work(student: AssignmentWork, task: ExamTask) -> Cluster:
     worked = _worked(task.drill, task.seed, SOLVED[task.number - 1])
     lab, name = starting.drill_named(task.drill, task.seed), f"exam-{task.exam_id}-task-{task.number}"
     with turn(), transaction.atomic():
-        task.run = run = starting._create(lab, worked, name, student.classroom.edition)
+        task.run = run = starting.create_run(lab, worked, name, student.classroom.edition)
         task.suspended = run.cluster.asleep = time.time()
         task.save()
         run.cluster.save(update_fields=["asleep"])

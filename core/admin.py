@@ -13,18 +13,15 @@ import json
 from collections.abc import Callable, Iterable
 from typing import Any, ClassVar
 
-from django.apps import apps
 from django.contrib import admin
 from django.contrib.admin.views.main import ChangeList
 from django.core.paginator import Paginator
 from django.db.models import Max, Model, QuerySet
 from django.http import HttpRequest
-from django.urls import URLPattern, URLResolver, include, path
 from django.utils.functional import cached_property
 from django.utils.html import format_html
 
 from core.admin_access import VisibleClusters, visible_rows
-from core.apps import RENAMED_MODELS
 from core.lib.instance.paths import COMMAND
 from core.lib.kube.times import timestamp
 from core.models import (
@@ -93,15 +90,6 @@ BYTES = ("packed",)  # a file of its own
 
 admin.site.site_header = admin.site.site_title = "cluster-viz"
 admin.site.index_title = "Database tables (read-only)"
-
-
-def urls() -> tuple[list[URLResolver | URLPattern], str, str]:
-    """Return the routes of Django admin, which also serve each renamed model at its released address."""
-    aliases = [
-        path(f"core/{name}/", include(admin.site.get_model_admin(apps.get_model("core", name)).urls))
-        for name in RENAMED_MODELS
-    ]
-    return [*aliases, *admin.site.get_urls()], "admin", admin.site.name
 
 
 def newest(queryset: QuerySet[Any]) -> QuerySet[Any]:
@@ -578,8 +566,3 @@ class Predictions(LookOnly):
     list_display = ("verb", "target", "peer", "cluster", time_column("time", "time"))
     list_filter = ("cluster",)
     search_fields = ("target",)
-
-
-# Released names.
-Classrooms, Students, Programmes, Showings = Assignments, AssignmentWorks, ChaosExperiments, DemoRuns
-moment = time_column

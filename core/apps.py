@@ -13,14 +13,6 @@ from core.lib.kube.unreadable import guard
 from core.lib.kubeadm import keys
 from core.simulator.engine.hooks import KitFiles, hooks
 
-RENAMED_MODELS = {
-    "classroom": "Assignment",
-    "programme": "ChaosExperiment",
-    "showing": "DemoRun",
-    "student": "AssignmentWork",
-}
-"""The current name of each renamed model, by its released name in lowercase."""
-
 
 class CoreConfig(AppConfig):
     """The only Django app: all models are its."""
@@ -28,10 +20,6 @@ class CoreConfig(AppConfig):
     name = "core"
     default_auto_field = "django.db.models.BigAutoField"
     verbose_name = "Cluster"
-
-    def get_model(self, model_name: str, require_ready: bool = True) -> type[Model]:
-        """Return the model with this current or released name."""
-        return super().get_model(RENAMED_MODELS.get(model_name.lower(), model_name), require_ready)
 
     def ready(self) -> None:
         """Register the engine's hooks, and the receivers that clean up after a deletion and announce changes."""

@@ -25,7 +25,6 @@ from core.web.common import body_limits
 from core.web.common.access.visitor import Visitor
 from core.web.common.body_limits import BodyLimit
 from core.web.common.body_refusals import NO_SPACE, REFUSAL, Refusal
-from core.web.common.body_refusals import body_refusals as body_refusals  # the settings of earlier releases name it
 from core.web.common.guards.middleware import cluster_in, is_allowed, visitor_with
 from core.web.common.pages import Pages
 from core.web.common.policies import route_policy

@@ -123,12 +123,3 @@ def notify_listeners(announcement: Announcement) -> None:
         listeners = _listeners.get(None, ()) + _listeners.get(announcement.cluster_id, ())
     for listener in listeners:
         listener(announcement)
-
-
-# Released names.
-Section = CommittedTransaction
-
-
-def heard(said: Announcement) -> None:
-    """Call `notify_listeners`. This is its released name and signature."""
-    notify_listeners(said)

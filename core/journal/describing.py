@@ -77,7 +77,3 @@ def _frozen(words: Iterable[str]) -> str:
     if isinstance(words, Mapping):
         return f"{{ {', '.join(f'{name!r}: {word!r}' for name, word in words.items())} }}"
     return f"[{', '.join(map(repr, map(str, words)))}]"
-
-
-# Released names.
-Said = Translated

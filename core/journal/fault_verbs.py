@@ -42,8 +42,6 @@ class FaultVerb(NamedTuple):
     samples: tuple[str, ...] = ("",)
 
 
-Deed = FaultVerb  # the released name, which rows that an extension has added below can use
-
 FAULT_VERBS = {
     "kill": FaultVerb(
         BREAKS,

@@ -187,7 +187,3 @@ def since(
     first = ends["first"] + bisect_left(range(ends["first"], ends["last"] + 1), time, key=written_at)
     found = rows.filter(seq__gte=first, time__lte=until, kind__in=[each.kind for each in kinds])
     return _read(found[:most])[:most]
-
-
-# Released names.
-undone = rows_as_of

@@ -371,15 +371,3 @@ def sentence(event: JournalEvent) -> str:
     """Return the event log's sentence for a journal event, or an empty string if the log does not show the event."""
     function = SENTENCES.get(type(event))
     return function(event) if function else ""
-
-
-# Released names.
-first = election_timeouts
-mended = cache_repaired
-turned = component_changed
-programme = experiment_changed
-TURNED = COMPONENT_STATES
-AGAIN = OLDER_DISKS
-ANEW = EMPTY_DISKS
-MAKES_ROOM = PREEMPTING
-TOLD = SENTENCES

@@ -55,8 +55,6 @@ class Follower:
             with contextlib.suppress(RuntimeError):  # its event loop may have closed
                 self.loop.call_soon_threadsafe(self.changed.set)
 
-    tell = wake  # a released name
-
     def take(self) -> bool:
         """Return whether the follower was woken since the last call. Followers that share `changed` use this, not `wait`."""
         if not self._is_woken:
@@ -139,4 +137,4 @@ class Tail:
         with self._lock:
             followers = [follower for follower in self.followers if follower.concerns(announcement)]
         for follower in followers:
-            follower.tell()
+            follower.wake()

@@ -34,7 +34,7 @@ from core.models.audit import AuditBatch
 from core.models.campus import Identity, IdentityProvider, OutgoingScore, ResourceLink, VerifiedLogin
 from core.models.challenges import ChallengeRun
 from core.models.checkpoints import SavedCheckpoint
-from core.models.classroom import Assignment, AssignmentWork, Classroom, Course, Enrollment, OtherCluster, Student, Week
+from core.models.classroom import Assignment, AssignmentWork, Course, Enrollment, OtherCluster, Week
 from core.models.cluster import Cluster, RoleState
 from core.models.commands import StudentCommand, UserCommand
 from core.models.drills import DrillEvent, Exam, ExamTask
@@ -70,7 +70,7 @@ from core.models.homes import Home, HomeFile, StudentHome
 from core.models.images import ImageRecord
 from core.models.journal import JournalEntry
 from core.models.kits import StoredKit
-from core.models.labs import DemoRun, Edition, ExperimentRun, LabRun, Showing
+from core.models.labs import DemoRun, Edition, ExperimentRun, LabRun
 from core.models.live_drills import LiveDrill, Team, TeamMember
 from core.models.load import ServerLoad, WaitingStudent
 from core.models.node import NODE_DISK, Container, Image, KernelTable, LogChunk, Sandbox, VolumeContent
@@ -80,7 +80,7 @@ from core.models.secret_attempts import AttemptedValue
 from core.models.staff import Upload
 from core.models.states import ProxyMode, State
 from core.models.submissions import FrozenSubmission, latest_submission
-from core.models.trials import ChaosExperiment, Prediction, Programme, TimedFault
+from core.models.trials import ChaosExperiment, Prediction, TimedFault
 from core.models.watched_commands import Projection, WatchedCommand
 from core.models.webhooks import WebhookCall
 
@@ -114,7 +114,6 @@ __all__ = [
     "AuditBatch",
     "ChallengeRun",
     "ChaosExperiment",
-    "Classroom",
     "Cluster",
     "ClusterObject",
     "Component",
@@ -149,7 +148,6 @@ __all__ = [
     "OutgoingScore",
     "OwnPoll",
     "Prediction",
-    "Programme",
     "Projection",
     "ProxyMode",
     "ResilienceRun",
@@ -160,10 +158,8 @@ __all__ = [
     "Sandbox",
     "SavedCheckpoint",
     "ServerLoad",
-    "Showing",
     "State",
     "StoredKit",
-    "Student",
     "StudentCommand",
     "StudentHome",
     "Team",

@@ -342,11 +342,6 @@ class OtherCluster(models.Model):
         return f"{self.cluster} of {self.student}"
 
 
-# Released names.
-Classroom = Assignment
-Student = AssignmentWork
-
-
 @prepared
 def _with_cluster(cluster_id: int) -> models.QuerySet[AssignmentWork]:
     return AssignmentWork.objects.filter(cluster=cluster_id)

@@ -129,9 +129,6 @@ class DemoRun(models.Model):
         return LabRun(lab=DEMO_PREFIX + self.script, steps={scene: {} for scene in (*self.acts, str(self.act))})
 
 
-Showing = DemoRun  # a released name
-
-
 class Edition(models.Model):
     """The files of the exercises that an assignment or a practice run has pinned."""
 

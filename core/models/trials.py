@@ -40,9 +40,6 @@ class ChaosExperiment(models.Model):
         return row.hides if row is not None else []
 
 
-Programme = ChaosExperiment  # a released name
-
-
 @prepared
 def _running(cluster_id: int) -> QuerySet[ChaosExperiment]:
     return ChaosExperiment.objects.filter(cluster_id=cluster_id, ended=None)

@@ -74,20 +74,6 @@ NOT_READ = {
     "core/browser/proofs.py: first_problem",
     "core/browser/warm_up.py: parse_exercise",
     "core/browser/warm_up.py: print_empty_database",
-    # released names of the models and their admin pages
-    *(f"core/admin.py: {name}" for name in ("Classrooms", "Programmes", "Showings", "Students", "moment")),
-    "core/models/classroom.py: Classroom",
-    "core/models/labs.py: Showing",
-    "core/models/trials.py: Programme",
-    # released functions
-    "core/kubernetes/apiserver/access/kubeconfig.py: revoke_token",
-    "core/terminal/workstation/command_log.py: record_command",
-    # released names of the journal
-    "core/journal/sentences.py: programme",
-    *(f"core/journal/sentences.py: {name}" for name in ("AGAIN", "ANEW", "MAKES_ROOM", "TOLD", "TURNED", "turned")),
-    *(f"core/journal/events/cluster.py: {name}" for name in ("ComponentTurned", "DrainTurned", "ProgrammeTurned")),
-    *(f"core/journal/events/components.py: {name}" for name in ("LoopTurned", "QueuesStood")),
-    "core/journal/events/apiserver.py: CopyMended",
     *(f"{path}: urlpatterns" for path in ENTRIES if path.endswith("urls.py")),  # Django looks for this name
     *(f"{path.replace('.', '/')}.py: urlpatterns" for path in paths_of("urls").values()),
     "core/teaching/labs/links/urls.py: urlpatterns",
@@ -97,18 +83,6 @@ NOT_READ = {
         for name in ("live/challenge", "live/students", "watching")
     ),
     "core/lib/apimachinery/gotypes.py: PRESENT",  # a sign of a file format, named with those that the code compares
-    # released, so they stay for callers outside this repository
-    "core/teaching/labs/runner/jobs.py: set_up_slots",
-    "core/analysis/incidents/predictions/forecast.py: last_estimate",
-    "core/analysis/readmodel/cluster_view.py: Moment",
-    "core/web/dashboard/inspect/explaining.py: troubles",
-    "core/teaching/classroom/roster_file/workbook.py: read_workbook",
-    "core/teaching/labs/exams/running.py: drill_domains",
-    "core/teaching/labs/exams/ending.py: start_timer",
-    "core/teaching/labs/exams/early_checks.py: run_early_checks",
-    "core/simulator/engine/memory.py: keep_giving_back",
-    "core/teaching/labs/model/step.py: Standing",
-    "core/simulator/faults/burdens.py: REQUESTS_MAX",
 }
 
 DOTTED_PATH = re.compile(r"\b(?:bench|core|cluster_viz)(?:\.\w+)*[.:](\w+)")

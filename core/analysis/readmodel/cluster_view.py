@@ -461,10 +461,6 @@ class ClusterView:
         return self.now - parse_timestamp(stamp) if stamp else None
 
 
-Moment = ClusterView
-"""The earlier name, kept for panels that were written against it."""
-
-
 class _LazyStatus(UserDict[str, Any]):
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster

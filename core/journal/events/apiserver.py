@@ -100,7 +100,3 @@ class CacheRepaired(JournalEvent):
     resource: str
     key: str
     by: str
-
-
-# Released names.
-CopyMended = CacheRepaired

@@ -181,9 +181,3 @@ class Dropped(JournalEvent):
     fine = True
     of: str
     count: int
-
-
-# Released names.
-ComponentTurned = ComponentChanged
-DrainTurned = DrainChanged
-ProgrammeTurned = ExperimentChanged

@@ -148,8 +148,3 @@ class RuntimeCalled(JournalEvent):
     key: str = ""
     cause: int = 0
     took: float = 0.0
-
-
-# Released names.
-LoopTurned = LoopChanged
-QueuesStood = QueuesChanged

@@ -21,8 +21,6 @@ from core.kubernetes.etcd.mvcc import Change, Failure, Op, Outcome, Pending
 from core.kubernetes.etcd.status import group_status, group_status_then
 from core.kubernetes.etcd.transaction import Transaction
 
-Section = Transaction  # its released name
-
 __all__ = [
     "Change",
     "Failure",
@@ -30,7 +28,6 @@ __all__ = [
     "Op",
     "Outcome",
     "Pending",
-    "Section",
     "Transaction",
     "changes_since",
     "group_status",

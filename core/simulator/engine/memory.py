@@ -10,8 +10,6 @@ import gc
 import threading
 from collections.abc import Callable
 
-from core.simulator import periodic
-
 GC_THRESHOLDS = 20_000, 20, 20
 M_TRIM_THRESHOLD, M_MMAP_THRESHOLD, M_ARENA_MAX = -1, -3, -8  # <malloc.h>
 # uvloop allocates 256 KiB for each read from TLS. With lower thresholds, every request would map and unmap memory.
@@ -61,9 +59,3 @@ def trim_caches() -> None:
     """Shrink the registered caches."""
     for trim in _trimmers:
         trim()
-
-
-def keep_giving_back() -> None:
-    """Start only the periodic jobs that return memory."""
-    periodic.start("caches")
-    periodic.start("memory")

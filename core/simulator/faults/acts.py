@@ -29,11 +29,6 @@ class Act:
     is_brief: bool = False
 
     @property
-    def section(self) -> Transaction:
-        """The released name of `transaction`, which fault handlers written for earlier releases use."""
-        return self.transaction
-
-    @property
     def cluster(self) -> Cluster:
         """The cluster's row, which the transaction has locked."""
         return self.transaction.cluster

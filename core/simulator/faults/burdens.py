@@ -4,13 +4,12 @@ from django.db.models import QuerySet
 
 from core.lib.apimachinery.formats import label_value
 from core.lib.kube.node_pools import FAIL_CREATE, FAIL_JOIN
-from core.lib.kube.rates import RATE_MAX, parse_rate
+from core.lib.kube.rates import parse_rate
 from core.lib.language import noted
 from core.models import LOAD, SHORTAGE, Fault
 from core.simulator.faults import wordings
 from core.simulator.faults.acts import Act
 
-REQUESTS_MAX = RATE_MAX  # the name in the manual of earlier releases
 RESOURCES = ("memory", "disk", "pids")
 POOL_MESSAGES = {
     FAIL_CREATE: noted("the cloud has no capacity for new machines of {scope}"),

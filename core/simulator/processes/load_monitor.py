@@ -78,11 +78,6 @@ def update() -> None:
         logger.debug("cannot sample the load: %s", error)  # requests and workers report the same error
 
 
-def start() -> None:
-    """Start only the periodic job that takes the samples."""
-    periodic.start("load-monitor")
-
-
 @prepared
 def _running() -> QuerySet[Cluster]:
     running = Cluster.objects.filter(paused=False, asleep=None)

@@ -206,6 +206,3 @@ def _digest(work: AssignmentWork, attempt: int = 1) -> str:
 
 def _lock(work: AssignmentWork) -> AbstractContextManager[None]:
     return start_lock("student", work.pk)
-
-
-student_in = work_in  # a released name, which bench/exam_class.py uses

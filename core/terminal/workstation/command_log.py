@@ -13,21 +13,13 @@ from django.db.models import Count, QuerySet
 
 from core.models import Cluster, DrillEvent, LabRun, StudentCommand, StudentHome, Team
 from core.models.prepared import prepared
-from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.terminal.workstation import watched_log
-from core.terminal.workstation.log_masking import Masks, mask_of, mask_rows
+from core.terminal.workstation.log_masking import Masks, mask_rows
 from core.terminal.workstation.pending_lines import CLUSTER_KEY, Line, read_with
 
 COMMANDS_MAX = 500  # of one run of a drill
 STUDENT_COMMANDS_MAX = 2000  # of any other cluster, which can last for a term
-
-
-def record_command(cluster_id: int, line: str, *, is_continuation: bool, home_id: int = 0) -> None:
-    """Log a line at once, without a batch."""
-    entry = resolve(with_log_entry(Line(home_id, cluster_id, is_continuation, WallClock().wall()), line))
-    with turn():
-        store([entry], {cluster_id: mask_of(cluster_id)})
 
 
 def with_log_entry(line: Line, text: str) -> Line:

@@ -13,7 +13,8 @@ from core.analysis.readmodel.secrecy import CAUSES
 from core.analysis.why.text_output import as_text
 from core.lib.language import speaking
 from core.web.dashboard.incident_reports import incident_fields
-from core.web.dashboard.inspect.explaining import troubles
+from core.web.dashboard.inspect.explaining import explained
+from core.web.dashboard.inspect.panel import Panel, Why
 from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.recording.redacted_view import redacted_view
 from tests.support.analysis.incidents.fix_cases import manifest, play, workload
@@ -61,7 +62,8 @@ def test_a_recreation_has_a_diff():
 def test_an_explanation_has_advice_unless_an_exercise_hides_the_cause():
     view, advice = view_of(play(World(members=1), "run web --image=nginx:1.277", 20)), "name or tag."
     for each in (view, replace(view, hidden={CAUSES: "hidden"})):
-        html = render_to_string("dashboard/inspect/reasons.html", {"reasons": next(troubles(each)).reasons})
+        panel = explained(each, "pod/default/web", Panel("Pod", "web", "run", Why("", is_wrong=True)))
+        html = render_to_string("dashboard/inspect/reasons.html", {"reasons": panel.reasons})
         assert [advice in html, advice in as_text("web", explain(each, "pod/default/web"))] == [each is view] * 2
 
 

@@ -7,7 +7,7 @@ import pytest
 from core.analysis.incidents.impact.queries import NotKept, impact_of, read_span
 from core.analysis.incidents.impact.serialization import report_of
 from core.analysis.incidents.impact.summary import caveat
-from core.analysis.incidents.predictions.forecast import NAME, PlannedFault, estimates, last_estimate
+from core.analysis.incidents.predictions.forecast import NAME, PlannedFault, estimates
 from core.journal.events import Intervened
 from core.journal.reading import newest
 from core.models import Cluster, JournalEntry
@@ -15,6 +15,7 @@ from core.simulator.engine.creation import clusters, demo
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.faults import NothingToDo, act
+from tests.support.analysis.incidents.predictions import last_estimate
 from tests.support.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

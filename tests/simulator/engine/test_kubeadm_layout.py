@@ -5,7 +5,7 @@ import io
 import pytest
 
 from core.analysis.incidents.impact.queries import impact_of
-from core.analysis.incidents.predictions.forecast import PlannedFault, last_estimate
+from core.analysis.incidents.predictions.forecast import PlannedFault
 from core.journal.events import Intervened
 from core.lib.kube.holders import leader_of
 from core.lib.kube.objects import is_true
@@ -20,6 +20,7 @@ from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
 from core.simulator.engine.nodes.volume_contents import stored_node_files
 from core.simulator.faults import NothingToDo, act
+from tests.support.analysis.incidents.predictions import last_estimate
 from tests.support.analysis.why.asked import asked
 from tests.support.builders import make_pod
 from tests.support.linux.programs.node.shell import on_node

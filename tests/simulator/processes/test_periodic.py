@@ -12,11 +12,9 @@ from django.utils.module_loading import import_string
 from core.models import Cluster
 from core.models.drills import DOWNTIME_MIN
 from core.simulator import periodic
-from core.simulator.engine import memory
 from core.simulator.periodic import JOBS, WEB, WORKER, Job
-from core.simulator.processes import load_monitor
 from core.simulator.processes.shared_state import CLAIM_SECONDS
-from core.teaching.labs.exams import early_checks, ending
+from core.teaching.labs.exams import ending
 from tests.support.machine import eventually
 
 OFTEN, NEVER = 0.001, 3600
@@ -123,19 +121,3 @@ def test_the_exam_timer_runs_again_at_the_next_deadline(register, monkeypatch):
     monkeypatch.setattr(ending, "end_due_exams", lambda: OFTEN)
     ending.check_deadlines()
     wait_for_runs(timer, 1)
-
-
-@pytest.mark.django_db
-@pytest.mark.parametrize(
-    ("function", "names"),
-    [
-        (ending.start_timer, {"exam-timer", "exam-heartbeat", "exam-early-checks"}),
-        (early_checks.run_early_checks, {"exam-early-checks"}),
-        (load_monitor.start, {"load-monitor"}),
-        (memory.keep_giving_back, {"caches", "memory"}),
-    ],
-)
-def test_released_function_starts_its_jobs(function, names, monkeypatch):
-    monkeypatch.setattr(periodic, "start", Mock())
-    function()
-    assert {call.args[0] for call in periodic.start.call_args_list} == names <= JOBS.keys()

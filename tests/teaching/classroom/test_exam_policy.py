@@ -11,11 +11,11 @@ from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.verdict import Verdict
 from core.teaching.labs.exams import early_checks, ending, timing
 from core.teaching.labs.exams.running import open_task
-from core.terminal.workstation.command_log import record_command
 from tests.support.teaching.classroom.assignments import Assigned, in_hours
 from tests.support.teaching.classroom.passing_checks import CAUSE, passing_checks
 from tests.support.teaching.labs.drills.exams import fail, four_tasks, outcomes
 from tests.support.teaching.labs.drills.runs import NAME, Learner, broken_cluster
+from tests.support.terminal.workstation.command_log import record_command
 from tests.support.wall_clock import stop_wall_clock
 
 __all__ = ["four_tasks", "passing_checks"]

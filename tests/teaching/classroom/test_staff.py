@@ -9,11 +9,11 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.urls import resolve, reverse
 
-from core.models import AssignmentWork, Cluster, Course, DrillEvent, Enrollment, EtcdMember, Exam, LabRun
+from core.models import Assignment, AssignmentWork, Cluster, Course, DrillEvent, Enrollment, EtcdMember, Exam, LabRun
 from core.simulator.engine.history import forks
 from core.teaching.classroom import courses
+from core.teaching.labs.exams import plans
 from core.teaching.labs.exams.activity import ExamActivity
-from core.teaching.labs.exams.running import drill_domains
 from core.teaching.labs.loading.registry import DRILLS, lab_names
 from core.web.common.access.visitor import Visitor
 from core.web.common.guards.middleware import is_allowed
@@ -31,6 +31,10 @@ from tests.support.world import World
 __all__ = ["four_tasks", "shared"]
 
 pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def drawable_tasks():
+    return {each.name for each in plans.candidates(assignment=Assignment())}
 
 
 def open_routes(browser, parameter, samples, methods=("GET", "POST")):
@@ -145,10 +149,10 @@ def test_a_private_drill_is_in_no_list_and_no_exam():
     assert upload(owner, files).status_code == 302
     assert member.post("/drills/unseen/").status_code == 404
     assert "/unseen/" not in member.get("/drills/").text
-    assert "unseen" not in {*drill_domains(), *(folder.name for folder in ExamActivity().sources("cka"))}
+    assert "unseen" not in {*drawable_tasks(), *(folder.name for folder in ExamActivity().sources("cka"))}
     owner.post("/own-labs/mine/staff/", {"role-grace": "owner"})
     assert member.get("/drills/unseen/").status_code == 200
-    assert "unseen" not in drill_domains()
+    assert "unseen" not in drawable_tasks()
 
 
 def test_the_error_for_an_unknown_lab_names_no_private_lab():

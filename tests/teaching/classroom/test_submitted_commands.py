@@ -14,7 +14,6 @@ from core.simulator.engine.clock import wall_time
 from core.teaching.classroom import personal_data
 from core.terminal.kubectl.client import Client
 from core.terminal.workstation import command_log
-from core.terminal.workstation.command_log import record_command
 from core.terminal.workstation.command_results import CommandResults
 from core.terminal.workstation.home import home_of_student, home_of_user
 from core.terminal.workstation.workstation import Workstation
@@ -22,6 +21,7 @@ from tests.support.teaching.classroom.assignments import Assigned, folder, in_ho
 from tests.support.teaching.classroom.submissions import hand_in, one_task, review, write
 from tests.support.teaching.labs.custom_lab import home
 from tests.support.teaching.labs.drills.exams import outcomes
+from tests.support.terminal.workstation.command_log import record_command
 
 __all__ = ["folder", "home", "one_task"]
 

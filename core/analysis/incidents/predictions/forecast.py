@@ -47,14 +47,6 @@ def predict(state: Checkpoint, fault: PlannedFault, ahead: float | None, budget:
         yield str(error)
 
 
-def last_estimate(
-    state: Checkpoint, fault: PlannedFault, *, ahead: float | None = None, budget: float | None = None
-) -> Impact:
-    """The last of `estimates`."""
-    *_, last = estimates(state, fault, ahead=ahead, budget=budget)
-    return last
-
-
 def estimates(
     state: Checkpoint, fault: PlannedFault, *, ahead: float | None = None, budget: float | None = None
 ) -> Iterator[Impact]:

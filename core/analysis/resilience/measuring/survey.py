@@ -22,7 +22,7 @@ from core.linux.kernel.task import Task
 from core.linux.programs.assumptions import is_unknown_image
 from core.linux.programs.omitted_files import STAND_INS
 from core.models import LOAD, Fault
-from core.simulator.engine.injection.chaos import field_of
+from core.simulator.engine.injection.chaos import candidates_of
 from core.simulator.engine.injection.traffic import NOT_HTTP
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.jobs.runner import Runner
@@ -79,7 +79,7 @@ def _survey(
         pods=pods,
         nodes=sorted(runner.all("nodes"), key=key_of),
         claims={name_of(claim): claim for claim in runner.all(CLAIMS)},
-        etcd_majority=list(field_of(runner.cluster).members)[:quorum],
+        etcd_majority=list(candidates_of(runner.cluster).members)[:quorum],
         is_kubeadm=runner.cluster.is_kubeadm,
         busy_pods=counter.busy_pods,
         rates={name: requests / SECONDS for name, requests in counter.outside.items()},

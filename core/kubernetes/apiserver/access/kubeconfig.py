@@ -55,11 +55,6 @@ def issue_token(
     return token
 
 
-def revoke_token(token: str) -> None:
-    """Delete a static token, so that it no longer authenticates."""
-    ApiToken.objects.filter(digest=hashlib.sha256(token.encode()).hexdigest()).delete()
-
-
 def kubeconfig(cluster: Cluster, user: str, groups: Sequence[str], server_url: str, ca_pem: bytes, now: float) -> str:
     """Return a kubeconfig with a new token. `user` may be one of KNOWN_USERS; `server_url` omits the cluster's path."""
     username, known_groups = KNOWN_USERS.get(user, (user, ()))

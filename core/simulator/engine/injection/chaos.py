@@ -258,9 +258,3 @@ def _publish(cluster: Cluster, event: ExperimentChanged, now: Now) -> None:
         transaction.cluster.increment_topology()
         transaction.record(event)
     announce(transaction, topology=True)
-
-
-# The names in earlier releases.
-shown = experiment_status
-carry_out = run_due_steps
-field_of = candidates_of

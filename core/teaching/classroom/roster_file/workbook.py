@@ -36,12 +36,6 @@ def is_workbook(data: bytes) -> bool:
     return data.startswith(b"PK\x03\x04") and len(data) <= FILE_MAX
 
 
-def read_workbook(data: bytes) -> tuple[str, str]:
-    """Return the text and the title of `read_sheet`. Raises BadRoster."""
-    sheet = read_sheet(data)
-    return sheet.text, sheet.title
-
-
 def read_sheet(data: bytes) -> Sheet:
     """Return the active sheet. Raises BadRoster."""
     from openpyxl.reader.excel import ExcelReader  # takes long to import, and few requests need it

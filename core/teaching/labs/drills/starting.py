@@ -162,6 +162,3 @@ def create_run(lab: Lab, broken: BrokenCluster, wanted_name: str, edition: str) 
         run.save()
         record_start(run, DrillLab(lab))
     return run
-
-
-_create = create_run  # the name in earlier releases, against which bench/exam_class.py also runs

@@ -10,7 +10,6 @@ from django.db.models import F
 
 from core.models import Cluster, ExamTask
 from core.models.turns import turn
-from core.simulator import periodic
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.clusterfile import BadFile, Header, read, write
 from core.simulator.engine.lifecycle.checkpoint import take
@@ -86,8 +85,3 @@ def check_suspended(before: float) -> None:
 def check_due() -> None:
     """Check the tasks that have been suspended for long enough, one at a time, so that the other cores stay free."""
     check_suspended(WallClock().wall() - EARLY_AFTER)
-
-
-def run_early_checks() -> None:
-    """Start the periodic job, and wait for ever."""
-    periodic.start("exam-early-checks").join()

@@ -104,13 +104,6 @@ def check_deadlines() -> None:
     periodic.wake(TIMER, within=end_due_exams())
 
 
-def start_timer() -> None:
-    """Start only the periodic jobs of exams."""
-    timing.start_heartbeat()
-    periodic.start(TIMER)
-    periodic.start("exam-early-checks")
-
-
 def wake() -> None:
     """Tell the timer that there is a new deadline."""
     periodic.wake(TIMER)

@@ -41,11 +41,6 @@ NOT_SET_UP_IN_CLASS = noted(
 _set_up_locks: WeakValueDictionary[int, threading.Lock] = WeakValueDictionary()  # by exam
 
 
-def drill_domains(edition: str = "") -> dict[str, str]:
-    """Return the domain of each drill that an exam of this edition can draw."""
-    return {each.name: each.domain for each in plans.candidates(assignment=Assignment(edition=edition))}
-
-
 def start_exam(
     kind: Format,
     seed: int | None,

@@ -14,7 +14,6 @@ from django.db.models import QuerySet
 from core.models import DrillEvent, Exam
 from core.models.drills import DOWNTIME_MIN
 from core.models.turns import turn
-from core.simulator import periodic
 from core.simulator.engine.clock import WallClock
 
 logger = logging.getLogger(__name__)
@@ -79,9 +78,3 @@ def credit_restart() -> None:
         beat(Exam.objects.all(), downtime_min=0)
     except Exception:
         logger.exception("Cannot write the heartbeat of the running exams")
-
-
-def start_heartbeat() -> None:
-    """Credit the restart, and start only the heartbeat's periodic job."""
-    credit_restart()
-    periodic.start("exam-heartbeat")

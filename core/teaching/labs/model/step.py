@@ -194,7 +194,3 @@ class Step(ABC):
     @abstractmethod
     def judge(self, context: CelContext, given: Any) -> StepResult:
         """Return the result of the step in a run. `given` is the student's answer, or None."""
-
-
-# Names of earlier releases, which a step kind that was written for them imports.
-Standing, Verdict = StepStatus, StepResult

@@ -2,9 +2,8 @@
 
 import logging
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager
 from contextvars import ContextVar
-from types import SimpleNamespace
 from typing import Any, NamedTuple, TypeVar
 
 from django.utils.module_loading import import_string
@@ -89,8 +88,3 @@ def run_job(function: Callable[..., Any], *arguments: Any) -> Iterator[Any]:
         yield from result if isinstance(result, Iterator) else [result]
     except (ScriptFailed, BadExpression) as error:
         yield error
-
-
-# Aliases for programs that were written for an earlier release.
-forks = SimpleNamespace(start=prepare, results=lambda request, *_: JobClient("proofs").results(lambda: request))
-set_up_slots = nullcontext()

@@ -4,11 +4,9 @@ A panel that says itself what is wrong keeps its sentence, and the chain follows
 sentence.
 """
 
-from collections.abc import Iterator
 from dataclasses import replace
-from typing import NamedTuple
 
-from core.analysis.incidents.explanations import explain_symptom, notices_beside, problems
+from core.analysis.incidents.explanations import explain_symptom, notices_beside
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Chain, Evidence
 from core.analysis.why.subjects import UnknownSubject
@@ -72,19 +70,3 @@ def label(proof: Evidence, before: str = "") -> str:
     if kind == "controller":
         name = tr("{loop} controller", loop=rest)
     return " · ".join(filter(None, (name or kind, proof.what)))
-
-
-class Trouble(NamedTuple):
-    """A thing by the address of its panel, the question that it raises, and the answer."""
-
-    subject: str
-    name: str
-    question: str
-    reasons: Reasons
-
-
-def troubles(view: ClusterView) -> Iterator[Trouble]:
-    """For the page, with links."""
-    for subject, chain in problems(view):
-        name = subject.rstrip("/").rpartition("/")[2]
-        yield Trouble(subject, name, chain.question, Reasons(None, *linked(view, chain, subject), chain.advice))

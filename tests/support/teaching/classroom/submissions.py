@@ -10,10 +10,10 @@ from core.teaching.labs.drills import jobs
 from core.teaching.labs.exams import plans
 from core.teaching.labs.exams.formats import DrawnTask
 from core.teaching.labs.runner import checks
-from core.terminal.workstation.command_log import record_command
 from core.terminal.workstation.home import HomeDirectory, home_of_exam, home_of_student
 from tests.support.teaching.labs.drills.runs import SEED
 from tests.support.teaching.labs.drills.tasks import ANSWER, NAME, PARTIAL, prepared_cluster
+from tests.support.terminal.workstation.command_log import record_command
 from tests.support.world import World
 
 

@@ -14,9 +14,9 @@ from core.teaching.labs.exams import running
 from core.teaching.labs.exams.results import review_choices
 from core.teaching.labs.loading.registry import drill_catalog
 from core.teaching.labs.runs.activities import activities
-from core.terminal.workstation.command_log import record_command
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.labs.drills.exams import Candidate, four_tasks
+from tests.support.terminal.workstation.command_log import record_command
 
 __all__ = ["four_tasks"]
 

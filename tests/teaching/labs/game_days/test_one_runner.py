@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from core.analysis.incidents.impact.serialization import report_of
-from core.analysis.incidents.predictions.forecast import PlannedFault, last_estimate
+from core.analysis.incidents.predictions.forecast import PlannedFault
 from core.analysis.resilience.baseline import Baseline
 from core.analysis.resilience.measuring.copies import restored
 from core.analysis.resilience.results import Options
@@ -17,6 +17,7 @@ from core.teaching.labs.game_days.measuring import measure
 from core.teaching.labs.loading.registry import lab_named
 from core.teaching.labs.runner.script import read_script
 from core.teaching.labs.runner.virtual_cluster import START
+from tests.support.analysis.incidents.predictions import last_estimate
 
 RATE, SECONDS = 30, 70
 
