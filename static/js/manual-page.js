@@ -5,15 +5,6 @@ import { isTurnedOff } from './accessibility/shortcuts.js';
 import { html } from './dom.js';
 import { tr } from './language.js';
 
-/** Redirects the old address of a heading. The server cannot, because it does not get the fragment. */
-function followMovedHeading() {
-  const link = document.querySelector(`[data-moved="${CSS.escape(location.hash)}"]`);
-  if (link instanceof HTMLAnchorElement) location.replace(link.href);
-}
-
-followMovedHeading();
-addEventListener('hashchange', followMovedHeading);
-
 for (const listing of document.querySelectorAll('.listing')) {
   const attributes = { type: 'button', class: 'button small', lang: document.documentElement.lang };
   listing.append(html('button', { ...attributes, 'data-copy': listing.textContent ?? '' }, tr('Copy')));

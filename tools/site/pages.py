@@ -20,7 +20,6 @@ from core.web.dashboard.gallery import WELCOME
 from core.web.dashboard.manual.files import attachment_names, path_of
 from core.web.dashboard.manual.pages import all_pages, contents, navigation
 from core.web.dashboard.manual.query import QUERY_MAX
-from core.web.dashboard.manual.redirects import moved_pages
 from core.web.dashboard.recording.assets import licenses
 from tools.site.search import search_data
 
@@ -62,8 +61,6 @@ def manual_files() -> dict[str, bytes]:
     files |= _render("manual/", "manual/index.html", {})
     files |= _render("manual/search/", "site/search.html", {})
     files["manual/search/data.js"] = search_data()
-    for old, new in moved_pages().items():
-        files |= _render(f"manual/{old}", "site/moved.html", {"address": new})
     for page in all_pages():
         context = {"page": page, "chapters": navigation(page.address)}
         files |= _render(f"manual/{page.address}", "manual/page.html", context)

@@ -52,8 +52,3 @@ def test_a_query_without_results_says_so_and_stays_text(page, query):
     assert page.locator("#no-results").is_visible()
     assert page.get_by_role("searchbox").input_value() == query
     assert page.locator("xyzzy, .manual-results li").count() == 0
-
-
-def test_the_address_of_a_moved_page_leads_to_the_new_one(page):
-    page.goto(page.url.rpartition("/manual/")[0] + "/manual/campus/index.html#connect-moodle", wait_until="commit")
-    assert page.locator("h3:target").inner_text() == "Connect Moodle"

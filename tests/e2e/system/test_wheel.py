@@ -15,7 +15,6 @@ import requests
 
 from core.simulator.processes import listing
 from core.web.dashboard.manual.files import page_names
-from core.web.dashboard.manual.redirects import moved_pages
 from tests.support.machine import ONE_OF_EACH, ROOT, Machine, eventually
 
 pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(400)]
@@ -93,7 +92,7 @@ def check_pages(machine: Machine):
     assert "type <code>cluster-viz</code> instead" in page("/manual/first-class/")
     for address in ("readme/", "changelog/", "pictures/dashboard.png", "examples/guestbook.yaml", "?q=quorum"):
         page(f"/manual/{address}")
-    for address in (*page_names(), *moved_pages()):
+    for address in page_names():
         page(f"/manual/{address}")
     workers = page("/clusters/demo/inspect/workers/")
     assert all(str(machine.children()[role]) in workers for role in ("web", "beat", "worker"))

@@ -1,7 +1,5 @@
 """The home page's live cluster and the manual, by keyboard."""
 
-from urllib.parse import urljoin
-
 import pytest
 from playwright.sync_api import Page, expect
 
@@ -75,9 +73,3 @@ def test_the_dashboard_leads_to_the_manual_and_its_search(page: Page) -> None:
     expect(page.locator("#deploy-an-application")).to_be_in_viewport()
     copy = page.locator(".listing button").first
     expect(copy).to_have_attribute("data-copy", "kubectl get nodes")
-
-
-def test_the_old_address_of_a_heading_leads_to_its_new_page(page: Page) -> None:
-    page.goto(urljoin(page.url, "/manual/etcd/#replace-a-failed-member"))
-    expect(page.get_by_role("heading", level=1)).to_have_text("Operate the control plane")
-    expect(page.locator("#replace-a-failed-member")).to_be_in_viewport()

@@ -11,7 +11,6 @@ from core.lib.instance import paths
 from core.web.dashboard.manual.files import CONTENT_TYPES, attachment_names, page_names, path_of
 from core.web.dashboard.manual.pages import contents, navigation, page_at, search_index
 from core.web.dashboard.manual.query import QUERY_MAX
-from core.web.dashboard.manual.redirects import moved_pages, moved_sections
 
 RESULTS_MAX = 30
 
@@ -31,12 +30,11 @@ def index(request: HttpRequest) -> HttpResponse:
 def page(request: HttpRequest, address: str) -> HttpResponse:
     """Serve a page, a picture or an example."""
     if address in page_names():
-        context = {"page": page_at(address), "chapters": navigation(address), "moved": moved_sections(address)}
+        context = {"page": page_at(address), "chapters": navigation(address)}
         return _render(request, "manual/page.html", context)
     if address in attachment_names():
         return _attachment(request, address)
     target = address.removesuffix("/") + "/"
-    target = moved_pages().get(target, target)
     if target in page_names():
         return redirect(reverse("manual-page", args=[target], query=request.GET))
     raise Http404
