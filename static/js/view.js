@@ -1,7 +1,6 @@
 // How one looks at the picture: {x, y, zoom, layers}. `x`, `y` is the middle of what is seen, in parts of the picture, so that it is the same
 // in a window of any size; the layers are what can be switched off. Pure: each function answers another view.
 import { WHOLE } from './layout.js';
-import { releasedBoxes } from './parts/released-zoom.js';
 import { clamp } from './words.js';
 
 const CLOSEST = 16;
@@ -49,16 +48,9 @@ export function next(view, stop, way, plan) {
   return rooms.length ? [number, at(view, rooms, plan)] : next(view, number, way, plan);
 }
 
-// -- in the page's address: `?zoom=2.5,430,120,2` (how close, the middle in thousandths, and LAYOUT) and `?hide=messages` ---------------
+// -- in the page's address: `?zoom=2.5,430,120` (how close, and the middle in thousandths) and `?hide=messages` ---------------
 
-const LAYOUT = 2; // a link without it was made for the two columns that Internals had until version 0.2.0
-
-export const isReleasedZoom = (zoomed) => zoomed?.split(',').length === 3;
-
-/** The view of `plan` that shows what such a link showed. */
-export const fromReleased = (view, plan) => at(view, releasedBoxes(view, plan), plan);
-
-export const zoomToText = ({ zoom, x, y }) => (zoom === 1 ? null : [zoom.toFixed(2), (1000 * x).toFixed(), (1000 * y).toFixed(), LAYOUT].join());
+export const zoomToText = ({ zoom, x, y }) => (zoom === 1 ? null : [zoom.toFixed(2), (1000 * x).toFixed(), (1000 * y).toFixed()].join());
 
 export const layersToText = (layers) => Object.keys(layers).filter((name) => !layers[name]).join() || null;
 

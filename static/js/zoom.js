@@ -3,7 +3,7 @@
 import { asked, keepAsked } from './address.js';
 import { level, setLevel } from './level.js';
 import { chooseLevel, zoomedLevel } from './top-bar/view-switch.js';
-import { MOVES, closer, fromReleased, fromTexts, isReleasedZoom, layersToText, moved, next, switched, zoomToText } from './view.js';
+import { MOVES, closer, fromTexts, layersToText, moved, next, switched, zoomToText } from './view.js';
 
 const REST = 160; // milliseconds after which a hand rests
 const WHEEL = 0.0016; // of a pixel of a wheel's way, in powers of e
@@ -26,23 +26,7 @@ export class Zoom {
       picture.viewport.scrollTop = 0;
       this.look(MOVES.all(this.view)); // things are elsewhere at another level
     });
-    const linked = fromTexts(asked('zoom'), asked('hide'));
-    if (linked.zoom > 1 && level() === 'internals' && isReleasedZoom(asked('zoom'))) this.followReleased(linked);
-    else this.look(linked);
-  }
-
-  /** The link's area is known only after the diagram has a plan. */
-  followReleased(linked) {
-    const follow = () => {
-      const { plan } = this.picture.stage;
-      if (!plan) return;
-      document.removeEventListener('diagram:drawn', follow);
-      if (plan.level !== 'internals') return;
-      keepAsked('level', level());
-      this.look(fromReleased(linked, plan));
-    };
-    this.picture.look(MOVES.all(linked));
-    document.addEventListener('diagram:drawn', follow);
+    this.look(fromTexts(asked('zoom'), asked('hide')));
   }
 
   /** How one looks at it, also while it moves. */

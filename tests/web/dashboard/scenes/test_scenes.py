@@ -2,7 +2,6 @@
 
 import json
 from collections.abc import Iterator
-from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -155,22 +154,3 @@ def test_pointing_at_a_node_offers_its_action_and_dims_nothing(recorded: Recorde
         with page.expect_request("**/do/fault") as sent:
             page.get_by_role("button", name="Kill etcd-2").press("Enter")
         assert "verb=kill&target=etcd-2" in str(sent.value.post_data)
-
-
-@pytest.mark.parametrize(
-    ("zoom", "shown", "outside"),
-    [
-        ("2.05,246,661", "apiserver/", "etcd/"),
-        ("4.00,150,875", "controllers/", "etcd/"),
-        ("3.00,250,250", "member/etcd-0", "service/default/web"),
-        ("5.00,900,900", "service/default/web", "etcd/"),
-    ],
-)
-def test_released_zoom_link_shows_the_same_part(
-    recorded: Recorded, browser: Browser, zoom: str, shown: str, outside: str
-) -> None:
-    with opened(browser, replace(SCENES["internals"], path=f"?zoom={zoom}"), recorded["internals"]) as page:
-        for _ in ("the released link", "the link that the page wrote"):
-            expect(page.locator(f'#picture [data-inspect="{shown}"]').first).to_be_in_viewport(ratio=0.9)
-            expect(page.locator(f'#picture [data-inspect="{outside}"]').first).not_to_be_in_viewport(ratio=0.9)
-            page.reload()
