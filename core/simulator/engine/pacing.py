@@ -13,7 +13,7 @@ from core.models import Cluster
 from core.models.cluster import CLOCK_FIELDS, limit_after
 from core.models.store import store
 from core.models.write_buffer import Table
-from core.simulator.engine.roles import ROLES, accepts_roles
+from core.simulator.engine.roles import ROLES
 
 SLOW_FROM = 0.1  # the share of time that the clock has to lose before users are told
 WAITING_FROM = 1.0  # wall seconds that the clock has to be held before it counts as stopped
@@ -22,14 +22,12 @@ UPDATE = f"UPDATE core_cluster SET {', '.join(f'{name} = %s' for name in CLOCK_F
 CLOCKS = Table("core_cluster", UPDATE, key=itemgetter(-1))
 
 
-@accepts_roles(1)
 def is_report_due(cluster: Cluster, progress: float) -> bool:
     """Whether reporting `progress` would let the clock run further."""
     limit = limit_after(progress)
     return any(until is None or until < limit for until in map(cluster.until, ROLES))
 
 
-@accepts_roles(2)
 def report(cluster: Cluster, wall: float, progress: float) -> None:
     """Store that the worker has done all that was due before the virtual time `progress`. `cluster` is the locked row."""
     cluster.extend_clock(wall, ROLES, progress)

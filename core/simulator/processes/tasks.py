@@ -56,16 +56,6 @@ def drive_queue(queue: str) -> None:
     drive_all(line().take(queue, with_streams))
 
 
-def drive_waiting(role: str, queue: str) -> None:
-    """Run a task that an earlier release has left in Redis."""
-    drive_queue(queue)
-
-
-def drive(cluster_id: int, role: str = "") -> None:
-    """Drive a whole cluster for a slice. Earlier releases name one of its roles."""
-    drive_all({cluster_id: []})
-
-
 def drive_all(woken: dict[int, list[Frame] | None]) -> None:
     """Drive the clusters with their frames. Those with input go first, and those that used up their last slice go last."""
     close_old_connections()

@@ -25,10 +25,7 @@ from core.simulator.processes.request_totals import start_sharing
 
 POSTGRESQL_NICE = 3
 
-# Tasks that an earlier release has left in Redis have these names.
 app.task(name=DRIVE_TASK)(tasks.drive_queue)
-app.task(name="core.processes.tasks.drive_waiting")(tasks.drive_waiting)
-app.task(name="core.processes.tasks.drive")(tasks.drive)
 app.task(name=SWEEP)(tasks.sweep)
 
 

@@ -13,7 +13,7 @@ from django.conf import settings
 from django.utils.module_loading import import_string
 
 from core.models import Cluster, RoleState
-from core.simulator.engine.roles import CONTROL_PLANE, accepts_roles
+from core.simulator.engine.roles import CONTROL_PLANE
 from core.simulator.processes.listing import children_of, command_of, host_name
 
 SUPERVISOR = "core.simulator.processes.supervisor"
@@ -87,7 +87,6 @@ def owner_of(text: str) -> tuple[str, int | None]:
     return (host, int(pid)) if rest.count(":") == 1 and pid.isascii() and pid.isdigit() else (host, None)
 
 
-@accepts_roles(1)
 def ask_redis(cluster_id: int) -> Broker | None:
     """Return the state of Redis and of the cluster's queues, or None if Redis does not respond."""
     return import_string(settings.WAKEUPS["status"])(cluster_id) if settings.WAKEUPS["status"] else None

@@ -27,5 +27,5 @@ def test_no_salt_depends_on_the_path_of_its_module():
 
 def test_a_worker_knows_the_tasks_that_a_release_has_queued():
     app.loader.import_default_modules()
-    released = {f"core.processes.tasks.{name}" for name in ("drive", "drive_queue", "drive_waiting", "sweep")}
+    released = {f"core.processes.tasks.{name}" for name in ("drive_queue", "sweep")}
     assert set(app.tasks) >= released | {"core.campus.tasks.send_scores"}

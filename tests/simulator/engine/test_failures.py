@@ -267,12 +267,12 @@ class TestCluster:
         monkeypatch.setattr(tasks, "line", lambda: Silence)
         with monkeypatch.context() as broken:
             broken.setattr(Host, "refresh", lambda self: 1 / 0)
-            tasks.drive(world.cluster.pk, CONTROL_PLANE)
-            tasks.drive(world.cluster.pk, CONTROL_PLANE)  # it rests: nothing is tried
+            tasks.drive_all({world.cluster.pk: []})
+            tasks.drive_all({world.cluster.pk: []})  # it rests: nothing is tried
         assert "ZeroDivisionError" in Failure.objects.get(role=CONTROL_PLANE).error
         assert len([record for record in caplog.records if record.levelno == logging.ERROR]) == 1
         backoffs._backoffs.clear()
-        tasks.drive(world.cluster.pk, CONTROL_PLANE)
+        tasks.drive_all({world.cluster.pk: []})
         assert not Failure.objects.exists()
 
 

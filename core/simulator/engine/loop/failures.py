@@ -16,7 +16,7 @@ from core.lib.kube.backoff import backoff
 from core.lib.kube.unreadable import format_error
 from core.models import Failure
 from core.models.store import store
-from core.simulator.engine.roles import accepts_roles, role_of
+from core.simulator.engine.roles import role_of
 
 logger = logging.getLogger(__name__)
 
@@ -48,7 +48,6 @@ class Failures:
     Losing this state is harmless, because a new worker tries to start every loop.
     """
 
-    @accepts_roles(2)
     def __init__(self, cluster_id: int) -> None:
         self.cluster_id = cluster_id
         self.changed: set[LoopId] = set()
@@ -63,7 +62,6 @@ class Failures:
             if not row.key:
                 self._past[loop_id] = Failing(row.error, row.since, row.tries, row.next_try)
 
-    @accepts_roles(2)
     def loop_failed(self, loop_id: LoopId, error: Exception, now: float) -> float:
         """Record that a control loop crashed or could not start. Return the virtual seconds until its restart."""
         store.check()
@@ -88,7 +86,6 @@ class Failures:
             self.changed.add(loop_id)
             logger.warning("%s has recovered", loop_id)
 
-    @accepts_roles(2)
     def key_failed(self, loop_id: LoopId, key: str, error: Exception, now: float, delay: float) -> None:
         """Record that `reconcile(key)` raised an unexpected error, and is retried after `delay` seconds."""
         store.check()

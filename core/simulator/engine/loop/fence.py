@@ -11,7 +11,7 @@ from core.lib.kube.errors import StaleState
 from core.models import RoleState
 from core.models.prepared import prepared_cursor
 from core.models.store import store
-from core.simulator.engine.roles import ROLES, accepts_roles
+from core.simulator.engine.roles import ROLES
 
 
 class Fenced(StaleState):
@@ -24,7 +24,6 @@ class Fence:
     `wall` is the wall time of the claim, which is stored only for display.
     """
 
-    @accepts_roles(2)
     def __init__(self, cluster_id: int, owner: str, wall: float) -> None:
         self.cluster_id = cluster_id
         self.epochs = self._claim(owner, wall)

@@ -35,15 +35,11 @@ from core.simulator.engine.loop.raft_ticks import RaftTicker
 from core.simulator.engine.loop.restarts import restart_after_lost_lease
 from core.simulator.engine.nodes.deleted_volumes import delete_files, delete_missed_files
 from core.simulator.engine.nodes.machines import store_requested
-from core.simulator.engine.roles import ROLES, accepts_roles
 
 
 class Host(ComponentHost):
     """One running cluster in the memory of the process `owner`. `refresh` reads changes, and `save` writes them."""
 
-    roles = ROLES  # a released attribute
-
-    @accepts_roles(2)
     def __init__(self, cluster_id: int, clock: Clock, owner: str) -> None:
         super().__init__(cluster_id, clock, owner)
         self.topology = -1
