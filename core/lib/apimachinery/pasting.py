@@ -1,4 +1,4 @@
-"""Finds the no-break spaces that come with text copied from a web page. A parser's message does not name them."""
+"""Finds the no-break spaces, tabs and code fences that come with copied text. A parser's message does not name them."""
 
 import re
 
@@ -7,16 +7,22 @@ from core.lib.language import noted
 NO_BREAK_SPACE = noted("this line has a no-break space (U+00A0); replace it with a normal space")
 IN_YAML = re.compile(r"^[ -]*+(?:[\w./-]++ *+:)?\xa0")
 """Matches a line with one in its indentation, or after its dash or key. In a value, it is text."""
+YAML_MISTAKES = {
+    re.compile(r"^(?:```|~~~)"): noted("this line is a Markdown code fence; remove it"),
+    re.compile(r"^[ -]*+\t"): noted("this line is indented with a tab; use spaces"),
+    IN_YAML: NO_BREAK_SPACE,
+}
 IN_TOML = re.compile(r"""^(?:[^"'#\xa0]++|"[^"]*+"|'[^']*+'|(?!))*+\xa0""")
 TOML_LINE = re.compile(r"\(at line (\d+),")
 
 
-def yaml_line(text: str, reported: int) -> int | None:
-    """Return the line with a no-break space that explains a syntax error. The parser can report a neighboring line."""
+def yaml_mistake(text: str, reported: int) -> tuple[int, str] | None:
+    """Return the line and the message that explain a syntax error. The parser can report a neighboring line."""
     lines = text.split("\n")
     for number in (reported, reported - 1, reported + 1):
-        if 1 <= number <= len(lines) and IN_YAML.match(lines[number - 1]):
-            return number
+        for pattern, message in YAML_MISTAKES.items():
+            if 1 <= number <= len(lines) and pattern.match(lines[number - 1]):
+                return number, message
     return None
 
 

@@ -22,9 +22,26 @@ async function showLink(fragment) {
   } catch (error) {
     if (!(error instanceof LinkError)) throw error;
     fill(error.text || area.value);
-    const message = `${tr('This link cannot be opened')}. ${error.message}`;
-    byId('link-problem').replaceChildren(html('p', { class: 'problem' }, message));
+    showProblem(`${tr('This link cannot be opened')}. ${error.message}`);
   }
+}
+
+/** @param {string} message */
+function showProblem(message) {
+  byId('link-problem').replaceChildren(html('p', { class: 'problem' }, message));
+}
+
+/** @param {File} chosen */
+async function showFile(chosen) {
+  const bytes = await chosen.arrayBuffer();
+  try {
+    area.value = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    showProblem(tr('The file “{name}” is not UTF-8 text. Save it with the UTF-8 encoding.', { name: chosen.name }));
+    return;
+  }
+  byId('link-problem').replaceChildren();
+  showText(area.value);
 }
 
 /** @type {(text: string, fields?: Record<string, string>, name?: string) => void} With a name, it is an exercise. */
@@ -56,8 +73,8 @@ function showAddress() {
 
 area.addEventListener('input', () => showText(area.value));
 file.addEventListener('change', async () => {
-  area.value = (await file.files?.[0]?.text()) ?? area.value;
-  showText(area.value);
+  if (file.files?.length) await showFile(file.files[0]);
+  file.value = ''; // so that you can choose the file again after you have corrected it
 });
 addEventListener('hashchange', () => {
   byId('link-problem').replaceChildren();

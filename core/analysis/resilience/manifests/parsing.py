@@ -10,7 +10,7 @@ from core.analysis.resilience.manifests import aliases
 from core.analysis.resilience.manifests.model import BadInput, Document, bad_input
 from core.analysis.resilience.results import Assumption
 from core.lib.apimachinery.decode import check
-from core.lib.apimachinery.pasting import IN_YAML, NO_BREAK_SPACE
+from core.lib.apimachinery.pasting import NO_BREAK_SPACE, yaml_mistake
 from core.lib.apimachinery.plainyaml import YamlError
 from core.lib.kube.declarations import NOT_RESOURCES
 from core.lib.kube.resources import find_by_kind
@@ -36,11 +36,6 @@ IS_TEMPLATE = noted("this is a template; render it first, for example with helm 
 NO_NAME = noted("the object needs metadata.name")
 NO_SEPARATOR = noted("a second object begins here; put a line with --- before it")
 DUPLICATE_KEY = noted("This key appears twice. The last value applies.")
-PASTING_ERRORS = {
-    re.compile(r"^(?:```|~~~)"): noted("this line is a Markdown code fence; remove it"),
-    re.compile(r"^[ -]*+\t"): noted("this line is indented with a tab; use spaces"),
-    IN_YAML: NO_BREAK_SPACE,
-}
 
 
 class Unrendered(BadInput):
@@ -92,7 +87,8 @@ class Parser:
             line, message = syntax_error(before, piece, str(error))
             if TEMPLATE.search(piece.split("\n")[line - before - 1]) or TEMPLATE_STATEMENT.search(piece):
                 raise Unrendered([Assumption(IS_TEMPLATE, file, line)]) from None
-            _check_pasting(file, before, piece, line)
+            if mistake := yaml_mistake(piece, line - before):
+                raise bad_input(mistake[1], file, before + mistake[0]) from None
             raise bad_input(INVALID.format(verbatim=message), file, line) from None
 
     def _json(self, piece: str) -> list[tuple[Any, str]]:
@@ -119,14 +115,6 @@ class Parser:
                 raise bad_input(NO_SEPARATOR, file, before + line - lines[line - 2].startswith("apiVersion:"))
         self.notes += [Assumption(DUPLICATE_KEY, file, before + line) for line in numbers[:1]]
         return value
-
-
-def _check_pasting(file: str, before: int, piece: str, line: int) -> None:
-    """Name a character that came with copied text. The parser can report a neighboring line."""
-    for number, text in enumerate(piece.split("\n"), before + 1):
-        for pattern, message in PASTING_ERRORS.items():
-            if abs(number - line) <= 1 and pattern.match(text):
-                raise bad_input(message, file, number) from None
 
 
 def _check_keys(file: str, position: Position) -> None:

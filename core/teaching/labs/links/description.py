@@ -16,6 +16,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
+from core.lib.apimachinery.pasting import yaml_mistake
 from core.lib.apimachinery.yamlstream import pieces
 from core.lib.kube.cluster_options import OPTION_HELP, BadCluster, parse_options
 from core.lib.kube.errors import ApiError
@@ -28,7 +29,7 @@ from core.simulator.engine.lifecycle.shape import check_shape
 from core.teaching.labs.parsing.problems import BadLab
 from core.teaching.labs.runner.script import ONE_LANGUAGE, Script, read_script, written_for
 from core.terminal.kubectl.manifest.documents import Document, InvalidManifest, decode_document, read, syntax_error
-from core.terminal.kubectl.manifest.positions import positions_of
+from core.terminal.kubectl.manifest.positions import Position, positions_of
 
 FILE = "cluster.yaml"  # the name of the text, in errors and as a download
 COMMANDS_MAX = 200
@@ -49,7 +50,12 @@ DEFAULTS: dict[str, Any] = {
 """Each setting has the type of its default."""
 
 UNKNOWN_SETTING = noted("unknown setting {name!r}; the link may need a newer version. Choose from: {names}")
-WRONG_TYPE = noted("the setting {name!r} has a value of the wrong type")
+WRONG_TYPE = {
+    int: noted("the setting {name!r} must be an integer, without quotation marks"),
+    str: noted("the setting {name!r} must be a string"),
+    list: noted("the setting {name!r} must be a list of strings"),
+    dict: noted("the setting {name!r} must map names to lists of strings"),
+}
 UNKNOWN_VIEW = noted("unknown view {name!r}; choose from: {names}")
 UNKNOWN_LENIENCY = noted("unknown leniency {name!r}; the link may need a newer version")
 TOO_MANY_COMMANDS = noted("the script has too many commands: the limit is {most}", most=COMMANDS_MAX)
@@ -71,8 +77,8 @@ class Description:
 
 def parse_description(text: str) -> Description:
     """Raises BadCluster."""
-    given, script_line, manifests = _split(normalize_text(text))
-    _check_settings(given)
+    given, positions, manifests = _split(normalize_text(text))
+    _check_settings(given, positions)
     options = parse_options(given)
     values = DEFAULTS | {"workers": options.default_workers()} | given
     check_shape(values["members"], values["workers"], values["profile"], values["seed"], values["layout"])
@@ -87,26 +93,26 @@ def parse_description(text: str) -> Description:
         options=options,
         without=tuple(values["without"]),
     )
-    script = _read_script(values["script"], script_line)
+    script = _read_script(values["script"], positions.line_of("script") + 1)
     return Description(beginning, script, values["seed"], values["view"], values["placement"])
 
 
-def _split(text: str) -> tuple[dict[str, Any], int, str]:
-    """Return the settings, the script's first line, and the manifests. Blank lines keep the manifests' numbers."""
+def _split(text: str) -> tuple[dict[str, Any], Position, str]:
+    """Return the settings, their lines, and the manifests. Blank lines keep the manifests' numbers."""
     before, piece = next(pieces(text), (0, ""))
     try:
         first = decode_document(piece) if not piece.lstrip().startswith("{") else None
     except ApiError as error:
-        raise _error_at(*syntax_error(before, piece, error.message)) from None
+        raise _parsing_error(text, *syntax_error(before, piece, error.message)) from None
     if not isinstance(first, dict) or "kind" in first or "apiVersion" in first:
-        return {}, 1, text
+        return {}, Position(0), text
     length = before + piece.count("\n") + 1
     manifests = "\n" * length + "\n".join(text.split("\n")[length:])
     settings = {name: value for name, value in first.items() if value is not None}
-    return settings, positions_of(piece, before).line_of("script") + 1, manifests
+    return settings, positions_of(piece, before), manifests
 
 
-def _check_settings(given: dict[str, Any]) -> None:
+def _check_settings(given: dict[str, Any], positions: Position) -> None:
     for name, value in given.items():
         if name in OPTION_HELP:
             continue
@@ -114,7 +120,7 @@ def _check_settings(given: dict[str, Any]) -> None:
             raise BadCluster(UNKNOWN_SETTING.format(name=name[:40], names=", ".join([*DEFAULTS, *OPTION_HELP])))
         lists = value.values() if isinstance(value, dict) else [value] if isinstance(value, list) else []
         if type(value) is not type(DEFAULTS[name]) or not all(map(_is_list_of_text, lists)):
-            raise BadCluster(WRONG_TYPE.format(name=name))
+            raise _error_at(positions.line_of(name), WRONG_TYPE[type(DEFAULTS[name])].format(name=name))
     if (view := given.get("view")) and view not in VIEWS:
         raise BadCluster(UNKNOWN_VIEW.format(name=view[:40], names=", ".join(VIEWS)))
     if unknown := set(given.get("leniencies", ())) - {each.name for each in LENIENCIES}:
@@ -141,7 +147,7 @@ def _read_objects(manifests: str) -> tuple[Obj, ...]:
     try:
         documents = read(manifests)
     except InvalidManifest as error:
-        raise _error_at(*error.faults[0]) from None
+        raise _parsing_error(manifests, *error.faults[0]) from None
     for document in documents:
         metadata = document.obj.get("metadata")
         if not isinstance(metadata, dict) or not isinstance(metadata.get("namespace", ""), str):
@@ -155,6 +161,10 @@ def _missing_namespaces(documents: list[Document]) -> Iterable[Obj]:
     used = dict.fromkeys(each.obj["metadata"].get("namespace") for each in documents if each.row.namespaced)
     missing = (name for name in used if name and name not in (*defined, *BUILT_IN_NAMESPACES))
     return ({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}} for name in missing)
+
+
+def _parsing_error(text: str, line: int, message: str) -> BadCluster:
+    return _error_at(*(yaml_mistake(text, line) or (line, message)))
 
 
 def _error_at(line: int, message: str) -> BadCluster:

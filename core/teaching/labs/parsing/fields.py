@@ -168,8 +168,8 @@ def read_fields(path: Path, text: str, line: int = 1, problems: Problems | None 
         _, doubts = plainyaml.load(text.encode(), DEPTH_MAX)
     except plainyaml.YamlError as error:
         fault = syntax_error(line - 1, text, str(error))
-        if pasted := pasting.yaml_line(text, fault.line - line + 1):
-            raise BadLab(path.name, line - 1 + pasted, pasting.NO_BREAK_SPACE) from None
+        if pasted := pasting.yaml_mistake(text, fault.line - line + 1):
+            raise BadLab(path.name, line - 1 + pasted[0], pasted[1]) from None
         raise BadLab(path.name, fault.line, f"invalid or unsupported YAML: {fault.message}") from None
     if doubts:
         raise BadLab(path.name, line, doubts[0].partition(": ")[2])
@@ -179,7 +179,7 @@ def read_fields(path: Path, text: str, line: int = 1, problems: Problems | None 
         why = " ".join(str(error).split())
         raise BadLab(path.name, line, f"invalid or unsupported YAML: {why}") from None
     if not isinstance(node, yaml.MappingNode) or not isinstance(value, dict):
-        if pasted := pasting.yaml_line(text, 1):
-            raise BadLab(path.name, line - 1 + pasted, pasting.NO_BREAK_SPACE)
+        if pasted := pasting.yaml_mistake(text, 1):
+            raise BadLab(path.name, line - 1 + pasted[0], pasted[1])
         raise BadLab(path.name, line, "expected fields in the form `name: value`")
     return _fields_of(path.name, node, value, line, line, problems)

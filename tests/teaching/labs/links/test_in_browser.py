@@ -55,3 +55,21 @@ def test_a_link_opens_a_demo_at_its_scene(empty_machine: Machine, browser: Brows
         link = page.locator('meta[name="portable-link"]')
         expect(page.locator("#caption [data-act='2']")).to_be_visible(timeout=120_000)
         expect(link).to_have_attribute("content", "demo=election&scene=3")
+
+
+def test_a_file_that_is_not_utf_8_is_refused_by_name(empty_machine: Machine, browser: Browser) -> None:
+    with browser.new_page(viewport=LAPTOP) as page:
+        page.goto(f"http://127.0.0.1:{empty_machine.port}/link/")
+        area, problem, text = page.locator("textarea"), page.locator("#link-problem"), "# Grüner Tee"
+
+        def choose(encoding):
+            file = {"name": "tea.yaml", "mimeType": "text/plain", "buffer": text.encode(encoding)}
+            page.get_by_label("Or read the text from a file").set_input_files(file)
+
+        area.fill("workers: 2")
+        choose("cp1252")
+        expect(problem).to_contain_text("“tea.yaml” is not UTF-8 text")
+        expect(area).to_have_value("workers: 2")
+        choose("utf-8-sig")
+        expect(area).to_have_value(text)
+        expect(problem).to_be_empty()
