@@ -17,7 +17,7 @@ from core.teaching.classroom.grade_labels import work_of
 from core.teaching.classroom.lookup import course_to_edit, course_with
 from core.teaching.classroom.room.views import local_host
 from core.teaching.classroom.roster_file import FILE_MAX, Columns, parse_roster
-from core.teaching.classroom.roster_file.table import ENCODING_CHOICES
+from core.teaching.classroom.roster_file.table import DEFAULT_ENCODING, ENCODINGS
 from core.teaching.classroom.watching.following import workplace_of
 from core.teaching.classroom.watching.staff_views import last_commands_context
 from core.teaching.classroom.week_labels import overview_of
@@ -44,7 +44,7 @@ def import_roster(request: HtmxHttpRequest, code: str) -> HttpResponse:
         return redirect("students", course.code)
     try:
         data, fields = _file_of(request), forms.RosterColumnsForm.read(request.POST)
-        action, encoding = fields.pop("action"), fields.pop("encoding")
+        action, encoding = fields.pop("action"), fields.pop("encoding") or DEFAULT_ENCODING
         file = parse_roster(data, Columns(**fields) if action else None, encoding)
         if action in ("import", "print") and not file.problems:
             changes = roster_import.apply(course, file.entries)
@@ -65,7 +65,7 @@ def import_roster(request: HtmxHttpRequest, code: str) -> HttpResponse:
         ("last_name", tr("Last name"), columns.last_name),
     )
     context: dict[str, Any] = {"course": course, "file": file, "plan": plan, "problems": problems, "selects": selects}
-    context |= {"encoding": encoding, "encodings": ENCODING_CHOICES}
+    context |= {"encoding": encoding, "encodings": ENCODINGS}
     context["content"] = urlsafe_b64encode(data).decode()
     return render(request, "classroom/roster-preview.html", context, status=400 if problems else 200)
 

@@ -17,7 +17,7 @@ from core.web.common.access.student_sessions import record_seen
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
 
-ROSTER = "Matrikelnummer;Name\n007;Kim Lee\n008;Kim Lee\n009;=Özge\n".encode("cp1252")
+ROSTER = "Matrikelnummer;Name\n007;Kim Lee\n008;Kim Lee\n009;=Özge\n".encode()
 ZONE, DAY = "Europe/Berlin", 86_400
 
 
@@ -67,6 +67,14 @@ def signed_in(student_id):
 def exported(client, base):
     text = client.get(f"{base}gradebook.csv?format=plain").text
     return {row["Student ID"]: row for row in csv.DictReader(io.StringIO(text))}
+
+
+def test_the_preview_offers_the_encodings_and_the_import_uses_the_selected_one(client, base):
+    page = preview(client, base, "id;name\n010;Jürgen\n".encode("mac_roman"))
+    assert (page.status_code, 'value="mac_roman"' in page.text, "Import roster" in page.text) == (400, True, False)
+    page = client.post(f"{base}roster/", {"content": page.context["content"], "encoding": "mac_roman"})
+    assert "1 new" in confirm(client, base, page)
+    assert Enrollment.objects.get(student_id="010").name == "Jürgen"
 
 
 def test_import_can_be_repeated_and_corrected(client, base):

@@ -53,7 +53,7 @@ EXPORTS = {
     "no header, other order": export("", "{last}, {first};{id}@x.test;{id}"),
     "unknown header": "Matricule,Nom\n" + BODY,
 }
-ENCODINGS = ("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "cp1252", "mac_roman", "cp850")
+ENCODINGS = ("utf-8-sig", "utf-16", "cp1252", "mac_roman", "cp850")
 
 
 def students_in(text: str, columns: Columns | None = None) -> list[tuple[str, str]]:
@@ -66,7 +66,7 @@ def students_in(text: str, columns: Columns | None = None) -> list[tuple[str, st
 def test_an_export_imports_like_a_clean_file(text):
     for encoding in ENCODINGS:
         for line_end in ("\n", "\r\n", "\r"):
-            roster = parse_roster(text.replace("\n", line_end).encode(encoding))
+            roster = parse_roster(text.replace("\n", line_end).encode(encoding), encoding=encoding)
             found = [(entry.student_id, entry.name) for entry in roster.entries]
             assert (found, roster.problems) == (STUDENTS, []), (encoding, line_end)
 
@@ -79,7 +79,7 @@ def test_an_export_imports_like_a_clean_file(text):
         ("ID;Name\n1;King, Martin, Jr.", ("1", "Martin King, Jr.")),
         ("ID;Name\n1;Martin King, Jr.", ("1", "Martin King, Jr.")),
         ("ID,First name,Last name\n1,Sukarno,.\n,,", ("1", "Sukarno")),
-        ("ID,Name\n1001.0,JÃ¼rgen", ("1001", "Jürgen")),
+        ("ID,Name\n1001.0,JOÃO Åsa", ("1001", "JOÃO Åsa")),
         ("ID;Name\n1.234.567;Ada", ("1234567", "Ada")),
         ("Last name,First name,ID\nSum,Li,1\nSum,,1", ("1", "Li Sum")),
         ("ID,Name\n12E3,李明", ("12E3", "李明")),
@@ -138,20 +138,35 @@ def test_the_caller_can_choose_the_columns():
         assert "Choose a column" in parse_roster(text.encode(), columns).problems[0].message
 
 
-def test_skipped_rows_and_an_assumed_encoding_are_reported():
-    notices = parse_roster(f"Winter term\n{CLEAN}007,Ada Lovelace".encode("cp1252")).notices
+def test_skipped_rows_and_a_selected_encoding_are_reported():
+    notices = parse_roster(f"Winter term\n{CLEAN}007,Ada Lovelace".encode("cp1252"), encoding="cp1252").notices
     assert [notice.message for notice in notices] == [
-        "The file is not Unicode, so it was read as Windows-1252. Check the names that have accents.",
+        "The file was read as Windows-1252 (Excel, CSV). Check the names that have accents.",
         "Row 1: Skipped, because it is not a student: “Winter term”.",
         "Row 6: Skipped, because it repeats row 3.",
     ]
 
 
+@pytest.mark.parametrize("encoding", ENCODINGS[1:])
+def test_a_file_that_is_not_utf_8_asks_for_its_encoding(encoding):
+    roster = parse_roster("ID,Name\n1,Jürgen".encode(encoding))
+    assert (roster.entries, roster.needs_encoding) == ([], True)
+    assert "not in the encoding UTF-8" in roster.problems[0].message
+
+
+@pytest.mark.parametrize("name", ["Jürgen", "Zoë", "Özge", "René", "Weiß", "Ömer Çelik", "Łoś", "Ада", "王芳"])
+def test_a_name_that_a_spreadsheet_has_garbled_is_refused(name):
+    garbled = name.encode().decode("cp1252", "replace")
+    (problem,) = parse_roster(f"ID,Name\n1,{garbled}".encode()).problems
+    assert "damaged characters" in problem.message
+
+
 def test_a_damaged_file_gives_students_or_a_problem():
     chance = random.Random(22)
     for text in list(EXPORTS.values()) * 20:
-        data = bytearray(text.encode(chance.choice(ENCODINGS)))
+        encoding = chance.choice(ENCODINGS)
+        data = bytearray(text.encode(encoding))
         for _ in range(5):
             data[chance.randrange(len(data))] = chance.choice(b'\0\n\r\t",;=\xff\xd8 1')
-        roster = parse_roster(bytes(data))
+        roster = parse_roster(bytes(data), encoding=encoding)
         assert roster.entries or roster.problems

@@ -56,6 +56,8 @@ def set_up_course(teacher: Page) -> dict[str, tuple[str, str]]:
     file = {"name": "roster.csv", "mimeType": "text/csv", "buffer": ROSTER.encode("cp1252")}
     teacher.get_by_label("CSV or Excel file").set_input_files(file)
     press(teacher, "Preview")
+    teacher.get_by_label("Encoding").select_option("cp1252")
+    press(teacher, "Use this encoding")
     expect(teacher.locator("#summary")).to_have_text("3 new, 0 changed, 0 unchanged")
     press(teacher, "Import roster")
     for row in (0, 1):  # both are called Kim Lee

@@ -2,7 +2,6 @@
 
 import re
 import unicodedata
-from contextlib import suppress
 
 from core.lib.language import marked, tr
 from core.teaching.classroom import names
@@ -63,11 +62,17 @@ def _first_name_first(name: str) -> str:
 
 
 def _intact(cell: str) -> str:
-    with suppress(UnicodeError):  # UTF-8 that a spreadsheet has opened as Windows-1252
-        cell = cell.encode("cp1252").decode()
     value = plain(cell)
     if SPREADSHEET_ERROR.fullmatch(value):
         raise BadRoster(tr("A cell holds the spreadsheet error “{value}”.", value=value[:NAME_MAX]))
-    if "\ufffd" in value or "?" in value or names.has_control_characters(cell):
+    if "\ufffd" in value or "?" in value or _is_garbled(cell) or names.has_control_characters(cell):
         raise BadRoster(tr(LOST_CHARACTERS, value=value[:NAME_MAX]))
     return value
+
+
+def _is_garbled(cell: str) -> bool:
+    """Return whether the cell has UTF-8 that a spreadsheet has opened as Windows-1252."""
+    try:
+        return cell.encode("cp1252").decode() != cell
+    except UnicodeError:
+        return False

@@ -19,7 +19,16 @@ from core.teaching.classroom.roster_file.columns import (
     find_header,
     label,
 )
-from core.teaching.classroom.roster_file.table import BadRoster, Row, decode, delimiters_of, split_rows
+from core.teaching.classroom.roster_file.table import (
+    DEFAULT_ENCODING,
+    ENCODINGS,
+    BadRoster,
+    Row,
+    WrongEncoding,
+    decode,
+    delimiters_of,
+    split_rows,
+)
 from core.teaching.classroom.roster_file.workbook import Sheet, is_workbook, read_sheet
 
 NOT_A_STUDENT = re.compile(
@@ -40,7 +49,7 @@ NOT_ENROLLED = re.compile(
 )
 
 SUBSTITUTE_ID = marked("The student ID is missing, so this student joins with “{value}”.")
-ASSUMED_ENCODING = marked("The file is not Unicode, so it was read as {encoding}. Check the names that have accents.")
+SELECTED_ENCODING = marked("The file was read as {encoding}. Check the names that have accents.")
 EXTRA_CELLS = marked(
     "There are more cells than headings. Put quotation marks around a value that contains “{delimiter}”."
 )
@@ -79,16 +88,17 @@ class RosterFile:
     notices: list[Remark] = field(default_factory=list)
     columns: Columns = field(default_factory=Columns)
     labels: list[str] = field(default_factory=list)
-    encoding: str = ""  # its name, if the file is not Unicode
+    needs_encoding: bool = False  # the encoding does not fit, or is not the default
 
 
-def parse_roster(data: bytes, columns: Columns | None = None, encoding: str = "") -> RosterFile:
+def parse_roster(data: bytes, columns: Columns | None = None, encoding: str = DEFAULT_ENCODING) -> RosterFile:
     """Read a roster from the given columns, or else from those that it detects. Every failure becomes a problem."""
     roster = RosterFile()
     try:
         _read(roster, data, columns, encoding)
     except BadRoster as error:
         roster.problems.append(_remark(error.row, str(error)))
+        roster.needs_encoding |= isinstance(error, WrongEncoding)
         if isinstance(error, AmbiguousColumns):
             roster.columns = error.likely
     if not roster.entries and not roster.problems:
@@ -104,9 +114,10 @@ def _table(roster: RosterFile, data: bytes | Sheet, encoding: str) -> tuple[str,
             roster.notices.append(Remark(None, tr("Only the active sheet, “{name}”, was read.", name=data.title)))
         rows = split_rows(data.text, "\t")
         return "", rows, find_header(rows)
-    text, roster.encoding = decode(data, encoding)
-    if roster.encoding:
-        roster.notices.append(Remark(None, tr(ASSUMED_ENCODING, encoding=roster.encoding)))
+    roster.needs_encoding = encoding != DEFAULT_ENCODING
+    text = decode(data, encoding)
+    if roster.needs_encoding:
+        roster.notices.append(Remark(None, tr(SELECTED_ENCODING, encoding=ENCODINGS[encoding])))
     return _best_table(text)
 
 

@@ -1,6 +1,5 @@
-"""Turns the bytes of a CSV file into numbered rows, whatever its encoding and delimiter."""
+"""Turns the bytes of a CSV file into numbered rows, whatever its delimiter."""
 
-import codecs
 import csv
 import io
 import re
@@ -9,7 +8,7 @@ from dataclasses import dataclass
 from itertools import islice
 
 from core.lib.language import marked, tr
-from core.simulator.engine.files import ENCODINGS, normalize_text
+from core.simulator.engine.files import normalize_text
 
 FILE_MAX = 1 << 20  # bytes
 ROWS_MAX = 2000  # rows that are not blank
@@ -17,16 +16,26 @@ COLUMNS_MAX = 1000
 HEAD_ROWS = 30  # rows that are searched for the delimiter and the header
 DELIMITERS = "\t;,|"  # a comma can be part of a name, so a tab or a semicolon wins a tie
 SEPARATOR_LINE = re.compile(r'\A"?sep=([^\w" \n])"?[\t;,]*(?=\n|$)', re.IGNORECASE)
-LEGACY_ENCODINGS = {"cp1252": "Windows-1252", "mac_roman": "Mac OS Roman", "cp850": "DOS (code page 850)"}
-ENCODING_CHOICES = (
-    LEGACY_ENCODINGS
-    | {f"cp{page}": f"Windows-{page}" for page in (1250, 1251, *range(1253, 1258))}
-    | {"gb18030": "GBK", "big5": "Big5", "cp932": "Shift JIS", "cp949": "EUC-KR"}
-)
+DEFAULT_ENCODING = "utf-8-sig"
+ENCODINGS = {
+    DEFAULT_ENCODING: "UTF-8",
+    "cp1252": "Windows-1252 (Excel, CSV)",
+    "utf-16": "UTF-16 (Excel, Unicode Text)",
+    "mac_roman": "Mac OS Roman (Excel, Macintosh CSV)",
+    "cp850": "CP850 (Excel, MS-DOS CSV)",
+    **{f"cp{page}": f"Windows-{page}" for page in (1250, 1251, *range(1253, 1258))},
+    "gb18030": "GBK",
+    "big5": "Big5",
+    "cp932": "Shift JIS",
+    "cp949": "EUC-KR",
+}
 WORKBOOK_MARKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # .xlsx, .ods and .numbers; .xls
 
 WORKBOOK = marked("The workbook cannot be read. Save it as .xlsx without a password, or as CSV.")
 NOT_CSV = marked("The file is not CSV text. Save the roster as CSV in UTF-8.")
+WRONG_ENCODING = marked(
+    "The file is not in the encoding {encoding}. Select the one in which it was saved, or save it as CSV in UTF-8."
+)
 UNCLOSED = marked("A quotation mark is not closed.")
 
 
@@ -36,6 +45,10 @@ class BadRoster(ValueError):
     def __init__(self, message: str, row: int | None = None) -> None:
         super().__init__(message)
         self.row = row
+
+
+class WrongEncoding(BadRoster):
+    """Another encoding may fit the file."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,60 +68,22 @@ class Row:
         return max((column + 1 for column, text in enumerate(self.cells) if text), default=0)
 
 
-def decode(data: bytes, encoding: str = "") -> tuple[str, str]:
-    """Return the text and, if the file is not Unicode, the name of the encoding that was assumed. Raises BadRoster."""
+def decode(data: bytes, encoding: str) -> str:
+    """Return the text of a file in one of the `ENCODINGS`. Raises BadRoster."""
     if len(data) > FILE_MAX:
         raise BadRoster(tr("The file is larger than {most} KiB.", most=FILE_MAX // 1024))
     if data.startswith(WORKBOOK_MARKS):
         raise BadRoster(tr(WORKBOOK))
+    if encoding not in ENCODINGS:
+        raise BadRoster(tr(NOT_CSV))
     try:
-        text, assumed = data.decode(_unicode_encoding(data)), ""
+        text = data.decode(encoding)
     except UnicodeDecodeError:
-        text, assumed = _decode_legacy(data.removeprefix(codecs.BOM_UTF8), encoding)
+        raise WrongEncoding(tr(WRONG_ENCODING, encoding=ENCODINGS[encoding])) from None
     text = normalize_text(text).rstrip("\x1a")  # DOS ends a file with Ctrl-Z
     if "\0" in text or re.match(r"\s*(%PDF|\{\\rtf|<[?!a-zA-Z])", text):
         raise BadRoster(tr(NOT_CSV))
-    return text, assumed
-
-
-def _unicode_encoding(data: bytes) -> str:
-    """UTF-16 without a byte order mark shows in the zero bytes of its delimiters, digits and line ends."""
-    for mark, name in ENCODINGS:
-        if data.startswith(mark):
-            return name
-    if data.count(0) * 20 <= len(data):
-        return "utf-8"
-    return "utf-16-be" if data[::2].count(0) > data[1::2].count(0) else "utf-16-le"
-
-
-def _decode_legacy(data: bytes, encoding: str) -> tuple[str, str]:
-    """Lines that are valid UTF-8 stay so, because a roster may be two exports pasted together."""
-    if encoding in ENCODING_CHOICES:
-        return data.decode(encoding, "replace"), ENCODING_CHOICES[encoding]
-    if encoding:
-        raise BadRoster(tr(NOT_CSV))
-    lines = data.splitlines(keepends=True)
-    texts = {name: "".join(_decode_line(line, codec) for line in lines) for codec, name in LEGACY_ENCODINGS.items()}
-    best = min(texts, key=lambda name: _count_unlikely(texts[name]))
-    return texts[best], best
-
-
-def _decode_line(line: bytes, codec: str) -> str:
-    try:
-        return line.decode()
-    except UnicodeDecodeError:
-        return line.decode(codec, "replace")
-
-
-def _count_unlikely(text: str) -> int:
-    """Count the characters that a wrong encoding produces in a word: symbols, and capitals between small letters."""
-    return sum(
-        not character.isascii()
-        and character not in "\u2019\u00b4\u2013\u00a0"
-        and (before.isalpha() or after.isalpha())
-        and (not character.isalpha() or (character.isupper() and before.islower()))
-        for before, character, after in zip(f" {text}", text, f"{text[1:]} ", strict=False)
-    )
+    return text
 
 
 def delimiters_of(text: str) -> list[str]:
