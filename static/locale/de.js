@@ -497,6 +497,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "It is too large for a link. Ask for it as a file.": "Der Inhalt ist zu groß für einen Link. Bitte darum, ihn als Datei zu bekommen.",
 "It needs a newer version of cluster-viz than this one.": "Er braucht eine neuere Version von cluster-viz als diese.",
 "Its manifests exceed {size} KiB. Ask for them as a file.": "Seine Manifeste sind größer als {size} KiB. Lass sie dir als Datei geben.",
+"The file “{name}” is not UTF-8 text. Save it with the UTF-8 encoding.": "Die Datei „{name}“ ist kein Text in UTF-8. Speichere sie mit der Kodierung UTF-8.",
 "This link cannot be opened": "Dieser Link lässt sich nicht öffnen",
 "This link opens “{name}”.": "Dieser Link öffnet „{name}“.",
 "From ↓ to →": "Von ↓ nach →",
