@@ -141,7 +141,7 @@ soak: test-tools ## run the histories, run the randomized tests with more seeds 
 	@$(RESUMABLE) soak histories soak-tests
 
 soak-tests: test-tools ## run the soak without the histories
-	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n auto $(WITH_LEDGER) tests/kubernetes/etcd/test_simulation.py tests/kubernetes/apiserver/test_linearizability.py tests/teaching/labs/drills/test_proofs_*.py \
+	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n auto $(WITH_LEDGER) tests/kubernetes/etcd/test_simulation.py tests/kubernetes/apiserver/test_linearizability.py tests/teaching/drills/test_proofs_*.py \
 	  $$(grep -rl '^from tests.support.soak import' tests --include='test_*.py')
 
 histories: setup ## run seeded histories of whole clusters with random faults: a range (HISTORIES=0-999), or one seed step by step

@@ -18,15 +18,15 @@ from core.models import AssignmentWork, Cluster, Course, ExamTask, FrozenSubmiss
 from core.models.paging import paged
 from core.models.turns import turn
 from core.teaching.classroom import assignments, courses, roster, runs, topic_assignments
-from core.teaching.labs.course.topics import topics
-from core.teaching.labs.drills import jobs, overload, starting
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.setup import BrokenCluster
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.exams import early_checks, grading
-from core.teaching.labs.exams.formats import FORMATS
-from core.teaching.labs.exams.running import start_exam
-from core.teaching.labs.runs.activities import assign_cluster
+from core.teaching.drills import jobs, overload, starting
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.setup import BrokenCluster
+from core.teaching.drills.verdict import Verdict
+from core.teaching.exams import early_checks, grading
+from core.teaching.exams.formats import FORMATS
+from core.teaching.exams.running import start_exam
+from core.teaching.runs.activities import assign_cluster
+from core.teaching.topics.topics import topics
 from core.terminal.workstation.task_files import provide_files
 
 STUDENTS_PER_DRAW = 34

@@ -10,12 +10,12 @@ SEED = 1
 
 def check_seconds() -> Iterator[float]:
     """Yield the time of each check. As for a learner, it includes any set-up that the check must repeat."""
-    from core.teaching.labs.drills.drill_lab import DrillLab
-    from core.teaching.labs.drills.overload import after_solution
-    from core.teaching.labs.drills.setup import set_up_drill
-    from core.teaching.labs.drills.verdict import judge
-    from core.teaching.labs.loading.registry import lab_named, outage_names
-    from core.teaching.labs.runner.virtual_cluster import START
+    from core.teaching.drills.drill_lab import DrillLab
+    from core.teaching.drills.overload import after_solution
+    from core.teaching.drills.setup import set_up_drill
+    from core.teaching.drills.verdict import judge
+    from core.teaching.exercise_format.loading.registry import lab_named, outage_names
+    from core.teaching.scripts.virtual_cluster import START
 
     for name in outage_names():
         drill = DrillLab(lab_named(name, SEED))

@@ -111,29 +111,29 @@ TEMPLATES = [
                 "core.web.dashboard.templatetags.navigation",
                 "core.web.dashboard.templatetags.translation",
                 "core.web.dashboard.templatetags.glossary",
-                "core.teaching.labs.parsing.translations",
+                "core.teaching.parsing.translations",
             ],
         },
     },
 ]
 DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.common.hooks)
-    "before_reset": "core.teaching.labs.pages.views.lock_predictions",
-    "on_restore": "core.teaching.labs.runs.record_store.store_restore",
-    "checkpoint_title": "core.teaching.labs.checkpoint_titles.with_titles_of",
-    "demo_scripts": "core.teaching.labs.demos.script_registry.offered",
-    "exercise_fragment": "core.teaching.labs.links.access.exercise_fragment",
-    "expected_failures": "core.teaching.labs.pages.withheld_incidents.expected_failures",
-    "graded_baseline": "core.teaching.labs.game_days.own_application.session.graded_baseline",
-    "has_hidden_cause": "core.teaching.labs.pages.withheld_incidents.has_hidden_cause",
-    "has_open_prediction": "core.teaching.labs.pages.withheld_incidents.has_open_prediction",
-    "holds_download": "core.teaching.labs.runs.downloads.holds_download",
+    "before_reset": "core.teaching.labs.views.lock_predictions",
+    "on_restore": "core.teaching.runs.record_store.store_restore",
+    "checkpoint_title": "core.teaching.checkpoint_titles.with_titles_of",
+    "demo_scripts": "core.teaching.demos.script_registry.offered",
+    "exercise_fragment": "core.teaching.links.access.exercise_fragment",
+    "expected_failures": "core.teaching.labs.withheld_incidents.expected_failures",
+    "graded_baseline": "core.teaching.game_days.own_application.session.graded_baseline",
+    "has_hidden_cause": "core.teaching.labs.withheld_incidents.has_hidden_cause",
+    "has_open_prediction": "core.teaching.labs.withheld_incidents.has_open_prediction",
+    "holds_download": "core.teaching.runs.downloads.holds_download",
     "lab_page_watcher": "core.teaching.classroom.notices.watcher.watching",
-    "lab_progress": "core.teaching.labs.learn.overview.Overview",
+    "lab_progress": "core.teaching.learning_path.overview.Overview",
     "request_team_comparison": "core.teaching.classroom.live.debrief.chain.request_for_team",
     "student_home": "core.teaching.classroom.student_views.home_url",
-    "withheld_incidents": "core.teaching.labs.pages.withheld_incidents.withheld_incidents",
+    "withheld_incidents": "core.teaching.labs.withheld_incidents.withheld_incidents",
 }
-RUN_OFFERS_MANUAL_ROLES = "core.teaching.labs.runs.result.run_offers_manual_roles"  # faults import no labs
+RUN_OFFERS_MANUAL_ROLES = "core.teaching.runs.result.run_offers_manual_roles"  # faults import no labs
 LOGIN_URL = "login"
 # What needs a server. Pages offer only the features in this set. `clients` are programs such as your own kubectl.
 FEATURES = frozenset(["classes", "clients", "sharing", "uploads", "workers"])
@@ -169,7 +169,7 @@ KEEP_CLASSES = environment.seconds_of("CLUSTER_VIZ_KEEP", "days")
 # The same for what holds no graded work: a class's submitted clusters and live drills, and resilience runs.
 KEEP_IDLE = environment.seconds_of("CLUSTER_VIZ_KEEP", "days", "180")
 
-# Labs of one's own, besides those that ship (core.teaching.labs.loading.registry).
+# Labs of one's own, besides those that ship (core.teaching.exercise_format.loading.registry).
 LABS = [Path(folder)] if (folder := os.environ.get("CLUSTER_VIZ_LABS")) else []
 # Image descriptions for every new cluster (core.simulator.engine.creation.server_images).
 IMAGES = Path(folder) if (folder := os.environ.get("CLUSTER_VIZ_IMAGES")) else None

@@ -11,7 +11,7 @@ urlpatterns = [
     include_app("admin/", admin.site.urls, TEACH),
     path("", include("core.web.dashboard.urls")),
     path("", include("core.web.reports.urls")),
-    path("", include("core.teaching.labs.urls")),
+    path("", include("core.teaching.urls")),
     path("", include("core.teaching.classroom.urls")),
     path("", include("core.teaching.campus.urls")),
 ]

@@ -10,14 +10,14 @@ from typing import Any
 from core.browser import jobs, saves
 from core.browser.loop import host
 from core.simulator.jobs.client import JobClient
-from core.teaching.labs.demos.jobs import KIND, play_script
-from core.teaching.labs.drills import proofs as drills
-from core.teaching.labs.game_days import proofs as game_days
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.parsing.fields import BadLab
-from core.teaching.labs.runner.jobs import JobFailed, Note
-from core.teaching.labs.runner.virtual_cluster import ScriptFailed
-from core.teaching.labs.solutions import proofs as labs
+from core.teaching.authoring.solutions import proofs as labs
+from core.teaching.demos.jobs import KIND, play_script
+from core.teaching.drills import proofs as drills
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.game_days import proofs as game_days
+from core.teaching.parsing.fields import BadLab
+from core.teaching.scripts.jobs import JobFailed, Note
+from core.teaching.scripts.virtual_cluster import ScriptFailed
 
 SEED = 1
 GAP = "outside the installed product, "  # starts the log message about a feature that a browser lacks

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from django.urls import URLPattern, URLResolver, get_resolver
 
-MODULES = ("core.web.dashboard.urls", "core.web.reports.urls", "core.teaching.labs.urls")
+MODULES = ("core.web.dashboard.urls", "core.web.reports.urls", "core.teaching.urls")
 LEFT_OUT = ("api-docs", "do-share", "kubeconfig", "own-labs", "own-labs-zip", "save-demo", "save-drill")
 
 

@@ -18,13 +18,13 @@ from django.db import connection
 from core.browser import proofs, saves
 from core.models.schema import update_schema
 from core.simulator.engine.memory import GC_THRESHOLDS
-from core.teaching.labs.demos.script_registry import demo_scripts
-from core.teaching.labs.drills import warm_up as drills
-from core.teaching.labs.loading import registry
-from core.teaching.labs.loading.loader import lab_name, read_lab
-from core.teaching.labs.loading.summary import builtin_summaries
-from core.teaching.labs.pages import lab_references
-from core.teaching.labs.parsing.problems import BadLab
+from core.teaching.demos.script_registry import demo_scripts
+from core.teaching.drills import warm_up as drills
+from core.teaching.exercise_format.loading import registry
+from core.teaching.exercise_format.loading.loader import lab_name, read_lab
+from core.teaching.exercise_format.loading.summary import builtin_summaries
+from core.teaching.labs import lab_references
+from core.teaching.parsing.problems import BadLab
 from core.web.dashboard.manual.files import attachment_names, page_names
 
 PACKAGES = ("core.web.dashboard.application", "core.web.dashboard.marks", "core.web.dashboard.terminal")

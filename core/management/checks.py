@@ -15,8 +15,8 @@ from core.lib.instance import paths, programs
 from core.lib.instance.mounts import is_on_windows_drive
 from core.simulator.processes import redis_server
 from core.simulator.processes.trials import Version, choose, dotted
-from core.teaching.labs.demos.script_registry import checked_scripts
-from core.teaching.labs.parsing.problems import BadLab
+from core.teaching.demos.script_registry import checked_scripts
+from core.teaching.parsing.problems import BadLab
 from core.terminal.kubectl.trials import try_diff, try_helm, try_kubectl
 
 

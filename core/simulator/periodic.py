@@ -45,11 +45,9 @@ class Job:
 
 
 JOBS = {
-    "exam-timer": Job(
-        "core.teaching.labs.exams.ending.check_deadlines", 60, (WEB,), runs_at_start=True, is_exclusive=True
-    ),
-    "exam-heartbeat": Job("core.teaching.labs.exams.timing.beat_all", 5, (WEB,)),
-    "exam-early-checks": Job("core.teaching.labs.exams.early_checks.check_due", 10, (WEB,)),
+    "exam-timer": Job("core.teaching.exams.ending.check_deadlines", 60, (WEB,), runs_at_start=True, is_exclusive=True),
+    "exam-heartbeat": Job("core.teaching.exams.timing.beat_all", 5, (WEB,)),
+    "exam-early-checks": Job("core.teaching.exams.early_checks.check_due", 10, (WEB,)),
     "freeze-submissions": Job(
         "core.teaching.classroom.submissions.closing.freeze_due", 60, (WEB,), runs_at_start=True, is_exclusive=True
     ),

@@ -7,7 +7,7 @@ const PROMPT = 150; // milliseconds that a response may take on an idle server
 const SHARE = 0.04; // of the time may go into waiting longer than that
 const EAGER = 3000; // milliseconds after an action in which that does not count
 
-/** The value of `data-triggers` for a step that any change can affect (core/teaching/labs/pages/views.py). */
+/** The value of `data-triggers` for a step that any change can affect (core/teaching/labs/views.py). */
 export const ANY_CHANGE = '*';
 
 /** Whether a batch of the feed has one of the resources or journal kinds that `triggers` lists, separated by spaces. */

@@ -4,9 +4,9 @@ import json
 
 import pytest
 
-from core.teaching.labs.demos.script_registry import script_files
-from core.teaching.labs.loading.loader import lab_name
-from core.teaching.labs.loading.registry import EMPTY_EDITION, folders
+from core.teaching.demos.script_registry import script_files
+from core.teaching.exercise_format.loading.loader import lab_name
+from core.teaching.exercise_format.loading.registry import EMPTY_EDITION, folders
 from tests.support.site.play import build_play
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(3 * 3600)]

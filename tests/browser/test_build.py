@@ -9,7 +9,7 @@ from io import BytesIO
 
 import pytest
 
-from core.teaching.labs.loading.registry import CATALOGUE, DRILLS
+from core.teaching.exercise_format.loading.registry import CATALOGUE, DRILLS
 from tests.support.machine import ROOT
 from tests.support.site.play import inflate, play_folder, started
 from tests.support.tools.table import system_path
@@ -93,7 +93,7 @@ f"{random.random()} {secrets.token_hex()} {settings.SECRET_KEY}"
 @pytest.mark.system
 def test_a_start_parses_no_lesson_again(play_folder):
     with started(play_folder) as python:
-        python.run("from core.teaching.labs.loading import registry; registry.read_lab = None")
+        python.run("from core.teaching.exercise_format.loading import registry; registry.read_lab = None")
         assert python.run(f"{PREPARE}server.request('/learn/')[0]['status']") == "200"
 
 

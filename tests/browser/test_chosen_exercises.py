@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.teaching.labs.course.topics import topics
-from core.teaching.labs.loading import registry
-from core.teaching.labs.pages import lab_references
-from core.teaching.labs.runs.progress import Progress
-from core.teaching.labs.runs.result import Status
+from core.teaching.exercise_format.loading import registry
+from core.teaching.labs import lab_references
+from core.teaching.runs.progress import Progress
+from core.teaching.runs.result import Status
+from core.teaching.topics.topics import topics
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

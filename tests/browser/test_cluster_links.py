@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from core.teaching.labs.links.fragments import cluster_fragment
+from core.teaching.links.fragments import cluster_fragment
 from tests.support.browser.tab import START_MS, Tab, host, tab
 from tests.support.site.play import play_folder
 from tests.support.web.dashboard.fixtures import browser

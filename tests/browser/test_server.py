@@ -14,9 +14,9 @@ from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
 from django.urls import get_resolver
 
 from core.lib.instance.paths import STATIC
-from core.teaching.labs.exams import plans
-from core.teaching.labs.links.fragments import cluster_fragment
-from core.teaching.labs.runs.progress import Progress
+from core.teaching.exams import plans
+from core.teaching.links.fragments import cluster_fragment
+from core.teaching.runs.progress import Progress
 from core.web.common.policies import declared
 from tests.support.machine import eventually
 from tests.support.play_tab import FORM, ROOT, SITE, offered_without, open_tab, snapshot

@@ -7,7 +7,7 @@ import sys
 import pytest
 
 from core.simulator.engine.history.forks import pack
-from core.teaching.labs.loading.registry import CATALOGUE, DRILLS
+from core.teaching.exercise_format.loading.registry import CATALOGUE, DRILLS
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.machine import ROOT
 from tests.support.without_libraries import imported

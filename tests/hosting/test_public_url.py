@@ -11,7 +11,7 @@ from core.lib.instance import public
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle.addresses import web_url
 from core.teaching.classroom import roster
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 
 URL = "https://k8s.example:8443"
 

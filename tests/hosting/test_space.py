@@ -12,7 +12,7 @@ from core.models import JournalEntry, space
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle import servers
 from core.teaching.classroom import courses, roster
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
 

@@ -213,7 +213,7 @@ RULES = {
         (r"'v?1\.\d\d(\.0)?'",),
         "the schema, the version and the nodes would tell of different ones after the next step",
         "VERSION = 'v1.37.0'",
-        besides=("core/teaching/labs/drills/curricula.py",),  # the version of the exam curricula
+        besides=("core/teaching/drills/curricula.py",),  # the version of the exam curricula
     ),
     "whether somebody looks at a cluster": Rule(
         "core/models/cluster.py",

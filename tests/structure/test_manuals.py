@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.teaching.labs.demos.commands import DEMO_WORDS
+from core.teaching.demos.commands import DEMO_WORDS
 from tools.docs import script_commands
 from tools.docs.packages import CORE, ROOT, manual_of
 from tools.docs.written import WRITTEN

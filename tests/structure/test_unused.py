@@ -9,7 +9,7 @@ import pytest
 
 from core.linux.programs.registry import PROGRAMS
 from core.simulator.engine.host_calls.registry import HANDLERS
-from core.teaching.labs.kinds import kinds, paths_of
+from core.teaching.kinds import kinds, paths_of
 from tests.support.structure.code import statements
 
 pytestmark = pytest.mark.long
@@ -30,7 +30,7 @@ BY_OTHERS = {
 """Files whose names Django looks for."""
 
 ENTRIES = {
-    "core/teaching/labs/game_days/own_application/measuring.py",  # a job of the report server
+    "core/teaching/game_days/own_application/measuring.py",  # a job of the report server
     "core/web/common/access/sessions.py",  # SESSION_ENGINE
     "core/browser/background.py",  # BACKGROUND
     "core/simulator/processes/redis_clients.py",  # WAKEUPS
@@ -47,10 +47,10 @@ ENTRIES = {
     "core/teaching/campus/urls.py",
     "core/teaching/campus/tasks.py",  # Celery discovers it
     "core/teaching/campus/templatetags.py",  # named in the settings
-    "core/teaching/labs/urls.py",
+    "core/teaching/urls.py",
     "core/web/reports/urls.py",
     "core/web/reports/work.py",  # named in the table of job kinds
-    "core/teaching/labs/demo_saving/jobs.py",
+    "core/teaching/demo_saving/jobs.py",
     "cluster_viz/__main__.py",
     "cluster_viz/asgi.py",
     "cluster_viz/beat.py",
@@ -60,8 +60,8 @@ ENTRIES = {
     "tools/docs/messages.py",
     "tools/site/__main__.py",
     *FORMATS,
-    "core/teaching/labs/checkpoint_titles.py",  # this and the next five are named in the settings
-    "core/teaching/labs/pages/withheld_incidents.py",
+    "core/teaching/checkpoint_titles.py",  # this and the next five are named in the settings
+    "core/teaching/labs/withheld_incidents.py",
     "core/web/dashboard/templatetags/addresses.py",
     "core/web/dashboard/templatetags/extensions.py",
     "core/web/dashboard/templatetags/glossary.py",
@@ -76,7 +76,7 @@ NOT_READ = {
     "core/browser/warm_up.py: print_empty_database",
     *(f"{path}: urlpatterns" for path in ENTRIES if path.endswith("urls.py")),  # Django looks for this name
     *(f"{path.replace('.', '/')}.py: urlpatterns" for path in paths_of("urls").values()),
-    "core/teaching/labs/links/urls.py: urlpatterns",
+    "core/teaching/links/urls.py: urlpatterns",
     *(f"core/teaching/classroom/live/{name}/urls.py: urlpatterns" for name in ("console", "debrief", "faults")),
     *(
         f"core/teaching/classroom/{name}/urls.py: urlpatterns"

@@ -14,9 +14,9 @@ from urllib.parse import urlencode
 
 import pytest
 
-from core.teaching.labs.demos.script_registry import script_files
-from core.teaching.labs.loading.loader import lab_name
-from core.teaching.labs.loading.registry import folders
+from core.teaching.demos.script_registry import script_files
+from core.teaching.exercise_format.loading.loader import lab_name
+from core.teaching.exercise_format.loading.registry import folders
 
 SITE = "/my%20course/play"
 ROOT = f"{SITE}/app"

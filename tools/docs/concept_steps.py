@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 import yaml
 
-from core.teaching.labs.course.topics import LabStep, lab_steps, topics
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.topics.topics import LabStep, lab_steps, topics
 
 SOURCE = Path(__file__).with_suffix(".yaml")
 ROW = re.compile(r"^(?P<cells>\| (?P<number>\d+b?) \|.*--> \|).*$", re.MULTILINE)

@@ -123,7 +123,7 @@ SOURCES = {
     "core/simulator/faults/experiments/shipped/*.txt": in_experiment,
     "core/teaching/catalog/challenges/*/experiment.txt": in_experiment,
     "core/lib/glossary/terms.yaml": in_glossary,
-    "core/teaching/labs/course/topics.yaml": in_topics,
+    "core/teaching/topics/topics.yaml": in_topics,
     "core/lib/language/retired.yaml": in_retired,
     "static/js/**/*.js": in_script,
     "core/browser/web/*.js": in_script,

@@ -1,9 +1,9 @@
 """The table of commands in docs/reference/scripts.md. The interpreter's tables say which exist, and where they work."""
 
 from core.simulator.engine.injection.dispatch import VERBS
-from core.teaching.labs.demos.commands import DEMO_WORDS
-from core.teaching.labs.runner import actions
-from core.teaching.labs.solutions import player
+from core.teaching.authoring.solutions import player
+from core.teaching.demos.commands import DEMO_WORDS
+from core.teaching.scripts import actions
 
 FAULT = "kill"  # its row stands for every fault verb
 DESCRIPTIONS = {

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from core.kubernetes.apiserver.verbs.effectless import TABLE, shown
 from core.lib.kube.leniencies import LENIENCIES
 from core.lib.releases import NUMBERS, RELEASES
-from core.teaching.labs.variables import VARIABLES
+from core.teaching.expressions.variables import VARIABLES
 from core.web.dashboard.api.operations import OPERATIONS
 from tests.support.compare.faults import outcomes
 from tests.support.compare.nodes import recordings

@@ -7,11 +7,11 @@ from collections.abc import Sequence
 from concurrent.futures import ProcessPoolExecutor, as_completed
 
 from core.lib.language import LANGUAGES
-from core.teaching.labs.demos.export.page import export_demo
-from core.teaching.labs.demos.script import Script
-from core.teaching.labs.demos.script_registry import UnknownScript, checked_scripts, script_named
-from core.teaching.labs.demos.virtual import DemoFailed
-from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.demos.export.page import export_demo
+from core.teaching.demos.script import Script
+from core.teaching.demos.script_registry import UnknownScript, checked_scripts, script_named
+from core.teaching.demos.virtual import DemoFailed
+from core.teaching.parsing.fields import BadLab
 from tools.site.environment import set_up_worker
 from tools.site.folder import BuildError
 from tools.site.pages import FEATURED, language_folder

@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from core.teaching.labs.course.topics import INTRODUCTION
-from core.teaching.labs.demos.script_registry import load_script
-from core.teaching.labs.loading.curriculum import HEADINGS, PARTS
-from core.teaching.labs.loading.demo_files import scripts_in
-from core.teaching.labs.loading.loader import lab_name, read_lab
-from core.teaching.labs.loading.registry import folders, list_exercises, outage_names
+from core.teaching.demos.script_registry import load_script
+from core.teaching.exercise_format.loading.curriculum import HEADINGS, PARTS
+from core.teaching.exercise_format.loading.demo_files import scripts_in
+from core.teaching.exercise_format.loading.loader import lab_name, read_lab
+from core.teaching.exercise_format.loading.registry import folders, list_exercises, outage_names
+from core.teaching.topics.topics import INTRODUCTION
 from tools.site.folder import BuildError
 
 PICTURES = ("pods", "controllers", "control-plane", "storage", "rbac")  # a topic for each of PARTS

@@ -14,8 +14,8 @@ from django.utils import translation
 
 from core.lib.instance.paths import STATIC
 from core.lib.language import ENGLISH, LANGUAGES, speaking
-from core.teaching.labs.demos.script import Script
-from core.teaching.labs.demos.script_registry import by_topic
+from core.teaching.demos.script import Script
+from core.teaching.demos.script_registry import by_topic
 from core.web.dashboard.gallery import WELCOME
 from core.web.dashboard.manual.files import attachment_names, path_of
 from core.web.dashboard.manual.pages import all_pages, contents, navigation

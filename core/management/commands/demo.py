@@ -55,8 +55,8 @@ class Command(ClusterCommand):
         self.stdout.flush()
 
     def export(self, name: str, out: Path, language: str) -> None:
-        from core.teaching.labs.demos.jobs import KIND, play_script  # it would delay the start of an instance
-        from core.teaching.labs.demos.script_registry import script_file, script_files
+        from core.teaching.demos.jobs import KIND, play_script  # it would delay the start of an instance
+        from core.teaching.demos.script_registry import script_file, script_files
 
         def report(scene: int) -> None:
             self.stderr.write(f"{path.name}: scene {scene} is done", style_func=str)

@@ -27,7 +27,7 @@ from core.management.commands import up
 from core.management.commands._command import ClusterCommand
 from core.simulator.processes.limits import allow_open_files
 from core.simulator.processes.trials import dotted
-from core.teaching.labs.runner import jobs
+from core.teaching.scripts import jobs
 
 PYTHON_OLDEST, PYTHON_NEWEST = (3, 11), (3, 14)
 FREE_MIB_MIN = 200

@@ -13,15 +13,15 @@ from core.management.commands.lab import folder_of
 from core.simulator.engine.creation.clusters import BadCluster
 from core.simulator.engine.lifecycle.addresses import web_url
 from core.simulator.jobs.protocol import JobStalled
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.mutants.report import PROGRESS, check_mutants
-from core.teaching.labs.drills.proofs import NOT_PROVEN, SEEDS, seeds_to_prove
-from core.teaching.labs.drills.starting import drill_named, start_drill
-from core.teaching.labs.game_days import proofs as game_day_proofs
-from core.teaching.labs.loading.private_uploads import restrict_unowned_runs
-from core.teaching.labs.loading.registry import UnknownLab, drill_catalog
-from core.teaching.labs.parsing.text import displayed_text
+from core.teaching.drills import jobs
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.mutants.report import PROGRESS, check_mutants
+from core.teaching.drills.proofs import NOT_PROVEN, SEEDS, seeds_to_prove
+from core.teaching.drills.starting import drill_named, start_drill
+from core.teaching.exercise_format.loading.private_uploads import restrict_unowned_runs
+from core.teaching.exercise_format.loading.registry import UnknownLab, drill_catalog
+from core.teaching.game_days import proofs as game_day_proofs
+from core.teaching.parsing.text import displayed_text
 
 
 class Command(ClusterCommand):

@@ -15,22 +15,22 @@ from core.management.commands._command import ClusterCommand, command_errors, sa
 from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed, JobStalled
-from core.teaching.labs.authoring.check import check_of
-from core.teaching.labs.authoring.checking import check_lab
-from core.teaching.labs.authoring.concepts import concept_problems
-from core.teaching.labs.authoring.predictions import prediction_warnings
-from core.teaching.labs.authoring.unread_files import unread_in_folder
-from core.teaching.labs.demos import script_registry
-from core.teaching.labs.demos.jobs import KIND, play_script
-from core.teaching.labs.demos.script_registry import SHIPPED, captions_of, checked_scripts, load_script, scripts_beside
-from core.teaching.labs.loading.demo_files import scripts_in
-from core.teaching.labs.loading.loader import CARD, lab_name, source_texts
-from core.teaching.labs.loading.registry import CATALOGUE, DRILLS, GAME_DAYS, builtin_folders, list_exercises
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.parsing.fields import BadLab, find_file
-from core.teaching.labs.parsing.translations import FILES, Translations, updated
-from core.teaching.labs.runs.grading import Grade, grade
-from core.teaching.labs.runs.report import overview, side_by_side, spreadsheet
+from core.teaching.authoring.check import check_of
+from core.teaching.authoring.checking import check_lab
+from core.teaching.authoring.concepts import concept_problems
+from core.teaching.authoring.predictions import prediction_warnings
+from core.teaching.authoring.unread_files import unread_in_folder
+from core.teaching.demos import script_registry
+from core.teaching.demos.jobs import KIND, play_script
+from core.teaching.demos.script_registry import SHIPPED, captions_of, checked_scripts, load_script, scripts_beside
+from core.teaching.exercise_format.loading.demo_files import scripts_in
+from core.teaching.exercise_format.loading.loader import CARD, lab_name, source_texts
+from core.teaching.exercise_format.loading.registry import CATALOGUE, DRILLS, GAME_DAYS, builtin_folders, list_exercises
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.parsing.fields import BadLab, find_file
+from core.teaching.parsing.translations import FILES, Translations, updated
+from core.teaching.runs.grading import Grade, grade
+from core.teaching.runs.report import overview, side_by_side, spreadsheet
 
 SCRIPTS = "scripts"
 MERGED_CATALOG = OutputKind("a translation file", lambda file: True)  # `updated` has parsed it, and keeps its entries

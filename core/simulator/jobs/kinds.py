@@ -30,13 +30,13 @@ class Kind:
         return self.cpu_max > CPU_MAX
 
 
-_EXERCISE = "core.teaching.labs.runner.jobs.run_job"
-_APPLICATION = "core.teaching.labs.game_days.own_application.measuring.measure"
-_DEMO = "core.teaching.labs.demos.jobs.run_job"
-_SAVE_DEMO = "core.teaching.labs.demo_saving.jobs.run_job"
+_EXERCISE = "core.teaching.scripts.jobs.run_job"
+_APPLICATION = "core.teaching.game_days.own_application.measuring.measure"
+_DEMO = "core.teaching.demos.jobs.run_job"
+_SAVE_DEMO = "core.teaching.demo_saving.jobs.run_job"
 _FIX = "core.analysis.incidents.fixes.search.search"
 _RECORDING = "core.web.dashboard.recording.jobs.run_job"
-_WARM_EXERCISES = "core.teaching.labs.runner.jobs.warm_up"
+_WARM_EXERCISES = "core.teaching.scripts.jobs.warm_up"
 _WARM_SCHEMAS = "core.lib.kube.definitions.definitions"
 _WARM_PAGES = "core.web.dashboard.preloading.preload"
 

@@ -28,7 +28,7 @@
     retention, idle_clusters, orphans           deleting what has expired or belongs to no student
     personal_data                               exporting what is stored about a student
 
-`core.teaching.labs.runs.activities` starts and scores the runs, and
+`core.teaching.runs.activities` starts and scores the runs, and
 `core.web.common.guards` keeps each student inside their own clusters.
 
 Start with: `roster.py`.

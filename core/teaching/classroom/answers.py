@@ -14,12 +14,12 @@ from core.models import Assignment, AssignmentWork
 from core.teaching.classroom.assignments import lab_of
 from core.teaching.classroom.progress import Seat
 from core.teaching.classroom.submissions.read_only import live_filter
-from core.teaching.labs.answer_types import Choice, Say
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.question import Question
-from core.teaching.labs.records import has_passed
-from core.teaching.labs.runs.shuffling import shuffled
-from core.teaching.labs.steps import Predict, Step, Write
+from core.teaching.exercise_format.answer_types import Choice, Say
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.exercise_format.question import Question
+from core.teaching.exercise_format.steps import Predict, Step, Write
+from core.teaching.runs.records import has_passed
+from core.teaching.runs.shuffling import shuffled
 
 FIELDS = ("student", "step", "kind", "first", "answer", "truth", "right", "tries", "hints", "passed")
 

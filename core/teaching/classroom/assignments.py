@@ -12,10 +12,10 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.loop.control import pause, resume
 from core.teaching.classroom import courses, pinning, runs
 from core.teaching.classroom.pauses import with_pause
-from core.teaching.labs.exams import timing
-from core.teaching.labs.loading.registry import UnknownLab
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.runs.activities import Choice, activities
+from core.teaching.exams import timing
+from core.teaching.exercise_format.loading.registry import UnknownLab
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.runs.activities import Choice, activities
 from core.web.common.errors import BadRequest
 
 ASSIGNMENTS_MAX = 200

@@ -32,12 +32,12 @@ from core.teaching.classroom import (
 from core.teaching.classroom.live.console.preparing import form_context
 from core.teaching.classroom.lookup import course_to_edit
 from core.teaching.classroom.retention import forget_the_old, kept_until
-from core.teaching.labs.course.topics import topics
-from core.teaching.labs.exams import class_draws
-from core.teaching.labs.loading.private_uploads import check_visible, hidden_from, visible
-from core.teaching.labs.loading.registry import lab_catalog, lab_named
-from core.teaching.labs.runs.activities import Activity, Choice, activities
-from core.teaching.labs.runs.policy import holds_debriefs
+from core.teaching.exams import class_draws
+from core.teaching.exercise_format.loading.private_uploads import check_visible, hidden_from, visible
+from core.teaching.exercise_format.loading.registry import lab_catalog, lab_named
+from core.teaching.runs.activities import Activity, Choice, activities
+from core.teaching.runs.policy import holds_debriefs
+from core.teaching.topics.topics import topics
 from core.web.common.access import staff
 from core.web.common.access.visitor import visitor_of
 from core.web.common.errors import BadRequest

@@ -18,7 +18,7 @@ from core.teaching.classroom.course_lock import locked as locked
 from core.teaching.classroom.live.deletion import delete_live_drill
 from core.teaching.classroom.orphans import delete_orphans
 from core.teaching.classroom.submissions import closing
-from core.teaching.labs.exams import ending, timing
+from core.teaching.exams import ending, timing
 
 LETTERS = "ABCDEFGHJKMNPQRSTUVWXYZ23456789"  # none that another looks like
 CODE_LENGTH = 5  # 28 million codes

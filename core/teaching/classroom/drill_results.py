@@ -9,11 +9,11 @@ from core.models import ArchivedRun, Assignment, AssignmentWork, LabRun
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import answers
 from core.teaching.classroom.assignments import lab_of
-from core.teaching.labs.drills.outage_debrief import STEP
-from core.teaching.labs.drills.results import DrillResult, is_drill, result_of
-from core.teaching.labs.drills.steps import Debrief, Repair
-from core.teaching.labs.records import record_of
-from core.teaching.labs.runs.report import minutes
+from core.teaching.drills.outage_debrief import STEP
+from core.teaching.drills.results import DrillResult, is_drill, result_of
+from core.teaching.drills.steps import Debrief, Repair
+from core.teaching.runs.records import record_of
+from core.teaching.runs.report import minutes
 
 FIELDS = (*answers.FIELDS, "seconds_to_repair", "failed_requests")
 

@@ -10,13 +10,13 @@ from core.models import Assignment, AssignmentWork, LabRun
 from core.teaching.catalog import RELEASED
 from core.teaching.classroom import assignments, pinning
 from core.teaching.classroom.submissions import answer_regrading, drill_regrading
-from core.teaching.labs.exams import regrading
-from core.teaching.labs.loading import editions
-from core.teaching.labs.loading.loader import CARD, LESSON
-from core.teaching.labs.loading.registry import lab_named, pinned_folders
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.runs.activities import activities
-from core.teaching.labs.runs.points import maximum_of, points_of
+from core.teaching.exams import regrading
+from core.teaching.exercise_format.loading import editions
+from core.teaching.exercise_format.loading.loader import CARD, LESSON
+from core.teaching.exercise_format.loading.registry import lab_named, pinned_folders
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.runs.activities import activities
+from core.teaching.runs.points import maximum_of, points_of
 
 DIFFED_FILES = (LESSON, CARD, "scripts.txt")
 

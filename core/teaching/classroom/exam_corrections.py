@@ -8,9 +8,9 @@ from core.models import Assignment, AssignmentWork, ExamTask, GradeChange
 from core.teaching.classroom import exam_scores
 from core.teaching.classroom.grade_changes import EXTRA_MINUTES_MAX, check_range
 from core.teaching.classroom.grade_history import Reason, format_change, locked, log_change
-from core.teaching.labs.exams import ending, reopening
-from core.teaching.labs.exams.results import points_of_task
-from core.teaching.labs.runs.start_lock import start_lock
+from core.teaching.exams import ending, reopening
+from core.teaching.exams.results import points_of_task
+from core.teaching.runs.start_lock import start_lock
 from core.web.common.errors import BadRequest
 
 Action = GradeChange.Action

@@ -12,8 +12,8 @@ from core.models.prepared import prepared
 from core.teaching.classroom import dates, gradebook
 from core.teaching.classroom.grades import Work
 from core.teaching.classroom.progress import AWAY
-from core.teaching.labs.exams.ending import UNDECIDED
-from core.teaching.labs.runs.policy import policy_in
+from core.teaching.exams.ending import UNDECIDED
+from core.teaching.runs.policy import policy_in
 
 
 class Phase(StrEnum):

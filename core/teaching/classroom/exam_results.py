@@ -5,8 +5,8 @@ from typing import Any, NamedTuple
 
 from core.models import Assignment, Course, ExamTask
 from core.teaching.classroom import assignments
-from core.teaching.labs.exams.ending import UNDECIDED
-from core.teaching.labs.exams.results import points_of_task
+from core.teaching.exams.ending import UNDECIDED
+from core.teaching.exams.results import points_of_task
 
 FIELDS = (
     *("student_id", "student", "attempt", "task", "name", "domain", "seed"),

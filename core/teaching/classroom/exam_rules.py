@@ -7,7 +7,7 @@ from core.models import Assignment, GradeChange, IdentityProvider
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, grade_changes, runs
 from core.teaching.classroom.grade_history import Reason, locked, log_change
-from core.teaching.labs.runs.policy import MINUTE, holds_debriefs
+from core.teaching.runs.policy import MINUTE, holds_debriefs
 from core.web.common.errors import BadRequest
 
 SHARED_HOME = marked(

@@ -6,7 +6,7 @@ from core.models import AssignmentWork, FrozenSubmission, GradeChange
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom.grade_history import Reason, logging_regrade
 from core.teaching.classroom.grades import Submission, improvements
-from core.teaching.labs.exams.results import result_of_exam, tasks_to_review
+from core.teaching.exams.results import result_of_exam, tasks_to_review
 
 
 def record_result(work: AssignmentWork, exam_id: int | None) -> None:

@@ -10,10 +10,10 @@ from core.models.turns import turn
 from core.teaching.classroom import pinning
 from core.teaching.classroom.grade_history import Reason, format_change, locked, log_change
 from core.teaching.classroom.week_grades import EXAM_WEIGHT
-from core.teaching.labs.exams import class_draws, plans
-from core.teaching.labs.exams.formats import FORMATS
-from core.teaching.labs.loading.registry import built_in_drills, drill_catalog
-from core.teaching.labs.model.lab import Lab
+from core.teaching.exams import class_draws, plans
+from core.teaching.exams.formats import FORMATS
+from core.teaching.exercise_format.loading.registry import built_in_drills, drill_catalog
+from core.teaching.exercise_format.model.lab import Lab
 from core.web.common.errors import BadRequest
 
 TASKS_MAX = 25

@@ -9,15 +9,15 @@ from django.db.models import Prefetch
 from core.lib.kube.grouping import group_by
 from core.lib.language import tr
 from core.models import Assignment, Exam, ExamTask
-from core.teaching.labs.course.topics import topic_of
-from core.teaching.labs.drills.drill import DOMAINS
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.goal_list import goal_names
-from core.teaching.labs.exams.ending import UNDECIDED
-from core.teaching.labs.exams.results import Points, points_of_task
-from core.teaching.labs.loading.registry import drill_catalog
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.parsing.text import inline_html
+from core.teaching.drills.drill import DOMAINS
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.goal_list import goal_names
+from core.teaching.exams.ending import UNDECIDED
+from core.teaching.exams.results import Points, points_of_task
+from core.teaching.exercise_format.loading.registry import drill_catalog
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.parsing.text import inline_html
+from core.teaching.topics.topics import topic_of
 
 
 class TaskStatistics(NamedTuple):

@@ -15,14 +15,14 @@ from core.models import Assignment
 from core.teaching.classroom import assignments, exam_results, exam_settings
 from core.teaching.classroom.forms import ExamForm
 from core.teaching.classroom.lookup import course_to_edit, course_with
-from core.teaching.labs.course.topics import topics
-from core.teaching.labs.drills.drill import DIFFICULTIES, DOMAINS
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.exams import class_draws, plans
-from core.teaching.labs.exams.formats import FORMATS, MINUTES_PER_TASK
-from core.teaching.labs.loading.private_uploads import hidden_from
-from core.teaching.labs.loading.registry import added_labs
-from core.teaching.labs.model.lab import Lab
+from core.teaching.drills.drill import DIFFICULTIES, DOMAINS
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.exams import class_draws, plans
+from core.teaching.exams.formats import FORMATS, MINUTES_PER_TASK
+from core.teaching.exercise_format.loading.private_uploads import hidden_from
+from core.teaching.exercise_format.loading.registry import added_labs
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.topics.topics import topics
 from core.web.common.errors import BadRequest
 
 NO_REPAIR = marked("The task {name} has no repair in scripts.txt. Check that you can solve it in the terminal.")

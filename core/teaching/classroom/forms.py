@@ -13,8 +13,8 @@ from core.models import AssignmentWork
 from core.teaching.classroom import dates, names
 from core.teaching.classroom.answers import Reveal
 from core.teaching.classroom.faults.choices import DURATIONS
-from core.teaching.labs.course.topics import Topic, topic_named, topics
-from core.teaching.labs.runs.activities import activities
+from core.teaching.runs.activities import activities
+from core.teaching.topics.topics import Topic, topic_named, topics
 from core.web.common.forms import Choice, CommandForm, Text
 
 TEXT_MAX = 1000  # characters: far more than any valid code, name, target or step id

@@ -20,12 +20,12 @@ from core.teaching.classroom.grade_history import (
 )
 from core.teaching.classroom.grades import Work, without_noise
 from core.teaching.classroom.submissions import answer_regrading, closing, drill_regrading
-from core.teaching.labs.exams import ending, regrading
-from core.teaching.labs.exams.results import points_of_task, review_choices, tasks_to_review
-from core.teaching.labs.runs.activities import activities
-from core.teaching.labs.runs.empty_cluster import EmptyClusterActivity
-from core.teaching.labs.runs.policy import MINUTE, policy_of
-from core.teaching.labs.runs.written_answers import WrittenAnswer, award
+from core.teaching.exams import ending, regrading
+from core.teaching.exams.results import points_of_task, review_choices, tasks_to_review
+from core.teaching.runs.activities import activities
+from core.teaching.runs.empty_cluster import EmptyClusterActivity
+from core.teaching.runs.policy import MINUTE, policy_of
+from core.teaching.runs.written_answers import WrittenAnswer, award
 from core.web.common.errors import BadRequest
 
 Action = GradeChange.Action

@@ -14,7 +14,7 @@ from core.teaching.classroom import dates, gradebook, new_names, runs
 from core.teaching.classroom.gradebook import Column, Gradebook, Row
 from core.teaching.classroom.grades import Grade, Status
 from core.teaching.classroom.week_grades import Unit, UnitGrade
-from core.teaching.labs.runs.policy import Policy, policy_in
+from core.teaching.runs.policy import Policy, policy_in
 
 TONES = {Status.ON_TIME: "tone-ok", Status.LATE: "tone-wait", Status.OVERDUE: "tone-bad"}
 

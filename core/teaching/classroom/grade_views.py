@@ -19,8 +19,8 @@ from core.teaching.classroom.forms import GradeChangeForm
 from core.teaching.classroom.grade_history import Reason, assignment_of
 from core.teaching.classroom.grade_labels import work_of
 from core.teaching.classroom.lookup import course_to_edit
-from core.teaching.labs.exams.ending import UNDECIDED
-from core.teaching.labs.exams.results import (
+from core.teaching.exams.ending import UNDECIDED
+from core.teaching.exams.results import (
     points_of_task,
     review_choices,
     tasks_to_review,

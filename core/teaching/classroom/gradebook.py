@@ -15,8 +15,8 @@ from core.models import Assignment, AssignmentWork, Course, Enrollment
 from core.models.fields import load_json
 from core.teaching.classroom import assignments, names
 from core.teaching.classroom.grades import Grade, Work, collected, grade_of, history_of, minutes_late
-from core.teaching.labs.runs.activities import activities
-from core.teaching.labs.runs.policy import MINUTE, policy_in
+from core.teaching.runs.activities import activities
+from core.teaching.runs.policy import MINUTE, policy_in
 
 NO_WORK = Work()
 DEFAULT_MINUTES = 30  # of work without an estimate, such as an empty cluster

@@ -11,7 +11,7 @@ from core.lib.language import marked, tr
 from core.teaching.classroom import dates, week_grades
 from core.teaching.classroom.gradebook import Column, Gradebook, Row
 from core.teaching.classroom.grades import Grade
-from core.teaching.labs.runs.report import BOM, harmless
+from core.teaching.runs.report import BOM, harmless
 
 HEADINGS = (
     marked("{title}: points"),

@@ -25,7 +25,7 @@ from core.teaching.classroom import (
 from core.teaching.classroom.grade_labels import Cells
 from core.teaching.classroom.gradebook import Gradebook
 from core.teaching.classroom.lookup import course_to_edit, course_to_read
-from core.teaching.labs.exams import class_draws
+from core.teaching.exams import class_draws
 from core.web.common.access import staff
 from core.web.common.access.visitor import EDITING, visitor_of
 from core.web.common.security import HtmxHttpRequest

@@ -8,7 +8,7 @@ from core.lib.language.speech import decimal
 from core.models import Assignment, Course, GradeChange, Week
 from core.teaching.classroom import courses, exam_settings, gradebook, week_grades
 from core.teaching.classroom.grade_history import Reason, locked, log_change
-from core.teaching.labs.exams import plans
+from core.teaching.exams import plans
 
 
 class Change(NamedTuple):

@@ -13,7 +13,7 @@ from core.teaching.classroom import help_requests
 from core.teaching.classroom.help_requests import Requester
 from core.teaching.classroom.live.lookup import current_live_drill
 from core.teaching.classroom.lookup import course_with, enrollment_in, find_work
-from core.teaching.labs.pages.forms import parse_index
+from core.teaching.labs.forms import parse_index
 from core.web.common.errors import BadRequest
 from core.web.common.forms import UNKNOWN_ACTION, Choice, CommandForm
 from core.web.common.notifications import said

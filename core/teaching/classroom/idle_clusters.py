@@ -5,8 +5,8 @@ from core.simulator.engine.creation import clusters
 from core.teaching.classroom import scores
 from core.teaching.classroom.live.deletion import delete_live_drill
 from core.teaching.classroom.live.lookup import clusters_of
-from core.teaching.labs.exams import ending
-from core.teaching.labs.runs.policy import policy_of
+from core.teaching.exams import ending
+from core.teaching.runs.policy import policy_of
 
 
 def delete_idle_clusters(course: Course, now: float) -> int:

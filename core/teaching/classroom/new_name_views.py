@@ -11,7 +11,7 @@ from django_htmx.http import HttpResponseClientRefresh
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import dates, new_names
 from core.teaching.classroom.lookup import course_with, enrollment_in
-from core.teaching.labs.pages.forms import parse_index
+from core.teaching.labs.forms import parse_index
 from core.web.common.security import HtmxHttpRequest
 
 

@@ -8,7 +8,7 @@ from collections.abc import Collection
 from core.lib.language import marked
 from core.models import Assignment, AssignmentWork, Course, Enrollment
 from core.models.turns import turn
-from core.teaching.labs.runs.policy import policy_in
+from core.teaching.runs.policy import policy_in
 
 LEAD_SECONDS = 24 * 3600  # before an exam opens, in which a name is already new
 NEEDS_APPROVAL = marked("your name is new in this class, so your instructor must approve it before you start the exam")

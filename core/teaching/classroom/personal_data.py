@@ -16,8 +16,8 @@ from core.teaching.classroom.live.teams import memberships_of
 from core.teaching.classroom.room.own_polls import votes_of
 from core.teaching.classroom.submissions import contents
 from core.teaching.classroom.watching import commands as watched_commands
-from core.teaching.labs.runs.downloads import holds_download
-from core.teaching.labs.runs.policy import policy_of
+from core.teaching.runs.downloads import holds_download
+from core.teaching.runs.policy import policy_of
 from core.terminal.workstation.command_log import commands_of
 from core.terminal.workstation.home import files_of_student
 

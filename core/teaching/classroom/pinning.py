@@ -1,4 +1,4 @@
-"""Gives each assignment an edition of its exercises. `core.teaching.labs.loading.editions` keeps the files."""
+"""Gives each assignment an edition of its exercises. `core.teaching.exercise_format.loading.editions` keeps the files."""
 
 import logging
 from collections.abc import Collection
@@ -13,20 +13,20 @@ from core.lib.language import tr
 from core.models import ArchivedRun, Assignment, FrozenSubmission, LabRun, LiveDrill
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
-from core.teaching.labs.loading import editions
-from core.teaching.labs.loading.curriculum import ORDER
-from core.teaching.labs.loading.loader import lab_name
-from core.teaching.labs.loading.registry import (
+from core.teaching.exercise_format.loading import editions
+from core.teaching.exercise_format.loading.curriculum import ORDER
+from core.teaching.exercise_format.loading.loader import lab_name
+from core.teaching.exercise_format.loading.registry import (
     UnknownLab,
     current_folders,
     is_unchanged_built_in,
     lab_named,
     pinned_folders,
 )
-from core.teaching.labs.loading.releases import as_assigned, grading_leniencies
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.runs.activities import activities
-from core.teaching.labs.runs.points import scale_of
+from core.teaching.exercise_format.loading.releases import as_assigned, grading_leniencies
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.runs.activities import activities
+from core.teaching.runs.points import scale_of
 from core.web.common.errors import BadRequest
 
 logger = logging.getLogger(__name__)

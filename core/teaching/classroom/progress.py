@@ -17,8 +17,8 @@ from core.teaching.classroom.gradebook import counted, grade_in
 from core.teaching.classroom.grades import Work
 from core.teaching.classroom.pauses import unpaused_seconds
 from core.teaching.classroom.watching.failures import Failures, failures_in
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.records import counts_as_supplied, has_passed
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.runs.records import counts_as_supplied, has_passed
 
 STUCK = 240.0  # wall seconds at one step after which a student may want help
 AWAY = 60.0  # wall seconds without a request

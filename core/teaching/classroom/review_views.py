@@ -19,12 +19,12 @@ from core.teaching.classroom.submissions.read_only import filter_of, filtered_ca
 from core.teaching.classroom.submissions.views import is_assistant, work_context
 from core.teaching.classroom.watching.following import workplace_in
 from core.teaching.classroom.watching.staff_views import last_commands_context
-from core.teaching.labs.drills.page import review_context
-from core.teaching.labs.drills.session import DrillSession
-from core.teaching.labs.exams.grading import UNDECIDED
-from core.teaching.labs.exams.results import points_of_task, result_of_exam, title_of_task
-from core.teaching.labs.frozen.capture import capture
-from core.teaching.labs.frozen.session import exercise_of
+from core.teaching.drills.page import review_context
+from core.teaching.drills.session import DrillSession
+from core.teaching.exams.grading import UNDECIDED
+from core.teaching.exams.results import points_of_task, result_of_exam, title_of_task
+from core.teaching.frozen_submissions.capture import capture
+from core.teaching.frozen_submissions.session import exercise_of
 from core.web.common.access.visitor import EDITING
 
 Card = dict[str, Any]

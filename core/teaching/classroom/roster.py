@@ -10,8 +10,8 @@ from core.models import Assignment, AssignmentWork, Course, Enrollment, Identity
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, courses, former_names, names, new_names, recovery_words, runs
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.runs.activities import LabActivity
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.runs.activities import LabActivity
 from core.web.common.errors import BadRequest
 from core.web.common.guards.attempts import Tries
 

@@ -20,11 +20,11 @@ from core.simulator.engine.loop.control import pause
 from core.teaching.classroom import dates, new_names, scores, step_checks, waiting
 from core.teaching.classroom.faults import assignment_faults
 from core.teaching.classroom.submissions import freezing
-from core.teaching.labs.drills.jobs import JobFailed
-from core.teaching.labs.exams import timing
-from core.teaching.labs.runs.activities import activities
-from core.teaching.labs.runs.policy import policy_of
-from core.teaching.labs.runs.start_lock import start_lock
+from core.teaching.drills.jobs import JobFailed
+from core.teaching.exams import timing
+from core.teaching.runs.activities import activities
+from core.teaching.runs.policy import policy_of
+from core.teaching.runs.start_lock import start_lock
 from core.web.common.guards.class_pause import FROZEN
 
 SALT = "core.classroom.runs"

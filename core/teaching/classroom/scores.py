@@ -32,11 +32,11 @@ from core.teaching.classroom.grades import (
 from core.teaching.classroom.submissions import freezing
 from core.teaching.classroom.submissions.freezing import Reason
 from core.teaching.classroom.submissions.points import rescore
-from core.teaching.labs.exams import ending
-from core.teaching.labs.loading.registry import UnknownLab
-from core.teaching.labs.runs.activities import Score, activities, score_changed
-from core.teaching.labs.runs.points import point_history, points_on_scale
-from core.teaching.labs.runs.policy import policy_of
+from core.teaching.exams import ending
+from core.teaching.exercise_format.loading.registry import UnknownLab
+from core.teaching.runs.activities import Score, activities, score_changed
+from core.teaching.runs.points import point_history, points_on_scale
+from core.teaching.runs.policy import policy_of
 
 FIELDS = (
     "points",

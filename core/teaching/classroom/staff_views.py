@@ -14,7 +14,7 @@ from core.models import Upload
 from core.models.staff import Staffed
 from core.models.turns import turn
 from core.teaching.classroom.lookup import course_to_edit
-from core.teaching.labs.loading.registry import uploads_folder
+from core.teaching.exercise_format.loading.registry import uploads_folder
 from core.web.common.access.staff import StaffRole, role_in
 from core.web.common.access.visitor import visitor_of
 from core.web.common.errors import BadRequest

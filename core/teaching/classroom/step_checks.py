@@ -9,12 +9,12 @@ from django.db.models import Q, QuerySet
 from core.models import AssignmentWork, Cluster, ExperimentRun, LabRun
 from core.models.prepared import prepared
 from core.simulator.engine.clock import WallClock
-from core.teaching.labs.loading.registry import UnknownLab
-from core.teaching.labs.pages import step_state
-from core.teaching.labs.records import has_passed
-from core.teaching.labs.runs import setup_runner
-from core.teaching.labs.runs.result import lab_of
-from core.teaching.labs.steps import ActStep
+from core.teaching.exercise_format.loading.registry import UnknownLab
+from core.teaching.exercise_format.steps import ActStep
+from core.teaching.labs import step_state
+from core.teaching.runs import setup_runner
+from core.teaching.runs.records import has_passed
+from core.teaching.runs.result import lab_of
 
 logger = logging.getLogger(__name__)
 

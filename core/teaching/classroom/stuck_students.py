@@ -14,15 +14,15 @@ from core.lib.language import language
 from core.models import Assignment, Cluster, LabRun
 from core.teaching.classroom import cluster_health, progress
 from core.teaching.classroom.progress import Row, Seat
-from core.teaching.labs.clauses import FileGoal, Must
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.goal_list import goal_names
-from core.teaching.labs.drills.steps import Repair
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.model.step import StepStatus
-from core.teaching.labs.parsing.text import inline_html
-from core.teaching.labs.runs.lab_run import LabSession
-from core.teaching.labs.steps import ActStep
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.goal_list import goal_names
+from core.teaching.drills.steps import Repair
+from core.teaching.exercise_format.clauses import FileGoal, Must
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.exercise_format.model.step import StepStatus
+from core.teaching.exercise_format.steps import ActStep
+from core.teaching.parsing.text import inline_html
+from core.teaching.runs.lab_run import LabSession
 
 EXAMINED_MAX = 3  # clusters for each call
 MAX_AGE = 30.0  # wall seconds after which a cluster is examined again

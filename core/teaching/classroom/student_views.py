@@ -29,9 +29,9 @@ from core.teaching.classroom.roster import NotJoined
 from core.teaching.classroom.watching import notice
 from core.teaching.classroom.week_grades import student_url
 from core.teaching.classroom.week_labels import overview_of
-from core.teaching.labs.learn.continue_views import redirect_to_review
-from core.teaching.labs.pages.forms import parse_index
-from core.teaching.labs.runs.policy import policy_of
+from core.teaching.labs.forms import parse_index
+from core.teaching.learning_path.continue_views import redirect_to_review
+from core.teaching.runs.policy import policy_of
 from core.web.common.access import student_sessions
 from core.web.common.errors import BadRequest
 from core.web.common.guards import closed_book, exam_access

@@ -10,8 +10,8 @@ from core.models import Assignment, Course
 from core.teaching.classroom import assignments, courses, grade_changes, pinning, weeks
 from core.teaching.classroom.assignments import Schedule
 from core.teaching.classroom.grade_history import Reason
-from core.teaching.labs.course.topics import DEMO, LAB, Topic
-from core.teaching.labs.runs.progress import Item, Progress
+from core.teaching.runs.progress import Item, Progress
+from core.teaching.topics.topics import DEMO, LAB, Topic
 
 LAST_MINUTE = time(23, 59)
 

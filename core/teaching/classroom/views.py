@@ -40,11 +40,11 @@ from core.teaching.classroom.lookup import course_with, current_assignment, curr
 from core.teaching.classroom.room import own_polls
 from core.teaching.classroom.room.views import console_context
 from core.teaching.classroom.submissions.views import is_assistant
-from core.teaching.labs.drills.activity import DrillActivity
-from core.teaching.labs.game_days.activity import GameDayActivity, ranking
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.runs.policy import holds_debriefs
-from core.teaching.labs.runs.report import as_csv
+from core.teaching.drills.activity import DrillActivity
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.game_days.activity import GameDayActivity, ranking
+from core.teaching.runs.policy import holds_debriefs
+from core.teaching.runs.report import as_csv
 from core.web.common.access.visitor import visitor_of
 from core.web.common.errors import BadRequest
 from core.web.common.forms import UNKNOWN_ACTION

@@ -5,8 +5,8 @@ from math import ceil
 from core.models import AssignmentWork, GradeChange
 from core.teaching.classroom.grade_history import Reason, date_change, locked, log_change
 from core.teaching.classroom.grades import Work
-from core.teaching.labs.exams.formats import MINUTES_PER_TASK
-from core.teaching.labs.runs.policy import MINUTE
+from core.teaching.exams.formats import MINUTES_PER_TASK
+from core.teaching.runs.policy import MINUTE
 
 NEAR_MINUTES = 120  # the length of the longest drawn exam; a later deadline leaves enough time
 

@@ -11,7 +11,7 @@ from core.lib.language import tr
 from core.models import Assignment, Week
 from core.teaching.classroom.gradebook import Column, Gradebook, Row, is_due_or_finished
 from core.teaching.classroom.grades import Grade, without_noise
-from core.teaching.labs.course.topics import topics
+from core.teaching.topics.topics import topics
 
 EXAM_WEIGHT = 40  # with 12 weeks of the default weight, the sum is 100
 ASSIGNMENT_WEIGHT = 1

@@ -24,7 +24,7 @@ from core.teaching.classroom import (
 from core.teaching.classroom.grade_labels import work_of
 from core.teaching.classroom.lookup import course_to_edit
 from core.teaching.classroom.week_labels import overview_of
-from core.teaching.labs.loading.private_uploads import check_visible
+from core.teaching.exercise_format.loading.private_uploads import check_visible
 from core.web.common.errors import BadRequest
 from core.web.common.security import HtmxHttpRequest
 

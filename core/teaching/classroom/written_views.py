@@ -16,10 +16,10 @@ from core.teaching.classroom.grades import Work, minutes_late
 from core.teaching.classroom.lookup import course_to_edit
 from core.teaching.classroom.submissions.read_only import masked_answer
 from core.teaching.classroom.submissions.views import is_assistant
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.parsing.numbers import read_number
-from core.teaching.labs.runs.written_answers import BadAward, WrittenAnswer, written_answers
-from core.teaching.labs.steps import Write
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.exercise_format.steps import Write
+from core.teaching.parsing.numbers import read_number
+from core.teaching.runs.written_answers import BadAward, WrittenAnswer, written_answers
 
 
 class Row(NamedTuple):

@@ -1,5 +1,5 @@
 // @ts-check
-// Unpacks the diagram of a link, which core/teaching/labs/drills/link_diagram.py has recorded.
+// Unpacks the diagram of a link, which core/teaching/drills/link_diagram.py has recorded.
 
 // A submission can be forged, and other fields of a report are HTML.
 const REPORTED = ['tones', 'marked', 'failing_pods', 'evictions', 'pulls', 'starved', 'failures'];

@@ -1,5 +1,5 @@
 // @ts-check
-// The content of an exported demo, which core/teaching/labs/demos/export writes.
+// The content of an exported demo, which core/teaching/demos/export writes.
 /** @import {Reconciliation} from '../reconciliations/types.js' */
 
 /**

@@ -13,7 +13,7 @@ import { tr } from '../language.js';
 
 const VERSION = 1;
 const MANIFESTS_KIB = 32;
-const DATA_KIB = 32; // this and the next limit are also in core/teaching/labs/links/fragments.py
+const DATA_KIB = 32; // this and the next limit are also in core/teaching/links/fragments.py
 const TEXT_KIB = 256;
 const SLICE_BYTES = 256; // deflate expands by at most about 1,000 times, so a slice cannot exhaust the memory
 const NAME = /^[\w-]+$/;

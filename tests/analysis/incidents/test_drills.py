@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.teaching.labs.drills import setup
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.drills import setup
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.exercise_format.loading.registry import lab_named
 from tests.support.analysis.incidents.readers import agreed_incidents
 from tests.support.world import START, World
 

@@ -9,13 +9,13 @@ import pytest
 import yaml
 
 from core.lib.language import retold, speaking
-from core.teaching.labs.drills.baseline import ACCESS
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.setup import set_up
-from core.teaching.labs.drills.verdict import Check
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.parsing.fields import BadLab
-from core.teaching.labs.runner.virtual_cluster import START
+from core.teaching.drills.baseline import ACCESS
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.setup import set_up
+from core.teaching.drills.verdict import Check
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.parsing.fields import BadLab
+from core.teaching.scripts.virtual_cluster import START
 from tests.support.access.workarounds import OPEN_POLICY, OWN_ADMIN_ROLE
 from tests.support.teaching.labs.drills.verdicts import drill_in, verdicts
 from tests.support.translations import required_translations

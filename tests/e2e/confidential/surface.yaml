@@ -8,10 +8,10 @@
 outlets:
   link:
     routes: [cluster-link]
-    code: [core.teaching.labs.links, core.teaching.labs.placeholders]
+    code: [core.teaching.links, core.teaching.placeholders]
   saved_demo:
     routes: [save-demo]
-    code: [core.teaching.labs.demo_saving]
+    code: [core.teaching.demo_saving]
   read_only_view:
     routes: [stage, snapshot, replay, text, inspect-subject]
     alike: [shared, shared-page, embed, embed-page]
@@ -23,7 +23,7 @@ outlets:
   exported_demo:
     routes: [export-demo]
     alike: [demo export]
-    code: [core.teaching.labs.demos.export]
+    code: [core.teaching.demos.export]
   report:
     routes: [report, report-file, report-replay]
     alike: [resilience, resilience-file, resilience-replay, game-day-report]

@@ -3,9 +3,9 @@
 import pytest
 from django.test import Client
 
-from core.teaching.labs.links.description import parse_description
-from core.teaching.labs.links.setup import set_up
-from core.teaching.labs.runner.virtual_cluster import START, VirtualCluster
+from core.teaching.links.description import parse_description
+from core.teaching.links.setup import set_up
+from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from tests.support.confidential.application import PROBES, application
 from tests.support.confidential.detector import leaks
 from tests.support.confidential.outlets import OUTLETS, world_after

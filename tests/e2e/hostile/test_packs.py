@@ -10,9 +10,9 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from core.models import Cluster
-from core.teaching.labs.authoring import uploads
-from core.teaching.labs.authoring.uploads import BadPack, install, remove, unpack
-from core.teaching.labs.loading.registry import lab_catalog, uploads_folder
+from core.teaching.authoring import uploads
+from core.teaching.authoring.uploads import BadPack, install, remove, unpack
+from core.teaching.exercise_format.loading.registry import lab_catalog, uploads_folder
 from tests.support.hostile.packs import CARD, LESSON, SOUND, packed
 
 

@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from core.teaching.labs.demos.script_registry import script_named
+from core.teaching.demos.script_registry import script_named
 from tests.support.axe import violations
 from tests.support.chromium import chromium
 from tests.support.machine import ROOT

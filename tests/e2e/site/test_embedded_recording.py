@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from core.teaching.labs.demos.export.page import export_demo
-from core.teaching.labs.demos.script import read_script
+from core.teaching.demos.export.page import export_demo
+from core.teaching.demos.script import read_script
 from tests.support.browser.host import hosting
 from tests.support.chromium import chromium
 from tests.support.machine import ROOT

@@ -9,9 +9,9 @@ import pytest
 from django.utils.html import escape
 
 from core.lib.language import speaking
-from core.teaching.labs.course.topics import INTRODUCTION
-from core.teaching.labs.demos.script_registry import demo_scripts, offered, script_files
-from core.teaching.labs.loading.registry import folders, lab_named, outage_names
+from core.teaching.demos.script_registry import demo_scripts, offered, script_files
+from core.teaching.exercise_format.loading.registry import folders, lab_named, outage_names
+from core.teaching.topics.topics import INTRODUCTION
 from core.web.dashboard.manual.files import page_names
 from tests.support.site.links import broken_links
 from tools.site.folder import BuildError

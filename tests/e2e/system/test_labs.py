@@ -6,9 +6,9 @@ import re
 import pytest
 
 from bench.visitor import Browser
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.runner.script import read_script
-from core.teaching.labs.runner.virtual_cluster import expect
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.scripts.script import read_script
+from core.teaching.scripts.virtual_cluster import expect
 from tests.support.machine import eventually
 from tests.support.system.terminal import open_terminal, run
 from tests.support.teaching.labs.catalog import SERVER_SCRIPTS

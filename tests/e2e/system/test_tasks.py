@@ -6,9 +6,9 @@ import re
 import pytest
 
 from bench.visitor import Browser
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.model.requirements import needs_server
-from core.teaching.labs.runner.virtual_cluster import expect
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.model.requirements import needs_server
+from core.teaching.scripts.virtual_cluster import expect
 from tests.support.machine import eventually
 from tests.support.system.terminal import open_terminal, run
 from tests.support.teaching.labs.drills.proving import FOLDERS

@@ -10,14 +10,14 @@ from core.lib.releases import COMMITS, is_at_least
 from core.models import ArchivedRun, Assignment, Course, Enrollment, LabRun
 from core.teaching.classroom import assignments, courses, pinning
 from core.teaching.classroom.topic_assignments import assign_topics
-from core.teaching.labs.course.topics import LAB, topic_named, topic_of, topics
-from core.teaching.labs.exams.taught import taught_before
-from core.teaching.labs.loading import registry
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runs.attempts import Attempt
-from core.teaching.labs.runs.grading import grade
-from core.teaching.labs.runs.progress import Progress, progress_of
-from core.teaching.labs.runs.result import Status
+from core.teaching.exams.taught import taught_before
+from core.teaching.exercise_format.loading import registry
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.runs.attempts import Attempt
+from core.teaching.runs.grading import grade
+from core.teaching.runs.progress import Progress, progress_of
+from core.teaching.runs.result import Status
+from core.teaching.topics.topics import LAB, topic_named, topic_of, topics
 from core.web.common.access.visitor import Visitor
 from tests.support.teaching.classroom.assignments import Assigned
 

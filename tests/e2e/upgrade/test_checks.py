@@ -7,8 +7,8 @@ from django.urls import reverse
 
 from core.lib.releases import CURRENT_RELEASE
 from core.models import Cluster, LabRun
-from core.teaching.labs.loading.releases import as_assigned, grading_leniencies
-from core.teaching.labs.runs.earlier_runs import select_missing_leniencies
+from core.teaching.exercise_format.loading.releases import as_assigned, grading_leniencies
+from core.teaching.runs.earlier_runs import select_missing_leniencies
 from tests.support.access.workarounds import OPEN_POLICY, OWN_ADMIN_ROLE
 from tests.support.teaching.labs.drills.tampering import COLLISIONS, FORGE, create
 from tests.support.teaching.labs.drills.verdicts import drill_in, verdicts

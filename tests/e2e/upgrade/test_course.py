@@ -13,10 +13,10 @@ from core.lib.kube.leniencies import GUARD_RAILS
 from core.models import Assignment, AssignmentWork, Course, Enrollment, HomeFile
 from core.simulator.engine.lifecycle import kubeconfigs
 from core.teaching.classroom import roster, runs
-from core.teaching.labs.game_days.session import GameDaySession
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runs.earlier_runs import select_missing_leniencies
-from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.game_days.session import GameDaySession
+from core.teaching.runs.earlier_runs import select_missing_leniencies
+from core.teaching.runs.lab_run import LabSession
 from core.terminal.workstation.home import files_of_student
 from tests.support.upgrade.backups import migrated
 from tests.support.upgrade.clusters import FIXTURES, containers, reimport, resume, run

@@ -26,8 +26,8 @@ from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.history.clusterfile import BadFile, Header, examine, read, write
 from core.simulator.engine.lifecycle.checkpoint import Table, take
 from core.teaching.classroom import roster
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.runs.lab_run import LabSession
 from tests.support.upgrade.clusters import FIXTURES, containers, log, names, reimport, resume, run
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("database")]

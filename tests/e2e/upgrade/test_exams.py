@@ -10,9 +10,9 @@ from django.core.management import call_command
 
 from core.models import Assignment, AssignmentWork
 from core.teaching.classroom import assignments
-from core.teaching.labs.exams import plans
-from core.teaching.labs.exams.formats import FORMATS
-from core.teaching.labs.runs.activities import activities
+from core.teaching.exams import plans
+from core.teaching.exams.formats import FORMATS
+from core.teaching.runs.activities import activities
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.upgrade.databases import default_database
 

@@ -16,22 +16,22 @@ from django.urls import reverse
 from core.lib.instance.paths import ROOT
 from core.lib.releases import CURRENT_RELEASE, is_at_least
 from core.models import Cluster
-from core.teaching.labs.authoring import uploads
-from core.teaching.labs.demos.script import read_script
-from core.teaching.labs.demos.virtual import DemoFailed, VirtualDemo
-from core.teaching.labs.drills import proofs
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.script import read_scripts
-from core.teaching.labs.drills.setup import set_up_drill
-from core.teaching.labs.drills.verdict import Check
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import DRILLS, lab_named
-from core.teaching.labs.loading.release_guess import fitting_leniencies
-from core.teaching.labs.loading.releases import FIRST_WITH_FIELD, as_assigned
-from core.teaching.labs.loading.stored_guess import code_digest
-from core.teaching.labs.parsing.problems import BadLab
-from core.teaching.labs.runner.virtual_cluster import START
-from core.teaching.labs.solutions.proofs import prove
+from core.teaching.authoring import uploads
+from core.teaching.authoring.solutions.proofs import prove
+from core.teaching.demos.script import read_script
+from core.teaching.demos.virtual import DemoFailed, VirtualDemo
+from core.teaching.drills import proofs
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.script import read_scripts
+from core.teaching.drills.setup import set_up_drill
+from core.teaching.drills.verdict import Check
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import DRILLS, lab_named
+from core.teaching.exercise_format.loading.release_guess import fitting_leniencies
+from core.teaching.exercise_format.loading.releases import FIRST_WITH_FIELD, as_assigned
+from core.teaching.exercise_format.loading.stored_guess import code_digest
+from core.teaching.parsing.problems import BadLab
+from core.teaching.scripts.virtual_cluster import START
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.upgrade.leniencies import CASES, OWN_SELECTOR, manifest
 

@@ -14,11 +14,11 @@ from core.lib.kube.node_pools import NODE_POOLS
 from core.lib.kube.objects import condition, key_of
 from core.lib.kube.pods import is_ready
 from core.simulator.engine.history import forks
-from core.teaching.labs.demos.script_registry import load_script
-from core.teaching.labs.demos.virtual import VirtualDemo
-from core.teaching.labs.runs.grading import OTHER_EDITION, grade
-from core.teaching.labs.runs.report import overview
-from core.teaching.labs.runs.submissions import Origin
+from core.teaching.demos.script_registry import load_script
+from core.teaching.demos.virtual import VirtualDemo
+from core.teaching.runs.grading import OTHER_EDITION, grade
+from core.teaching.runs.report import overview
+from core.teaching.runs.submissions import Origin
 from tests.support.analysis.incidents.readers import why
 from tests.support.builders import make_pod
 from tests.support.kubernetes.autoscaling import pod_spec

@@ -13,12 +13,12 @@ from core.models import Assignment, Course, Exam, ExamTask, FrozenSubmission, La
 from core.simulator.engine.history import forks
 from core.teaching.classroom import roster, runs
 from core.teaching.classroom.pinning import leniencies_of
-from core.teaching.labs.drills.session import DrillSession
-from core.teaching.labs.drills.verdict import Check
-from core.teaching.labs.exams import grading
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster, state_of
-from core.teaching.labs.runs.earlier_runs import select_missing_leniencies
-from core.teaching.labs.runs.result import lab_of
+from core.teaching.drills.session import DrillSession
+from core.teaching.drills.verdict import Check
+from core.teaching.exams import grading
+from core.teaching.runs.earlier_runs import select_missing_leniencies
+from core.teaching.runs.result import lab_of
+from core.teaching.scripts.virtual_cluster import VirtualCluster, state_of
 from core.terminal.kits.attachment import current_kit
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.upgrade.backups import migrated  # noqa: F401

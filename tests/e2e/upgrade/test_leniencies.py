@@ -10,8 +10,8 @@ from core.simulator.engine.creation.beginning import Beginning
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.engine.history.clusterfile.reading import unpacked
-from core.teaching.labs.runner.script import read_script
-from core.teaching.labs.runner.virtual_cluster import START, VirtualCluster
+from core.teaching.scripts.script import read_script
+from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from tests.support.upgrade.leniencies import CASES
 
 pytestmark = pytest.mark.django_db

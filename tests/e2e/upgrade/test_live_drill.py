@@ -10,11 +10,11 @@ from django.test import Client
 
 from core.models import Enrollment, LiveDrill
 from core.teaching.classroom.live import lifecycle
-from core.teaching.labs.drills.session import DrillSession
-from core.teaching.labs.drills.verdict import Check
-from core.teaching.labs.runner import checks
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster, state_of
-from core.teaching.labs.runs.result import lab_of
+from core.teaching.drills.session import DrillSession
+from core.teaching.drills.verdict import Check
+from core.teaching.runs.result import lab_of
+from core.teaching.scripts import checks
+from core.teaching.scripts.virtual_cluster import VirtualCluster, state_of
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 

@@ -3,9 +3,9 @@
 import pytest
 
 from core.models import Assignment, Exam, LabRun
-from core.teaching.labs.runs.attempts import Attempt
-from core.teaching.labs.runs.progress import Progress, progress_of
-from core.teaching.labs.runs.submissions import read_submission
+from core.teaching.runs.attempts import Attempt
+from core.teaching.runs.progress import Progress, progress_of
+from core.teaching.runs.submissions import read_submission
 from core.web.common.access.visitor import Visitor
 from tests.support.upgrade.clusters import FIXTURES
 

@@ -15,8 +15,8 @@ from core.lib.instance.paths import ROOT
 from core.lib.releases import CURRENT_RELEASE, NUMBERS, RELEASES
 from core.management.commands import doctor
 from core.simulator.engine.history.clusterfile import layout
-from core.teaching.labs.demos.script import read_script
-from core.teaching.labs.parsing.problems import BadLab
+from core.teaching.demos.script import read_script
+from core.teaching.parsing.problems import BadLab
 from tests.support.world import World
 
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from core.models import Assignment, Exam
-from core.teaching.labs.exams import class_draws
+from core.teaching.exams import class_draws
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 

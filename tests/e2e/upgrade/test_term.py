@@ -11,16 +11,16 @@ from django.test import Client
 
 from core.models import AssignmentWork, Course, DemoRun, Enrollment, Exam, LabRun
 from core.teaching.classroom import runs, scores
-from core.teaching.labs.demos.live import LivePlayback
-from core.teaching.labs.demos.playback import Playback
-from core.teaching.labs.demos.script import read_script
-from core.teaching.labs.demos.script_registry import script_named
-from core.teaching.labs.demos.virtual import DemoCluster
-from core.teaching.labs.drills.session import DrillSession
-from core.teaching.labs.drills.verdict import Check
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster, state_of
-from core.teaching.labs.runs.earlier_runs import select_missing_leniencies
-from core.teaching.labs.runs.result import lab_of
+from core.teaching.demos.live import LivePlayback
+from core.teaching.demos.playback import Playback
+from core.teaching.demos.script import read_script
+from core.teaching.demos.script_registry import script_named
+from core.teaching.demos.virtual import DemoCluster
+from core.teaching.drills.session import DrillSession
+from core.teaching.drills.verdict import Check
+from core.teaching.runs.earlier_runs import select_missing_leniencies
+from core.teaching.runs.result import lab_of
+from core.teaching.scripts.virtual_cluster import VirtualCluster, state_of
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 
@@ -116,7 +116,7 @@ def test_the_changed_demo_offers_a_new_start():
 @each_release
 def test_with_its_released_script_the_demo_goes_back_and_plays_to_its_end(release, monkeypatch):
     released = replace(read_script(FIXTURES / f"{release}-rollout.txt"), name="rollout")
-    monkeypatch.setattr("core.teaching.labs.demos.script_registry.demo_scripts", lambda: (released,))
+    monkeypatch.setattr("core.teaching.demos.script_registry.demo_scripts", lambda: (released,))
     monkeypatch.setattr(LivePlayback, "follow", Playback.follow)  # only this thread has the stored database
     assert "second ReplicaSet" in Client().get("/clusters/rollout/showing/").text
     assert "Can this typo" in Client().post("/clusters/rollout/showing/do/back", {"act": 2}).text

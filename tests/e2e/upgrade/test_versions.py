@@ -11,8 +11,8 @@ import pytest
 from core.lib.kube.objects import clone, key_of
 from core.lib.kube.requests import Request
 from core.simulator.engine.history.clusterfile import read
-from core.teaching.labs.drills.changes.snapshot import FORMAT, decode_versions, encode_versions, format_of, snapshot_of
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.teaching.drills.changes.snapshot import FORMAT, decode_versions, encode_versions, format_of, snapshot_of
+from core.teaching.scripts.virtual_cluster import VirtualCluster
 from tests.support.kinds import STORED
 from tests.support.upgrade.clusters import FIXTURES
 
@@ -20,9 +20,9 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 FOLDER = FIXTURES / "versions"
 ADVICE = """Open runs and regraded submissions would count these differences as the learner's changes.
-For a new default of the API server, add the value to DEFAULTS in core/teaching/labs/drills/changes/fields.py.
+For a new default of the API server, add the value to DEFAULTS in core/teaching/drills/changes/fields.py.
 For anything else, such as a new digest, field, bootstrap object or rule of a built-in role:
-1. Increase FORMAT in core/teaching/labs/drills/changes/snapshot.py.
+1. Increase FORMAT in core/teaching/drills/changes/snapshot.py.
 2. Make `snapshot_of` return what it did before for the earlier formats.
 3. Run this test with --rewrite, and commit the new file."""
 

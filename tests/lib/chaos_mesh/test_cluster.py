@@ -20,7 +20,7 @@ from core.models import ChaosExperiment, Cluster, Fault, LabRun
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.faults import NothingToDo, act
-from core.teaching.labs.game_days.guard_rails import has_chaos_objects
+from core.teaching.game_days.guard_rails import has_chaos_objects
 from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.support.lib.chaos_mesh.objects import delay, experiment, network, pods_of, schedule, stress
 from tests.support.web.dashboard.views.htmx import said

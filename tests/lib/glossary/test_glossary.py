@@ -12,9 +12,9 @@ from core.lib.glossary import all_terms, find_term
 from core.lib.glossary.terms import SOURCE
 from core.lib.language import speaking
 from core.management.commands import lab as lab_command
-from core.teaching.labs.loading.loader import read_steps
-from core.teaching.labs.parsing.fields import BadLab
-from core.teaching.labs.parsing.text import html
+from core.teaching.exercise_format.loading.loader import read_steps
+from core.teaching.parsing.fields import BadLab
+from core.teaching.parsing.text import html
 from core.web.dashboard.inspect.panel_terms import PANEL_TERMS
 from core.web.dashboard.inspect.registry import PANELS
 from tests.support.world import World

@@ -10,15 +10,15 @@ from django.urls import reverse
 
 from core.lib.language import speaking
 from core.models import LabRun
+from core.teaching.authoring.uploads import BadPack, unpack
 from core.teaching.classroom import roster
-from core.teaching.labs.authoring.uploads import BadPack, unpack
-from core.teaching.labs.demos.script_registry import SHIPPED, captions_of, demo_scripts, script_named
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import builtin_folders, lab_named
-from core.teaching.labs.loading.translatable import texts_of
-from core.teaching.labs.parsing.text import html
-from core.teaching.labs.parsing.translations import FILES, read_translations, updated
-from core.teaching.labs.steps.build import Build, judged
+from core.teaching.demos.script_registry import SHIPPED, captions_of, demo_scripts, script_named
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import builtin_folders, lab_named
+from core.teaching.exercise_format.loading.translatable import texts_of
+from core.teaching.exercise_format.steps.build import Build, judged
+from core.teaching.parsing.text import html
+from core.teaching.parsing.translations import FILES, read_translations, updated
 from tests.support.hostile.packs import CARD, LESSON, packed
 from tests.support.lib.language.english import english_in, is_english
 from tests.support.lib.language.english import texts_of as read

@@ -16,13 +16,13 @@ from core.simulator.engine.creation import clusters
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.faults import act
-from core.teaching.labs.authoring.checking import check_lab
-from core.teaching.labs.demo_saving.draft import script_text
-from core.teaching.labs.demos.script import read_script
-from core.teaching.labs.drills.saving.capture import capture
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.parsing.problems import BadLab
-from core.teaching.labs.runner.virtual_cluster import START, VirtualCluster
+from core.teaching.authoring.checking import check_lab
+from core.teaching.demo_saving.draft import script_text
+from core.teaching.demos.script import read_script
+from core.teaching.drills.saving.capture import capture
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.parsing.problems import BadLab
+from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db

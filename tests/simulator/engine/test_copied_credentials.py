@@ -26,9 +26,9 @@ from core.simulator.engine.history.clusterfile import Header, read, write
 from core.simulator.engine.lifecycle.checkpoint import put, take
 from core.simulator.engine.nodes.account_files import stored_object
 from core.teaching.classroom import roster
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.pages.views import session_of
-from core.teaching.labs.runs.submissions import Origin, create_submission, read_submission
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.labs.views import session_of
+from core.teaching.runs.submissions import Origin, create_submission, read_submission
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.simulator.engine.credentials import opens, secret_token, world
 from tests.support.world import World

@@ -18,7 +18,7 @@ from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.creation import clusters, prepared
 from core.simulator.engine.creation.beginning import Beginning
 from core.simulator.engine.lifecycle.checkpoint import take
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.teaching.scripts.virtual_cluster import VirtualCluster
 from core.web.dashboard import gallery
 
 pytestmark = pytest.mark.django_db

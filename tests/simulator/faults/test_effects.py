@@ -15,7 +15,7 @@ from core.models import JournalEntry
 from core.simulator.engine.lifecycle.status import cluster_status
 from core.simulator.faults import act
 from core.simulator.faults.verbs import TABLE
-from core.teaching.labs.teacher_faults import TeacherFaults
+from core.teaching.attribution.teacher_faults import TeacherFaults
 from core.web.dashboard.feed.timeline import timeline
 from tests.support.world import World
 

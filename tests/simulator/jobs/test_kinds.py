@@ -17,10 +17,10 @@ from core.analysis.resilience.results import Options
 from core.models import Cluster
 from core.simulator.jobs import child, launcher, server
 from core.simulator.jobs.client import JobClient
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runner.jobs import using
+from core.teaching.drills import jobs
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.scripts.jobs import using
 from core.web.reports.stored_baseline import StoredBaseline
 from tests.support.linux.kernel.load.shop import fault
 from tests.support.simulator.jobs import functions

@@ -15,7 +15,7 @@ from core.simulator.jobs.client import JobClient, check_admission
 from core.simulator.jobs.protocol import JobCanceled, JobDied, JobRefused, JobStalled, Reply, Request, Requester
 from core.simulator.jobs.queue import REQUESTER_MAX, SLOTS
 from core.simulator.processes.listing import command_of
-from core.teaching.labs.runner import checks, jobs
+from core.teaching.scripts import checks, jobs
 from tests.support.machine import ROOT, eventually
 from tests.support.simulator.jobs import functions
 

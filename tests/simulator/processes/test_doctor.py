@@ -12,7 +12,7 @@ from django.core.management import CommandError
 
 from core.lib.instance import environment, instances
 from core.management.commands import doctor
-from core.teaching.labs.demos import script_registry
+from core.teaching.demos import script_registry
 from tests.support.machine import ROOT
 from tests.support.ports import free_port
 

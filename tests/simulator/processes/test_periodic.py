@@ -14,7 +14,7 @@ from core.models.drills import DOWNTIME_MIN
 from core.simulator import periodic
 from core.simulator.periodic import JOBS, WEB, WORKER, Job
 from core.simulator.processes.shared_state import CLAIM_SECONDS
-from core.teaching.labs.exams import ending
+from core.teaching.exams import ending
 from tests.support.machine import eventually
 
 OFTEN, NEVER = 0.001, 3600

@@ -16,7 +16,7 @@ from core.simulator.processes import shared_state
 from core.simulator.processes.request_totals import RequestTotals
 from core.simulator.processes.shared_state import SharedState
 from core.simulator.processes.wakeups import Wakeups
-from core.teaching.labs.runner import checks
+from core.teaching.scripts import checks
 from core.web.common.guards import attempts
 from core.web.common.guards.attempts import Tries
 from tests.support.machine import eventually

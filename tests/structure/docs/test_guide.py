@@ -7,8 +7,8 @@ import pytest
 from core.lib.kube.objects import is_deleting
 from core.lib.kube.pods import is_ready, node_of
 from core.simulator.faults import act
-from core.teaching.labs.demos.script_registry import load_script
-from core.teaching.labs.demos.virtual import VirtualDemo
+from core.teaching.demos.script_registry import load_script
+from core.teaching.demos.virtual import VirtualDemo
 from tests.support.lib.kubeadm.procedures import run
 from tests.support.machine import ROOT
 from tests.support.world import World

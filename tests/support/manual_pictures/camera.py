@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 
 from playwright.sync_api import Browser, FloatRect, Page
 
-from core.teaching.labs.parsing.text import html
+from core.teaching.parsing.text import html
 from tests.support.manual_pictures.stories import NAME, Recording
 from tests.support.web.dashboard.recorded_site import Feed, recorded_site
 from tests.support.web.dashboard.recorder import EVERY

@@ -11,12 +11,12 @@ from core.lib.kube.objects import key_of
 from core.models import Cluster
 from core.simulator.engine.history import forks
 from core.simulator.faults import act
-from core.teaching.labs.challenges.catalog import DEFAULT, challenge_named
-from core.teaching.labs.challenges.starting import create_challenge, set_roles
-from core.teaching.labs.drills.proofs import seeds_to_prove
-from core.teaching.labs.drills.session import DrillSession
-from core.teaching.labs.drills.starting import drill_named, start_drill
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.teaching.challenges.catalog import DEFAULT, challenge_named
+from core.teaching.challenges.starting import create_challenge, set_roles
+from core.teaching.drills.proofs import seeds_to_prove
+from core.teaching.drills.session import DrillSession
+from core.teaching.drills.starting import drill_named, start_drill
+from core.teaching.scripts.virtual_cluster import VirtualCluster
 from core.terminal.kubectl.manifest.resources import requests_for
 from core.web.dashboard import gallery
 from tests.support.histories.history import STEPS, history_of

@@ -1,4 +1,4 @@
-"""Scenario files: text that reads as a lesson and is checked exactly. `core/teaching/labs/runner/scenario.py` parses them.
+"""Scenario files: text that reads as a lesson and is checked exactly. `core/teaching/scripts/scenario.py` parses them.
 
 `run(path, execute)` executes every command in order and compares; with `rewrite` it writes the real output into the file
 instead, for a person to read in the diff.
@@ -7,7 +7,7 @@ instead, for a person to read in the diff.
 from collections.abc import Callable
 from pathlib import Path
 
-from core.teaching.labs.runner.scenario import Exchange, parse
+from core.teaching.scripts.scenario import Exchange, parse
 
 Execute = Callable[[list[str], str], str]
 

@@ -4,7 +4,7 @@ import time
 
 from django.utils.html import strip_tags
 
-from core.teaching.labs.demos.virtual import POLL
+from core.teaching.demos.virtual import POLL
 
 SCENE_SECONDS = 200
 

@@ -23,9 +23,9 @@ FOLDER_SECONDS = 8
 SAMPLES = (
     "tests/e2e/system/test_python_client.py::test_the_client_and_the_feed_see_the_same_rollout",
     "tests/teaching/labs/test_catalogue.py::test_script[basics-pods-recover-immutable]",
-    "tests/teaching/labs/drills/test_proofs_*.py::test_drill_is_proven[37-service-unreachable-0]",
-    "tests/teaching/labs/drills/test_proofs_*.py::test_drill_is_proven[100-publish-a-web-server-0]",
-    "tests/teaching/labs/game_days/test_proofs.py::test_game_day_is_proven_and_no_scale_command_wins_it[3-bad-rollout-0]",
+    "tests/teaching/drills/test_proofs_*.py::test_drill_is_proven[37-service-unreachable-0]",
+    "tests/teaching/drills/test_proofs_*.py::test_drill_is_proven[100-publish-a-web-server-0]",
+    "tests/teaching/game_days/test_proofs.py::test_game_day_is_proven_and_no_scale_command_wins_it[3-bad-rollout-0]",
     "tests/e2e/scenarios/test_scenarios.py::test_scenario[killed-leader]",
     "tests/e2e/readers/test_readers.py::test_every_reader_works[file-6d0b96d3-why-three-run]",
     "tests/e2e/gaps/test_outages.py::test_undone_work_is_listed_and_explained_until_the_part_is_back"

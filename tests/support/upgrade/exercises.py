@@ -51,9 +51,9 @@ def version_of(commit: str, path: Path) -> tuple[str, bytes]:
 
 def demo_problems(name: str, text: bytes) -> Iterator[str]:
     """Play a demo script in virtual time, and yield what fails."""
-    from core.teaching.labs.demos.script import read_script
-    from core.teaching.labs.demos.virtual import DemoFailed, VirtualDemo
-    from core.teaching.labs.parsing.fields import BadLab
+    from core.teaching.demos.script import read_script
+    from core.teaching.demos.virtual import DemoFailed, VirtualDemo
+    from core.teaching.parsing.fields import BadLab
 
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder, name)
@@ -67,12 +67,12 @@ def demo_problems(name: str, text: bytes) -> Iterator[str]:
 
 def problems_of(archive: bytes) -> Iterator[str]:
     """Upload a zip file with one exercise, play it, and yield what fails."""
-    from core.teaching.labs.authoring import uploads
-    from core.teaching.labs.authoring.check import check_of
-    from core.teaching.labs.drills import jobs
-    from core.teaching.labs.drills.proofs import seeds_to_prove
-    from core.teaching.labs.game_days import proofs as game_day_proofs
-    from core.teaching.labs.loading.registry import uploads_folder
+    from core.teaching.authoring import uploads
+    from core.teaching.authoring.check import check_of
+    from core.teaching.drills import jobs
+    from core.teaching.drills.proofs import seeds_to_prove
+    from core.teaching.exercise_format.loading.registry import uploads_folder
+    from core.teaching.game_days import proofs as game_day_proofs
 
     try:
         (lab,) = uploads.install(io.BytesIO(archive), f"{UPLOAD}.zip")

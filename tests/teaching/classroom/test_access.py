@@ -17,7 +17,7 @@ from django.utils import timezone
 from core.kubernetes.apiserver.http.certificates import ALWAYS
 from core.models import ApiToken, Cluster
 from core.teaching.classroom import roster
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 from core.web.common.access.sessions import SessionStore
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -9,12 +9,12 @@ from core.models import Assignment, Cluster, Component, Course, Fault, TimedFaul
 from core.simulator.engine.injection import timed_faults
 from core.teaching.classroom import roster
 from core.teaching.classroom.faults.choices import FaultChoice
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.session import DrillSession
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.pages.step_state import announced_faults
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster
-from core.teaching.labs.runs.result import lab_of
+from core.teaching.drills import jobs
+from core.teaching.drills.session import DrillSession
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.labs.step_state import announced_faults
+from core.teaching.runs.result import lab_of
+from core.teaching.scripts.virtual_cluster import VirtualCluster
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.graded_labs import begun, goals, play, with_goals
 from tests.support.teaching.labs.drills.runs import NAME, broken_cluster, learner  # noqa: F401

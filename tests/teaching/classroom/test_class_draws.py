@@ -6,10 +6,10 @@ import pytest
 
 from core.models import Assignment, Exam
 from core.teaching.classroom import assignments
-from core.teaching.labs.course.topics import subjects_of, topic_of
-from core.teaching.labs.exams import class_draws, ending, plans
-from core.teaching.labs.exams.formats import FORMATS
-from core.teaching.labs.exams.running import start_exam
+from core.teaching.exams import class_draws, ending, plans
+from core.teaching.exams.formats import FORMATS
+from core.teaching.exams.running import start_exam
+from core.teaching.topics.topics import subjects_of, topic_of
 from tests.support.teaching.classroom.assignments import Assigned, in_hours
 from tests.support.teaching.classroom.exam_tasks import choose
 from tests.support.teaching.classroom.topics import assign

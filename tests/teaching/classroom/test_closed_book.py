@@ -18,10 +18,10 @@ from core.models import Assignment, Cluster, Course, Exam
 from core.models.running_exams import is_closed_by_exam
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, courses, runs
-from core.teaching.labs.course.topics import subjects_of
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.runs.activities import assign_cluster
+from core.teaching.drills import jobs
+from core.teaching.drills.verdict import Verdict
+from core.teaching.runs.activities import assign_cluster
+from core.teaching.topics.topics import subjects_of
 from core.terminal.workstation.home import home_of_student
 from core.web.common.guards import paused_input, rate_limits
 from core.web.common.guards.closed_book import CLOSED

@@ -8,11 +8,11 @@ from django.db import transaction
 from core.models import Assignment, AssignmentWork, Enrollment, Exam, IdentityProvider, OutgoingScore
 from core.simulator.engine.clock import WallClock
 from core.teaching.campus import outbox
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.exams import ending
-from core.teaching.labs.runner import checks
-from core.teaching.labs.runs.activities import activities
+from core.teaching.drills import jobs
+from core.teaching.drills.verdict import Verdict
+from core.teaching.exams import ending
+from core.teaching.runs.activities import activities
+from core.teaching.scripts import checks
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.labs.drills.exams import four_tasks
 from tests.support.teaching.labs.drills.runs import NAME

@@ -10,7 +10,7 @@ from django.test.utils import CaptureQueriesContext
 from core.models import AssignmentWork, Component, Course, LabRun
 from core.teaching.classroom import cluster_health, progress
 from core.teaching.classroom.console_rows import render_rows
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 from tests.support.teaching.classroom.students import seat
 
 pytestmark = pytest.mark.django_db

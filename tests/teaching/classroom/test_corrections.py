@@ -8,10 +8,10 @@ import pytest
 
 from core.models import Assignment, AssignmentWork, Course, Exam, ExamTask, GradeChange
 from core.teaching.classroom import roster, runs
-from core.teaching.labs.exams import ending
-from core.teaching.labs.exams.formats import FORMATS
-from core.teaching.labs.exams.results import points_of_task
-from core.teaching.labs.exams.running import start_exam
+from core.teaching.exams import ending
+from core.teaching.exams.formats import FORMATS
+from core.teaching.exams.results import points_of_task
+from core.teaching.exams.running import start_exam
 from tests.support.teaching.classroom.corrections import (
     assert_grade,
     assigned_exam,

@@ -12,7 +12,7 @@ from django.test import Client
 from core.models import Assignment, AssignmentWork, Cluster, Course, Enrollment
 from core.simulator.engine.creation import clusters
 from core.teaching.classroom import dates
-from core.teaching.labs.runs.activities import assign_cluster
+from core.teaching.runs.activities import assign_cluster
 from core.web.common.access.student_sessions import record_seen
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]

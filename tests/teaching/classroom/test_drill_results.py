@@ -8,10 +8,10 @@ import pytest
 from core.models import Cluster, LabRun
 from core.simulator.engine.creation import clusters
 from core.teaching.classroom import answers
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.runner import checks
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.teaching.drills import jobs
+from core.teaching.drills.verdict import Verdict
+from core.teaching.scripts import checks
+from core.teaching.scripts.virtual_cluster import VirtualCluster
 from tests.support.teaching.classroom.assignments import Assigned
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -13,15 +13,15 @@ from django.db.migrations.recorder import MigrationRecorder
 from core.models import Assignment, Cluster, Course, Edition, FrozenSubmission, LabRun
 from core.teaching.catalog import ARCHIVED
 from core.teaching.classroom import exam_settings, pinning
-from core.teaching.labs.drills.session import DrillSession
-from core.teaching.labs.drills.verdict import Check
-from core.teaching.labs.exams import plans
-from core.teaching.labs.loading import editions, registry
-from core.teaching.labs.loading.format import formats
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster, state_of
-from core.teaching.labs.runs.result import lab_of
-from core.teaching.labs.steps import Broken
+from core.teaching.drills.session import DrillSession
+from core.teaching.drills.verdict import Check
+from core.teaching.exams import plans
+from core.teaching.exercise_format.loading import editions, registry
+from core.teaching.exercise_format.loading.format import formats
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.exercise_format.steps import Broken
+from core.teaching.runs.result import lab_of
+from core.teaching.scripts.virtual_cluster import VirtualCluster, state_of
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder
 from tests.support.teaching.labs.custom_lab import home, write_lab
 

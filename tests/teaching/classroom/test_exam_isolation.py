@@ -5,9 +5,9 @@ import pytest
 from core.kubernetes.apiserver.access.tokens import signing_key
 from core.models import Assignment, Cluster, Enrollment, Exam, ExamTask
 from core.teaching.classroom import assignments, runs
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.exams import ending
+from core.teaching.drills import jobs
+from core.teaching.drills.verdict import Verdict
+from core.teaching.exams import ending
 from core.terminal.workstation.task_files import learner_files
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.exam_tasks import TASK, choose, upload_task, write_answer

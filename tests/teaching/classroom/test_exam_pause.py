@@ -11,8 +11,8 @@ from core.kubernetes.apiserver.http.application import KubernetesApplication
 from core.models import Cluster, Exam
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.servers import server_by_name
-from core.teaching.labs.exams import ending
-from core.teaching.labs.runner import checks
+from core.teaching.exams import ending
+from core.teaching.scripts import checks
 from core.web.dashboard.socket_guard import guarded
 from tests.support.kubernetes.apiserver.http.client import Client as KubernetesClient
 from tests.support.teaching.classroom.assignments import Assigned

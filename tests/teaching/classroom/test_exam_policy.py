@@ -7,10 +7,10 @@ from core.models.exam_pause import is_in_locked_exam
 from core.simulator.engine.creation import clusters
 from core.simulator.jobs.protocol import JobDied
 from core.teaching.classroom import assignments
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.exams import early_checks, ending, timing
-from core.teaching.labs.exams.running import open_task
+from core.teaching.drills import jobs
+from core.teaching.drills.verdict import Verdict
+from core.teaching.exams import early_checks, ending, timing
+from core.teaching.exams.running import open_task
 from tests.support.teaching.classroom.assignments import Assigned, in_hours
 from tests.support.teaching.classroom.passing_checks import CAUSE, passing_checks
 from tests.support.teaching.labs.drills.exams import fail, four_tasks, outcomes

@@ -8,13 +8,13 @@ import pytest
 from bench.exams import POLL
 from core.models import Assignment, Exam
 from core.simulator.jobs.protocol import JobStalled
+from core.teaching.authoring import uploads
 from core.teaching.classroom import assignments
-from core.teaching.labs.authoring import uploads
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.script import read_scripts
-from core.teaching.labs.exams import early_checks, ending, plans
-from core.teaching.labs.exams.formats import FORMATS
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.drills import jobs
+from core.teaching.drills.script import read_scripts
+from core.teaching.exams import early_checks, ending, plans
+from core.teaching.exams.formats import FORMATS
+from core.teaching.exercise_format.loading.registry import lab_named
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.exam_tasks import TASK, choose, create_service, results, upload_task, write_answer
 from tests.support.teaching.classroom.staff import login, shared
@@ -107,7 +107,7 @@ def test_an_early_verdict_counts_only_for_unchanged_work_and_a_busy_server_only_
         outcomes()
     progress = f"{1 if is_changed else 2} of 3 tasks graded"
     assert progress in work.browser.get(f"{page}?progress").text
-    monkeypatch.setattr("core.teaching.labs.exams.views.TASKS_PER_SECOND", 1)
+    monkeypatch.setattr("core.teaching.exams.views.TASKS_PER_SECOND", 1)
     assert POLL.findall(work.browser.get(f"{page}?progress").text) == ["4" if is_changed else "3"]
     assert progress in work.teacher.get(f"{work.base}gradebook/").text
     write_answer("too late")

@@ -9,14 +9,14 @@ from django.test import Client
 from core.models import Cluster, Component, LabRun
 from core.simulator.faults import act
 from core.teaching.classroom import answers, roster
-from core.teaching.labs.answer_types import BadAnswer
-from core.teaching.labs.clauses import Must
-from core.teaching.labs.expressions import Expression
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.pages.step_state import announced_faults
-from core.teaching.labs.pages.views import column
-from core.teaching.labs.runs.report import spreadsheet
-from core.teaching.labs.steps import Diagnose
+from core.teaching.exercise_format.answer_types import BadAnswer
+from core.teaching.exercise_format.clauses import Must
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.exercise_format.steps import Diagnose
+from core.teaching.expressions.compiling import Expression
+from core.teaching.labs.step_state import announced_faults
+from core.teaching.labs.views import column
+from core.teaching.runs.report import spreadsheet
 from tests.support.teaching.classroom.graded_labs import begun, goals, graded, play, with_goals
 from tests.support.teaching.classroom.people import student_in
 

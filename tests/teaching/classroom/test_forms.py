@@ -5,7 +5,7 @@ from django.test import Client
 
 from core.models import AssignmentWork, Course
 from core.teaching.classroom import roster
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
 

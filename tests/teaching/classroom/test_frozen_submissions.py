@@ -35,14 +35,14 @@ from core.simulator.engine.creation import clusters
 from core.simulator.engine.history import clusterfile, forks
 from core.teaching.classroom import courses, grade_changes, personal_data, retention, runs, scores
 from core.teaching.classroom.submissions import closing, contents
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.exams import ending
-from core.teaching.labs.loading.registry import editions_folder
-from core.teaching.labs.runner import checks
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster
-from core.teaching.labs.runs.result import lab_of
-from core.teaching.labs.runs.written_answers import written_answers
+from core.teaching.drills import jobs
+from core.teaching.drills.verdict import Verdict
+from core.teaching.exams import ending
+from core.teaching.exercise_format.loading.registry import editions_folder
+from core.teaching.runs.result import lab_of
+from core.teaching.runs.written_answers import written_answers
+from core.teaching.scripts import checks
+from core.teaching.scripts.virtual_cluster import VirtualCluster
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder, in_hours
 from tests.support.teaching.classroom.staff import staffed
 from tests.support.teaching.classroom.submissions import (

@@ -7,11 +7,11 @@ import pytest
 from django.urls import reverse
 
 from core.models import AssignmentWork, ExamTask, LabRun
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.goal_points import CheckedGoals
-from core.teaching.labs.drills.verdict import NOT_READY, RAILS, Verdict
-from core.teaching.labs.exams.results import points_of_task
-from core.teaching.labs.runner import checks
+from core.teaching.drills import jobs
+from core.teaching.drills.goal_points import CheckedGoals
+from core.teaching.drills.verdict import NOT_READY, RAILS, Verdict
+from core.teaching.exams.results import points_of_task
+from core.teaching.scripts import checks
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.corrections import assigned_exam, end
 from tests.support.teaching.classroom.exam_tasks import choose

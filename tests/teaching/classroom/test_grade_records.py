@@ -7,7 +7,7 @@ import pytest
 from core.models import Cluster, Course, GradeChange
 from core.simulator.engine.creation import clusters
 from core.teaching.classroom import gradebook, pinning
-from core.teaching.labs.loading import registry
+from core.teaching.exercise_format.loading import registry
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder
 from tests.support.teaching.labs.custom_lab import home, write_lab
 

@@ -8,11 +8,11 @@ from django.core.management import CommandError, call_command
 
 from core.models import Assignment, Cluster, Course, Enrollment
 from core.simulator.engine.lifecycle import checkpoint
+from core.teaching.authoring.unzipping import lab_files
 from core.teaching.classroom import assignments, runs
-from core.teaching.labs.authoring.unzipping import lab_files
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.parsing.problems import BadLab
-from core.teaching.labs.runs.activities import activities
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.parsing.problems import BadLab
+from core.teaching.runs.activities import activities
 from tests.support.analysis.why.asked import asked
 from tests.support.teaching.classroom.images import run_images
 from tests.support.teaching.labs.custom_lab import write_lab

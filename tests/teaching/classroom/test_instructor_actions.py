@@ -20,12 +20,12 @@ from core.models import Cluster, ClusterObject, DrillEvent, Fault, JournalEntry,
 from core.simulator.engine.injection import chaos, node_drain
 from core.simulator.engine.lifecycle.servers import server_of
 from core.teaching.classroom import roster
-from core.teaching.labs import teacher_undo
-from core.teaching.labs.clauses import Never
-from core.teaching.labs.expressions import Expression
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.pages.step_state import ANNOUNCED_MAX, announced_faults
-from core.teaching.labs.runner.virtual_cluster import state_of
+from core.teaching.exercise_format.clauses import Never
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.expressions.compiling import Expression
+from core.teaching.labs.step_state import ANNOUNCED_MAX, announced_faults
+from core.teaching.runs import teacher_undo
+from core.teaching.scripts.virtual_cluster import state_of
 from core.terminal.kubectl.client import Client, user_of
 from tests.support.teaching.classroom.graded_labs import begun, goals, graded, play, with_goals
 from tests.support.teaching.classroom.people import student_in

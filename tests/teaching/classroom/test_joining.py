@@ -16,7 +16,7 @@ from core.simulator.engine.creation import clusters
 from core.simulator.engine.history import forks
 from core.simulator.engine.lifecycle import checkpoint
 from core.teaching.classroom import recovery_words, roster
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 from core.web.common import body_limits
 from core.web.common.guards import rate_limits
 from core.web.dashboard.socket_guard import admitted

@@ -8,9 +8,9 @@ from core.models import AssignmentWork, FrozenSubmission, LabRun, SavedCheckpoin
 from core.simulator.jobs.protocol import JobDied, JobStalled
 from core.teaching.classroom import dates
 from core.teaching.classroom.submissions import closing, contents
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.results import result_of
-from core.teaching.labs.runner import checks
+from core.teaching.drills import jobs
+from core.teaching.drills.results import result_of
+from core.teaching.scripts import checks
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.submissions import hand_in, one_task, work_on
 from tests.support.teaching.labs.drills.tasks import ANSWER, NAME

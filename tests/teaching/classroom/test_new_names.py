@@ -7,7 +7,7 @@ from core.models import Assignment, Course, Enrollment, Exam, IdentityProvider, 
 from core.teaching.campus import identities
 from core.teaching.classroom import assignments, new_names, roster, roster_import
 from core.teaching.classroom.roster_file import Entry
-from core.teaching.labs.exams import activity
+from core.teaching.exams import activity
 from tests.support.teaching.classroom.assignments import Assigned
 
 pytestmark = pytest.mark.django_db(transaction=True)

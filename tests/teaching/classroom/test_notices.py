@@ -15,7 +15,7 @@ from core.teaching.classroom import assignments, courses
 from core.teaching.classroom.notices import watcher
 from core.teaching.classroom.notices.versions import PageKey, read_versions
 from core.teaching.classroom.room import own_polls
-from core.teaching.labs.exams import timing
+from core.teaching.exams import timing
 from core.web.common import trouble
 from core.web.dashboard import socket_guard
 from core.web.dashboard.routing import websocket_application

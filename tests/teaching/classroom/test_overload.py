@@ -16,9 +16,9 @@ from core.simulator.processes import load_monitor, sizing
 from core.teaching.classroom import courses, roster, student_views, waiting
 from core.teaching.classroom.grades import Work, grade_of
 from core.teaching.classroom.submissions import closing
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runs.activities import LabActivity
-from core.teaching.labs.runs.policy import policy_of
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.runs.activities import LabActivity
+from core.teaching.runs.policy import policy_of
 from core.web.common.guards.attempts import Tries
 from tests.support.wall_clock import stop_wall_clock
 

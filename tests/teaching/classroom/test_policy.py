@@ -13,9 +13,9 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.faults import act
 from core.teaching.classroom import courses, pinning, roster, scores
-from core.teaching.labs.loading import editions
-from core.teaching.labs.loading.registry import editions_folder
-from core.teaching.labs.pages.views import session_of
+from core.teaching.exercise_format.loading import editions
+from core.teaching.exercise_format.loading.registry import editions_folder
+from core.teaching.labs.views import session_of
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder, in_hours
 from tests.support.teaching.labs.custom_lab import home, write_lab
 

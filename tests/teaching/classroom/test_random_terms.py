@@ -26,16 +26,16 @@ from core.models import Assignment, AssignmentWork, Cluster, Course, Enrollment,
 from core.teaching.campus import outbox
 from core.teaching.classroom import assignments, dates, gradebook, pinning, runs, step_checks
 from core.teaching.classroom.submissions import closing
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.proofs import START
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.exams import ending
-from core.teaching.labs.game_days import starting
-from core.teaching.labs.game_days.budget import Result
-from core.teaching.labs.game_days.session import GameDaySession
-from core.teaching.labs.loading import registry
-from core.teaching.labs.runner import checks
-from core.teaching.labs.runs.activities import assign_cluster
+from core.teaching.drills import jobs
+from core.teaching.drills.proofs import START
+from core.teaching.drills.verdict import Verdict
+from core.teaching.exams import ending
+from core.teaching.exercise_format.loading import registry
+from core.teaching.game_days import starting
+from core.teaching.game_days.budget import Result
+from core.teaching.game_days.session import GameDaySession
+from core.teaching.runs.activities import assign_cluster
+from core.teaching.scripts import checks
 from tests.support.teaching.campus.course_total import PlatformGradebook
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder
 from tests.support.teaching.classroom.exam_tasks import choose, results

@@ -8,11 +8,11 @@ from core.models import AssignmentWork, FrozenSubmission, GradeChange
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.classroom import runs
 from core.teaching.classroom.submissions import closing
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.exams import ending
-from core.teaching.labs.loading import registry
-from core.teaching.labs.runner import checks
+from core.teaching.drills import jobs
+from core.teaching.drills.verdict import Verdict
+from core.teaching.exams import ending
+from core.teaching.exercise_format.loading import registry
+from core.teaching.scripts import checks
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder, in_hours
 from tests.support.teaching.classroom.submissions import Killed, check, failing, hand_in, one_task, review, work_on
 from tests.support.teaching.labs.custom_lab import home, write_lab

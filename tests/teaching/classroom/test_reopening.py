@@ -9,8 +9,8 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.faults import act
 from core.teaching.classroom import courses, retention
-from core.teaching.labs.exams import ending
-from core.teaching.labs.loading.registry import DRILLS
+from core.teaching.exams import ending
+from core.teaching.exercise_format.loading.registry import DRILLS
 from tests.support.teaching.classroom.assignments import in_hours
 from tests.support.teaching.classroom.corrections import (
     assert_grade,

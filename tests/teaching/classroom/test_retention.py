@@ -6,7 +6,7 @@ import pytest
 
 from core.models import AssignmentWork, Cluster, Course, Enrollment, FrozenSubmission
 from core.teaching.classroom import retention, roster, scores
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 

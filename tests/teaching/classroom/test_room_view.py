@@ -11,9 +11,9 @@ from core.teaching.classroom import courses, roster
 from core.teaching.classroom.answers import Reveal
 from core.teaching.classroom.room import views
 from core.teaching.classroom.room.lab_polls import lab_chart
-from core.teaching.labs.answer_types import Click, Number
-from core.teaching.labs.loading.registry import drill_catalog, lab_named
-from core.teaching.labs.runs.activities import activities
+from core.teaching.exercise_format.answer_types import Click, Number
+from core.teaching.exercise_format.loading.registry import drill_catalog, lab_named
+from core.teaching.runs.activities import activities
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -6,8 +6,8 @@ import zipfile
 import openpyxl
 import pytest
 
+from core.teaching.authoring.uploads import zipped
 from core.teaching.classroom.roster_file import parse_roster
-from core.teaching.labs.authoring.uploads import zipped
 
 SHEET = "xl/worksheets/sheet1.xml"
 

@@ -12,9 +12,9 @@ from django.urls import resolve, reverse
 from core.models import Assignment, AssignmentWork, Cluster, Course, DrillEvent, Enrollment, EtcdMember, Exam, LabRun
 from core.simulator.engine.history import forks
 from core.teaching.classroom import courses
-from core.teaching.labs.exams import plans
-from core.teaching.labs.exams.activity import ExamActivity
-from core.teaching.labs.loading.registry import DRILLS, lab_names
+from core.teaching.exams import plans
+from core.teaching.exams.activity import ExamActivity
+from core.teaching.exercise_format.loading.registry import DRILLS, lab_names
 from core.web.common.access.visitor import Visitor
 from core.web.common.guards.middleware import is_allowed
 from core.web.dashboard.api import paths as api

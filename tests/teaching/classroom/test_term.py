@@ -14,8 +14,8 @@ from playwright.sync_api import Browser, Page, expect
 from bench.restarting import kill_all
 from bench.student import MERGE
 from core.teaching.classroom import dates
-from core.teaching.labs.drills.steps import Cause
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.drills.steps import Cause
+from core.teaching.exercise_format.loading.registry import lab_named
 from tests.support.chromium import chromium
 from tests.support.machine import Machine
 from tests.support.teaching.classroom.buttons import press

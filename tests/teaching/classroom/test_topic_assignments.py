@@ -4,8 +4,8 @@ import pytest
 
 from core.models import Assignment, Course, Exam, GradeChange, LabRun
 from core.teaching.classroom import assignments, dates, waiting
-from core.teaching.labs.course.topics import topic_named, topics
-from core.teaching.labs.runs.progress import Progress
+from core.teaching.runs.progress import Progress
+from core.teaching.topics.topics import topic_named, topics
 from tests.support.teaching.classroom.assignments import Assigned, in_hours
 from tests.support.teaching.classroom.topics import assign
 

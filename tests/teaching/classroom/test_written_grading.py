@@ -5,8 +5,8 @@ import pytest
 from core.models import AssignmentWork, Cluster, FrozenSubmission
 from core.simulator.engine.creation import clusters
 from core.teaching.classroom import roster
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.runs.lab_run import LabSession
 from tests.support.teaching.classroom.staff import staffed
 from tests.support.teaching.classroom.submissions import hand_in, work_on
 from tests.support.teaching.labs.custom_lab import home, write_lab

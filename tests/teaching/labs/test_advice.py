@@ -5,10 +5,10 @@ import json
 import pytest
 
 from core.lib.language import retold, speaking
-from core.teaching.labs.command_tester import page_text
-from core.teaching.labs.model.step import Finding, StepStatus
-from core.teaching.labs.pages import step_state
-from core.teaching.labs.pages.feedback import with_reasons, without_answers
+from core.teaching.exercise_format.model.step import Finding, StepStatus
+from core.teaching.goals.command_tester import page_text
+from core.teaching.labs import step_state
+from core.teaching.labs.feedback import with_reasons, without_answers
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.small_lessons import general_feedback, played, shown, task, write_steps
 from tests.support.translations import required_translations

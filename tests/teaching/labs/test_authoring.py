@@ -7,13 +7,13 @@ import unicodedata
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.teaching.labs.authoring.uploads import BadPack, install, remove
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.parsing.pictures import PICTURE_MAX, BadPicture, Picture, media_type
-from core.teaching.labs.runs.grading import grade
-from core.teaching.labs.runs.points import maximum_of
-from core.teaching.labs.runs.report import overview, spreadsheet
-from core.teaching.labs.runs.written_answers import BadAward, award, written_answers
+from core.teaching.authoring.uploads import BadPack, install, remove
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.parsing.pictures import PICTURE_MAX, BadPicture, Picture, media_type
+from core.teaching.runs.grading import grade
+from core.teaching.runs.points import maximum_of
+from core.teaching.runs.report import overview, spreadsheet
+from core.teaching.runs.written_answers import BadAward, award, written_answers
 from tests.support.hostile.packs import packed
 from tests.support.teaching.labs.custom_lab import CARD, LESSON, SVG, Learner, home, write_lab
 from tests.support.teaching.labs.submissions import changed

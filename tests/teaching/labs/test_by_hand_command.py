@@ -4,12 +4,12 @@ from pathlib import Path
 
 import pytest
 
-from core.teaching.labs.demos.script import parse_script
-from core.teaching.labs.demos.virtual import VirtualDemo
-from core.teaching.labs.runner.actions import read_action
-from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.runner.script import read_script
-from core.teaching.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
+from core.teaching.demos.script import parse_script
+from core.teaching.demos.virtual import VirtualDemo
+from core.teaching.scripts.actions import read_action
+from core.teaching.scripts.scenario import Exchange
+from core.teaching.scripts.script import read_script
+from core.teaching.scripts.virtual_cluster import ScriptFailed, VirtualCluster
 from tests.support.analysis.manual_roles import web_world
 from tests.support.teaching.labs.script_lines import demo_text
 

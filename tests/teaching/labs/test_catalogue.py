@@ -13,10 +13,10 @@ import pytest
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.notices.table import notices_of
 from core.journal.traffic import counted_between
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import builtin_folders
-from core.teaching.labs.runs.grading import grade
-from core.teaching.labs.solutions.incident_log import IncidentLog
+from core.teaching.authoring.solutions.incident_log import IncidentLog
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import builtin_folders
+from core.teaching.runs.grading import grade
 from core.web.dashboard.application.objects import BOXES
 from tests.support.scenarios import transcript
 from tests.support.teaching.labs import words

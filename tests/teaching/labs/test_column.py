@@ -5,13 +5,13 @@ from contextlib import closing
 import pytest
 from django.template.loader import render_to_string
 
-from core.teaching.labs.loading.loader import read_lab, read_steps
-from core.teaching.labs.loading.registry import CATALOGUE
-from core.teaching.labs.pages.views import column_context
-from core.teaching.labs.parsing.problems import BadLab
-from core.teaching.labs.recent_traffic import recent_traffic
-from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.solutions.player import Player, create_cluster
+from core.teaching.authoring.solutions.player import Player, create_cluster
+from core.teaching.exercise_format.loading.loader import read_lab, read_steps
+from core.teaching.exercise_format.loading.registry import CATALOGUE
+from core.teaching.expressions.recent_traffic import recent_traffic
+from core.teaching.labs.views import column_context
+from core.teaching.parsing.problems import BadLab
+from core.teaching.scripts.scenario import Exchange
 from core.web.dashboard.inspect.waterfall import example_links
 from core.web.dashboard.outlook import report_of
 from tests.support.analysis.why.asked import asked

@@ -9,15 +9,15 @@ from core.linux.kernel.inodes import FILE, Inode
 from core.models import AssignmentWork, SavedCheckpoint
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobDied, JobStalled
+from core.teaching.authoring.solutions.proofs import prove
 from core.teaching.classroom import dates
 from core.teaching.classroom.submissions.closing import freeze_due
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.translatable import texts_of
-from core.teaching.labs.parsing.problems import BadLab
-from core.teaching.labs.runner import checks
-from core.teaching.labs.runs.activities import LabActivity
-from core.teaching.labs.runs.grading import grade
-from core.teaching.labs.solutions.proofs import prove
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.translatable import texts_of
+from core.teaching.parsing.problems import BadLab
+from core.teaching.runs.activities import LabActivity
+from core.teaching.runs.grading import grade
+from core.teaching.scripts import checks
 from core.terminal.workstation.home import HomeDirectory, home_of_user
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.staff import upload
@@ -98,7 +98,7 @@ def queue(monkeypatch):
     monkeypatch.setattr(checks, "submit", lambda _, check, **options: waiting.append(check))
     monkeypatch.setattr(checks, "position", lambda _: 0 if waiting else None)
     monkeypatch.setattr(JobClient, "results", results)
-    monkeypatch.setattr("core.teaching.labs.runner.jobs.prepare", lambda: None)
+    monkeypatch.setattr("core.teaching.scripts.jobs.prepare", lambda: None)
     return waiting
 
 
@@ -180,7 +180,7 @@ def test_the_learner_sees_the_output_of_a_job_and_a_viewer_does_not(client, home
     learner.do("check")
     checks.wait(learner.run.pk)
     assert "got this output: &lt;b&gt;coffee" in learner.column()
-    with patch("core.teaching.labs.pages.views._is_read_only", return_value=True):
+    with patch("core.teaching.labs.views._is_read_only", return_value=True):
         viewed = learner.column()
     assert "You have ordered." in viewed
     assert "coffee" not in viewed

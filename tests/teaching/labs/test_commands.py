@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import builtin_folders
-from core.teaching.labs.model.step import Step
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import builtin_folders
+from core.teaching.exercise_format.model.step import Step
 from core.terminal.kubectl.cli.grammar import parse_command
 from core.terminal.kubectl.cli.line import read
 from core.terminal.kubectl.cli.main import LOCAL

@@ -10,15 +10,15 @@ from django.test import Client
 
 from core.models import ArchivedRun, Cluster, DemoRun, LabRun
 from core.simulator.engine.creation import clusters
-from core.teaching.labs.course.topics import topics
-from core.teaching.labs.demos.script_registry import script_named
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runner import checks
-from core.teaching.labs.runner import jobs as runner_jobs
-from core.teaching.labs.runs.attempts import Attempt
-from core.teaching.labs.runs.progress import Progress, progress_of
+from core.teaching.demos.script_registry import script_named
+from core.teaching.drills import jobs
+from core.teaching.drills.verdict import Verdict
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.runs.attempts import Attempt
+from core.teaching.runs.progress import Progress, progress_of
+from core.teaching.scripts import checks
+from core.teaching.scripts import jobs as runner_jobs
+from core.teaching.topics.topics import topics
 from core.web.common.access.visitor import Visitor
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.topics import assign

@@ -3,8 +3,8 @@
 import pytest
 
 from core.lib.language import ENGLISH, LANGUAGES
-from core.teaching.labs.course.topics import LabStep, topics
-from core.teaching.labs.drills.curricula import COMPETENCIES
+from core.teaching.drills.curricula import COMPETENCIES
+from core.teaching.topics.topics import LabStep, topics
 from tests.support.teaching.labs.coverage import contains, is_only_read, is_practice, missing_terms
 from tools.docs.concept_steps import concept_steps
 

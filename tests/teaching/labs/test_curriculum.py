@@ -6,12 +6,12 @@ from dataclasses import replace
 import pytest
 from django.utils import translation
 
-from core.teaching.labs.course.topics import INTRODUCTION
-from core.teaching.labs.loading.curriculum import APPENDED, INTERNALS, ORDER, PARTS, lab_parts
-from core.teaching.labs.loading.registry import lab_catalog, lab_named
-from core.teaching.labs.loading.translatable import texts_of
-from core.teaching.labs.pages.lab_references import lesson_text
-from core.teaching.labs.parsing.text import html
+from core.teaching.exercise_format.loading.curriculum import APPENDED, INTERNALS, ORDER, PARTS, lab_parts
+from core.teaching.exercise_format.loading.registry import lab_catalog, lab_named
+from core.teaching.exercise_format.loading.translatable import texts_of
+from core.teaching.labs.lab_references import lesson_text
+from core.teaching.parsing.text import html
+from core.teaching.topics.topics import INTRODUCTION
 from tests.support.teaching.labs.catalog import REFERENCE
 from tests.support.teaching.labs.custom_lab import LESSON, write_lab
 

@@ -9,9 +9,9 @@ from django.test import Client
 from core.models import Cluster, Component, LabRun
 from core.simulator.engine.clock import WallClock
 from core.simulator.faults import act
-from core.teaching.labs.loading.curriculum import ORDER
-from core.teaching.labs.loading.registry import lab_catalog, lab_named
-from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.exercise_format.loading.curriculum import ORDER
+from core.teaching.exercise_format.loading.registry import lab_catalog, lab_named
+from core.teaching.runs.lab_run import LabSession
 from tests.support.teaching.labs.column import column
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

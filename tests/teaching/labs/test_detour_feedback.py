@@ -5,13 +5,13 @@ from unittest.mock import patch
 
 import pytest
 
-from core.teaching.labs.advice.meanings import meaning_of_change
-from core.teaching.labs.advice.near_misses import is_stated
-from core.teaching.labs.advice.routes import ingress_rules
-from core.teaching.labs.advice.schedules import meaning_of
-from core.teaching.labs.last_command import last_command
-from core.teaching.labs.pages import step_state
-from core.teaching.labs.pages.feedback import without_answers
+from core.teaching.expressions.last_command import last_command
+from core.teaching.goals.advice.meanings import meaning_of_change
+from core.teaching.goals.advice.near_misses import is_stated
+from core.teaching.goals.advice.routes import ingress_rules
+from core.teaching.goals.advice.schedules import meaning_of
+from core.teaching.labs import step_state
+from core.teaching.labs.feedback import without_answers
 from tests.support.teaching.labs.detour_feedback import read_detours, report
 from tests.support.teaching.labs.small_lessons import general_feedback, played, shown, task, write_steps
 
@@ -103,8 +103,8 @@ def test_failing_explanation_leaves_the_other_goals_their_reasons(tmp_path):
     with played(write_steps(tmp_path, task(*goals))) as player:
         shown(player, *BAD_IMAGE, "kubectl create configmap web -n kube-system")
         with (
-            patch("core.teaching.labs.advice.advisor.reported_status", side_effect=KeyError),
-            patch("core.teaching.labs.advice.advisor.unreadable.report") as report_error,
+            patch("core.teaching.goals.advice.advisor.reported_status", side_effect=KeyError),
+            patch("core.teaching.goals.advice.advisor.unreadable.report") as report_error,
         ):
             assert "is in the namespace kube-system" in shown(player)
     assert report_error.call_count == 1

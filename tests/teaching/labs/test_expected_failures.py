@@ -6,12 +6,12 @@ from contextlib import closing, contextmanager
 
 import pytest
 
-from core.teaching.labs.loading.loader import read_lab, read_steps
-from core.teaching.labs.loading.registry import DRILLS, GAME_DAYS
-from core.teaching.labs.parsing.problems import BadLab
-from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.solutions import proofs
-from core.teaching.labs.solutions.player import Player, create_cluster
+from core.teaching.authoring.solutions import proofs
+from core.teaching.authoring.solutions.player import Player, create_cluster
+from core.teaching.exercise_format.loading.loader import read_lab, read_steps
+from core.teaching.exercise_format.loading.registry import DRILLS, GAME_DAYS
+from core.teaching.parsing.problems import BadLab
+from core.teaching.scripts.scenario import Exchange
 from core.web.dashboard.outlook import report_of
 from tests.support.teaching.labs.words import PlayedWorld
 from tests.support.traffic.clusters import view_of

@@ -5,8 +5,8 @@ import re
 import pytest
 from django.utils.html import strip_tags
 
-from core.teaching.labs.pages.sequence import with_explanation
-from core.teaching.labs.parsing.text import html
+from core.teaching.labs.sequence import with_explanation
+from core.teaching.parsing.text import html
 from core.web.dashboard.templatetags.formatting import last_sentence
 
 LONG = "This sentence goes on" + " and on" * 40 + "."

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from core.lib.apimachinery import cel
-from core.teaching.labs import expressions
-from core.teaching.labs.cel_context import CelContext, mark
-from core.teaching.labs.expressions import BadExpression, Expression, NotYet
+from core.teaching.expressions import compiling as expressions
+from core.teaching.expressions.cel_context import CelContext, mark
+from core.teaching.expressions.compiling import BadExpression, Expression, NotYet
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 

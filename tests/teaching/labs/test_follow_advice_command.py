@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.teaching.labs.runner import follow_advice
-from core.teaching.labs.runner.actions import read_action
-from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.runner.script import read_script, written_for
-from core.teaching.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
+from core.teaching.scripts import follow_advice
+from core.teaching.scripts.actions import read_action
+from core.teaching.scripts.scenario import Exchange
+from core.teaching.scripts.script import read_script, written_for
+from core.teaching.scripts.virtual_cluster import ScriptFailed, VirtualCluster
 from tests.support.analysis.manual_roles import web_world
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -4,7 +4,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import QueryDict
 
-from core.teaching.labs.pages.forms import SceneActionForm, StepActionForm, UploadForm
+from core.teaching.labs.forms import SceneActionForm, StepActionForm, UploadForm
 
 
 @pytest.mark.parametrize(("sent", "applies"), [("", True), ("step=2", True), ("step=1", False), ("step=", False)])

@@ -12,11 +12,11 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, ViewportSize, expect
 
 from core.lib.kube.objects import is_true
-from core.teaching.labs.drills.steps import DRILL_STEPS
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import builtin_folders
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.steps import KINDS
+from core.teaching.drills.steps import DRILL_STEPS
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import builtin_folders
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.exercise_format.steps import KINDS
 from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.soak import IS_SOAK
 from tests.support.teaching.labs.column import go_on

@@ -4,9 +4,9 @@ import json
 
 import pytest
 
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.parsing.problems import BadLab
-from core.teaching.labs.solutions.reasons import reasons
+from core.teaching.authoring.solutions.reasons import reasons
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.parsing.problems import BadLab
 from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
 
 pytestmark = pytest.mark.django_db(transaction=True)

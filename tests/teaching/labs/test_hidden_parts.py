@@ -8,9 +8,9 @@ from django.test import Client
 
 from core.analysis.readmodel.secrecy import CAUSES
 from core.models import Cluster, Component, LabRun, State
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.model.hidden_parts import covered, parts_of
-from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.exercise_format.model.hidden_parts import covered, parts_of
+from core.teaching.runs.lab_run import LabSession
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 

@@ -10,14 +10,14 @@ from core.lib.kube.podsummary import summary
 from core.linux.kernel.calls import System
 from core.models import LabRun
 from core.simulator.jobs.protocol import JobFailed
-from core.teaching.labs.drills import warm_up
-from core.teaching.labs.drills.verdict import judge
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.model.step import StepStatus
-from core.teaching.labs.runs.goal_checks import command_goals, evaluate
-from core.teaching.labs.runs.lab_run import NO_VERDICT, LabSession
-from core.teaching.labs.steps import Predict, Write
+from core.teaching.drills import warm_up
+from core.teaching.drills.verdict import judge
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.exercise_format.model.step import StepStatus
+from core.teaching.exercise_format.steps import Predict, Write
+from core.teaching.runs.goal_checks import command_goals, evaluate
+from core.teaching.runs.lab_run import NO_VERDICT, LabSession
 from tests.support.builders import make_pod
 from tests.support.planted_faults import plant
 from tests.support.teaching.labs.custom_lab import home, write_lab

@@ -3,12 +3,12 @@
 import pytest
 
 from core.models import ArchivedRun, Assignment, LabRun
-from core.teaching.labs.course.topics import INTRODUCTION, topic_named, topics
-from core.teaching.labs.loading.curriculum import ORDER
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runs.attempts import Attempt
-from core.teaching.labs.runs.progress import Progress
-from core.teaching.labs.runs.result import Status
+from core.teaching.exercise_format.loading.curriculum import ORDER
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.runs.attempts import Attempt
+from core.teaching.runs.progress import Progress
+from core.teaching.runs.result import Status
+from core.teaching.topics.topics import INTRODUCTION, topic_named, topics
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.topics import assign
 

@@ -10,12 +10,12 @@ from django.urls import reverse
 
 from core.analysis.by_hand import preview
 from core.analysis.by_hand.patterns import matching_action
-from core.teaching.labs.course.topics import INTRODUCTION
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.pages.views import column
-from core.teaching.labs.parsing.commands import commands_in
-from core.teaching.labs.runs.lab_run import LabSession
-from core.teaching.labs.solutions.proofs import read_solution
+from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.labs.views import column
+from core.teaching.parsing.commands import commands_in
+from core.teaching.runs.lab_run import LabSession
+from core.teaching.topics.topics import INTRODUCTION
 from core.web.dashboard.outlook import report_of
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.preparing import prepare_now

@@ -5,9 +5,9 @@ from random import Random
 
 import pytest
 
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.runs import prepared_state
-from core.teaching.labs.solutions.proofs import read_solution
+from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.runs import prepared_state
 from tests.support.soak import cases
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.detours import DETOURS, DetourRun

@@ -10,11 +10,11 @@ from django.urls import reverse
 from core.lib.kube.resources import TABLE
 from core.models import Exam, ExamTask, Upload
 from core.simulator.engine.clock import WallClock
-from core.teaching.labs.course.search import Query, exercise_terms
-from core.teaching.labs.course.topics import INTRODUCTION, topics
-from core.teaching.labs.loading import registry
-from core.teaching.labs.loading.loader import lab_name
-from core.teaching.labs.loading.registry import CATALOGUE, DRILLS, uploads_folder
+from core.teaching.exercise_format.loading import registry
+from core.teaching.exercise_format.loading.loader import lab_name
+from core.teaching.exercise_format.loading.registry import CATALOGUE, DRILLS, uploads_folder
+from core.teaching.topics.search import Query, exercise_terms
+from core.teaching.topics.topics import INTRODUCTION, topics
 from tests.support.markup import compact
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -6,9 +6,9 @@ from html import unescape
 import pytest
 
 from core.models import LabRun
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.pages.learned_commands import commands_by_step
-from core.teaching.labs.parsing.commands import commands_in
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.labs.learned_commands import commands_by_step
+from core.teaching.parsing.commands import commands_in
 from tests.support.teaching.labs.custom_lab import Learner, home, write_lab
 from tests.support.teaching.labs.drills.runs import learner
 

@@ -6,10 +6,10 @@ from functools import cache
 import pytest
 
 from core.lib.releases import COMMITS
-from core.teaching.labs.loading.curriculum import APPENDED
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import builtin_folders, lab_named
-from core.teaching.labs.steps import ActStep, Diagnose
+from core.teaching.exercise_format.loading.curriculum import APPENDED
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import builtin_folders, lab_named
+from core.teaching.exercise_format.steps import ActStep, Diagnose
 
 WITHOUT_PREPARATION = {"admin-helm", "blind-drill"}
 LATER_LABS = {"admin-node-autoscaling", *APPENDED}  # than release 0.4.0

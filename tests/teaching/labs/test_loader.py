@@ -7,12 +7,12 @@ import pytest
 from django.core.management import call_command
 from django.core.management.base import CommandError
 
-from core.teaching.labs.answer_types import BadAnswer, Choice, Click, Number, Order
-from core.teaching.labs.expressions import BadExpression, Expression, NotYet
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.parsing.fields import BadLab
-from core.teaching.labs.parsing.text import html
-from core.teaching.labs.steps import KINDS
+from core.teaching.exercise_format.answer_types import BadAnswer, Choice, Click, Number, Order
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.steps import KINDS
+from core.teaching.expressions.compiling import BadExpression, Expression, NotYet
+from core.teaching.parsing.fields import BadLab
+from core.teaching.parsing.text import html
 from tests.support.machine import ROOT
 from tests.support.teaching.labs.minimal_lab import CARD, STEP
 

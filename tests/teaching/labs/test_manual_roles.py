@@ -9,13 +9,13 @@ import pytest
 from core.journal.actors import TEACHER
 from core.models import Cluster
 from core.simulator.faults import act
-from core.teaching.labs.game_days.proofs import read_claims
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import DRILLS, GAME_DAYS
-from core.teaching.labs.pages.views import column_context
-from core.teaching.labs.parsing.problems import BadLab
-from core.teaching.labs.runs.grading import grade
-from core.teaching.labs.runs.submissions import create_submission
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import DRILLS, GAME_DAYS
+from core.teaching.game_days.proofs import read_claims
+from core.teaching.labs.views import column_context
+from core.teaching.parsing.problems import BadLab
+from core.teaching.runs.grading import grade
+from core.teaching.runs.submissions import create_submission
 from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
 
 pytestmark = pytest.mark.django_db(transaction=True)

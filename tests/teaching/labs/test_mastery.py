@@ -9,13 +9,13 @@ from django.urls import reverse
 from core.models import ArchivedRun, Cluster, Enrollment, LabRun
 from core.simulator.engine.creation import clusters
 from core.teaching.classroom import roster
-from core.teaching.labs.course.topics import topics
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.loading.registry import lab_named, lab_names
-from core.teaching.labs.model.lab import find_step
-from core.teaching.labs.runner import checks
-from core.teaching.labs.runs.progress import progress_of
+from core.teaching.drills import jobs
+from core.teaching.drills.verdict import Verdict
+from core.teaching.exercise_format.loading.registry import lab_named, lab_names
+from core.teaching.exercise_format.model.lab import find_step
+from core.teaching.runs.progress import progress_of
+from core.teaching.scripts import checks
+from core.teaching.topics.topics import topics
 from core.web.common.access.visitor import Visitor
 from tests.support.teaching.classroom.assignments import QUESTION, Assigned, in_hours
 from tests.support.teaching.labs.custom_lab import home, write_lab

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.teaching.labs.expression_mismatch import explain
-from core.teaching.labs.expressions import Expression
-from core.teaching.labs.mismatch import output_mismatch
+from core.teaching.expressions.compiling import Expression
+from core.teaching.expressions.expression_mismatch import explain
+from core.teaching.expressions.mismatch import output_mismatch
 
 CONTAINER = {"name": "web", "image": "ngnix", "ports": [{"containerPort": 53}, {"containerPort": 80, "hostPort": 81}]}
 PODS = [

@@ -9,11 +9,11 @@ from django.utils import translation
 from playwright.sync_api import Browser, Page, expect
 
 from core.lib.language import speaking
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import builtin_folders
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.model.step import Step
-from core.teaching.labs.parsing.text import html
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import builtin_folders
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.exercise_format.model.step import Step
+from core.teaching.parsing.text import html
 from tests.support.axe import violations
 from tests.support.machine import Machine
 from tests.support.manual_pictures.teaching import post

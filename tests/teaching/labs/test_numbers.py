@@ -3,7 +3,7 @@
 import pytest
 
 from core.lib.language import speaking
-from core.teaching.labs.answer_types import BadAnswer, Number
+from core.teaching.exercise_format.answer_types import BadAnswer, Number
 
 SECONDS, PODS = Number("s"), Number("pods", one="pod")
 

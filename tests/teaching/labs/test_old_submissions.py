@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 import yaml
 
-from core.teaching.labs.loading.curriculum import INTERNALS
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runs.grading import OTHER_EDITION, grade
+from core.teaching.exercise_format.loading.curriculum import INTERNALS
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.runs.grading import OTHER_EDITION, grade
 
 FOLDER = Path(__file__).parent / "submissions" / "6d0b96d3"
 GRADES = yaml.safe_load((FOLDER / "grades.yaml").read_text())

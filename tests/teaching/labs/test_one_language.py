@@ -5,11 +5,11 @@ from textwrap import indent
 
 import pytest
 
-from core.teaching.labs.demos.script import parse_script
-from core.teaching.labs.demos.virtual import DemoFailed, VirtualDemo
-from core.teaching.labs.drills.script import read_scripts
-from core.teaching.labs.drills.worked_repair import worked_repair
-from core.teaching.labs.solutions.proofs import prove
+from core.teaching.authoring.solutions.proofs import prove
+from core.teaching.demos.script import parse_script
+from core.teaching.demos.virtual import DemoFailed, VirtualDemo
+from core.teaching.drills.script import read_scripts
+from core.teaching.drills.worked_repair import worked_repair
 from core.terminal.workstation import script_shell
 from tests.support.teaching.labs.script_lines import FAILING, PASSING, demo_text
 from tests.support.teaching.labs.solved_lab import CARD, write_lab
@@ -109,7 +109,7 @@ def test_demo_refuses_variables_that_it_cannot_keep(tmp_path):
 
 
 def test_stored_files_of_all_scenes_have_a_limit(tmp_path, monkeypatch):
-    monkeypatch.setattr("core.teaching.labs.demos.scenes.RECORDS_MAX", 20_000)
+    monkeypatch.setattr("core.teaching.demos.scenes.RECORDS_MAX", 20_000)
     scenes = "> seq 2000 > a\n# One.\n\n> touch b\n# Two.\n\n> touch c"
     assert "of files and output" in in_demo(tmp_path, scenes)
 

@@ -9,7 +9,7 @@ from core.analysis.incidents.grouping import incidents
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.models import Cluster, LabRun
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.fix_offers import CLAIM, ignored_volume
 from tests.support.analysis.why.typed_calls import typed

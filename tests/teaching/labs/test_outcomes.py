@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from core.lib.language import speaking
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.parsing.fields import BadLab
 from tests.support.teaching.labs.custom_lab import Learner, home, write_lab
 from tests.support.teaching.labs.minimal_lab import CARD, STEP
 

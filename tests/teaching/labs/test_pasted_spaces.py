@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from core.kubernetes.runtime.descriptions.parser import parse
-from core.teaching.labs.parsing.fields import read_fields
-from core.teaching.labs.parsing.problems import BadLab
+from core.teaching.parsing.fields import read_fields
+from core.teaching.parsing.problems import BadLab
 from core.terminal.kits import config
 from core.terminal.kits.config import BadFiles
 

@@ -5,7 +5,7 @@ from base64 import b64decode, b64encode
 import pytest
 
 from core.lib.confidential import ConfidentialValues
-from core.teaching.labs.placeholders import Placeholders
+from core.teaching.placeholders import Placeholders
 from tests.support.planted_faults import plant
 
 __all__ = ["plant"]

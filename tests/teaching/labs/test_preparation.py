@@ -12,18 +12,18 @@ from core.kubernetes.apiserver.access import tokens
 from core.linux.kernel.inodes import FILE, Inode
 from core.models import Assignment, AssignmentWork, Cluster, ClusterObject, HomeFile, JournalEntry, LabRun, Revision
 from core.simulator.engine.history import checkpoints
+from core.teaching.authoring.check import check_of
+from core.teaching.authoring.checking import check_lab
+from core.teaching.authoring.solutions import preparation
+from core.teaching.authoring.solutions.replay import replay
 from core.teaching.classroom.submissions.answer_regrading import judged_records
-from core.teaching.labs.answer_types import BadAnswer
-from core.teaching.labs.authoring.check import check_of
-from core.teaching.labs.authoring.checking import check_lab
-from core.teaching.labs.loading.registry import DRILLS, GAME_DAYS, lab_named
-from core.teaching.labs.runner import checks, jobs
-from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.runs import prepared_state
-from core.teaching.labs.runs.grading import grade
-from core.teaching.labs.runs.lab_run import LabSession
-from core.teaching.labs.solutions import preparation
-from core.teaching.labs.solutions.replay import replay
+from core.teaching.exercise_format.answer_types import BadAnswer
+from core.teaching.exercise_format.loading.registry import DRILLS, GAME_DAYS, lab_named
+from core.teaching.runs import prepared_state
+from core.teaching.runs.grading import grade
+from core.teaching.runs.lab_run import LabSession
+from core.teaching.scripts import checks, jobs
+from core.teaching.scripts.scenario import Exchange
 from core.terminal.workstation import supplied_files
 from core.terminal.workstation.home import OWN_DIRECTORY
 from core.terminal.workstation.task_files import learner_files, learner_home

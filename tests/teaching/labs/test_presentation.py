@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from core.teaching.labs.parsing.fields import BadLab, read_fields
-from core.teaching.labs.parsing.presentation import SUBJECT_KINDS, Presentation
+from core.teaching.parsing.fields import BadLab, read_fields
+from core.teaching.parsing.presentation import SUBJECT_KINDS, Presentation
 from core.web.dashboard.inspect.registry import PANELS
 
 

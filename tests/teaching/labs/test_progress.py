@@ -7,14 +7,14 @@ from django.contrib.auth.models import User
 from django.test import Client
 
 from core.models import LabRun
-from core.teaching.labs.course.topics import INTRODUCTION, topics
-from core.teaching.labs.loading import registry
-from core.teaching.labs.loading.registry import lab_catalog
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.pages.lab_list import lab_list
-from core.teaching.labs.runs.attempts import Attempt
-from core.teaching.labs.runs.first_try import first_try_of
-from core.teaching.labs.runs.progress import Progress
+from core.teaching.exercise_format.loading import registry
+from core.teaching.exercise_format.loading.registry import lab_catalog
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.labs.lab_list import lab_list
+from core.teaching.runs.attempts import Attempt
+from core.teaching.runs.first_try import first_try_of
+from core.teaching.runs.progress import Progress
+from core.teaching.topics.topics import INTRODUCTION, topics
 from tests.support.markup import compact
 
 

@@ -8,9 +8,9 @@ from hypothesis import strategies as st
 
 from core.journal.events import Relisted
 from core.simulator.faults import act
-from core.teaching.labs.cel_context import CelContext, mark
-from core.teaching.labs.expressions import Expression, NotYet
-from core.teaching.labs.query_filters import filters_of, passes
+from core.teaching.expressions.cel_context import CelContext, mark
+from core.teaching.expressions.compiling import Expression, NotYet
+from core.teaching.expressions.query_filters import filters_of, passes
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 

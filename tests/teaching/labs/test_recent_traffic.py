@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.teaching.labs.cel_context import CelContext, mark
-from core.teaching.labs.expressions import Expression
+from core.teaching.expressions.cel_context import CelContext, mark
+from core.teaching.expressions.compiling import Expression
 from tests.support.linux.kernel.load.shop import fault, shop
 from tests.support.traffic.clusters import view_of
 

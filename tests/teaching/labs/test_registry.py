@@ -9,9 +9,9 @@ from django.core.management.base import CommandError
 from django.test import Client
 
 from core.models import LabRun
-from core.teaching.labs.loading.registry import lab_catalog, lab_named
-from core.teaching.labs.parsing.presentation import Presentation
-from core.teaching.labs.steps import Broken
+from core.teaching.exercise_format.loading.registry import lab_catalog, lab_named
+from core.teaching.exercise_format.steps import Broken
+from core.teaching.parsing.presentation import Presentation
 from tests.support.teaching.labs.minimal_lab import CARD, STEP
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -62,7 +62,7 @@ def test_step_that_cannot_be_read_says_where_and_is_skipped(client: Client, less
 
 
 def test_expression_that_fails_at_a_desk_is_told_there(client: Client, lesson: Path, monkeypatch) -> None:
-    monkeypatch.setattr("core.teaching.labs.expressions.STEPS_MAX", 10_000)
+    monkeypatch.setattr("core.teaching.expressions.compiling.STEPS_MAX", 10_000)
     ten, loops = str(list(range(10))), "true"
     for name in "abcde":  # a hundred thousand passes
         loops = f"{ten}.all({name}, {loops})"

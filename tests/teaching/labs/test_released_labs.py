@@ -3,8 +3,8 @@
 import pytest
 
 from core.teaching.catalog import ARCHIVED
-from core.teaching.labs.loading.curriculum import ORDER
-from core.teaching.labs.loading.registry import as_submitted, lab_named, pinned_folders
+from core.teaching.exercise_format.loading.curriculum import ORDER
+from core.teaching.exercise_format.loading.registry import as_submitted, lab_named, pinned_folders
 
 
 @pytest.fixture

@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.teaching.labs.loading.loader import lab_name
-from core.teaching.labs.loading.registry import builtin_folders
-from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.runs.untested import experiment_of, untested_predictions
-from core.teaching.labs.solutions.proofs import read_solution
+from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.exercise_format.loading.loader import lab_name
+from core.teaching.exercise_format.loading.registry import builtin_folders
+from core.teaching.runs.untested import experiment_of, untested_predictions
+from core.teaching.scripts.scenario import Exchange
 from tests.support.teaching.labs.detours import commands_by_step
 from tests.support.teaching.labs.small_lessons import played
 

@@ -5,8 +5,8 @@ from django.core.management import call_command
 
 from core.models import Assignment, AssignmentWork, Cluster
 from core.simulator.engine.creation.clusters import BadCluster
-from core.teaching.labs.loading.registry import CATALOGUE
-from core.teaching.labs.runs.activities import LabActivity
+from core.teaching.exercise_format.loading.registry import CATALOGUE
+from core.teaching.runs.activities import LabActivity
 
 pytestmark = pytest.mark.django_db
 

@@ -8,10 +8,10 @@ from django.urls import reverse
 
 from core.models import ArchivedRun, Assignment, Enrollment, Exam, LabRun, Review
 from core.teaching.classroom import assignments, personal_data, roster, runs
-from core.teaching.labs.course.topics import topic_named
-from core.teaching.labs.learn import continue_views
-from core.teaching.labs.learn.mistakes import Mistake
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.learning_path import continue_views
+from core.teaching.learning_path.mistakes import Mistake
+from core.teaching.topics.topics import topic_named
 from tests.support.teaching.classroom.assignments import Assigned
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -11,12 +11,12 @@ from django.db import connection
 
 from core.models import ArchivedRun, Assignment, LabRun
 from core.teaching.classroom import assignments, pinning
-from core.teaching.labs.loading import editions, registry
-from core.teaching.labs.loading.curriculum import APPENDED
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runs.grading import grade
-from core.teaching.labs.runs.progress import progress_of
-from core.teaching.labs.runs.result import lab_of
+from core.teaching.exercise_format.loading import editions, registry
+from core.teaching.exercise_format.loading.curriculum import APPENDED
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.runs.grading import grade
+from core.teaching.runs.progress import progress_of
+from core.teaching.runs.result import lab_of
 from core.web.common.access.visitor import Visitor
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned
 from tests.support.teaching.labs.custom_lab import write_lab

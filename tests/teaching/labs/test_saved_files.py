@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from core.teaching.labs.authoring import uploads
-from core.teaching.labs.authoring.uploads import BadPack, install, remove, unpack
-from core.teaching.labs.demos.script import read_script
-from core.teaching.labs.demos.script_registry import SHIPPED
-from core.teaching.labs.loading.loader import read_lab, read_steps
-from core.teaching.labs.loading.registry import lab_catalog, lab_named, uploads_folder
-from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.authoring import uploads
+from core.teaching.authoring.uploads import BadPack, install, remove, unpack
+from core.teaching.demos.script import read_script
+from core.teaching.demos.script_registry import SHIPPED
+from core.teaching.exercise_format.loading.loader import read_lab, read_steps
+from core.teaching.exercise_format.loading.registry import lab_catalog, lab_named, uploads_folder
+from core.teaching.parsing.fields import BadLab
 from tests.support.hostile.packs import CARD, LESSON, SOUND, packed
 from tests.support.simulator.engine.files import SAVED, full_disk
 

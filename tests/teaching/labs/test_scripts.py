@@ -7,12 +7,12 @@ import pytest
 
 from core.lib.kube.pods import is_ready
 from core.models import DemoRun
-from core.teaching.labs.demos.playback import Playback
-from core.teaching.labs.demos.script import read_script
-from core.teaching.labs.demos.script_registry import ORDER, SHIPPED, demo_scripts
-from core.teaching.labs.demos.virtual import DemoCluster
-from core.teaching.labs.parsing.fields import BadLab
-from core.teaching.labs.parsing.presentation import Presentation
+from core.teaching.demos.playback import Playback
+from core.teaching.demos.script import read_script
+from core.teaching.demos.script_registry import ORDER, SHIPPED, demo_scripts
+from core.teaching.demos.virtual import DemoCluster
+from core.teaching.parsing.fields import BadLab
+from core.teaching.parsing.presentation import Presentation
 from tests.support.machine import eventually
 from tests.support.teaching.labs.playing import settle, shown
 

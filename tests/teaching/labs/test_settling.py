@@ -8,10 +8,10 @@ from dataclasses import replace
 import pytest
 
 from core.simulator.engine.creation.beginning import Beginning
-from core.teaching.labs.cel_context import mark
-from core.teaching.labs.demos.virtual import DemoCluster
-from core.teaching.labs.runner.settling import SETTLE_MAX, is_settled
-from core.teaching.labs.runner.virtual_cluster import START
+from core.teaching.demos.virtual import DemoCluster
+from core.teaching.expressions.cel_context import mark
+from core.teaching.scripts.settling import SETTLE_MAX, is_settled
+from core.teaching.scripts.virtual_cluster import START
 from core.terminal.kubectl.manifest.resources import requests_for
 
 pytestmark = pytest.mark.django_db(transaction=True)

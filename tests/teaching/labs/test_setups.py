@@ -6,9 +6,9 @@ import pytest
 
 from core.models import ClusterObject, Fault, JournalEntry
 from core.simulator.engine.history import forks
-from core.teaching.labs.runner import jobs
-from core.teaching.labs.runs import setup_runner
-from core.teaching.labs.runs.grading import grade
+from core.teaching.runs import setup_runner
+from core.teaching.runs.grading import grade
+from core.teaching.scripts import jobs
 from tests.support.teaching.labs.custom_lab import CARD, Learner, home, write_lab
 
 __all__ = ["home"]

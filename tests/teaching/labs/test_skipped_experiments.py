@@ -7,14 +7,14 @@ from contextlib import suppress
 
 import pytest
 
-from core.teaching.labs.authoring.predictions import prediction_warnings
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import builtin_folders
-from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.runner.virtual_cluster import ScriptFailed
-from core.teaching.labs.runs.untested import experiment_of, untested_predictions
-from core.teaching.labs.solutions.proofs import read_solution
-from core.teaching.labs.steps import Predict
+from core.teaching.authoring.predictions import prediction_warnings
+from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import builtin_folders
+from core.teaching.exercise_format.steps import Predict
+from core.teaching.runs.untested import experiment_of, untested_predictions
+from core.teaching.scripts.scenario import Exchange
+from core.teaching.scripts.virtual_cluster import ScriptFailed
 from tests.support.teaching.labs.catalog import SERVER_SCRIPTS, TESTED_BY_THE_LAB
 from tests.support.teaching.labs.detours import commands_by_step, word_of
 from tests.support.teaching.labs.small_lessons import played

@@ -9,9 +9,9 @@ from django.contrib.auth.models import User
 from django.test import Client
 
 from core.models import Assignment, Cluster
-from core.teaching.labs.authoring.uploads import install, remove
-from core.teaching.labs.loading.registry import lab_named, uploads_folder
-from core.teaching.labs.parsing.pictures import BadPicture, Picture
+from core.teaching.authoring.uploads import install, remove
+from core.teaching.exercise_format.loading.registry import lab_named, uploads_folder
+from core.teaching.parsing.pictures import BadPicture, Picture
 from tests.support.hostile.packs import SOUND, packed
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -10,16 +10,16 @@ from django.test import Client
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.models import Assignment, Cluster, LabRun
+from core.teaching.authoring.concepts import concept_problems
+from core.teaching.authoring.solutions.player import Player, create_cluster
 from core.teaching.classroom import roster
-from core.teaching.labs.authoring.concepts import concept_problems
-from core.teaching.labs.loading.loader import read_lab, read_steps
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.pages.views import column_context
-from core.teaching.labs.parsing.problems import BadLab
-from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.runs.lab_run import LabSession
-from core.teaching.labs.runs.shuffling import shuffled
-from core.teaching.labs.solutions.player import Player, create_cluster
+from core.teaching.exercise_format.loading.loader import read_lab, read_steps
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.labs.views import column_context
+from core.teaching.parsing.problems import BadLab
+from core.teaching.runs.lab_run import LabSession
+from core.teaching.runs.shuffling import shuffled
+from core.teaching.scripts.scenario import Exchange
 from core.web.dashboard.outlook import report_of
 from tests.support.teaching.labs.small_lessons import played, task, write_steps
 from tests.support.teaching.labs.solved_lab import CARD, write_lab

@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runs.activities import starts_at_once
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.runs.activities import starts_at_once
 
 
 def test_only_a_managed_lab_without_webhooks_or_a_first_set_up_starts_at_once():

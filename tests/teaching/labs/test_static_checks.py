@@ -5,9 +5,9 @@ import shutil
 
 import pytest
 
+from core.teaching.authoring.checking import check_lab
 from core.teaching.catalog import CATALOG
-from core.teaching.labs.authoring.checking import check_lab
-from core.teaching.labs.loading.loader import read_lab
+from core.teaching.exercise_format.loading.loader import read_lab
 
 SHIPPED = sorted(path.parent for path in CATALOG.rglob("lab.yaml"))
 CHOICES = "choices: {stays: Stays, stops: Stops}"

@@ -17,12 +17,12 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import forks
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.faults import act
-from core.teaching.labs.expressions import Expression
-from core.teaching.labs.inputs import Inputs
-from core.teaching.labs.loading import registry
-from core.teaching.labs.pages import step_state
-from core.teaching.labs.runs.grading import grade
-from core.teaching.labs.runs.submissions import create_submission
+from core.teaching.exercise_format.loading import registry
+from core.teaching.expressions.compiling import Expression
+from core.teaching.expressions.inputs import Inputs
+from core.teaching.labs import step_state
+from core.teaching.runs.grading import grade
+from core.teaching.runs.submissions import create_submission
 from core.terminal.workstation.home import HomeDirectory, home_of_user, store_history
 from core.terminal.workstation.pending_lines import Line
 from tests.support.teaching.classroom.people import student_in

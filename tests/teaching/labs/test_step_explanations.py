@@ -5,12 +5,12 @@ from itertools import pairwise
 import pytest
 
 from core.lib.language import speaking
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.model.step import Step
-from core.teaching.labs.parsing.controls import mentioned_controls
-from core.teaching.labs.parsing.text import displayed_text
-from core.teaching.labs.steps import ActStep
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.exercise_format.model.step import Step
+from core.teaching.exercise_format.steps import ActStep
+from core.teaching.parsing.controls import mentioned_controls
+from core.teaching.parsing.text import displayed_text
 
 NEW_SUBJECTS: dict[str, dict[str, str]] = {
     "a-rollout-gone-wrong": {},

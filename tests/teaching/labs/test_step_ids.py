@@ -6,13 +6,13 @@ import pytest
 
 from core.models import Cluster
 from core.teaching.classroom import actions, answers, grade_changes, progress, roster
-from core.teaching.labs.loading.loader import read_lab, read_steps
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.pages.views import session_of
-from core.teaching.labs.parsing.fields import BadLab
-from core.teaching.labs.runs.grading import OTHER_EDITION, grade
-from core.teaching.labs.runs.report import side_by_side, spreadsheet
-from core.teaching.labs.runs.submissions import Origin, create_submission
+from core.teaching.exercise_format.loading.loader import read_lab, read_steps
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.labs.views import session_of
+from core.teaching.parsing.fields import BadLab
+from core.teaching.runs.grading import OTHER_EDITION, grade
+from core.teaching.runs.report import side_by_side, spreadsheet
+from core.teaching.runs.submissions import Origin, create_submission
 
 CARD = """title: A lab
 about: Of nothing.

@@ -6,8 +6,8 @@ from html import unescape
 
 import pytest
 
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.parsing.problems import BadLab
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.parsing.problems import BadLab
 from tests.support.teaching.labs.small_lessons import played, shown, write_steps
 
 STEP = {"kind": "explain", "level": "components", "reconciliation": "replicaset deployments/default/web"}

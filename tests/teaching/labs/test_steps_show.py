@@ -4,10 +4,10 @@ import re
 
 import pytest
 
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import builtin_folders
-from core.teaching.labs.model.step import Step
-from core.teaching.labs.parsing.controls import mentioned_controls
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import builtin_folders
+from core.teaching.exercise_format.model.step import Step
+from core.teaching.parsing.controls import mentioned_controls
 
 NEEDS = {
     # words in a step → what shows them; any one is enough

@@ -14,9 +14,9 @@ from django.test import Client
 from core.models import Cluster
 from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.engine.history.forks import unpack
-from core.teaching.labs.runs.grading import Grade, grade
-from core.teaching.labs.runs.report import harmless
-from core.teaching.labs.runs.submissions import Origin
+from core.teaching.runs.grading import Grade, grade
+from core.teaching.runs.report import harmless
+from core.teaching.runs.submissions import Origin
 from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.submissions import changed

@@ -8,7 +8,7 @@ from core.kubernetes.apiserver.http.directory import Directory
 from core.lib.kube.errors import Unavailable
 from core.lib.kube.objects import condition
 from core.lib.kube.resources import LEASES
-from core.teaching.labs.loading.registry import CATALOGUE
+from core.teaching.exercise_format.loading.registry import CATALOGUE
 from core.terminal.kubectl.cli.invocation import told
 from tests.support.teaching.labs import words
 

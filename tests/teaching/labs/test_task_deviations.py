@@ -6,11 +6,11 @@ from unittest.mock import Mock
 import pytest
 
 from core.lib.kube import unreadable
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import builtin_folders
-from core.teaching.labs.pages import step_state
-from core.teaching.labs.pages.feedback import without_answers
-from core.teaching.labs.steps import ActStep
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import builtin_folders
+from core.teaching.exercise_format.steps import ActStep
+from core.teaching.labs import step_state
+from core.teaching.labs.feedback import without_answers
 from tests.support.soak import IS_SOAK
 from tests.support.teaching.labs.detour_feedback import read_detours, report
 from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps

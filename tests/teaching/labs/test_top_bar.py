@@ -6,7 +6,7 @@ import pytest
 from django.utils.html import escape
 
 from core.models import LabRun
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 from tests.support.markup import compact
 from tests.support.teaching.labs.custom_lab import Learner, home, write_lab
 from tests.support.teaching.labs.drills.exams import Candidate, four_tasks

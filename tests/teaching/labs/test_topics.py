@@ -7,7 +7,11 @@ from dataclasses import replace
 
 import pytest
 
-from core.teaching.labs.course.topics import (
+from core.teaching.demos.script_registry import demo_scripts
+from core.teaching.drills.curricula import COMPETENCIES
+from core.teaching.exercise_format.loading.curriculum import ORDER
+from core.teaching.exercise_format.loading.registry import drill_catalog, game_day_catalog, lab_catalog, lab_named
+from core.teaching.topics.topics import (
     DEMO,
     DRILL,
     GAME_DAY,
@@ -18,10 +22,6 @@ from core.teaching.labs.course.topics import (
     subjects_of,
     topics,
 )
-from core.teaching.labs.demos.script_registry import demo_scripts
-from core.teaching.labs.drills.curricula import COMPETENCIES
-from core.teaching.labs.loading.curriculum import ORDER
-from core.teaching.labs.loading.registry import drill_catalog, game_day_catalog, lab_catalog, lab_named
 from tests.support.teaching.labs.catalog import REFERENCE
 from tests.support.teaching.labs.prerequisites import shown_by, used_by
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.teaching.labs.expressions import Expression
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.parsing.problems import BadLab
-from core.teaching.labs.solutions.proofs import prove
+from core.teaching.authoring.solutions.proofs import prove
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.expressions.compiling import Expression
+from core.teaching.parsing.problems import BadLab
 from tests.support.teaching.classroom.graded_labs import begun, goals, play
 from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import CATALOGUE

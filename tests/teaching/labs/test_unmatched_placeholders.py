@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from core.teaching.labs.runner.placeholders import NAMES, with_names
+from core.teaching.scripts.placeholders import NAMES, with_names
 
 
 @pytest.mark.parametrize("name", NAMES)

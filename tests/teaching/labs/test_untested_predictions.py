@@ -8,9 +8,9 @@ from django.template.loader import render_to_string
 from django.utils.html import strip_tags
 
 from core.lib.language import speaking
-from core.teaching.labs.authoring.checking import check_lab
-from core.teaching.labs.pages.views import column_context
-from core.teaching.labs.runs.untested import NOT_TESTED
+from core.teaching.authoring.checking import check_lab
+from core.teaching.labs.views import column_context
+from core.teaching.runs.untested import NOT_TESTED
 from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -10,8 +10,8 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from core.simulator.faults import VERBS
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import builtin_folders
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import builtin_folders
 from tests.support.machine import Machine
 from tests.support.scenarios import transcript
 from tests.support.soak import IS_SOAK

@@ -13,7 +13,7 @@ from core.simulator.engine.history import forks
 from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.engine.lifecycle.shape import worker_names
 from core.teaching.classroom import assignments, runs
-from core.teaching.labs.drills.saving.capture import capture
+from core.teaching.drills.saving.capture import capture
 from core.terminal.kits.attachment import current_kit, kit_configmaps
 from core.terminal.kits.storage import store
 from tests.support.terminal.kits.course import kit_of, with_kit

@@ -14,7 +14,7 @@ from django.test.utils import CaptureQueriesContext
 
 from core.models import Cluster, DrillEvent, Enrollment, FrozenSubmission, Home, HomeFile, LabRun, StudentCommand
 from core.simulator.processes import shared_state
-from core.teaching.labs.drills.timeline import timeline_of
+from core.teaching.drills.timeline import timeline_of
 from core.terminal.kubectl import client, threads
 from core.terminal.workstation import command_log, history, line_batches, pending_lines, runner, workstation
 from core.terminal.workstation.buckets import TokenBucket

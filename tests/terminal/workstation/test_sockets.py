@@ -10,7 +10,7 @@ from django.test import Client
 
 from core.models import AssignmentWork, Home, HomeFile
 from core.teaching.classroom import courses, roster
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 from core.terminal.workstation.home import home_of_user
 from core.terminal.workstation.terminal import Terminal
 from core.terminal.workstation.workstation import _workstations

@@ -3,7 +3,7 @@
 import pytest
 
 from core.simulator.engine.creation.beginning import Beginning
-from core.teaching.labs.runner.virtual_cluster import START, VirtualCluster
+from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 
 MANIFEST = """
 {apiVersion: v1, kind: Namespace, metadata: {name: new}}

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 from tests.support.axe import violations
 from tests.support.machine import Machine, eventually
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels

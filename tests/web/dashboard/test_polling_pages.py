@@ -6,8 +6,8 @@ import pytest
 from django.template.loader import render_to_string
 from playwright.sync_api import Route, expect
 
-from core.teaching.labs.demos.script_registry import script_named
-from core.teaching.labs.demos.views import told
+from core.teaching.demos.script_registry import script_named
+from core.teaching.demos.views import told
 from tests.support.chromium import chromium
 from tests.support.teaching.labs.playing import settle, shown
 from tests.support.web.dashboard.recorded_site import responses_of

@@ -19,11 +19,11 @@ from django.test import Client
 from playwright.sync_api import Browser, Page, expect
 
 from core.simulator.faults import act
-from core.teaching.labs.demos.export import capture
-from core.teaching.labs.demos.export.page import export_demo
-from core.teaching.labs.demos.script_registry import SHIPPED, script_named
-from core.teaching.labs.demos.views import told
-from core.teaching.labs.demos.virtual import VirtualDemo
+from core.teaching.demos.export import capture
+from core.teaching.demos.export.page import export_demo
+from core.teaching.demos.script_registry import SHIPPED, script_named
+from core.teaching.demos.views import told
+from core.teaching.demos.virtual import VirtualDemo
 from core.web.dashboard.matrices.selection import MATRICES
 from tests.support.chromium import PATIENCE, chromium
 from tests.support.teaching.labs.exports import EVERY_VIEW, open_scene
@@ -67,8 +67,8 @@ def live_scenes(database: Any) -> list[Responses]:
     found, client = [], Client(headers={"Host": "localhost"})
     with (
         database.unblock(),
-        patch("core.teaching.labs.demos.views.script_named", return_value=EVERY_VIEW),
-        patch("core.teaching.labs.runner.virtual_cluster.copy_name", return_value="live"),
+        patch("core.teaching.demos.views.script_named", return_value=EVERY_VIEW),
+        patch("core.teaching.scripts.virtual_cluster.copy_name", return_value="live"),
         VirtualDemo(EVERY_VIEW) as demo,
     ):
         for _ in filter(None, demo.steps()):

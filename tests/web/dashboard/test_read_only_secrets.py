@@ -23,8 +23,8 @@ from core.lib.kube.objects import key_of
 from core.models import Cluster, Course
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.faults import act
-from core.teaching.labs.demos.export.page import export_demo
-from core.teaching.labs.demos.script import read_script
+from core.teaching.demos.export.page import export_demo
+from core.teaching.demos.script import read_script
 from core.web.common.access.rights import Permission
 from core.web.common.guards.permissions import CLUSTERS
 from core.web.common.policies import declared

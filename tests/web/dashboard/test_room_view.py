@@ -15,8 +15,8 @@ from core.teaching.classroom.room.forms import CHOICE_MAX, QUESTION_MAX
 from core.teaching.classroom.room.lab_polls import lab_chart
 from core.teaching.classroom.room.own_polls import LETTERS
 from core.teaching.classroom.room.views import qr_code
-from core.teaching.labs.answer_types import Choice
-from core.teaching.labs.loading.registry import lab_catalog
+from core.teaching.exercise_format.answer_types import Choice
+from core.teaching.exercise_format.loading.registry import lab_catalog
 from tests.support.machine import ROOT
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels
 

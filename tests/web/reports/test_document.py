@@ -20,7 +20,7 @@ from core.analysis.resilience.results import (
     Verdict,
 )
 from core.lib.language import speaking
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 from core.web.reports.document import html
 from core.web.reports.table import LABS, Column, context_of
 from tests.support.web.reports.samples import (

@@ -9,11 +9,11 @@ from typing import NamedTuple
 
 from core.lib.instance.paths import ROOT
 from core.teaching.catalog import RELEASED_ARCHIVE
-from core.teaching.labs.demos.script_registry import script_files
-from core.teaching.labs.loading.demo_files import script_name, scripts_in
-from core.teaching.labs.loading.editions import files_of
-from core.teaching.labs.loading.loader import lab_name
-from core.teaching.labs.loading.registry import folders, list_exercises
+from core.teaching.demos.script_registry import script_files
+from core.teaching.exercise_format.loading.demo_files import script_name, scripts_in
+from core.teaching.exercise_format.loading.editions import files_of
+from core.teaching.exercise_format.loading.loader import lab_name
+from core.teaching.exercise_format.loading.registry import folders, list_exercises
 from tools.site.folder import BuildError
 from tools.site.play.files import Files, read_files
 from tools.site.play.node import Pyodide

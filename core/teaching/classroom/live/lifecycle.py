@@ -24,7 +24,7 @@ from core.teaching.classroom.live.deletion import delete_clusters, delete_locked
 from core.teaching.classroom.live.locking import locked
 from core.teaching.classroom.live.lookup import clusters_of, current_live_drill
 from core.teaching.classroom.live.starting import create_clusters
-from core.teaching.labs.drills.starting import DRAWN_MAX
+from core.teaching.drills.starting import DRAWN_MAX
 from core.web.common.errors import BadRequest
 
 State = LiveDrill.State

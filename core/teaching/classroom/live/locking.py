@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from core.models import LiveDrill
-from core.teaching.labs.runs.start_lock import start_lock
+from core.teaching.runs.start_lock import start_lock
 
 
 @contextmanager

@@ -12,13 +12,13 @@ from core.models.live_drills import DOING_NOTHING
 from core.models.turns import turn
 from core.simulator.engine.creation.clusters import BadCluster
 from core.simulator.engine.history import forks
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.setup import BrokenCluster
-from core.teaching.labs.drills.starting import create_run, drill_named, run_set_up, set_up_error
-from core.teaching.labs.loading.registry import UnknownLab
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.model.requirements import check_installed
-from core.teaching.labs.runs.class_images import with_class_configmaps
+from core.teaching.drills import jobs
+from core.teaching.drills.setup import BrokenCluster
+from core.teaching.drills.starting import create_run, drill_named, run_set_up, set_up_error
+from core.teaching.exercise_format.loading.registry import UnknownLab
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.exercise_format.model.requirements import check_installed
+from core.teaching.runs.class_images import with_class_configmaps
 from core.web.common.errors import BadRequest
 
 

@@ -24,7 +24,7 @@ from core.models import Cluster
 from core.models.changes import listening
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom.notices.versions import PageKey, read_versions
-from core.teaching.labs.pages.views import step_digest
+from core.teaching.labs.views import step_digest
 from core.web.common import trouble
 from core.web.dashboard.feed.broadcast import in_thread
 from core.web.dashboard.notice_consumer import NoticeConsumer

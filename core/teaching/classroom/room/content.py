@@ -19,10 +19,10 @@ from core.teaching.classroom.room.chart import Bar, Chart, counted_bar
 from core.teaching.classroom.room.lab_polls import lab_chart
 from core.teaching.classroom.room.own_polls import active_poll, own_chart
 from core.teaching.classroom.watching.projection import ProjectedTerminal, projected_terminal
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.runs.activities import LabActivity, activities
-from core.teaching.labs.runs.result import is_finished
-from core.teaching.labs.runs.shuffling import shuffled
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.runs.activities import LabActivity, activities
+from core.teaching.runs.result import is_finished
+from core.teaching.runs.shuffling import shuffled
 
 PROGRESS_BARS = 6  # a longer lab has several steps in each bar
 

@@ -6,10 +6,10 @@ from typing import Any
 from core.lib.language import tr
 from core.teaching.classroom.answers import Reveal
 from core.teaching.classroom.room.chart import Bar, Chart, counted_bar
-from core.teaching.labs.answer_types import Choice, Number, Order, Say
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.question import Question
-from core.teaching.labs.steps import Predict, Step
+from core.teaching.exercise_format.answer_types import Choice, Number, Order, Say
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.exercise_format.question import Question
+from core.teaching.exercise_format.steps import Predict, Step
 
 BARS_MAX = 5  # for answers that are not choices; the rarer ones share one more bar
 LABEL_MAX = 160  # characters

@@ -20,7 +20,7 @@ from core.teaching.classroom.room.content import content_of, public_lab
 from core.teaching.classroom.room.forms import PollActionForm, QuestionForm
 from core.teaching.classroom.room.own_polls import POLLS_MAX, Phase
 from core.teaching.classroom.watching.projection import projection_in
-from core.teaching.labs.model.lab import Lab
+from core.teaching.exercise_format.model.lab import Lab
 from core.web.common.errors import BadRequest
 from core.web.common.origins import absolute_url, is_loopback
 from core.web.common.security import BOTH, HtmxHttpRequest, framed

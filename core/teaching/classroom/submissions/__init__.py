@@ -1,4 +1,4 @@
-"""The frozen submissions of a class (decision 80). `core.teaching.labs.exams.ending` stores those of exams.
+"""The frozen submissions of a class (decision 80). `core.teaching.exams.ending` stores those of exams.
 
     freezing          storing a submission with the score, and then copying its cluster
     closing           the periodic job: it freezes work that has closed, and resumes what was interrupted

@@ -8,10 +8,10 @@ from typing import Any
 from django.db.models import QuerySet
 
 from core.models import ArchivedRun, Assignment, FrozenSubmission, LabRun
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.records import has_passed
-from core.teaching.labs.steps.order import Arrange
-from core.teaching.labs.steps.write import Write
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.exercise_format.steps.order import Arrange
+from core.teaching.exercise_format.steps.write import Write
+from core.teaching.runs.records import has_passed
 
 
 def judge_again(assignment: Assignment, earlier: Lab, lab: Lab) -> None:

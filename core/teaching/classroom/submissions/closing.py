@@ -14,9 +14,9 @@ from core.simulator import periodic
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import scores
 from core.teaching.classroom.submissions import drill_regrading, freezing
-from core.teaching.labs.drills import lost_checks
-from core.teaching.labs.runs import goal_checks
-from core.teaching.labs.runs.policy import MINUTE, policy_in
+from core.teaching.drills import lost_checks
+from core.teaching.runs import goal_checks
+from core.teaching.runs.policy import MINUTE, policy_in
 
 logger = logging.getLogger(__name__)
 

@@ -14,7 +14,7 @@ from core.models import ClusterObject, FrozenSubmission
 from core.simulator.engine.history.clusterfile import Header, read, write
 from core.simulator.engine.history.credentials import redacted, without_credentials
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
-from core.teaching.labs.frozen.session import graded_files
+from core.teaching.frozen_submissions.session import graded_files
 from core.terminal.workstation.history import HISTORY
 from core.terminal.workstation.task_files import decode_files
 

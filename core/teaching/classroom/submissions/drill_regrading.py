@@ -16,16 +16,16 @@ from core.simulator.engine.history.clusterfile import BadFile, read
 from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.teaching.classroom import scores
 from core.teaching.classroom.grade_history import Reason, locked, logging_regrade
-from core.teaching.labs.drills.results import result_of
-from core.teaching.labs.drills.session import check_starting
-from core.teaching.labs.drills.steps import Repair
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.frozen.capture import add_verdict
-from core.teaching.labs.frozen.reports import reports_of
-from core.teaching.labs.frozen.session import FrozenSession, exercise_of
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.records import share_of
-from core.teaching.labs.runner import checks
+from core.teaching.drills.results import result_of
+from core.teaching.drills.session import check_starting
+from core.teaching.drills.steps import Repair
+from core.teaching.drills.verdict import Verdict
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.frozen_submissions.capture import add_verdict
+from core.teaching.frozen_submissions.reports import reports_of
+from core.teaching.frozen_submissions.session import FrozenSession, exercise_of
+from core.teaching.runs.records import share_of
+from core.teaching.scripts import checks
 
 logger = logging.getLogger(__name__)
 

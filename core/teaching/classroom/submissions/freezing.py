@@ -22,18 +22,18 @@ from core.simulator.engine.history.clusterfile.layout import fields_of
 from core.simulator.engine.lifecycle.checkpoint import PARTS, Checkpoint, Table
 from core.teaching.classroom.submissions.kept_values import keep_values
 from core.teaching.classroom.submissions.read_only import with_masked_answers
-from core.teaching.labs.drills.session import DrillSession, check_scored
-from core.teaching.labs.exams import early_checks
-from core.teaching.labs.expressions import BadExpression
-from core.teaching.labs.frozen.capture import add_home, capture
-from core.teaching.labs.frozen.reports import Findings, reports_of
-from core.teaching.labs.frozen.session import exercise_of
-from core.teaching.labs.game_days.session import best_of, outcome_of
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.pages.feedback import with_reasons
-from core.teaching.labs.records import has_passed
-from core.teaching.labs.runs.lab_run import LabSession
-from core.teaching.labs.steps.act import ActStep
+from core.teaching.drills.session import DrillSession, check_scored
+from core.teaching.exams import early_checks
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.exercise_format.steps.act import ActStep
+from core.teaching.expressions.compiling import BadExpression
+from core.teaching.frozen_submissions.capture import add_home, capture
+from core.teaching.frozen_submissions.reports import Findings, reports_of
+from core.teaching.frozen_submissions.session import exercise_of
+from core.teaching.game_days.session import best_of, outcome_of
+from core.teaching.labs.feedback import with_reasons
+from core.teaching.runs.lab_run import LabSession
+from core.teaching.runs.records import has_passed
 from core.terminal.workstation.task_files import decode_files, encode_files, student_files
 
 Reason = FrozenSubmission.Reason

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from typing import Any
 
 from core.models import AssignmentWork, FrozenSubmission, LabRun
-from core.teaching.labs.frozen.reports import step_score
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.records import has_passed
-from core.teaching.labs.runs.points import points_on_scale
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.frozen_submissions.reports import step_score
+from core.teaching.runs.points import points_on_scale
+from core.teaching.runs.records import has_passed
 
 Reason = FrozenSubmission.Reason
 

@@ -12,7 +12,7 @@ from core.models import ArchivedRun, Cluster, DrillEvent, FrozenSubmission, LabR
 from core.simulator.engine.history.clusterfile import BadFile, read
 from core.simulator.engine.lifecycle.servers import server_of
 from core.teaching.classroom.submissions.kept_values import kept_values
-from core.teaching.labs.drills.timeline import Entry
+from core.teaching.drills.timeline import Entry
 
 UNKNOWN_SECRETS = marked("[hidden from assistants, because the Secrets of the deleted cluster are unknown]")
 

@@ -21,14 +21,14 @@ from core.teaching.classroom.lookup import course_to_read
 from core.teaching.classroom.submissions import contents
 from core.teaching.classroom.submissions.points import Reason
 from core.teaching.classroom.submissions.read_only import filter_of, filtered_card
-from core.teaching.labs.drills.goal_points import CheckedGoals
-from core.teaching.labs.drills.session import PASSED
-from core.teaching.labs.drills.steps import Repair
-from core.teaching.labs.drills.timeline import Entry
-from core.teaching.labs.model.step import StepStatus
-from core.teaching.labs.pages.lab_references import with_lab_titles
-from core.teaching.labs.parsing.text import html_without_dashboard, inline_html
-from core.teaching.labs.runs.start_lock import start_lock
+from core.teaching.drills.goal_points import CheckedGoals
+from core.teaching.drills.session import PASSED
+from core.teaching.drills.steps import Repair
+from core.teaching.drills.timeline import Entry
+from core.teaching.exercise_format.model.step import StepStatus
+from core.teaching.labs.lab_references import with_lab_titles
+from core.teaching.parsing.text import html_without_dashboard, inline_html
+from core.teaching.runs.start_lock import start_lock
 from core.terminal.kubectl.printers.formats import print_yaml
 from core.web.common.access import staff
 from core.web.common.access.visitor import visitor_of

@@ -6,7 +6,7 @@ import io
 from core.linux.kernel.inodes import FILE, Inode
 from core.models import Enrollment, Exam, ExamTask
 from core.simulator.engine.clock import ManualClock
-from core.teaching.labs.loading.registry import DRILLS, lab_named
+from core.teaching.exercise_format.loading.registry import DRILLS, lab_named
 from core.terminal.workstation.home import HomeDirectory, home_of_exam, home_of_student
 from tests.support.teaching.classroom.staff import upload
 from tests.support.world import World

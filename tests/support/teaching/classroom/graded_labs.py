@@ -4,9 +4,9 @@ import io
 from dataclasses import replace
 
 from core.simulator.faults import act
-from core.teaching.labs.clauses import Must
-from core.teaching.labs.expressions import Expression
-from core.teaching.labs.runs.grading import grade
+from core.teaching.exercise_format.clauses import Must
+from core.teaching.expressions.compiling import Expression
+from core.teaching.runs.grading import grade
 from core.web.common.access.visitor import TEACHER
 from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import CATALOGUE

@@ -8,9 +8,9 @@ from core.models import Cluster
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.checkpoint import NO_LIMIT
 from core.teaching.classroom.live.board import read_board
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.starting import drill_named
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.starting import drill_named
+from core.teaching.scripts.virtual_cluster import VirtualCluster
 from tests.support.wall_clock import stop_wall_clock
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.teaching.labs.drills import jobs
+from core.teaching.drills import jobs
 
 _results = {}
 

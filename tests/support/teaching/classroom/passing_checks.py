@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.drills import jobs
+from core.teaching.drills.verdict import Verdict
 
 CAUSE = "kube-proxy rejected"
 

@@ -5,7 +5,7 @@ from django.contrib.auth.models import User
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from core.teaching.labs.authoring import uploads
+from core.teaching.authoring import uploads
 from tests.support.hostile.packs import packed
 from tests.support.teaching.classroom.assignments import Assigned
 

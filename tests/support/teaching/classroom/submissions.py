@@ -6,10 +6,10 @@ from django.db import connection
 from core.linux.kernel.inodes import FILE, Inode
 from core.models import AssignmentWork, Enrollment, Exam, LabRun
 from core.simulator.engine.clock import ManualClock, wall_time
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.exams import plans
-from core.teaching.labs.exams.formats import DrawnTask
-from core.teaching.labs.runner import checks
+from core.teaching.drills import jobs
+from core.teaching.exams import plans
+from core.teaching.exams.formats import DrawnTask
+from core.teaching.scripts import checks
 from core.terminal.workstation.home import HomeDirectory, home_of_exam, home_of_student
 from tests.support.teaching.labs.drills.runs import SEED
 from tests.support.teaching.labs.drills.tasks import ANSWER, NAME, PARTIAL, prepared_cluster

@@ -3,8 +3,8 @@
 import re
 
 from core.teaching.catalog import CATALOG
-from core.teaching.labs.model.requirements import REQUIREMENTS, needs_server
-from core.teaching.labs.runner.script import read_script
+from core.teaching.exercise_format.model.requirements import REQUIREMENTS, needs_server
+from core.teaching.scripts.script import read_script
 
 CATALOGUE = CATALOG / "labs"
 ALL_SCRIPTS = sorted(CATALOGUE.glob("*/*.txt"))

@@ -2,7 +2,7 @@
 
 from core.models import ChallengeRun, Cluster
 from core.simulator.engine.clock import ManualClock
-from core.teaching.labs.challenges.progress import progress_of
+from core.teaching.challenges.progress import progress_of
 from tests.support.world import World
 
 ALL_ROLES = ["replicaset", "scheduler", "endpoint-slice", "node"]

@@ -8,15 +8,15 @@ from functools import cache
 
 from django.utils import translation
 
-from core.teaching.labs.course.topics import LabStep
-from core.teaching.labs.loading.registry import current_folders, lab_named
-from core.teaching.labs.loading.translatable import texts_of
-from core.teaching.labs.model.lab import find_step
-from core.teaching.labs.model.step import Step
-from core.teaching.labs.parsing.text import displayed_text
-from core.teaching.labs.solutions.proofs import read_solution
-from core.teaching.labs.steps import ActStep, Predict
-from core.teaching.labs.steps.explain import Explain
+from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.exercise_format.loading.registry import current_folders, lab_named
+from core.teaching.exercise_format.loading.translatable import texts_of
+from core.teaching.exercise_format.model.lab import find_step
+from core.teaching.exercise_format.model.step import Step
+from core.teaching.exercise_format.steps import ActStep, Predict
+from core.teaching.exercise_format.steps.explain import Explain
+from core.teaching.parsing.text import displayed_text
+from core.teaching.topics.topics import LabStep
 
 SPELLINGS = {
     "authn": "authenticat",

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from core.models import Cluster, LabRun
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runs.points import points_of
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.runs.points import points_of
 
 CARD = "title: Mine\nabout: A test.\nminutes: 1\nconcepts: []\nmembers: 1\nworkers: 1\n"
 SVG = b'<?xml version="1.0"?>\n<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>'

@@ -13,11 +13,11 @@ from core.analysis.gaps import describe, gaps_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.instance.paths import ROOT
 from core.lib.kube.pods import is_ready
-from core.teaching.labs.demos.playback import Playback
-from core.teaching.labs.demos.script_registry import SHIPPED
-from core.teaching.labs.demos.virtual import DemoCluster
-from core.teaching.labs.pages.reconciliation import find_reconciliation
-from core.teaching.labs.parsing.presentation import Presentation
+from core.teaching.demos.playback import Playback
+from core.teaching.demos.script_registry import SHIPPED
+from core.teaching.demos.virtual import DemoCluster
+from core.teaching.labs.reconciliation import find_reconciliation
+from core.teaching.parsing.presentation import Presentation
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.model import Document
 from core.web.dashboard.application.traffic_map import traffic_map
@@ -31,7 +31,7 @@ from core.web.dashboard.parts.rendering import detail_of, html_of
 from tests.support.teaching.labs.pictures import text_of
 
 NAMES = sorted(path.stem for path in SHIPPED.glob("*.txt"))
-DRAWN = {path.stem: path for path in (ROOT / "tests/teaching/labs/demos/drawn").iterdir()}
+DRAWN = {path.stem: path for path in (ROOT / "tests/teaching/demos/drawn").iterdir()}
 LINGER = 12  # seconds that a presenter stays on a scene
 
 

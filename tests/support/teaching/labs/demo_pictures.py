@@ -17,8 +17,8 @@ def main() -> None:
     os.environ["DJANGO_SETTINGS_MODULE"] = "tests.settings"  # a temporary data folder
     django.setup()
     from core.models.schema import update_schema
-    from core.teaching.labs.demos.export.page import export_demo
-    from core.teaching.labs.demos.script_registry import script_named
+    from core.teaching.demos.export.page import export_demo
+    from core.teaching.demos.script_registry import script_named
     from tests.support.chromium import chromium
     from tests.support.web.dashboard.geometry import cut_off_labels, scrolling_views, small_text
 

@@ -9,13 +9,13 @@ from unittest.mock import patch
 from core.lib.language import retold
 from core.linux.kernel.encoding import from_text
 from core.linux.kernel.inodes import FILE, Inode
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.model.lab import find_step
-from core.teaching.labs.pages import step_state
-from core.teaching.labs.runner.scenario import parse
-from core.teaching.labs.runner.virtual_cluster import ScriptFailed
-from core.teaching.labs.solutions.player import Player, create_cluster
-from core.teaching.labs.solutions.proofs import read_solution
+from core.teaching.authoring.solutions.player import Player, create_cluster
+from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.model.lab import find_step
+from core.teaching.labs import step_state
+from core.teaching.scripts.scenario import parse
+from core.teaching.scripts.virtual_cluster import ScriptFailed
 from core.terminal.workstation import history
 from core.terminal.workstation.image import UID
 from core.terminal.workstation.shell_result import ShellResult

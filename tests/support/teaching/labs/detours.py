@@ -4,13 +4,13 @@ import io
 import re
 from dataclasses import replace
 
-from core.teaching.labs.answer_types import key_of
-from core.teaching.labs.model.lab import find_step
-from core.teaching.labs.runner.actions import filled
-from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.runs.grading import grade
-from core.teaching.labs.runs.points import step_points
-from core.teaching.labs.steps import ActStep, Observe, Predict
+from core.teaching.exercise_format.answer_types import key_of
+from core.teaching.exercise_format.model.lab import find_step
+from core.teaching.exercise_format.steps import ActStep, Observe, Predict
+from core.teaching.runs.grading import grade
+from core.teaching.runs.points import step_points
+from core.teaching.scripts.actions import filled
+from core.teaching.scripts.scenario import Exchange
 
 DETOURS = ("typo", "namespace", "deletion", "kill", "skip", "go_back", "start_over", "reset", "checkpoint")
 ONLY_PRINT = ("begin", "judge", "hint", "facts", "members")

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from playwright.sync_api import Page
 
-from core.teaching.labs.demos.script import read_script
+from core.teaching.demos.script import read_script
 
 EVERY_VIEW = read_script(Path(__file__).with_name("every-view.txt"))
 

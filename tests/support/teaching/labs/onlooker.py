@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from core.simulator.engine.loop.drive import Driver
-from core.teaching.labs.runs.untested import experiment_of
-from core.teaching.labs.steps import ActStep, Predict
+from core.teaching.exercise_format.steps import ActStep, Predict
+from core.teaching.runs.untested import experiment_of
 from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import TESTED_BY_THE_LAB
 

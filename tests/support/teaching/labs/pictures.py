@@ -9,8 +9,8 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.teaching.labs.model.step import Step
-from core.teaching.labs.parsing.text import THING
+from core.teaching.exercise_format.model.step import Step
+from core.teaching.parsing.text import THING
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.fields import is_named
 from core.web.dashboard.application.model import Card, Document

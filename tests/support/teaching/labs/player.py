@@ -15,11 +15,11 @@ from playwright.sync_api import Locator, Position, expect
 from core.analysis.why.availability import panel_of
 from core.lib.impairments import BY_VERB
 from core.simulator.faults import VERBS
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.runner.actions import with_continuation
-from core.teaching.labs.runner.placeholders import Seen, named
-from core.teaching.labs.runner.scenario import Exchange
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.scripts.actions import with_continuation
+from core.teaching.scripts.placeholders import Seen, named
+from core.teaching.scripts.scenario import Exchange
 from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.scenarios import transcript
 from tests.support.teaching.labs.hands import IS_PROMPT, Mouse

@@ -1,8 +1,8 @@
 """Steps through a demo script in virtual time, as a presenter does."""
 
-from core.teaching.labs.demos.playback import Playback
-from core.teaching.labs.demos.script import Script
-from core.teaching.labs.demos.virtual import POLL, DemoCluster, VirtualDemo, VirtualPlayback
+from core.teaching.demos.playback import Playback
+from core.teaching.demos.script import Script
+from core.teaching.demos.virtual import POLL, DemoCluster, VirtualDemo, VirtualPlayback
 
 
 def shown(script: Script) -> tuple[Playback, DemoCluster]:

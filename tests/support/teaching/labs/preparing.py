@@ -1,7 +1,7 @@
 """Prepares a lab's step without a thread."""
 
-from core.teaching.labs.runs.lab_run import LabSession
-from core.teaching.labs.solutions import preparation
+from core.teaching.authoring.solutions import preparation
+from core.teaching.runs.lab_run import LabSession
 
 
 def prepare_now(session: LabSession, *, completes: bool = False) -> None:

@@ -9,8 +9,8 @@ from collections.abc import Iterable, Iterator
 
 from core.lib.kube.definitions import definitions
 from core.lib.kube.resources import TABLE
-from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.runner.script import Script
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.scripts.script import Script
 from core.terminal.kubectl.cli.allowlist import VERBS
 
 KINDS = {name: row.kind for row in TABLE for name in (row.singular, row.plural, *row.short_names)}

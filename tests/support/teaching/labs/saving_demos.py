@@ -8,9 +8,9 @@ from django.http import HttpResponse
 from core.models import Cluster, UserCommand
 from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.jobs.protocol import send_result
-from core.teaching.labs.demo_saving import jobs
-from core.teaching.labs.demos.script import read_script
-from core.teaching.labs.demos.virtual import VirtualDemo
+from core.teaching.demo_saving import jobs
+from core.teaching.demos.script import read_script
+from core.teaching.demos.virtual import VirtualDemo
 
 
 def enter(world, shell, *lines):

@@ -8,11 +8,11 @@ from unittest.mock import patch
 
 import yaml
 
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.pages import step_state
-from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.solutions.player import Player, create_cluster
-from core.teaching.labs.steps import ActStep
+from core.teaching.authoring.solutions.player import Player, create_cluster
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.steps import ActStep
+from core.teaching.labs import step_state
+from core.teaching.scripts.scenario import Exchange
 
 CARD = {"title": "Goals", "about": "Goals.", "minutes": 1, "concepts": ["Pod"], "members": 1, "workers": 1}
 

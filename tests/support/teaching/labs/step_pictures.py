@@ -12,8 +12,8 @@ django.setup()
 # ruff: noqa: E402
 from playwright.sync_api import Browser, expect
 
-from core.teaching.labs.runner.placeholders import named
-from core.teaching.labs.solutions.player import READING
+from core.teaching.authoring.solutions.player import READING
+from core.teaching.scripts.placeholders import named
 from tests.support.chromium import chromium
 from tests.support.machine import Machine
 from tests.support.teaching.labs.catalog import CATALOGUE

@@ -9,13 +9,13 @@ from core.journal.events import Continued
 from core.models import Cluster, LabRun
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.checkpoint import NO_LIMIT
-from core.teaching.labs.cel_context import mark
-from core.teaching.labs.runner import checks
-from core.teaching.labs.runner.actions import ActionContext
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster
-from core.teaching.labs.runs.lab_run import LabSession
-from core.teaching.labs.solutions.editor import Editor
-from core.teaching.labs.solutions.player import NODES_READY, READING, Player
+from core.teaching.authoring.solutions.editor import Editor
+from core.teaching.authoring.solutions.player import NODES_READY, READING, Player
+from core.teaching.expressions.cel_context import mark
+from core.teaching.runs.lab_run import LabSession
+from core.teaching.scripts import checks
+from core.teaching.scripts.actions import ActionContext
+from core.teaching.scripts.virtual_cluster import VirtualCluster
 from core.terminal.workstation.home import home_of_user
 from core.web.dashboard import gallery
 

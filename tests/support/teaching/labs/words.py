@@ -2,13 +2,13 @@
 
 from core.lib.releases import is_at_least
 from core.models import Cluster
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.model.lab import Beginning
-from core.teaching.labs.runner.placeholders import named, seen_in
-from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.runner.script import ONE_LANGUAGE
-from core.teaching.labs.runs.submissions import create_submission
-from core.teaching.labs.solutions.player import WORDS, Player, create_cluster
+from core.teaching.authoring.solutions.player import WORDS, Player, create_cluster
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.model.lab import Beginning
+from core.teaching.runs.submissions import create_submission
+from core.teaching.scripts.placeholders import named, seen_in
+from core.teaching.scripts.scenario import Exchange
+from core.teaching.scripts.script import ONE_LANGUAGE
 from core.terminal.kubectl.manifest.resources import row_of
 from tests.support.scenarios import commands
 from tests.support.web.dashboard.hand import kubectl

@@ -6,7 +6,7 @@ from typing import Any
 
 import orjson
 
-from core.teaching.labs.model.step import Step
+from core.teaching.exercise_format.model.step import Step
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.objects import is_system, objects_of
 from tests.support.analysis.why.outlook import get

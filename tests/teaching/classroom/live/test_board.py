@@ -8,7 +8,7 @@ from core.journal.events import RequestsCounted
 from core.models import Cluster, JournalEntry, LabRun, Team
 from core.teaching.classroom.live.board import Status, reading, store_series
 from core.teaching.classroom.live.board.series import Series
-from core.teaching.labs.drills.steps import Repair
+from core.teaching.drills.steps import Repair
 from tests.support.teaching.classroom.live import OUTAGE, LiveRoom
 from tests.support.teaching.classroom.live_clusters import LiveClusters
 

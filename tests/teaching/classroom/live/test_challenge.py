@@ -12,6 +12,7 @@ from core.lib.instance.paths import STATIC
 from core.models import ArchivedRun, AssignmentWork, ChallengeRun, Cluster, ClusterObject, LiveDrill
 from core.simulator.engine.injection import chaos
 from core.simulator.jobs.protocol import JobFailed
+from core.teaching.challenges.counts import Counts
 from core.teaching.classroom import cluster_health
 from core.teaching.classroom.faults.choices import FaultChoice
 from core.teaching.classroom.live import lifecycle, upkeep
@@ -19,8 +20,7 @@ from core.teaching.classroom.live.board import read_board
 from core.teaching.classroom.live.debrief.steps import steps_of
 from core.teaching.classroom.live.faults.scheduling import add_fault
 from core.teaching.classroom.live.lookup import clusters_of
-from core.teaching.labs.challenges.counts import Counts
-from core.teaching.labs.runner import jobs
+from core.teaching.scripts import jobs
 from core.web.common.errors import BadRequest
 from tests.support.lib.chaos_mesh.objects import delay
 from tests.support.teaching.classroom.live_challenge import CHALLENGE, HTMX, ChallengeRoom

@@ -12,7 +12,7 @@ from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, pinning
 from core.teaching.classroom.live import lifecycle
 from core.teaching.classroom.live.console import exercises
-from core.teaching.labs.loading.registry import DRILLS, lab_named, outage_names
+from core.teaching.exercise_format.loading.registry import DRILLS, lab_named, outage_names
 from tests.support.teaching.classroom.live import OUTAGE, LiveRoom
 from tests.support.teaching.classroom.live_clusters import LiveClusters
 from tests.support.teaching.classroom.live_set_ups import set_ups

@@ -23,12 +23,12 @@ from core.teaching.classroom.live.debrief.chain import stored_chain
 from core.teaching.classroom.live.faults.scheduling import add_fault
 from core.teaching.classroom.room import content
 from core.teaching.classroom.room.own_polls import POLLS_MAX
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.results import result_of
-from core.teaching.labs.drills.session import DrillSession
-from core.teaching.labs.drills.starting import drill_named
-from core.teaching.labs.parsing.text import displayed_text, inline_html
-from core.teaching.labs.runner import checks
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.results import result_of
+from core.teaching.drills.session import DrillSession
+from core.teaching.drills.starting import drill_named
+from core.teaching.parsing.text import displayed_text, inline_html
+from core.teaching.scripts import checks
 from core.terminal.workstation.watched_log import KEPT_SECONDS
 from tests.support.teaching.classroom.live import OUTAGE
 from tests.support.teaching.classroom.live_debrief import debriefing

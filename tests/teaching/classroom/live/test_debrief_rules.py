@@ -10,7 +10,7 @@ from core.teaching.classroom.live.debrief.changes import changes_of, key_changes
 from core.teaching.classroom.live.debrief.comparison import LABEL_WIDTH, labels_of
 from core.teaching.classroom.live.debrief.results import Write
 from core.teaching.classroom.name_filter import NameFilter
-from core.teaching.labs.last_command import can_write_objects
+from core.teaching.expressions.last_command import can_write_objects
 
 
 def write(seconds, name="web"):

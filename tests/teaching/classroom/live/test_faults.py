@@ -12,8 +12,8 @@ from core.simulator.engine.injection import timed_faults
 from core.simulator.engine.lifecycle.servers import server_of
 from core.teaching.classroom.live import lifecycle
 from core.teaching.classroom.live.faults import added_faults, announced
-from core.teaching.labs.drills.session import DrillSession
-from core.teaching.labs.runs.result import lab_of
+from core.teaching.drills.session import DrillSession
+from core.teaching.runs.result import lab_of
 from core.web.dashboard.feed.batches import Position
 from core.web.dashboard.feed.reader import FeedReader
 from tests.support.teaching.classroom.live import LiveRoom

@@ -14,8 +14,8 @@ from core.simulator.engine.loop.host import Host
 from core.teaching.classroom import actions, courses, orphans, retention
 from core.teaching.classroom.live import lifecycle, starting, upkeep
 from core.teaching.classroom.live.lookup import clusters_of
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.runs.class_images import class_configmaps
+from core.teaching.drills import jobs
+from core.teaching.runs.class_images import class_configmaps
 from core.web.common.errors import BadRequest
 from tests.support.teaching.classroom.live import OUTAGE, LiveRoom
 from tests.support.teaching.classroom.live_set_ups import set_ups  # noqa: F401

@@ -7,7 +7,7 @@ import pytest
 from core.models import LabRun, TeamMember, WatchedCommand
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom.live import lifecycle, upkeep
-from core.teaching.labs.drills.steps import Repair
+from core.teaching.drills.steps import Repair
 from tests.support.teaching.classroom.live import LiveRoom
 from tests.support.teaching.classroom.live_clusters import LiveClusters
 

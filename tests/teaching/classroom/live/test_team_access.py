@@ -23,13 +23,13 @@ from core.simulator.engine.history import forks
 from core.simulator.jobs.requesters import requester_of
 from core.teaching.classroom import roster
 from core.teaching.classroom.live import lifecycle, teams
-from core.teaching.labs.answer_types import BadAnswer
-from core.teaching.labs.drills.session import DrillSession
-from core.teaching.labs.drills.verdict import Verdict
-from core.teaching.labs.runner.virtual_cluster import state_of
-from core.teaching.labs.runs.attempts import attempts_of
-from core.teaching.labs.runs.policy import policy_of_cluster
-from core.teaching.labs.runs.result import lab_of
+from core.teaching.drills.session import DrillSession
+from core.teaching.drills.verdict import Verdict
+from core.teaching.exercise_format.answer_types import BadAnswer
+from core.teaching.runs.attempts import attempts_of
+from core.teaching.runs.policy import policy_of_cluster
+from core.teaching.runs.result import lab_of
+from core.teaching.scripts.virtual_cluster import state_of
 from core.terminal.kits import attachment
 from core.terminal.workstation import task_files
 from core.terminal.workstation.home import HomeDirectory, home_of_student, home_of_user

@@ -13,7 +13,7 @@ from core.models.watched_commands import KEPT_SECONDS
 from core.simulator import periodic
 from core.teaching.classroom import courses, personal_data, roster
 from core.teaching.classroom.watching import commands, notice
-from core.teaching.labs.drills.timeline import timeline_of
+from core.teaching.drills.timeline import timeline_of
 from core.terminal.workstation import line_batches, pending_lines, watched_log, watched_output
 from core.terminal.workstation.home import home_of_student, home_of_user
 from core.terminal.workstation.watched_output import cleaned

@@ -11,8 +11,8 @@ from django.urls import reverse
 
 from core.models import Cluster, Course, Exam, LabRun
 from core.simulator.engine.history import forks
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.loading.registry import DRILLS
+from core.teaching.drills import jobs
+from core.teaching.exercise_format.loading.registry import DRILLS
 from core.web.common.guards.permissions import CLUSTERS
 from core.web.dashboard.api import paths as api
 from core.web.dashboard.routing import SOCKETS

@@ -7,7 +7,7 @@ from django.test import Client
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.models import LabRun
-from core.teaching.labs.loading.registry import lab_named
+from core.teaching.exercise_format.loading.registry import lab_named
 from core.web.common import hooks
 from core.web.dashboard.outlook import report_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time

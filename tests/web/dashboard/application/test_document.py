@@ -13,7 +13,7 @@ from core.lib.kube.errors import AlreadyExists
 from core.lib.kube.objects import clone, owner_reference
 from core.lib.kube.resources import REGISTRY
 from core.simulator.faults import act
-from core.teaching.labs.loading.loader import read_lab
+from core.teaching.exercise_format.loading.loader import read_lab
 from core.web.common.access.rights import Permission
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.document import Query, document_of

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from core.teaching.labs.demos.script import parse_script
-from core.teaching.labs.demos.virtual import VirtualDemo
+from core.teaching.demos.script import parse_script
+from core.teaching.demos.virtual import VirtualDemo
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.model import Document
 

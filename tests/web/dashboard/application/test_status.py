@@ -3,7 +3,7 @@
 import pytest
 
 from core.simulator.faults import act
-from core.teaching.labs.loading.loader import read_lab
+from core.teaching.exercise_format.loading.loader import read_lab
 from core.web.dashboard.application.status import Statuses
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.traffic.clusters import kubectl, view_of

@@ -6,12 +6,12 @@ import pytest
 from django.test import Client
 
 from core.lib.instance.paths import STATIC
-from core.teaching.labs.course.topics import topic_of, topics
-from core.teaching.labs.demos.script_registry import demo_scripts
-from core.teaching.labs.drills import practice
-from core.teaching.labs.drills.drill import DOMAINS
-from core.teaching.labs.learn.overview import Overview
-from core.teaching.labs.loading.registry import drill_catalog
+from core.teaching.demos.script_registry import demo_scripts
+from core.teaching.drills import practice
+from core.teaching.drills.drill import DOMAINS
+from core.teaching.exercise_format.loading.registry import drill_catalog
+from core.teaching.learning_path.overview import Overview
+from core.teaching.topics.topics import topic_of, topics
 from core.web.dashboard.thumbnails import descriptions, thumbnail
 from tests.support.web.dashboard.markup import Element, parse
 

@@ -7,7 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from core.models import Cluster, LabRun
-from core.teaching.labs.course.topics import INTRODUCTION
+from core.teaching.topics.topics import INTRODUCTION
 from tests.support.web.dashboard.markup import Element, parse
 
 pytestmark = pytest.mark.django_db(transaction=True)

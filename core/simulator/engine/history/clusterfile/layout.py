@@ -59,7 +59,7 @@ OBJECT = "value"
 class Header:
     """Whose file it is: the cluster's name there, and in a few words why it was made. `run`: what is kept of a lab that was
     played there, in a file that is handed in; what it says is looked at by who grades it
-    (`core.teaching.labs.runs.submissions`)."""
+    (`core.teaching.runs.submissions`)."""
 
     name: str
     about: str = ""

@@ -2,9 +2,9 @@
 
 from math import ceil
 
+from core.teaching.challenges.counts import Counts
 from core.teaching.classroom.live.board.series import Series
 from core.teaching.classroom.live.challenge.scenario import Scenario
-from core.teaching.labs.challenges.counts import Counts
 
 
 def kubernetes_series(scenario: Scenario, seconds: float) -> Series:

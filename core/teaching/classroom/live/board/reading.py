@@ -22,11 +22,11 @@ from core.models.prepared import prepared
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import retention
+from core.teaching.attribution.authors import OF_CLIENTS
 from core.teaching.classroom.live.board.series import BUCKET, LATE, Rates, Series, add_second
 from core.teaching.classroom.watching.commands import command_times
-from core.teaching.labs.attribution import OF_CLIENTS
-from core.teaching.labs.drills.results import result_of
-from core.teaching.labs.drills.steps import Repair
+from core.teaching.drills.results import result_of
+from core.teaching.drills.steps import Repair
 
 PAGE = 500  # journal entries in one query
 NOT_BY_TEAM = Q(cause=BY_INSTRUCTOR) | Q(actor__in=("", TEACHER, ADMIN.name)) | Q(actor__startswith=SERVICE_ACCOUNT)

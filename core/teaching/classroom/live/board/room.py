@@ -5,11 +5,11 @@ from math import ceil
 
 from core.lib.language import tr
 from core.models import LiveDrill
+from core.teaching.challenges.scenario import short_title
 from core.teaching.classroom.live.board.chart import Mark
 from core.teaching.classroom.live.board.rows import Board, Row, clock_text, read_board
 from core.teaching.classroom.live.console.exercises import title_of
 from core.teaching.classroom.live.faults import announced
-from core.teaching.labs.challenges.scenario import short_title
 
 COLUMN_ROWS = 14  # that fit on the screen
 LARGE_ROWS = 7  # that fit with two lines each

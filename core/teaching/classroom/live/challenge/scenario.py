@@ -8,8 +8,8 @@ from dataclasses import asdict, dataclass
 from core.models import LiveDrill, Team
 from core.models.live_drills import DOING_NOTHING
 from core.simulator.faults.experiments.steps import Step
-from core.teaching.labs.challenges.catalog import challenge_named
-from core.teaching.labs.challenges.scenario import events_of
+from core.teaching.challenges.catalog import challenge_named
+from core.teaching.challenges.scenario import events_of
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,10 +3,10 @@
 from typing import Any
 
 from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
+from core.teaching.challenges.panel import ROLES
+from core.teaching.challenges.scenario import announcement
 from core.teaching.classroom.live.board.rows import clock_text
 from core.teaching.classroom.live.debrief.comparison import Comparison, labels_of
-from core.teaching.labs.challenges.panel import ROLES
-from core.teaching.labs.challenges.scenario import announcement
 
 
 def events_context(comparison: Comparison) -> dict[str, Any]:

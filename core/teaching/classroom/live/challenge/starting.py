@@ -5,10 +5,10 @@ from core.models import Cluster, LiveDrill
 from core.models.turns import turn
 from core.simulator.engine.history.credentials import put_with_own_credentials
 from core.simulator.jobs.protocol import JobFailed
+from core.teaching.challenges.catalog import challenge_named
+from core.teaching.challenges.starting import NOT_STARTED, run_simulation, store_run
 from core.teaching.classroom.live.challenge.scenario import Scenario, store_scenario
 from core.teaching.classroom.live.starting import copy_for_teams
-from core.teaching.labs.challenges.catalog import challenge_named
-from core.teaching.labs.challenges.starting import NOT_STARTED, run_simulation, store_run
 from core.web.common.errors import BadRequest
 
 

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from core.lib.kube.users import users_of
 from core.lib.language import retold
 from core.models import Course, LiveDrill
+from core.teaching.challenges.catalog import challenge_named, challenges
 from core.teaching.classroom import assignments, dates
-from core.teaching.labs.challenges.catalog import challenge_named, challenges
-from core.teaching.labs.exams import class_draws
-from core.teaching.labs.loading.registry import UnknownLab, drill_catalog, lab_named, outage_names
-from core.teaching.labs.model.lab import Lab
+from core.teaching.exams import class_draws
+from core.teaching.exercise_format.loading.registry import UnknownLab, drill_catalog, lab_named, outage_names
+from core.teaching.exercise_format.model.lab import Lab
 
 CHALLENGE_PREFIX = f"{LiveDrill.Kind.CHALLENGE}/"  # in the form, so that a drill can have the same name
 

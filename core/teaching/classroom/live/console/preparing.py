@@ -9,16 +9,16 @@ from django.views.decorators.http import require_http_methods
 
 from core.lib.language import marked, noted, tr
 from core.models import Course, LiveDrill
+from core.teaching.challenges.catalog import challenges
 from core.teaching.classroom import courses, dates
 from core.teaching.classroom.actions import ANONYMOUS, record_action
 from core.teaching.classroom.live import lifecycle
 from core.teaching.classroom.live.console import exercises
 from core.teaching.classroom.live.console.forms import TEAM_SIZES, NewLiveDrillForm
 from core.teaching.classroom.live.lookup import current_live_drill
-from core.teaching.labs.challenges.catalog import challenges
-from core.teaching.labs.drills.starting import drill_named
-from core.teaching.labs.loading.private_uploads import hidden_from
-from core.teaching.labs.loading.registry import UnknownLab, outage_names
+from core.teaching.drills.starting import drill_named
+from core.teaching.exercise_format.loading.private_uploads import hidden_from
+from core.teaching.exercise_format.loading.registry import UnknownLab, outage_names
 from core.web.common.access.visitor import visitor_of
 from core.web.common.errors import BadRequest
 from core.web.common.security import HtmxHttpRequest

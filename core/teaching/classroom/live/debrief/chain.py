@@ -13,10 +13,10 @@ from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.simulator.jobs.requesters import requester_of
 from core.teaching.classroom.live.debrief.steps import drill_of
 from core.teaching.classroom.live.debrief.team_debriefs import store_comparisons
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.outage_debrief import do_nothing
-from core.teaching.labs.runner import checks
-from core.teaching.labs.runs.class_images import with_class_configmaps
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.outage_debrief import do_nothing
+from core.teaching.runs.class_images import with_class_configmaps
+from core.teaching.scripts import checks
 
 WAIT_SECONDS_MAX = 60
 NO_LINKS: dict[str, Any] = {"times": {}, "links": {}}

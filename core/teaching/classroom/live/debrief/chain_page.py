@@ -8,7 +8,7 @@ from typing import Any
 
 from django.template.loader import render_to_string
 
-from core.teaching.labs.drills.outage_debrief import ShownLink
+from core.teaching.drills.outage_debrief import ShownLink
 
 STYLES = "css/live-chain.css"
 
@@ -20,7 +20,7 @@ def scene_number(links: list[ShownLink], number: int) -> int:
 
 def chain_page(title: str, links: list[ShownLink], *, has_captions: bool, nonce: str = "") -> bytes:
     """Return the page, with a scene for each link that has a diagram. A page in a `srcdoc` needs its parent's `nonce`."""
-    from core.teaching.labs.demos.export.page import ENTRY
+    from core.teaching.demos.export.page import ENTRY
     from core.web.dashboard.recording.page import standalone_page
 
     drawn = [link for link in links if link.diagram]
@@ -36,7 +36,7 @@ def chain_page(title: str, links: list[ShownLink], *, has_captions: bool, nonce:
 
 
 def _scene(link: ShownLink, number: int, total: int) -> dict[str, Any]:
-    from core.teaching.labs.demos.export.capture import Scene
+    from core.teaching.demos.export.capture import Scene
     from core.web.dashboard.packed_diagram import unpack_diagram
 
     recorded = unpack_diagram(link.diagram)

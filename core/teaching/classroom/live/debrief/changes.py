@@ -12,7 +12,7 @@ from core.journal.sentences import WROTE
 from core.lib.language import capitalized, tr, trn
 from core.models import WatchedCommand
 from core.teaching.classroom.live.debrief.results import Write
-from core.teaching.labs.last_command import can_write_objects
+from core.teaching.expressions.last_command import can_write_objects
 
 DELAY_MAX = 10.0  # virtual seconds from a command to its write
 TAKES_LONG = re.compile(r"\b(edit|drain|sleep|wait|helm)\b|\n")  # a command of several lines has the time of its first

@@ -8,6 +8,7 @@ from string import ascii_uppercase
 from typing import NamedTuple
 
 from core.models import LiveDrill, WatchedCommand
+from core.teaching.challenges.scenario import short_title
 from core.teaching.classroom.live.board import Board, Mark, Row, read_board
 from core.teaching.classroom.live.board.rows import clock_text
 from core.teaching.classroom.live.board.status import first_recovery
@@ -15,7 +16,6 @@ from core.teaching.classroom.live.debrief.changes import Change, changes_of, key
 from core.teaching.classroom.live.debrief.results import Result, name_filter, result_of
 from core.teaching.classroom.live.faults import added_faults
 from core.teaching.classroom.watching.commands import recent_commands
-from core.teaching.labs.challenges.scenario import short_title
 
 COMMANDS_MAX = 2000  # the latest of one team
 LABEL_WIDTH = 5.5  # percent of a chart's width

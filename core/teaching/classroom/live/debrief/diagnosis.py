@@ -13,8 +13,8 @@ from core.models import LiveDrill, OwnPoll
 from core.teaching.classroom.room import own_polls
 from core.teaching.classroom.room.chart import Chart
 from core.teaching.classroom.room.lab_polls import LABEL_MAX
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.parsing.text import displayed_text
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.parsing.text import displayed_text
 
 QUESTION = marked("What caused the problem in the ticket?")
 

@@ -19,9 +19,9 @@ from core.teaching.classroom.live.debrief.results import WRITES_MAX
 from core.teaching.classroom.live.debrief.slides import overview_context, team_context
 from core.teaching.classroom.live.debrief.solution import links_of, solution_of
 from core.teaching.classroom.live.debrief.steps import drill_of
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.parsing.text import html_without_dashboard
-from core.teaching.labs.runs.report import as_csv
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.parsing.text import html_without_dashboard
+from core.teaching.runs.report import as_csv
 from core.web.dashboard.recording.assets import inlined_styles, licenses
 
 STYLES = "css/live-debrief-file.css"

@@ -10,7 +10,7 @@ from core.teaching.classroom.live.debrief.steps import POLL_KINDS, Kind, Step, c
 from core.teaching.classroom.live.debrief.team_debriefs import open_team_debriefs
 from core.teaching.classroom.room import own_polls
 from core.teaching.classroom.watching import projection
-from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.drills.drill_lab import DrillLab
 from core.web.common.errors import BadRequest
 
 

@@ -7,14 +7,14 @@ from core.analysis.readmodel.history import written
 from core.models import ChallengeRun, Cluster, LabRun, LiveDrill, Team
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
+from core.teaching.challenges.deviations import deviations_of
 from core.teaching.classroom.live.board.reading import NOT_BY_TEAM
 from core.teaching.classroom.live.teams import student_teams
 from core.teaching.classroom.name_filter import NameFilter
 from core.teaching.classroom.submissions.read_only import live_filter
-from core.teaching.labs.challenges.deviations import deviations_of
-from core.teaching.labs.drills.steps import Ticket
-from core.teaching.labs.drills.timeline import WRITE_COLUMNS, client_writes
-from core.teaching.labs.records import record_of
+from core.teaching.drills.steps import Ticket
+from core.teaching.drills.timeline import WRITE_COLUMNS, client_writes
+from core.teaching.runs.records import record_of
 
 WRITES_MAX = 1000  # of one team; any later ones are only counted
 

@@ -22,7 +22,7 @@ from core.teaching.classroom.live.debrief.steps import (
     steps_of,
 )
 from core.teaching.classroom.room.chart import Chart
-from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.drills.drill_lab import DrillLab
 
 CHANGES_ON_SLIDE = 4
 FAULTS_IN_OVERVIEW = 5

@@ -3,10 +3,10 @@
 from dataclasses import dataclass
 from typing import Any
 
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.outage_debrief import ShownLink, shown_link
-from core.teaching.labs.drills.worked_repair import worked_repair
-from core.teaching.labs.parsing.text import displayed_text, html_without_dashboard, inline_html
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.outage_debrief import ShownLink, shown_link
+from core.teaching.drills.worked_repair import worked_repair
+from core.teaching.parsing.text import displayed_text, html_without_dashboard, inline_html
 
 LONG_TEXT = 700  # characters that fit on the screen in the regular size
 LONG_REPAIR, LINE_WIDTH = 9, 70  # lines, and the characters of each

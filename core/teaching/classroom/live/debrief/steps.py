@@ -7,9 +7,9 @@ from math import ceil
 from core.lib.language import marked, tr
 from core.models import LiveDrill
 from core.teaching.classroom.live.teams import student_teams
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.starting import drill_named
-from core.teaching.labs.loading.registry import UnknownLab
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.starting import drill_named
+from core.teaching.exercise_format.loading.registry import UnknownLab
 
 
 class Kind(StrEnum):

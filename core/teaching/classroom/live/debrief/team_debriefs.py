@@ -6,8 +6,8 @@ from typing import Any
 from core.models import LabRun, LiveDrill
 from core.teaching.classroom.live.board import Row, read_board
 from core.teaching.classroom.live.teams import student_teams
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.session import DrillSession
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.session import DrillSession
 
 
 def open_team_debriefs(live: LiveDrill, drill: DrillLab, chain: dict[str, Any]) -> None:

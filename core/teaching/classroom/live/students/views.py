@@ -18,7 +18,7 @@ from core.teaching.classroom.live.lookup import current_live_drill
 from core.teaching.classroom.live.students import memberships
 from core.teaching.classroom.lookup import enrollment_in
 from core.teaching.classroom.watching import notice
-from core.teaching.labs.pages.forms import parse_index
+from core.teaching.labs.forms import parse_index
 from core.web.common.errors import BadRequest
 from core.web.common.security import HtmxHttpRequest
 

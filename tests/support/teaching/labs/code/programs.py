@@ -1,7 +1,7 @@
 """Running a program in a test."""
 
-from core.teaching.labs.code.budget import Budget
-from core.teaching.labs.code.interpreter import Interpreter, read
+from core.teaching.exercise_format.code.budget import Budget
+from core.teaching.exercise_format.code.interpreter import Interpreter, read
 
 STEPS = 20_000
 

@@ -3,12 +3,12 @@
 import pytest
 
 from core.models import ExamTask, LabRun
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.exams import plans
-from core.teaching.labs.exams.formats import DrawnTask
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runner import checks
+from core.teaching.drills import jobs
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.exams import plans
+from core.teaching.exams.formats import DrawnTask
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.scripts import checks
 from tests.support.teaching.labs.drills.runs import NAME, SEED, Learner, broken_cluster
 
 

@@ -3,8 +3,8 @@
 import json
 import random
 
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.loading.loader import read_lab
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.exercise_format.loading.loader import read_lab
 from tests.support.teaching.labs.drills.solutions.parsing import Solution
 
 

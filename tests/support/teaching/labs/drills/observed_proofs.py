@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from pathlib import Path
 
-from core.teaching.labs.drills import proofs
-from core.teaching.labs.runner.jobs import Note
+from core.teaching.drills import proofs
+from core.teaching.scripts.jobs import Note
 from tests.support.simulator.engine.resync import observing_resyncs, take_missing_wake_ups
 
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.proofs import NOT_PROVEN, seeds_to_prove
-from core.teaching.labs.loading.loader import lab_name
-from core.teaching.labs.loading.registry import DRILLS, outage_names
+from core.teaching.drills import jobs
+from core.teaching.drills.proofs import NOT_PROVEN, seeds_to_prove
+from core.teaching.exercise_format.loading.loader import lab_name
+from core.teaching.exercise_format.loading.registry import DRILLS, outage_names
 from tests.support.soak import cases
 from tests.support.teaching.labs.drills import observed_proofs
 

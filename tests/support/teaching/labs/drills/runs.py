@@ -7,11 +7,11 @@ import pytest
 
 from core.models import LabRun
 from core.simulator.engine.clock import ManualClock
-from core.teaching.labs.drills import jobs
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.runner import checks
-from core.teaching.labs.runs.grading import grade
+from core.teaching.drills import jobs
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.runs.grading import grade
+from core.teaching.scripts import checks
 from tests.support.world import World
 
 NAME, SEED = "service-unreachable", 7

@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from core.models import Cluster, ClusterObject
 from core.simulator.engine.lifecycle.servers import server_of
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.teaching.scripts.virtual_cluster import VirtualCluster
 from core.web.dashboard.api import paths as api
 from core.web.dashboard.feed.batches import Position
 from core.web.dashboard.feed.reader import FeedReader

@@ -4,12 +4,12 @@ import json
 import shlex
 from dataclasses import replace
 
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.setup import set_up
-from core.teaching.labs.drills.verdict import judge
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import DRILLS
-from core.teaching.labs.runner.virtual_cluster import START
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.setup import set_up
+from core.teaching.drills.verdict import judge
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.loading.registry import DRILLS
+from core.teaching.scripts.virtual_cluster import START
 from tests.support.teaching.labs.drills.verdicts import drill_in
 
 SPEC = """kubectl patch deployment web -p '{"spec":{"template":%s}}'; kubectl rollout status deployment web"""

@@ -3,10 +3,10 @@
 from functools import cache
 
 from core.linux.kernel.inodes import FILE, Inode
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.verdict import Failure, Verdict
-from core.teaching.labs.loading.registry import lab_named
-from core.teaching.labs.mismatch import Mismatch
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.verdict import Failure, Verdict
+from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.expressions.mismatch import Mismatch
 from core.terminal.workstation.home import HomeDirectory, home_of_user
 from tests.support.teaching.labs.drills.runs import SEED, set_up
 

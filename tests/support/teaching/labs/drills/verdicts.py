@@ -1,11 +1,11 @@
 """Writes a small drill, and grades repairs of it."""
 
 from core.lib.releases import CURRENT_RELEASE
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.setup import set_up
-from core.teaching.labs.drills.verdict import Check
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.runner.virtual_cluster import START
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.setup import set_up
+from core.teaching.drills.verdict import Check
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.scripts.virtual_cluster import START
 
 CARD = """{kind: KIND, release: RELEASE, title: T, about: A,
   domain: workloads, difficulty: easy, variants: {namespace: [default]}}

@@ -2,7 +2,7 @@
 
 from core.models import Cluster
 from core.simulator.engine.clock import ManualClock
-from core.teaching.labs.runner import checks
+from core.teaching.scripts import checks
 from tests.support.world import World
 
 

@@ -1,7 +1,7 @@
 """The source of a correct reconcile function."""
 
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.steps.build import Build
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.exercise_format.steps.build import Build
 from tests.support.teaching.labs.catalog import CATALOGUE
 
 STEP = next(step for step in read_lab(CATALOGUE / "06-five-wanted").steps if isinstance(step, Build))

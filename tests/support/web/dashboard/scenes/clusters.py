@@ -12,8 +12,8 @@ from core.models import LabRun
 from core.simulator.engine.creation import demo
 from core.simulator.engine.lifecycle.status import etcd_status
 from core.simulator.faults import act
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.runs.lab_run import LabSession
 from core.terminal.kubectl.manifest.resources import row_of
 from tests.support.builders import make_pod
 from tests.support.linux.kernel.load.shop import change, shop

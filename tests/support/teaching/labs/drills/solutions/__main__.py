@@ -9,10 +9,10 @@ import django
 
 
 def results_of(selection, options):
-    from core.teaching.labs.drills import jobs
-    from core.teaching.labs.drills.proofs import seeds_to_prove
-    from core.teaching.labs.loading.registry import DRILLS
-    from core.teaching.labs.parsing.problems import BadLab
+    from core.teaching.drills import jobs
+    from core.teaching.drills.proofs import seeds_to_prove
+    from core.teaching.exercise_format.loading.registry import DRILLS
+    from core.teaching.parsing.problems import BadLab
     from tests.support.teaching.labs.drills.solutions.grading import Result, grade
     from tests.support.teaching.labs.drills.solutions.parsing import CASES, read_solutions
 

@@ -5,13 +5,13 @@ from itertools import groupby
 from typing import NamedTuple
 
 from core.simulator.jobs.client import JobClient
-from core.teaching.labs.drills.causes import covering_seeds
-from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.proofs import cached_expectations
-from core.teaching.labs.drills.setup import set_up_drill
-from core.teaching.labs.drills.verdict import judge
-from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.runner.virtual_cluster import START, ScriptFailed
+from core.teaching.drills.causes import covering_seeds
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.proofs import cached_expectations
+from core.teaching.drills.setup import set_up_drill
+from core.teaching.drills.verdict import judge
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.scripts.virtual_cluster import START, ScriptFailed
 from tests.support.teaching.labs.drills.solutions.parsing import script_of
 
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
-from core.teaching.labs.drills.script import read_script
+from core.teaching.drills.script import read_script
 
 CASES = Path(__file__).parent / "cases"
 HEADING = re.compile(r"(cause|correct|false)((?: \d+)*): (.+)")

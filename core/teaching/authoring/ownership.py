@@ -1,0 +1,52 @@
+"""Installs and removes uploads on behalf of an instructor. `user` is None on a private server without a login."""
+
+from typing import IO
+
+from django.contrib.auth.models import User
+
+from core.lib.language import phrase
+from core.models import Upload
+from core.models.turns import turn
+from core.teaching.authoring import uploads
+from core.teaching.exercise_format.loading.registry import uploads_folder
+from core.teaching.exercise_format.model.lab import Lab
+from core.web.common.access.staff import StaffRole, role_in
+
+NOT_YOURS = phrase("the upload {name!r} belongs to another instructor; give your file another name")
+
+
+def role_of(user: User | None, name: str) -> StaffRole:
+    """Return the user's role in the upload with this name. Case is ignored, as some file systems ignore it."""
+    return role_in(Upload.objects.filter(name__iexact=name).first() or Upload(), user)
+
+
+def install_as(user: User | None, file: IO[bytes], file_name: str, add_demos: uploads.AddDemos = None) -> list[Lab]:
+    """Install a zip. A new upload is private before its files appear. Raises BadPack or OSError."""
+    name = uploads.name_of(file_name)
+    if user is not None and not (uploads_folder() / name).exists():
+        with turn():
+            Upload.objects.get_or_create(name=name, defaults={"teacher": user, "is_private": True})
+    _check_role(user, name)
+    try:
+        return uploads.install(file, file_name, add_demos=add_demos)
+    finally:
+        _release_if_gone(name)
+
+
+def remove_as(user: User | None, name: str) -> None:
+    """Delete an upload. Assignments keep their pinned copies. Raises BadPack."""
+    if uploads.PACK_NAME.fullmatch(name):
+        _check_role(user, name)
+        uploads.remove(name)
+        _release_if_gone(name)
+
+
+def _check_role(user: User | None, name: str) -> None:
+    if role_of(user, name) < StaffRole.CO_TEACHER:
+        raise uploads.BadPack(NOT_YOURS.format(name=name))
+
+
+def _release_if_gone(name: str) -> None:
+    if not (uploads_folder() / name).exists():
+        with turn():
+            Upload.objects.filter(name=name).delete()

@@ -1,0 +1,41 @@
+"""Tells an author why a step is not passed. A student's page does not show the errors of expressions."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from core.teaching.exercise_format.clauses import Must
+from core.teaching.exercise_format.steps import ActStep
+from core.teaching.exercise_format.steps.act import command_goals
+from core.teaching.expressions.compiling import BadExpression, Expression, NotYet
+from core.teaching.runs.lab_run import LabSession
+
+
+def reasons(session: LabSession, place: int) -> Iterator[str]:
+    """Yield a line for each goal of the step at `place` that is false or has an error, and for the correct answer."""
+    step, context = session.lab.steps[place], session.cel_context(place, session.cluster_view)
+    question = getattr(step, "question", None)
+    expressions: list[Expression] = []
+    if isinstance(step, ActStep):
+        expressions = [goal.that for goal in step.wants if isinstance(goal, Must)]
+        yield from (f"{goal.say} {output}" for goal in command_goals(step) if (output := goal.check(context).output))
+        if reference := step.broken_reference(context):
+            source = "/".join(filter(None, reference.source.address))
+            yield f"{source}: {reference.reason} If the step is meant to end like this, set `broken_references: true`."
+        context = replace(context, namespace=step.namespace)
+    elif question:
+        expressions = [each for each in (question.when, question.truth) if each]
+    for expression in expressions:
+        subject = f"{expression.place}: `{' '.join(expression.text.split())}`"
+        try:
+            value = context.ask(expression)
+        except (NotYet, BadExpression) as error:
+            yield f"{subject} cannot be evaluated: {error}"
+            continue
+        if question and expression is question.truth:
+            yield f"{subject} gives the answer {value!r}"
+        elif value is not True:
+            yield f"{subject} is {'false' if value is False else repr(value)}"
+            if context.namespace and expression.takes_namespace:
+                yield f"it sees only the namespace {context.namespace}; the field `namespace` changes that"
+            if found := context.explain(expression):
+                yield "{}: found {!r}, expected {!r}".format(*found.mismatch)

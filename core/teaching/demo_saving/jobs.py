@@ -1,0 +1,191 @@
+"""Writes a demo script in a job, and plays and corrects it until no scene fails."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from copy import deepcopy
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any, NamedTuple
+
+import orjson
+
+from core.analysis.readmodel.known_secrets import confidential_values
+from core.journal.actors import SENT_BY_PERSON, SENT_FROM_OUTSIDE
+from core.lib.confidential import Value, values_in_text
+from core.lib.confidential.passwords import passwords_in_object
+from core.lib.kube import unreadable
+from core.lib.kube.node_pools import NODE_POOLS
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import REGISTRY
+from core.lib.language import retold, speaking, tr
+from core.models import Cluster, SavedCheckpoint, UserCommand
+from core.models.secret_attempts import record_attempt
+from core.simulator.engine.history.rewind import rewound
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put, take
+from core.simulator.jobs.protocol import JobFailed, send_result
+from core.simulator.jobs.runner import copy_name
+from core.teaching.demo_saving.corrections import correct, has_failed
+from core.teaching.demo_saving.differences import Changes, changes_of, unrepeated
+from core.teaching.demo_saving.draft import Scene, join_assignments, script_text
+from core.teaching.demo_saving.logged_values import logged_values
+from core.teaching.demo_saving.names import inline_variables
+from core.teaching.demo_saving.scenes import add_names_and_waits, steps_of
+from core.teaching.demos.script import Script, read_script
+from core.teaching.demos.virtual import SCENES_MAX, DemoFailed, VirtualDemo
+from core.teaching.drills.saving.capture import Capture, capture
+from core.teaching.parsing.fields import BYTES_MAX, BadLab
+from core.teaching.placeholders import NO_CONTENT, NO_UNREADABLE, Placeholders
+from core.teaching.scripts.virtual_cluster import VirtualCluster
+from core.terminal.workstation import user_log
+
+PLACEHOLDER = "REDACTED{:04}"  # also valid as Base64
+START_SECONDS = 60  # in which the nodes of a cluster without disks start their containers
+SIZE_MAX = BYTES_MAX * 3 // 4  # leaves room for names, waits and comments
+
+
+class Replay(NamedTuple):
+    """The values of `let` and the changes, after a script has played without a correction."""
+
+    known: dict[str, Any]
+    changes: Changes
+
+
+def run_job(
+    state: Checkpoint, saved: list[SavedCheckpoint], commands: list[UserCommand], language: str, attempted: set[Value]
+) -> bytes | JobFailed:
+    """Send the number of each scene that is played, and return the script or an error.
+
+    `attempted` has the values of attempts to write a Secret, which no checkpoint has.
+    """
+    cluster = put(state, copy_name())
+    record_attempt(cluster.pk, attempted)
+    for checkpoint in saved:  # they have the earlier disks of the nodes
+        checkpoint.pk, checkpoint.cluster = None, cluster
+        checkpoint.save()
+    try:
+        with speaking(language):
+            return _script(cluster, commands).encode()
+    except (BadLab, DemoFailed) as error:
+        return JobFailed(str(error))
+
+
+def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
+    steps = steps_of(cluster, commands)
+    scenes = [step.scene for step in steps]
+    _shorten(scenes, SCENES_MAX)
+    past = rewound(cluster, steps[0].time)
+    with VirtualCluster.restore(past.checkpoint) as then:
+        then.run(START_SECONDS if past.disks is None else 0)
+        start = capture(take(then.cluster, now=then.now()))
+        uncaptured = _uncaptured(then.cluster, start)
+    scenes[0].before[:0] = [*start.setup, "settle"] if start.setup else []
+    while len(script_text(start, scenes, []).encode()) > SIZE_MAX and len(_included(scenes)) > 1:
+        _shorten(scenes, -1)
+    placeholders = _placeholders(cluster, start, commands)
+    hide = placeholders.text
+    start.objects, lost = _with_placeholders(start.objects, placeholders)
+    for scene in scenes:
+        scene.command, *scene.before = map(hide, [scene.command, *scene.before])
+    variables = add_names_and_waits(cluster, steps)  # only now, because a name can be part of a Secret value
+    scenes = list(join_assignments(scenes))
+    replay = None
+    while replay is None:
+        replay = _play(start, scenes)
+    scenes = _simplified(start, scenes, variables, replay)
+    missing = (*uncaptured, *unrepeated(changes_of(cluster, steps[0].time), replay.changes, hide))
+    keys = [hide(key.removeprefix("/registry/")) for key in missing]
+    notes = [tr("a change to {object} that no scene repeats", object=key) for key in keys]
+    return script_text(start, scenes, [*_notes_on_commands(scenes, commands), *notes, *map(hide, lost)])
+
+
+def _placeholders(cluster: Cluster, start: Capture, commands: list[UserCommand]) -> Placeholders:
+    """A command's text can hide that a word is a password, so the objects that people wrote are read too."""
+    known = confidential_values(cluster.pk)
+    writes = cluster.revisions.filter(SENT_BY_PERSON, value__isnull=False).exclude(resource="secrets")
+    written = (orjson.loads(value) for value in writes.values_list("value", flat=True) if value)
+    values = [*known.values, *logged_values(commands), *unreadable.chain_each(passwords_in_object, written)]
+    values += values_in_text("\n---\n".join(start.setup))
+    return Placeholders(PLACEHOLDER, start.objects, values, known.public)
+
+
+def _with_placeholders(objects: list[Obj], placeholders: Placeholders) -> tuple[list[Obj], list[str]]:
+    """Return the objects with placeholders, and the notes on what they lack."""
+    shown, notes = list[Obj](), list[str]()
+    for obj in objects:
+        name = unreadable.name_of(obj)
+        if replaced := placeholders.object(obj):
+            shown.append(replaced)
+            notes += (retold(NO_CONTENT.format(key=key, name=name)) for key in placeholders.lost_keys(obj))
+        else:
+            notes.append(retold(NO_UNREADABLE.format(name=name)))
+    return shown, notes
+
+
+def _shorten(scenes: list[Scene], end: int) -> None:
+    for scene in _included(scenes)[end:]:
+        scene.omission = tr("the demo would be too long")
+
+
+def _included(scenes: list[Scene]) -> list[Scene]:
+    if included := [scene for scene in scenes if not scene.omission]:
+        return included
+    raise DemoFailed(tr("since its last reset, this cluster has had no command or fault that a script can repeat"))
+
+
+def _parsed(start: Capture, scenes: list[Scene]) -> Script:
+    with TemporaryDirectory() as folder:
+        path = Path(folder, "demo.txt")
+        path.write_text(script_text(start, scenes, []), encoding="utf-8")
+        return read_script(path, is_strict=True)
+
+
+def _play(start: Capture, scenes: list[Scene]) -> Replay | None:
+    """Play the script, and return the result. If a scene has to be corrected, do that and return None."""
+    included = _included(scenes)
+    corrected: list[Scene] = []
+    with VirtualDemo(_parsed(start, scenes)) as demo:
+        began = demo.driver.now()
+        try:
+            for number, _ in enumerate(filter(None, demo.steps(ignores_errors=True))):
+                send_result.get()(number + 1)
+                if has_failed(scene := included[number], demo.playback):
+                    correct(scene, scenes, demo.playback, may_omit=all(each.omission for each in corrected))
+                    corrected.append(scene)
+        except DemoFailed:  # it has reached a limit on waiting
+            if not corrected:  # otherwise, the corrected script may fit
+                _shorten(scenes, demo.playback.row.act)
+            return None
+        if corrected:
+            return None
+        demo.driver.save()
+        return Replay(demo.playback.row.known, changes_of(demo.driver.cluster, began))
+
+
+def _simplified(start: Capture, scenes: list[Scene], variables: dict[str, str], replay: Replay) -> list[Scene]:
+    """Return the scenes without needless variables, unless they then play differently."""
+    simpler = deepcopy(scenes)
+    inline_variables(simpler, variables, replay.known)
+    if simpler == scenes:
+        return scenes
+    with suppress(BadLab, DemoFailed):
+        if (result := _play(start, simpler)) and result.changes.counts == replay.changes.counts:
+            return simpler
+    return scenes
+
+
+def _notes_on_commands(scenes: list[Scene], commands: list[UserCommand]) -> Iterator[str]:
+    for scene in _included(scenes):
+        if scene.status and not scene.error:
+            yield tr("the failure of `{command}`, which succeeds in the script", command=scene.summary)
+    if len(commands) >= user_log.COMMANDS_MAX:
+        yield tr("any commands before your last {count}", count=len(commands))
+
+
+def _uncaptured(cluster: Cluster, start: Capture) -> list[str]:
+    """Return the keys of what the script does not start with: custom objects, and the edits of added Nodes."""
+    custom = cluster.objects_now.exclude(resource__in=REGISTRY)
+    if cluster.options.autoscale:  # the script starts with its node pools
+        custom = custom.exclude(resource=NODE_POOLS)
+    added = cluster.objects_now.filter(resource="nodes", name__in=start.added_machines)
+    edits = cluster.revisions.filter(SENT_FROM_OUTSIDE, key__in=added.values("key"))
+    return [*custom.values_list("key", flat=True), *edits.values_list("key", flat=True)]

@@ -1,0 +1,86 @@
+"""Replaces names that differ between runs, such as those of Pods and of the etcd leader, with `let` variables."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Mapping
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.objects import controller_of
+from core.lib.kube.pods import node_of, workload_of
+from core.teaching.demo_saving.draft import Scene
+
+TOKEN = re.compile(r"\w[\w.-]*")
+SCHEDULED_TIME = re.compile(r"(?<=-)\d{8}-$")  # in the names of a CronJob's Pods
+PODS = "objects.pods.filter(p, p.metadata.namespace == '{}' && p.metadata.name.startsWith('{}'))"
+ROLES = {"leader": "LEADER", "follower": "A-FOLLOWER"}
+LETTERS = str.maketrans("0123456789", "abcdefghij")  # a variable's name has no digits
+
+
+def replace_names(scene: Scene, view: ClusterView, variables: dict[str, str]) -> None:
+    """Define a variable for each new name in the command. `variables` maps the names so far to their variables."""
+    tokens = TOKEN.findall(scene.command)
+    for name, prefix, choices, placeholder in _candidates(view):
+        if name in tokens and name not in variables:
+            taken = [f"answers.{each}" for each in variables.values() if each.startswith(prefix)]
+            if prefix == "mynode":
+                choices = f"({choices}.filter(x, x == '{name}') + {choices})"
+            if taken:
+                choices = f"({choices}.filter(x, !(x in [{', '.join(taken)}])) + {choices})"
+            variables[name] = prefix + str(len(taken) or "").translate(LETTERS)
+            scene.before.append(f"let {variables[name]} = {choices}[0]")
+            scene.fallbacks[scene.before[-1]] = [f"let {variables[name]} = '{name}'"]
+            scene.placeholders[scene.before[-1]] = "" if taken else placeholder
+    scene.command = TOKEN.sub(
+        lambda word: f"{{{variables[word[0]]}}}" if word[0] in variables else word[0], scene.command
+    )
+
+
+def inline_variables(scenes: list[Scene], variables: dict[str, str], played: Mapping[str, object]) -> None:
+    """Remove each variable whose node was the same in the replay, or for which a placeholder means the same."""
+    for name, variable in variables.items():
+        use, definition = f"{{{variable}}}", f"let {variable} = "
+        pattern = re.compile(rf"(?<!\$)\{{{variable}\}}|answers\.{variable}\b")
+        uses = [line for scene in scenes for line in (*scene.before, scene.command) for _ in pattern.findall(line)]
+        found = (each.placeholders.get(line) for each in scenes for line in each.before if line.startswith(definition))
+        placeholder = next(found, None)
+        if variable.startswith("mynode") and played.get(variable) == name:
+            values = [f"'{name}'" if line.startswith("let ") else name for line in uses]
+        elif placeholder and len(uses) == 1 and use in uses[0].partition("\n")[0].split(" "):
+            values = [placeholder]
+        elif placeholder and uses == [f"kill {use}", f"restart {use}"]:
+            values = [placeholder, "A-DEAD-MEMBER"]
+        else:
+            continue
+        _replace_uses(scenes, definition, pattern, iter(values))
+
+
+def _replace_uses(scenes: list[Scene], definition: str, pattern: re.Pattern[str], values: Iterator[str]) -> None:
+    for scene in scenes:
+        lines = [line for line in (*scene.before, scene.command) if not line.startswith(definition)]
+        *scene.before, scene.command = (pattern.sub(lambda _: next(values), line) for line in lines)
+
+
+def _candidates(view: ClusterView) -> Iterator[tuple[str, str, str, str]]:
+    """Yield a name, the prefix of its variable, an expression for the names that can replace it, and any placeholder."""
+    for member in view.status["etcd"]["members"]:
+        if (role := member["role"]) in ROLES:
+            yield member["name"], "mymember", f"members.filter(m, roles[m] == '{role}')", ROLES[role]
+    replicas = Counter(map(workload_of, view.objects.all("pods")))  # a node matters most to its smallest workload
+    in_default = {("default", pod["metadata"].get("generateName")) for pod in view.objects.all("pods", "default")}
+    for pod in sorted(view.objects.all("pods"), key=lambda pod: replicas[workload_of(pod)]):
+        meta, owner = pod["metadata"], controller_of(pod) or {}
+        is_generated = "generateName" in meta and owner.get("kind") != "StatefulSet"
+        prefix = SCHEDULED_TIME.sub("", meta["generateName"]) if is_generated else meta["name"]
+        pods = PODS.format(meta["namespace"], prefix)
+        if is_generated:
+            is_only = in_default == {(meta["namespace"], meta["generateName"])}
+            yield meta["name"], "mypod", f"{pods}.map(p, p.metadata.name)", "A-POD" if is_only else ""
+        if meta["namespace"] != "kube-system" and owner.get("kind") != "DaemonSet":
+            yield node_of(pod), "mynode", f"{pods}.map(p, p.spec.nodeName)", ""
+            yield pod["status"].get("podIP", ""), "myip", f"{pods}.map(p, p.status.podIP)", ""
+    for service in view.objects.all("services"):
+        services = f"objects.services.filter(s, s.metadata.name == '{service['metadata']['name']}')"
+        if (address := service["spec"].get("clusterIP", "")) != "None":
+            yield address, "myip", f"{services}.map(s, s.spec.clusterIP)", ""
+        for index, port in enumerate(service["spec"].get("ports", ())):
+            yield str(port.get("nodePort", "")), "myport", f"{services}.map(s, s.spec.ports[{index}].nodePort)", ""

@@ -1,0 +1,32 @@
+"""predict: a question before anything happens. Any answer will do, for the guess is what teaches.
+
+The run then says how it was.
+"""
+
+from dataclasses import dataclass
+from typing import Any, ClassVar
+
+from core.lib.language import phrase
+from core.teaching.exercise_format.model.step import Step, StepResult, StepStatus
+from core.teaching.exercise_format.question import Question, read_question
+from core.teaching.expressions.cel_context import CelContext
+from core.teaching.parsing.fields import Fields
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Predict(Step):
+    """Its truth comes to light in the steps after it, and is then shown beside the guess."""
+
+    kind: ClassVar[str] = "predict"
+    word: ClassVar[str] = phrase("prediction")
+
+    question: Question
+
+    @classmethod
+    def own(cls, fields: Fields) -> dict[str, Any]:
+        """A question."""
+        return {"question": read_question(fields)}
+
+    def judge(self, context: CelContext, given: Any) -> StepResult:
+        """Passed by answering."""
+        return StepResult(StepStatus.OPEN if given is None else StepStatus.PASSED)

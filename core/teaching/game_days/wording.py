@@ -1,0 +1,12 @@
+"""Translates the problems of a run."""
+
+from collections.abc import Iterable
+
+from core.lib.language import retold
+from core.teaching.exercise_format.model.lab import Lab
+
+
+def sentences(lab: Lab, problems: Iterable[str]) -> list[str]:
+    """Translate problems, which are sentences of the lab or of the product."""
+    own = {each.say for name in ("rules", "wants") for each in getattr(lab.experiment, name, ())}
+    return [lab.translations.say(each) if each in own else retold(each) for each in problems]

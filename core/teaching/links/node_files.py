@@ -1,0 +1,84 @@
+"""Writes the commands that repeat the edits of a node's configuration files. Lines with credentials are never copied."""
+
+import re
+import shlex
+from collections.abc import Iterator
+from dataclasses import replace
+from difflib import SequenceMatcher
+
+from core.analysis.incidents.file_diffs import CREDENTIAL, SETTINGS
+from core.kubernetes.runtime.node_edits import edits_on, is_same
+from core.kubernetes.runtime.records import FileEdit
+from core.linux.kernel.encoding import to_text
+from core.linux.kernel.inodes import FILE
+from core.models import Component
+from core.teaching.links.timeline import Step
+from core.teaching.scripts.virtual_cluster import VirtualCluster
+
+EFFECT_SECONDS = 2  # an edit comes this much earlier, so that it stops its component before a `kill` could
+STOPS_API = re.compile(r"apiserver|etcd")
+UNITS = {
+    "kubelet": ("kubelet", re.compile(r"kubelet")),
+    "runtime": ("containerd", re.compile(r"containerd")),
+}
+"""Each kind of component that reads its files when it starts, with its systemd unit and a pattern of those files."""
+
+
+def net_edits(cluster: VirtualCluster) -> Iterator[tuple[str, FileEdit]]:
+    """Yield each node with each of its changed files, from the first recorded version to the current one."""
+    for node in sorted(cluster.host.disks):
+        by_path: dict[str, FileEdit] = {}
+        for edit in edits_on(cluster.host.disks[node]).files:
+            first = by_path.get(edit.path, edit)
+            has_content = first.has_content and edit.has_content
+            by_path[edit.path] = replace(edit, before=first.before, has_content=has_content)
+        yield from ((node, edit) for edit in by_path.values() if not is_same(edit.before, edit.after))
+
+
+def edit_step(cluster: VirtualCluster, node: str, edit: FileEdit) -> Step | None:
+    """Return the step that repeats an edit, or None if a link cannot have it."""
+    command = _command(edit)
+    if not command:
+        return None
+    lines = [f"sudo {command}"]
+    for component in Component.objects.filter(cluster=cluster.cluster, node=node, kind__in=UNITS):
+        unit, files = UNITS[component.kind]
+        if files.search(edit.path) and component.since >= edit.time:
+            lines += ["sudo systemctl daemon-reload", f"sudo systemctl restart {unit} || true"]
+    commands = (f"ssh {node} {shlex.quote('; '.join(lines))}",)
+    return Step(edit.time - EFFECT_SECONDS, commands, stops_api=bool(STOPS_API.search(edit.path)))
+
+
+def _command(edit: FileEdit) -> str:
+    path = shlex.quote(to_text(edit.path))
+    versions = [each for each in (edit.before, edit.after) if each]
+    if not SETTINGS.match(edit.path) or any(each.kind != FILE for each in versions):
+        return ""
+    if edit.after is None:
+        return f"mv {path} /root/"  # so that you can put it back
+    old = to_text(edit.before.data).splitlines() if edit.before else []
+    new = to_text(edit.after.data).splitlines()
+    hunks = [each for each in SequenceMatcher(None, old, new).get_opcodes() if each[0] != "equal"]
+    added = [line for *_, start, end in hunks for line in new[start:end]]
+    if not edit.has_content or any(CREDENTIAL.search(line) or not line.isprintable() for line in added):
+        return ""
+    if not hunks:
+        return f"chmod {edit.after.mode:o} {path}" if edit.before else ""
+    if not old:
+        folder = shlex.quote(to_text(edit.path).rpartition("/")[0])
+        return f"mkdir -p {folder}; printf '%s\\n' {shlex.join(new)} | sudo tee {path}"
+    commands = [each for _, first, last, start, end in hunks for each in _sed(first, last, new[start:end])]
+    return f"sed -i {shlex.join(part for each in commands for part in ('-e', each))} {path}"
+
+
+def _sed(first: int, last: int, lines: list[str]) -> Iterator[str]:
+    """Yield the commands that replace the lines after the number `first`, up to the number `last`."""
+    text = r"\n".join(re.sub(r"[\\&|]", r"\\\g<0>", line) for line in lines)
+    if first == last:
+        yield rf"{first}s|$|\n{text}|" if first else rf"1s|^|{text}\n|"
+        return
+    if lines:
+        first += 1
+        yield f"{first}s|.*|{text}|"
+    if first < last:
+        yield f"{first + 1},{last}d"

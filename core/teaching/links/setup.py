@@ -1,0 +1,125 @@
+"""Creates the cluster of a description. A script runs as a job, in virtual time and within limits.
+
+The job has its own database and an empty workstation, so a script reaches no other cluster and no saved file.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from math import inf
+
+from core.journal.events import Continued
+from core.kubernetes.scheduler.placement import placing
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj
+from core.lib.language import noted
+from core.models import Cluster
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history import forks
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint, take
+from core.simulator.engine.lifecycle.shape import BadCluster
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobDied, JobFailed, Requester
+from core.simulator.jobs.work import metered
+from core.teaching.drills.jobs import LEAD
+from core.teaching.drills.saving.capture import LAST_KINDS
+from core.teaching.drills.setup import NODES_READY
+from core.teaching.expressions.cel_context import mark
+from core.teaching.links.description import Description
+from core.teaching.scripts import jobs
+from core.teaching.scripts.settling import SETTLE_MAX, is_settled
+from core.teaching.scripts.virtual_cluster import POLL, ScriptFailed, VirtualCluster
+from core.terminal.kubectl.manifest.resources import requests_for
+from core.web.dashboard import gallery
+
+NAME = "link"
+JOB = "link"
+SCRIPT_MINUTES = 30  # of cluster time
+WORK_MAX = 400_000  # units of `core.simulator.jobs.work`
+FIRST_KINDS = ("Namespace", "CustomResourceDefinition")
+
+TOO_LONG = noted("the script was stopped, because it did not end within {most} minutes of cluster time")
+TOO_COSTLY = noted("the script was stopped, because it and its cluster took too much processor time or memory")
+
+
+class LimitedCluster(VirtualCluster):
+    """Its time ends at `deadline`."""
+
+    deadline = inf
+
+    def run(self, seconds: float) -> None:
+        """Let virtual time pass. Raises ScriptFailed."""
+        if self.now() + seconds > self.deadline:
+            raise ScriptFailed(TOO_LONG.format(most=SCRIPT_MINUTES))
+        super().run(seconds)
+
+
+def create_cluster(description: Description, requester: Requester) -> Cluster:
+    """Create and start the cluster. If that fails, none remains. Raises BadCluster."""
+    kinds = {obj["kind"] for obj in description.beginning.objects}
+    waits_for_account = {"Namespace", "Pod"} <= kinds  # a Pod is rejected until its Namespace has a ServiceAccount
+    if not (description.script.commands or description.placement or waits_for_account):  # you see the Pods start
+        return gallery.begin_with_free_name(description.beginning, NAME, description.seed)
+    try:
+        with jobs.using(JobClient(JOB, requester)):
+            state, _ = jobs.call(metered, WORK_MAX, set_up, description, WallClock().wall() // 60 * 60 - LEAD)
+    except JobDied:
+        state = None
+    except JobFailed as error:
+        raise BadCluster(str(error)) from None
+    if state is None:
+        raise BadCluster(TOO_COSTLY)
+    return _store(state)
+
+
+def _store(state: Checkpoint) -> Cluster:
+    name = gallery.free_name(NAME)
+    with suppress(BadCluster):  # another request can have taken the name
+        return forks.begin(state, name, Continued("link", name))
+    name = gallery.free_name(NAME)
+    return forks.begin(state, name, Continued("link", name))
+
+
+def set_up(description: Description, start: float) -> Checkpoint:
+    """In a job: return the cluster after the script, with the history that explains it. Raises ScriptFailed."""
+    with before_script(description, start, _refuse) as cluster:
+        cluster.play(description.script)
+        cluster.save()
+        return take(cluster.cluster, now=cluster.now())
+
+
+def _refuse(obj: Obj, error: ApiError) -> None:
+    raise ScriptFailed(gallery.REJECTED.format(error=error.message))
+
+
+@contextmanager
+def before_script(
+    description: Description, start: float, on_rejection: Callable[[Obj, ApiError], None]
+) -> Iterator[LimitedCluster]:
+    """Provide the cluster once its objects have started. Raises ScriptFailed."""
+    with (
+        placing(description.placement),
+        LimitedCluster.create(description.beginning, description.seed, start) as cluster,
+    ):
+        cluster.run(NODES_READY)
+        _create_objects(cluster, description.beginning.objects, on_rejection)
+        since, end = mark(cluster.look()), cluster.now() + SETTLE_MAX
+        while cluster.now() < end and not is_settled(cluster.look(), since):
+            cluster.run(POLL)
+        cluster.deadline = cluster.now() + 60 * SCRIPT_MINUTES
+        yield cluster
+
+
+def _create_objects(
+    cluster: VirtualCluster, objects: tuple[Obj, ...], on_rejection: Callable[[Obj, ApiError], None]
+) -> None:
+    """Workloads come last, so that their Pods find what they refer to."""
+    requests = requests_for(objects)
+    for phase in sorted(set(map(_phase_of, objects))):
+        for obj, request in zip(objects, requests, strict=True):
+            for error in cluster.send([request]) if _phase_of(obj) == phase else ():
+                on_rejection(obj, error)
+        cluster.run(POLL)
+
+
+def _phase_of(obj: Obj) -> int:
+    return 0 if obj["kind"] in FIRST_KINDS else 2 if obj["kind"] in LAST_KINDS else 1

@@ -1,0 +1,29 @@
+"""Gives a student's cluster the image descriptions and the kit of the class, and the leniencies of the assignment."""
+
+from dataclasses import replace
+
+from core.kubernetes.runtime.descriptions.configmaps import CLASS, shared_configmaps
+from core.lib.kube.objects import Obj
+from core.models import AssignmentWork, Course
+from core.teaching.exercise_format.loading.releases import as_assigned
+from core.teaching.exercise_format.model.lab import Lab
+from core.terminal.kits.attachment import kit_configmaps
+
+
+def class_configmaps(course: Course, *, is_exercise: bool = False) -> list[Obj]:
+    """Return the ConfigMaps that each cluster of a class starts with."""
+    images = shared_configmaps(CLASS, course.images, known_images_only=course.has_known_images_only)
+    return [*images, *kit_configmaps(course.kit_id, is_exercise=is_exercise)]
+
+
+def with_class_images(lab: Lab, work: AssignmentWork | None) -> Lab:
+    """Return the exercise with the class's ConfigMaps as its first objects, and the assignment's leniencies."""
+    if work is None:
+        return lab
+    return with_class_configmaps(as_assigned(lab, work.classroom.release), work.classroom.course)
+
+
+def with_class_configmaps(lab: Lab, course: Course) -> Lab:
+    """Return the exercise with the class's ConfigMaps as its first objects."""
+    images = class_configmaps(course, is_exercise=True)
+    return replace(lab, beginning=replace(lab.beginning, objects=(*images, *lab.beginning.objects)))

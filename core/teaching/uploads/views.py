@@ -1,0 +1,149 @@
+"""The page on which an instructor uploads, downloads and removes custom labs and demos, and sees their errors."""
+
+import io
+import shutil
+from functools import partial
+from http import HTTPStatus
+from itertools import islice
+from pathlib import Path
+from typing import IO
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_GET, require_http_methods
+
+from core.lib.kube.leniencies import Leniency, leniencies_named
+from core.lib.language import phrase, retold, tr
+from core.simulator.jobs.protocol import JobFailed
+from core.teaching.authoring.checking import upload_warnings
+from core.teaching.authoring.ownership import install_as, remove_as, role_of
+from core.teaching.authoring.unread_files import unread_in_zip
+from core.teaching.authoring.unzipping import demo_files
+from core.teaching.authoring.uploads import NOT_WRITTEN, BadPack, export, zipped
+from core.teaching.demos import views as demos
+from core.teaching.demos.export_view import play_for
+from core.teaching.demos.script_registry import NAME_TAKEN, added_files, script_files
+from core.teaching.exercise_format.loading.demo_files import script_name, script_stem, scripts_in
+from core.teaching.exercise_format.loading.loader import lab_name
+from core.teaching.exercise_format.loading.private_uploads import visible
+from core.teaching.exercise_format.loading.registry import added_labs, drill_catalog, lab_catalog, uploads_folder
+from core.teaching.labs.forms import UploadForm
+from core.teaching.parsing.translations import FILES
+from core.web.common.access import staff
+from core.web.common.access.visitor import visitor_of
+from core.web.common.pages import waits_for_job
+
+WARNINGS_MAX = 20
+NO_FILE = phrase("choose a zip file first")
+
+
+@waits_for_job
+@ensure_csrf_cookie
+@require_http_methods(["GET", "POST"])
+def labs(request: HttpRequest) -> HttpResponse:
+    """List the uploaded labs. A POST installs `labs`, presents the demo `file`, or deletes the upload `remove`."""
+    problems: tuple[str, ...] = ()
+    status, user = HTTPStatus.OK, visitor_of(request).user
+    if request.method == "POST":
+        form = UploadForm(request.POST, request.FILES)
+        try:
+            if not form.is_valid():
+                raise BadPack(NO_FILE)
+            if (name := form.cleaned_data["remove"]) is not None:
+                remove_as(user, name)
+            elif demo := form.cleaned_data["file"]:
+                _install(request, demo.file, Path(demo.name))
+                if messages.get_messages(request) or not demo.name.lower().endswith(".txt"):
+                    return redirect("demos")
+                return demos.begin(request, script_name(Path(demo.name)))
+            else:
+                _install(request, form.cleaned_data["labs"].file, Path(form.cleaned_data["labs"].name))
+            return redirect("own-labs")
+        except BadPack as error:
+            problems, status = error.problems, HTTPStatus.BAD_REQUEST
+        except OSError as error:
+            problems, status = (NOT_WRITTEN.format(why=error.strerror),), HTTPStatus.SERVICE_UNAVAILABLE
+    if "file" in request.FILES:
+        return demos.list_page(request, status, problems=problems)
+    drills, packs = drill_catalog().labs, []
+    for pack in sorted(uploads_folder().glob("[!.]*")):
+        if not (role := role_of(user, pack.name)):
+            continue
+        folders = sorted(pack.iterdir())
+        own_drills = [drills[name] for name in map(lab_name, folders) if name in drills]
+        packs.append((pack.name, [folder.name for folder in folders], own_drills, role >= staff.StaffRole.CO_TEACHER))
+    context = {"packs": packs, "problems": problems, "broken": visible(request, lab_catalog().problems)}
+    return render(request, "labs/own.html", context | {"lenient": _leniencies(request)}, status=status)
+
+
+def _install(request: HttpRequest, file: IO[bytes], path: Path) -> None:
+    if path.suffix.lower() == ".txt":
+        file = io.BytesIO(zipped({f"{script_stem(path)}.txt": file.read()}))
+        path = Path(f"demo-{script_stem(path)}.zip")  # so that week-1.txt does not replace week-1.zip
+    installed = install_as(visitor_of(request).user, file, path.name, partial(_add_demos, request, file))
+    problems = (f"{lab.name}/{problem}" for lab in installed for problem in upload_warnings(lab))
+    for problem in islice(problems, WARNINGS_MAX):
+        messages.warning(request, tr("Uploaded with a problem: {problem}", problem=problem))
+    for warning in unread_in_zip(file):
+        messages.warning(request, warning)
+
+
+def _add_demos(request: HttpRequest, file: IO[bytes], folder: Path) -> None:
+    """Keep the demos that play. Any other raises BadPack, or only gets a warning if the zip has labs."""
+    has_labs = any(folder.iterdir())
+    problems: list[str] = []
+    try:
+        for name, content in demo_files(file, problems).items():
+            (folder / name).write_bytes(content)
+    except BadPack as error:
+        problems = list(error.problems)
+    for path in scripts_in(folder):
+        if problem := _check_demo(request, path):
+            problems.append(problem)
+            path.unlink()
+    if problems and not has_labs:
+        raise BadPack(*problems)
+    if problems:
+        _keep_earlier_demos(folder)
+    for problem in problems[:WARNINGS_MAX]:
+        messages.warning(request, tr("A demo was not uploaded: {problem}", problem=retold(problem)))
+
+
+def _keep_earlier_demos(folder: Path) -> None:
+    """Add the installed demos that a new version of their upload lacks, so that a mistake does not delete them."""
+    installed = uploads_folder() / folder.name
+    missing = [path for path in scripts_in(installed) if not scripts_in(folder, script_name(path))]
+    translations = [installed / name for name in FILES.values()] if missing else []
+    for path in (*missing, *translations):
+        if path.exists() and not (folder / path.name).exists():
+            shutil.copy(path, folder)
+
+
+def _check_demo(request: HttpRequest, path: Path) -> str:
+    """Return why a script cannot be kept, or an empty string."""
+    name = script_name(path)
+    others = [each for each in added_files(name) if each.parent != uploads_folder() / path.parent.name]
+    if name in script_files() or others + scripts_in(path.parent, name) != [path]:
+        return NAME_TAKEN.format(file=path.name, name=name)
+    try:
+        for warning in play_for(request, path).decode().splitlines()[:WARNINGS_MAX]:
+            messages.warning(request, tr("Warning: {problem}", problem=warning))
+    except JobFailed as error:
+        return retold(str(error))
+    return ""
+
+
+def _leniencies(request: HttpRequest) -> dict[str, list[Leniency]]:
+    return visible(request, {lab.name: leniencies_named(lab.beginning.leniencies) for lab in added_labs().values()})
+
+
+@require_GET
+def download(request: HttpRequest, pack: str) -> HttpResponse:
+    """Return an upload, or a saved drill, as a zip file."""
+    if (content := export(pack)) is None:
+        raise Http404
+    return HttpResponse(
+        content, "application/zip", headers={"Content-Disposition": f'attachment; filename="{pack}.zip"'}
+    )

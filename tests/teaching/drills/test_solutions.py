@@ -1,0 +1,26 @@
+"""False solutions of the built-in drills lose points, and unusual ones pass. CI takes a sample, and `make soak` all."""
+
+import random
+
+import pytest
+
+from core.teaching.exercise_format.loading.loader import lab_name
+from tests.support.soak import cases
+from tests.support.teaching.labs.drills.proving import FOLDERS
+from tests.support.teaching.labs.drills.solutions.grading import grade
+from tests.support.teaching.labs.drills.solutions.parsing import CASES, read_solutions
+
+pytestmark = pytest.mark.long
+
+NAMES = sorted(
+    (path.stem for path in sorted(CASES.glob("*"))), key=lambda name: random.Random(f"solutions {name}").random()
+)
+BY_NAME = {folder.name: folder for folder in FOLDERS}
+
+
+@pytest.mark.parametrize("folder", [BY_NAME[NAMES[index]] for index in cases(2, len(NAMES))], ids=lab_name)
+def test_solutions_get_their_results(folder):
+    solutions = list(read_solutions(folder))
+    results = list(grade(folder, solutions))
+    assert [each.summary for each in results if not each.is_expected] == []
+    assert len(results) == len(solutions) > 0
