@@ -17,7 +17,10 @@ from django.db import transaction
 from core.models import AssignmentWork, Cluster, Course, ExamTask, FrozenSubmission
 from core.models.paging import paged
 from core.models.turns import turn
-from core.teaching.classroom import assignments, courses, roster, runs, topic_assignments
+from core.teaching.classes.assigning import assignments, topic_assignments
+from core.teaching.classes.class_settings import courses
+from core.teaching.classes.enrollment import roster
+from core.teaching.classes.student_work import runs
 from core.teaching.drills import jobs, overload, starting
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.setup import BrokenCluster

@@ -27,7 +27,7 @@ def fill() -> None:
     """Write the rows directly, in the instance's own Django: 15,000 real runs would take hours."""
     from bench.exam_class import add_past_term
     from core.models import AssignmentWork, Course, Enrollment
-    from core.teaching.classroom import assignments
+    from core.teaching.classes.assigning import assignments
 
     now = time.time()
     course = Course.objects.create(code=CODE, name="Benchmark", opened=now)

@@ -80,7 +80,7 @@ MIDDLEWARE = [
     "core.web.common.guards.middleware.check_permissions",
     "core.web.dashboard.hidden_names.hide_names",
     "core.web.common.body_refusals.body_refusals",
-    "core.teaching.classroom.student_views.resume_in_turn",
+    "core.teaching.classes.student_work.student_views.resume_in_turn",
 ]
 MESSAGE_STORAGE = "core.web.common.messages.DistinctStorage"
 DATA_UPLOAD_MAX_MEMORY_SIZE = (
@@ -127,10 +127,10 @@ DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.comm
     "has_hidden_cause": "core.teaching.labs.withheld_incidents.has_hidden_cause",
     "has_open_prediction": "core.teaching.labs.withheld_incidents.has_open_prediction",
     "holds_download": "core.teaching.runs.downloads.holds_download",
-    "lab_page_watcher": "core.teaching.classroom.notices.watcher.watching",
+    "lab_page_watcher": "core.teaching.classes.student_work.notices.watcher.watching",
     "lab_progress": "core.teaching.learning_path.overview.Overview",
-    "request_team_comparison": "core.teaching.classroom.live.debrief.chain.request_for_team",
-    "student_home": "core.teaching.classroom.student_views.home_url",
+    "request_team_comparison": "core.teaching.classes.live_drills.debrief.chain.request_for_team",
+    "student_home": "core.teaching.classes.student_work.student_views.home_url",
     "withheld_incidents": "core.teaching.labs.withheld_incidents.withheld_incidents",
 }
 RUN_OFFERS_MANUAL_ROLES = "core.teaching.runs.result.run_offers_manual_roles"  # faults import no labs
@@ -164,7 +164,7 @@ FETCH = parse_allowlist(os.environ.get("CLUSTER_VIZ_FETCH", "default"))
 # Idle wall-clock seconds after which any cluster is suspended. If unset, only the clusters of a class are suspended.
 SLEEP_AFTER = environment.seconds_of("CLUSTER_VIZ_SLEEP", "minutes")
 
-# Idle wall-clock seconds after which a class is deleted with its grades (core.teaching.classroom.retention).
+# Idle wall-clock seconds after which a class is deleted with its grades (core.teaching.classes.expiry.retention).
 KEEP_CLASSES = environment.seconds_of("CLUSTER_VIZ_KEEP", "days")
 # The same for what holds no graded work: a class's submitted clusters and live drills, and resilience runs.
 KEEP_IDLE = environment.seconds_of("CLUSTER_VIZ_KEEP", "days", "180")

@@ -3,7 +3,7 @@
 from django.contrib import admin
 from django.urls import include, path
 
-from core.teaching.classroom.access_views import Login
+from core.teaching.classes.access_views import Login
 from core.web.common.policies import ALWAYS_OPEN, TEACH, include_app, route
 
 urlpatterns = [
@@ -12,6 +12,6 @@ urlpatterns = [
     path("", include("core.web.dashboard.urls")),
     path("", include("core.web.reports.urls")),
     path("", include("core.teaching.urls")),
-    path("", include("core.teaching.classroom.urls")),
+    path("", include("core.teaching.classes.urls")),
     path("", include("core.teaching.campus.urls")),
 ]

@@ -13,7 +13,7 @@ from cluster_viz.settings import *  # noqa: F403
 LEFT_OUT = (
     "core.hosting",
     "core.teaching.campus",
-    "core.teaching.classroom",
+    "core.teaching.classes",
     "daphne",
     "django.contrib.admin",
     "django.middleware.clickjacking",  # the outer page shows every page in a frame

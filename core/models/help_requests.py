@@ -4,7 +4,7 @@ from django.db import models
 
 
 class WithHelpRequest(models.Model):
-    """`core.teaching.classroom.help_requests` changes the fields."""
+    """`core.teaching.classes.console.help_requests` changes the fields."""
 
     help_requested = models.FloatField(null=True, help_text="wall-clock seconds; null without an open request")
     help_answered = models.FloatField(null=True, help_text="wall-clock time at which staff answered the last request")

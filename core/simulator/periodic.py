@@ -49,10 +49,10 @@ JOBS = {
     "exam-heartbeat": Job("core.teaching.exams.timing.beat_all", 5, (WEB,)),
     "exam-early-checks": Job("core.teaching.exams.early_checks.check_due", 10, (WEB,)),
     "freeze-submissions": Job(
-        "core.teaching.classroom.submissions.closing.freeze_due", 60, (WEB,), runs_at_start=True, is_exclusive=True
+        "core.teaching.classes.submissions.closing.freeze_due", 60, (WEB,), runs_at_start=True, is_exclusive=True
     ),
-    "live-drills": Job("core.teaching.classroom.live.upkeep.sync_all", 2, (WEB,), is_leader_only=True),
-    "step-checks": Job("core.teaching.classroom.step_checks.check_active", 15, (WEB,), is_leader_only=True),
+    "live-drills": Job("core.teaching.classes.live_drills.upkeep.sync_all", 2, (WEB,), is_leader_only=True),
+    "step-checks": Job("core.teaching.classes.student_work.step_checks.check_active", 15, (WEB,), is_leader_only=True),
     "load-monitor": Job("core.simulator.processes.load_monitor.update", 3, (WEB,)),
     "activity": Job("core.simulator.engine.lifecycle.suspension.store_activity", 2, (WEB,)),
     "peers": Job("core.lib.instance.peers.refresh", 2, (WEB,)),

@@ -27,7 +27,8 @@ from core.models.schema import newer_migrations
 from core.models.secret_attempts import attempts_in, record_attempt
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle import servers
-from core.teaching.classroom import retention, scores
+from core.teaching.classes.expiry import retention
+from core.teaching.classes.grading import scores
 from tests.support.teaching.classroom.people import student_in
 from tests.support.upgrade.clusters import FIXTURES
 

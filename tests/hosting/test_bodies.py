@@ -17,7 +17,7 @@ from cluster_viz import asgi
 from core.lib.instance.usage import SharedCounts
 from core.models import Cluster
 from core.simulator.engine.history import forks
-from core.teaching.classroom import roster
+from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.web.common import body_limits
 from core.web.common.body_limits import MIB

@@ -10,7 +10,7 @@ from core.kubernetes.apiserver.http.certificates import server_certificate
 from core.lib.instance import public
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle.addresses import web_url
-from core.teaching.classroom import roster
+from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.registry import lab_named
 
 URL = "https://k8s.example:8443"

@@ -5,7 +5,8 @@ from django.core.management import call_command
 from django.test import Client
 
 from core.teaching.campus.lti import assignment_key
-from core.teaching.classroom import assignments, courses
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.class_settings import courses
 from tests.support.teaching.campus.fixtures import manage, mode, platform
 from tests.support.teaching.campus.launches import grade, launch, run_round, trial
 

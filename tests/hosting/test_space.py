@@ -11,7 +11,8 @@ from django.db import connection, connections
 from core.models import JournalEntry, space
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle import servers
-from core.teaching.classroom import courses, roster
+from core.teaching.classes.class_settings import courses
+from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.registry import lab_named
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]

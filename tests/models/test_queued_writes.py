@@ -7,7 +7,7 @@ from django.db import connection
 
 from core.models import Cluster
 from core.simulator.engine.loop.fence import Fence
-from core.teaching.classroom import roster
+from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.registry import lab_named
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -35,15 +35,15 @@ ENTRIES = {
     "core/browser/background.py",  # BACKGROUND
     "core/simulator/processes/redis_clients.py",  # WAKEUPS
     "core/web/common/messages.py",  # MESSAGE_STORAGE
-    "core/teaching/classroom/notices/watcher.py",  # DASHBOARD_HOOKS
+    "core/teaching/classes/student_work/notices/watcher.py",  # DASHBOARD_HOOKS
     *(f"core/browser/substitutes/{name}.py" for name in ("isal", "jsonschema_rs", "orjson", "regex")),  # on sys.path
     "core/kubernetes/apiserver/http/signing.py",  # CLUSTER_AUTHORITY
     "core/browser/keys/openssl.py",  # the table of substitutes names it
     "core/browser/urls.py",
     "core/browser/warm_up.py",  # the build runs it under Pyodide
     "core/web/dashboard/urls.py",
-    "core/teaching/classroom/urls.py",
-    "core/teaching/classroom/live/upkeep.py",  # named in the table of periodic jobs
+    "core/teaching/classes/urls.py",
+    "core/teaching/classes/live_drills/upkeep.py",  # named in the table of periodic jobs
     "core/teaching/campus/urls.py",
     "core/teaching/campus/tasks.py",  # Celery discovers it
     "core/teaching/campus/templatetags.py",  # named in the settings
@@ -77,11 +77,8 @@ NOT_READ = {
     *(f"{path}: urlpatterns" for path in ENTRIES if path.endswith("urls.py")),  # Django looks for this name
     *(f"{path.replace('.', '/')}.py: urlpatterns" for path in paths_of("urls").values()),
     "core/teaching/links/urls.py: urlpatterns",
-    *(f"core/teaching/classroom/live/{name}/urls.py: urlpatterns" for name in ("console", "debrief", "faults")),
-    *(
-        f"core/teaching/classroom/{name}/urls.py: urlpatterns"
-        for name in ("live/challenge", "live/students", "watching")
-    ),
+    *(f"core/teaching/classes/live_drills/{name}/urls.py: urlpatterns" for name in ("console", "debrief", "faults")),
+    *(f"core/teaching/classes/{name}/urls.py: urlpatterns" for name in ("live/challenge", "live/students", "watching")),
     "core/lib/apimachinery/gotypes.py: PRESENT",  # a sign of a file format, named with those that the code compares
 }
 

@@ -24,7 +24,7 @@ from core.kubernetes.apiserver.access.tokens import signing_key
 from core.models.schema import create_schema
 
 SERVER_CODE = ("daphne", "autobahn", "twisted", "uvicorn", "openpyxl", "core.hosting", "core.admin")
-SERVER_CODE += ("core.teaching.campus", "core.teaching.classroom")
+SERVER_CODE += ("core.teaching.campus", "core.teaching.classes")
 
 
 def serve(page, root, saved):

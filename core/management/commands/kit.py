@@ -12,7 +12,7 @@ from core.management.commands._command import ClusterCommand, named, save
 from core.models.cluster_ownership import is_for_students
 from core.simulator.engine.files import BadText, decode_text
 from core.simulator.processes.wakeups import line
-from core.teaching.classroom import courses
+from core.teaching.classes.class_settings import courses
 from core.teaching.kit_check.report import check_kit
 from core.teaching.kit_check.summary import summary_lines
 from core.terminal.kits.attachment import attach_to_class, attach_to_cluster

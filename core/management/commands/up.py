@@ -40,8 +40,8 @@ from core.simulator.processes import redis_server, sizing
 from core.simulator.processes.lifetime import HAS_DEATH_SIGNAL
 from core.simulator.processes.limits import allow_open_files
 from core.simulator.processes.supervisor import REDIS_ENVIRONMENT, STOP_SIGNALS, SUPERVISED_ROLES, WORKER_ALIASES
-from core.teaching.classroom.retention import forget_the_old
-from core.teaching.classroom.scores import record_missing
+from core.teaching.classes.expiry.retention import forget_the_old
+from core.teaching.classes.grading.scores import record_missing
 from core.teaching.exercise_format.loading.private_uploads import restrict_unowned_runs
 from core.teaching.runs.earlier_runs import select_missing_leniencies
 from core.web.dashboard.preloading import preload
@@ -252,7 +252,7 @@ def run_role(role: str) -> None:
 
         from core.simulator.jobs import launcher
         from core.simulator.processes import web
-        from core.teaching.classroom.pinning import pin_missing
+        from core.teaching.classes.assigning.pinning import pin_missing
         from core.teaching.exams.timing import credit_restart
 
         launcher.fork_standby()

@@ -12,8 +12,9 @@ from core.lib.language import tr
 from core.models import Course, Identity, IdentityProvider, ResourceLink
 from core.models.turns import turn
 from core.teaching.campus import grade_service, lti, maximum_grades, outbox, remedies
-from core.teaching.classroom import gradebook, roster, week_grades
-from core.teaching.classroom.lookup import course_to_edit
+from core.teaching.classes.enrollment import roster
+from core.teaching.classes.grading import gradebook, week_grades
+from core.teaching.classes.lookup import course_to_edit
 from core.web.common.security import HtmxHttpRequest
 
 UNSENT_SHOWN = 200

@@ -14,8 +14,12 @@ from core.models import Enrollment, VerifiedLogin
 from core.teaching.campus import identities, login_state
 from core.teaching.campus.id_tokens import LoginRefused
 from core.teaching.campus.login_views import shows_refusals
-from core.teaching.classroom import courses, forms, roster, student_views, week_grades
-from core.teaching.classroom.roster import NotJoined
+from core.teaching.classes import forms
+from core.teaching.classes.class_settings import courses
+from core.teaching.classes.enrollment import roster
+from core.teaching.classes.enrollment.roster import NotJoined
+from core.teaching.classes.grading import week_grades
+from core.teaching.classes.student_work import student_views
 from core.web.common.access import student_sessions
 from core.web.common.errors import BadRequest
 from core.web.common.guards.attempts import Tries

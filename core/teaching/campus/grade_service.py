@@ -16,7 +16,7 @@ from jwt.algorithms import RSAAlgorithm
 from core.lib.language import tr
 from core.models import IdentityProvider, OutgoingScore
 from core.teaching.campus.endpoints import EndpointError, fetch_json, origin_of, send
-from core.teaching.classroom.grades import minutes_late
+from core.teaching.classes.grading.grades import minutes_late
 
 SCORE_SCOPE = "https://purl.imsglobal.org/spec/lti-ags/scope/score"
 SCORE_TYPE = "application/vnd.ims.lis.v1.score+json"

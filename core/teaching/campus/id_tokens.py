@@ -10,7 +10,7 @@ import jwt
 from core.lib.language import marked, tr
 from core.models import IdentityProvider
 from core.teaching.campus.endpoints import TIMEOUT
-from core.teaching.classroom import names
+from core.teaching.classes.enrollment import names
 from core.web.common.guards.attempts import Tries
 
 ALGORITHMS = ("RS256", "RS384", "RS512", "PS256", "ES256", "ES384", "EdDSA")

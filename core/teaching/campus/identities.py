@@ -13,8 +13,9 @@ from core.models import Course, Enrollment, Identity, VerifiedLogin
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.campus.id_tokens import NAME_MAX, placeholder_name
-from core.teaching.classroom import courses, names, recovery_words, roster
-from core.teaching.classroom.roster import NotJoined
+from core.teaching.classes.class_settings import courses
+from core.teaching.classes.enrollment import names, recovery_words, roster
+from core.teaching.classes.enrollment.roster import NotJoined
 
 Basis = Identity.Basis
 TAKEN = marked("this student is connected to another campus account; ask your instructor")

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 
 from core.models import Assignment, Course, ResourceLink, Week
 from core.models.turns import turn
-from core.teaching.classroom import gradebook, week_grades
+from core.teaching.classes.grading import gradebook, week_grades
 
 
 def listed_in(book: gradebook.Gradebook) -> dict[Assignment | Week, float]:

@@ -17,8 +17,8 @@ from core.simulator.engine.clock import WallClock
 from core.teaching.campus import grade_service, maximum_grades, remedies
 from core.teaching.campus.active_classes import active_between
 from core.teaching.campus.endpoints import EndpointError
-from core.teaching.classroom import gradebook, week_grades
-from core.teaching.classroom.grades import Grade, minutes_late
+from core.teaching.classes.grading import gradebook, week_grades
+from core.teaching.classes.grading.grades import Grade, minutes_late
 
 logger = logging.getLogger(__name__)
 

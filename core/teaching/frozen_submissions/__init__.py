@@ -1,4 +1,4 @@
-"""Builds a `FrozenSubmission` from a student's work. `exams` and `core.teaching.classroom.submissions` decide when to
+"""Builds a `FrozenSubmission` from a student's work. `exams` and `core.teaching.classes.submissions` decide when to
 store one.
 
     capture     the submission, without its copy of the cluster

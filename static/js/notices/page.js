@@ -1,5 +1,5 @@
 // @ts-check
-// Requests a part of the lab page when the feed has a notice for it (core/teaching/classroom/notices), and skips its
+// Requests a part of the lab page when the feed has a notice for it (core/teaching/classes/student_work/notices), and skips its
 // polls meanwhile. `data-notice` names the part that an element loads.
 import { on } from '../dom.js';
 import { Freshness } from './freshness.js';

@@ -30,13 +30,13 @@ outlets:
     code: [core.analysis.resilience, core.web.reports]
   watched_terminal:
     routes: [room-view, follow-student, class]
-    code: [core.teaching.classroom.watching]
+    code: [core.teaching.classes.watching]
   command_log:
     routes: [review-run, submission]
-    code: [core.teaching.classroom.submissions, core.terminal.workstation.line_batches, core.terminal.workstation.log_masking]
+    code: [core.teaching.classes.submissions, core.terminal.workstation.line_batches, core.terminal.workstation.log_masking]
   debrief:
     routes: [live-console, room-view, live-drill-download]
-    code: [core.teaching.classroom.live.debrief]
+    code: [core.teaching.classes.live_drills.debrief]
 
 # The filter itself, and the code that only gives it values.
 filter:

@@ -7,8 +7,11 @@ import pytest
 from django.db import connection
 
 from core.models import GradeChange
-from core.teaching.classroom import courses, grade_changes, roster, runs
-from core.teaching.classroom.grade_history import Reason, locked
+from core.teaching.classes.class_settings import courses
+from core.teaching.classes.enrollment import roster
+from core.teaching.classes.grading import grade_changes
+from core.teaching.classes.grading.grade_history import Reason, locked
+from core.teaching.classes.student_work import runs
 
 
 @pytest.mark.django_db(transaction=True)

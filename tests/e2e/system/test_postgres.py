@@ -31,7 +31,7 @@ def test_any_text_can_be_stored_and_slices_commit_once():
 
 
 def test_every_route_of_a_live_drill_has_the_same_guards():
-    run_on_postgresql("tests/teaching/classroom/live/test_every_route.py")
+    run_on_postgresql("tests/teaching/classes/live_drills/test_every_route.py")
 
 
 def run_on_postgresql(*files):

@@ -51,11 +51,11 @@ def store_results(student, week, time, shares):
 
 def solve_drill(course, student):
     """The student has yet to check the solution."""
+    from core.teaching.classroom import runs
     from core.teaching.labs.runner.virtual_cluster import VirtualCluster
     from core.teaching.labs.runs.result import lab_of
 
     from core.simulator.engine.loop import control
-    from core.teaching.classroom import runs
 
     cluster = runs.open_run(course.assignments.get(lab=DRILL), student).cluster
     control.pause(cluster)
@@ -66,12 +66,11 @@ def solve_drill(course, student):
 
 
 def record_class(clock):
-    from core.teaching.labs.course.topics import topics
-    from core.teaching.labs.exams import ending
-
     from core.teaching.classroom import assignments, courses, grade_changes, roster, runs, week_changes
     from core.teaching.classroom.grade_history import Reason
     from core.teaching.classroom.topic_assignments import assign_topics
+    from core.teaching.labs.course.topics import topics
+    from core.teaching.labs.exams import ending
 
     course, reason = courses.create("Cloud", "Europe/Berlin"), Reason("")
     assign_topics(course, [topic for topic in topics() if topic.week <= 4], START.date())

@@ -8,8 +8,9 @@ import pytest
 
 from core.lib.releases import COMMITS, is_at_least
 from core.models import ArchivedRun, Assignment, Course, Enrollment, LabRun
-from core.teaching.classroom import assignments, courses, pinning
-from core.teaching.classroom.topic_assignments import assign_topics
+from core.teaching.classes.assigning import assignments, pinning
+from core.teaching.classes.assigning.topic_assignments import assign_topics
+from core.teaching.classes.class_settings import courses
 from core.teaching.exams.taught import taught_before
 from core.teaching.exercise_format.loading import registry
 from core.teaching.exercise_format.loading.registry import lab_named

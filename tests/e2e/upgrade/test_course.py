@@ -12,7 +12,8 @@ from core.kubernetes.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
 from core.lib.kube.leniencies import GUARD_RAILS
 from core.models import Assignment, AssignmentWork, Course, Enrollment, HomeFile
 from core.simulator.engine.lifecycle import kubeconfigs
-from core.teaching.classroom import roster, runs
+from core.teaching.classes.enrollment import roster
+from core.teaching.classes.student_work import runs
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.game_days.session import GameDaySession
 from core.teaching.runs.earlier_runs import select_missing_leniencies

@@ -25,7 +25,7 @@ from core.models import (
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.history.clusterfile import BadFile, Header, examine, read, write
 from core.simulator.engine.lifecycle.checkpoint import Table, take
-from core.teaching.classroom import roster
+from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.runs.lab_run import LabSession
 from tests.support.upgrade.clusters import FIXTURES, containers, log, names, reimport, resume, run

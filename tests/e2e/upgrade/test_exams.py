@@ -9,7 +9,7 @@ import pytest
 from django.core.management import call_command
 
 from core.models import Assignment, AssignmentWork
-from core.teaching.classroom import assignments
+from core.teaching.classes.assigning import assignments
 from core.teaching.exams import plans
 from core.teaching.exams.formats import FORMATS
 from core.teaching.runs.activities import activities

@@ -11,8 +11,9 @@ from django.urls import reverse
 from core.lib.kube.leniencies import CLOSED_PROBE_PORTS, leniencies_named
 from core.models import Assignment, Course, Exam, ExamTask, FrozenSubmission, LabRun
 from core.simulator.engine.history import forks
-from core.teaching.classroom import roster, runs
-from core.teaching.classroom.pinning import leniencies_of
+from core.teaching.classes.assigning.pinning import leniencies_of
+from core.teaching.classes.enrollment import roster
+from core.teaching.classes.student_work import runs
 from core.teaching.drills.session import DrillSession
 from core.teaching.drills.verdict import Check
 from core.teaching.exams import grading

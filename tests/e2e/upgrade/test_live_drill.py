@@ -9,7 +9,7 @@ from django.contrib.auth.models import User
 from django.test import Client
 
 from core.models import Enrollment, LiveDrill
-from core.teaching.classroom.live import lifecycle
+from core.teaching.classes.live_drills import lifecycle
 from core.teaching.drills.session import DrillSession
 from core.teaching.drills.verdict import Check
 from core.teaching.runs.result import lab_of

@@ -8,7 +8,8 @@ import pytest
 from django.test import Client
 
 from core.models import Assignment, AssignmentWork, Course
-from core.teaching.classroom import scores, step_checks
+from core.teaching.classes.grading import scores
+from core.teaching.classes.student_work import step_checks
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.upgrade.gradebooks import released_columns
 

@@ -10,7 +10,8 @@ import pytest
 from django.test import Client
 
 from core.models import AssignmentWork, Course, DemoRun, Enrollment, Exam, LabRun
-from core.teaching.classroom import runs, scores
+from core.teaching.classes.grading import scores
+from core.teaching.classes.student_work import runs
 from core.teaching.demos.live import LivePlayback
 from core.teaching.demos.playback import Playback
 from core.teaching.demos.script import read_script

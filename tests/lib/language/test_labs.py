@@ -11,7 +11,7 @@ from django.urls import reverse
 from core.lib.language import speaking
 from core.models import LabRun
 from core.teaching.authoring.uploads import BadPack, unpack
-from core.teaching.classroom import roster
+from core.teaching.classes.enrollment import roster
 from core.teaching.demos.script_registry import SHIPPED, captions_of, demo_scripts, script_named
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import builtin_folders, lab_named

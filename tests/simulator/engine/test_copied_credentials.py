@@ -25,7 +25,7 @@ from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.history.clusterfile import Header, read, write
 from core.simulator.engine.lifecycle.checkpoint import put, take
 from core.simulator.engine.nodes.account_files import stored_object
-from core.teaching.classroom import roster
+from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.labs.views import session_of
 from core.teaching.runs.submissions import Origin, create_submission, read_submission

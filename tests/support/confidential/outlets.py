@@ -16,7 +16,7 @@ from core.analysis.resilience.results import Options
 from core.lib.releases import CURRENT_RELEASE
 from core.models import AssignmentWork, Cluster, Enrollment, FrozenSubmission, Projection, ResilienceRun
 from core.simulator.jobs.protocol import LOCAL
-from core.teaching.classroom.submissions.contents import objects_of
+from core.teaching.classes.submissions.contents import objects_of
 from core.web.common.access.rights import Permission
 from core.web.common.access.staff import StaffRole
 from core.web.common.guards.permissions import CLUSTERS

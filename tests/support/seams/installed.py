@@ -8,6 +8,6 @@ INSTALLED_ONLY = (
     "core.management.commands.",
     "core.simulator.jobs.child.",
     "core.teaching.campus.",
-    "core.teaching.classroom.",
+    "core.teaching.classes.",
     *(f"core.simulator.processes.{name}." for name in PROCESSES),
 )

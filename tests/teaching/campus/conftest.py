@@ -2,7 +2,8 @@
 
 import pytest
 
-from core.teaching.classroom import assignments, courses
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.class_settings import courses
 from tests.support.teaching.campus.fixtures import mode, platform
 
 __all__ = ["mode", "platform"]  # fixtures

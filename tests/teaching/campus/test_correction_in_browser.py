@@ -6,7 +6,7 @@ import time
 import pytest
 from playwright.sync_api import expect
 
-from core.teaching.classroom import dates
+from core.teaching.classes import dates
 from tests.support.chromium import chromium
 from tests.support.machine import Machine, eventually
 from tests.support.teaching.campus.browser_steps import (

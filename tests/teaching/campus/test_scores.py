@@ -7,7 +7,7 @@ from django.utils.http import http_date
 
 from core.models import Assignment, AssignmentWork, Enrollment, IdentityProvider
 from core.teaching.campus import outbox
-from core.teaching.classroom import runs
+from core.teaching.classes.student_work import runs
 from tests.support.teaching.campus.launches import launch
 from tests.support.teaching.campus.modes import Canvas, Moodle
 from tests.support.teaching.campus.platform import Refused

@@ -9,8 +9,10 @@ from django.test import Client
 
 from core.models import AssignmentWork, Enrollment
 from core.teaching.campus.lti import CLAIM
-from core.teaching.classroom import assignments, roster, roster_import, runs
-from core.teaching.classroom.roster_file import Entry
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.enrollment import roster, roster_import
+from core.teaching.classes.enrollment.roster_file import Entry
+from core.teaching.classes.student_work import runs
 from core.web.common.access import student_sessions
 from tests.support.teaching.campus.launches import ENTER, LAUNCH, begin, launch
 from tests.support.teaching.campus.modes import Canvas, Moodle

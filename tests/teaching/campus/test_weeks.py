@@ -8,7 +8,9 @@ from django.test import Client
 
 from core.models import Assignment, AssignmentWork, Course, Enrollment
 from core.teaching.campus.lti import CLAIM, assignment_key
-from core.teaching.classroom import assignments, personal_data, scores, week_grades
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.enrollment import personal_data
+from core.teaching.classes.grading import scores, week_grades
 from tests.support.teaching.campus.launches import LAUNCH, begin, grade, launch, run_round, trial
 from tests.support.teaching.campus.modes import Canvas, Moodle
 from tests.support.teaching.classroom.assignments import Assigned, folder, in_hours

@@ -8,7 +8,8 @@ from django.urls import reverse
 
 from core.models import AssignmentWork, ChallengeRun, Course, Exam
 from core.teaching.challenges.progress import Phase
-from core.teaching.classroom import assignments, roster
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.enrollment import roster
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.labs.challenge_games import Game
 

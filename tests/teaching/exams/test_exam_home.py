@@ -7,7 +7,7 @@ from core.linux.kernel.inodes import FILE
 from core.models import Cluster, Enrollment, Exam, Home, HomeFile, LabRun
 from core.models.exam_pause import is_home_locked
 from core.simulator.engine.clock import WallClock
-from core.teaching.classroom import roster
+from core.teaching.classes.enrollment import roster
 from core.teaching.drills import jobs
 from core.teaching.drills.verdict import Verdict
 from core.teaching.exams import plans

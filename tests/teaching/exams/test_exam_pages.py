@@ -6,7 +6,8 @@ import pytest
 from django.urls import reverse
 
 from core.models import Assignment, AssignmentWork, Exam, ExamTask
-from core.teaching.classroom import assignments, exam_results
+from core.teaching.classes.assigned_exams import exam_results
+from core.teaching.classes.assigning import assignments
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.exam_column import documentation_of
 from core.teaching.exams import running

@@ -10,9 +10,12 @@ from django.db.models import F
 from django.test import Client
 
 from core.models import AssignmentWork, Cluster, Exam
-from core.teaching.classroom import assignments, courses, roster, runs
-from core.teaching.classroom.assignments import Schedule
-from core.teaching.classroom.grades import Submission
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.assigning.assignments import Schedule
+from core.teaching.classes.class_settings import courses
+from core.teaching.classes.enrollment import roster
+from core.teaching.classes.grading.grades import Submission
+from core.teaching.classes.student_work import runs
 from core.teaching.drills import jobs
 from core.teaching.drills.drill import DOMAINS
 from core.teaching.drills.verdict import Verdict

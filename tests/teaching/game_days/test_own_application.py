@@ -19,7 +19,8 @@ from core.simulator.jobs import positions
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobCanceled, Request, Requester
 from core.simulator.jobs.queue import Job, JobQueue
-from core.teaching.classroom import assignments, courses
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.class_settings import courses
 from core.teaching.drills import jobs
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import GAME_DAYS

@@ -14,8 +14,13 @@ from core.simulator.engine.injection import chaos
 from core.simulator.engine.injection.dispatch import do
 from core.simulator.engine.loop.clock_changes import skip_to
 from core.simulator.jobs.protocol import JobDied, JobStalled
-from core.teaching.classroom import assignments, courses, dates, gradebook, roster, step_checks
-from core.teaching.classroom.submissions.contents import objects_of
+from core.teaching.classes import dates
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.class_settings import courses
+from core.teaching.classes.enrollment import roster
+from core.teaching.classes.grading import gradebook
+from core.teaching.classes.student_work import step_checks
+from core.teaching.classes.submissions.contents import objects_of
 from core.teaching.drills import jobs
 from core.teaching.drills.proofs import START
 from core.teaching.drills.script import read_script

@@ -10,8 +10,8 @@ from core.models import AssignmentWork, SavedCheckpoint
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobDied, JobStalled
 from core.teaching.authoring.solutions.proofs import prove
-from core.teaching.classroom import dates
-from core.teaching.classroom.submissions.closing import freeze_due
+from core.teaching.classes import dates
+from core.teaching.classes.submissions.closing import freeze_due
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.translatable import texts_of
 from core.teaching.parsing.problems import BadLab

@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from core.models import ArchivedRun, Cluster, Enrollment, LabRun
 from core.simulator.engine.creation import clusters
-from core.teaching.classroom import roster
+from core.teaching.classes.enrollment import roster
 from core.teaching.drills import jobs
 from core.teaching.drills.verdict import Verdict
 from core.teaching.exercise_format.loading.registry import lab_named, lab_names

@@ -16,7 +16,7 @@ from core.teaching.authoring.check import check_of
 from core.teaching.authoring.checking import check_lab
 from core.teaching.authoring.solutions import preparation
 from core.teaching.authoring.solutions.replay import replay
-from core.teaching.classroom.submissions.answer_regrading import judged_records
+from core.teaching.classes.submissions.answer_regrading import judged_records
 from core.teaching.exercise_format.answer_types import BadAnswer
 from core.teaching.exercise_format.loading.registry import DRILLS, GAME_DAYS, lab_named
 from core.teaching.runs import prepared_state

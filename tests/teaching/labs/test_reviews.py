@@ -7,7 +7,9 @@ from django.contrib.auth.models import User
 from django.urls import reverse
 
 from core.models import ArchivedRun, Assignment, Enrollment, Exam, LabRun, Review
-from core.teaching.classroom import assignments, personal_data, roster, runs
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.enrollment import personal_data, roster
+from core.teaching.classes.student_work import runs
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.learning_path import continue_views
 from core.teaching.learning_path.mistakes import Mistake

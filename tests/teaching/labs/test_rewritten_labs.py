@@ -10,7 +10,7 @@ from django.apps import apps
 from django.db import connection
 
 from core.models import ArchivedRun, Assignment, LabRun
-from core.teaching.classroom import assignments, pinning
+from core.teaching.classes.assigning import assignments, pinning
 from core.teaching.exercise_format.loading import editions, registry
 from core.teaching.exercise_format.loading.curriculum import APPENDED
 from core.teaching.exercise_format.loading.registry import lab_named

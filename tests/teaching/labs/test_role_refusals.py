@@ -8,7 +8,7 @@ from core.models import ChaosExperiment, Course, Fault, LabRun
 from core.simulator.engine.injection import chaos, dispatch
 from core.simulator.faults import NothingToDo
 from core.simulator.faults.manual_roles import NOT_OFFERED, offers_manual_roles
-from core.teaching.classroom.actions import Arguments, perform
+from core.teaching.classes.console.actions import Arguments, perform
 from core.teaching.drills import jobs
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.labs.drills import tasks

@@ -12,7 +12,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.models import Assignment, Cluster, LabRun
 from core.teaching.authoring.concepts import concept_problems
 from core.teaching.authoring.solutions.player import Player, create_cluster
-from core.teaching.classroom import roster
+from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.loader import read_lab, read_steps
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.labs.views import column_context

@@ -5,7 +5,9 @@ import io
 import pytest
 
 from core.models import Cluster
-from core.teaching.classroom import actions, answers, grade_changes, progress, roster
+from core.teaching.classes.console import actions, answers, progress
+from core.teaching.classes.enrollment import roster
+from core.teaching.classes.grading import grade_changes
 from core.teaching.exercise_format.loading.loader import read_lab, read_steps
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.labs.views import session_of

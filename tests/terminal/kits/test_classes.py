@@ -6,7 +6,8 @@ import pytest
 from django.core.management import call_command
 
 from core.models import ClusterObject, Course, Enrollment, StoredKit
-from core.teaching.classroom import assignments, runs
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.student_work import runs
 from core.terminal.kits.attachment import current_kit
 from tests.support.terminal.kits.course import COURSE, zipped
 

@@ -12,7 +12,8 @@ from core.simulator.engine.creation import clusters
 from core.simulator.engine.history import forks
 from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.engine.lifecycle.shape import worker_names
-from core.teaching.classroom import assignments, runs
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.student_work import runs
 from core.teaching.drills.saving.capture import capture
 from core.terminal.kits.attachment import current_kit, kit_configmaps
 from core.terminal.kits.storage import store

@@ -5,7 +5,10 @@ from django.db import OperationalError
 
 from core.linux.kernel.inodes import FILE, Inode
 from core.models import DemoRun, Exam, Home, HomeFile, StudentHome
-from core.teaching.classroom import assignments, courses, roster, runs
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.class_settings import courses
+from core.teaching.classes.enrollment import roster
+from core.teaching.classes.student_work import runs
 from core.terminal.workstation.home import OWN_DIRECTORY, HomeDirectory
 from core.terminal.workstation.limits import HOME_BYTES, HOME_FILES
 from core.terminal.workstation.task_files import encode_files

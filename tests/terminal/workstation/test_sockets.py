@@ -9,7 +9,8 @@ from django.contrib.auth.models import User
 from django.test import Client
 
 from core.models import AssignmentWork, Home, HomeFile
-from core.teaching.classroom import courses, roster
+from core.teaching.classes.class_settings import courses
+from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.terminal.workstation.home import home_of_user
 from core.terminal.workstation.terminal import Terminal

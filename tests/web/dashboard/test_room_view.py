@@ -8,13 +8,13 @@ from django.utils import translation
 from playwright.sync_api import Browser
 
 from core.lib.language import speaking
-from core.teaching.classroom.answers import Reveal
-from core.teaching.classroom.room.chart import Chart, counted_bar
-from core.teaching.classroom.room.content import Content
-from core.teaching.classroom.room.forms import CHOICE_MAX, QUESTION_MAX
-from core.teaching.classroom.room.lab_polls import lab_chart
-from core.teaching.classroom.room.own_polls import LETTERS
-from core.teaching.classroom.room.views import qr_code
+from core.teaching.classes.console.answers import Reveal
+from core.teaching.classes.room.chart import Chart, counted_bar
+from core.teaching.classes.room.content import Content
+from core.teaching.classes.room.forms import CHOICE_MAX, QUESTION_MAX
+from core.teaching.classes.room.lab_polls import lab_chart
+from core.teaching.classes.room.own_polls import LETTERS
+from core.teaching.classes.room.views import qr_code
 from core.teaching.exercise_format.answer_types import Choice
 from core.teaching.exercise_format.loading.registry import lab_catalog
 from tests.support.machine import ROOT

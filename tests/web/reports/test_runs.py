@@ -15,7 +15,8 @@ from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import NO_RESULT, JobCanceled, JobDied, Request
 from core.simulator.jobs.queue import BURST, Job, JobQueue
 from core.simulator.processes.cpu_shares import SHARE
-from core.teaching.classroom import courses, retention
+from core.teaching.classes.class_settings import courses
+from core.teaching.classes.expiry import retention
 from core.web.reports import forms, jobs, runs
 from core.web.reports.stored_baseline import StoredBaseline
 from tests.support.machine import eventually

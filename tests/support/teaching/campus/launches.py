@@ -7,7 +7,7 @@ from django.test import Client
 
 from core.models import AssignmentWork, Enrollment, IdentityProvider, OutgoingScore
 from core.teaching.campus import lti, outbox
-from core.teaching.classroom import runs
+from core.teaching.classes.student_work import runs
 
 LAUNCH, ENTER = "/campus/lti/launch", "/campus/enter/"
 

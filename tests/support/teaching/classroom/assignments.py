@@ -10,7 +10,9 @@ from django.test import Client
 from django.urls import reverse
 
 from core.models import Assignment, AssignmentWork
-from core.teaching.classroom import courses, dates, roster
+from core.teaching.classes import dates
+from core.teaching.classes.class_settings import courses
+from core.teaching.classes.enrollment import roster
 from tests.support.teaching.labs.custom_lab import write_lab
 
 QUESTION = "---\nkind: write\ntitle: Name it\nask: Which?\naccept: [etcd]\npoints: 5\n---\n"

@@ -9,7 +9,7 @@ from django.utils.html import strip_tags
 from core.models import Assignment, AssignmentWork, Course, Exam, ExamTask, IdentityProvider, OutgoingScore
 from core.simulator.engine.clock import WallClock
 from core.teaching.campus import outbox
-from core.teaching.classroom import gradebook
+from core.teaching.classes.grading import gradebook
 from tests.support.teaching.classroom.assignments import Assigned, in_hours
 from tests.support.teaching.classroom.exam_tasks import TASK, choose, create_service, write_answer
 from tests.support.teaching.labs.drills.exams import outcomes

@@ -3,7 +3,8 @@
 import pytest
 
 from core.models import Cluster, LabRun
-from core.teaching.classroom import assignments, courses
+from core.teaching.classes.assigning import assignments
+from core.teaching.classes.class_settings import courses
 
 TASKS = ("publish-a-web-server", "expand-a-volume")
 PASSED = {"outcome": "passed", "met": [True] * 3}

@@ -4,8 +4,8 @@ from django.contrib.auth.models import User
 from django.test import Client
 
 from core.models import Cluster, Enrollment
-from core.teaching.classroom import courses
-from core.teaching.classroom.live import lifecycle, teams
+from core.teaching.classes.class_settings import courses
+from core.teaching.classes.live_drills import lifecycle, teams
 
 OUTAGE = "every-page-is-not-found"
 

@@ -1,7 +1,7 @@
 """A class that plays the challenge live, on clusters that have no workers."""
 
 from core.models.team_roles import members_with_roles
-from core.teaching.classroom.live import upkeep
+from core.teaching.classes.live_drills import upkeep
 from tests.support.teaching.classroom.live import LiveRoom
 from tests.support.teaching.labs.challenge_games import Game
 from tests.support.wall_clock import stop_wall_clock

@@ -7,7 +7,7 @@ from core.journal.traffic import counted_between, edges_in
 from core.models import Cluster
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.checkpoint import NO_LIMIT
-from core.teaching.classroom.live.board import read_board
+from core.teaching.classes.live_drills.board import read_board
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.starting import drill_named
 from core.teaching.scripts.virtual_cluster import VirtualCluster

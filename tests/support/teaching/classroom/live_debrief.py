@@ -6,8 +6,8 @@ import pytest
 
 from core.models import Cluster, LabRun, WatchedCommand
 from core.simulator.engine.clock import WallClock
-from core.teaching.classroom.live import lifecycle
-from core.teaching.classroom.live.debrief.steps import drill_of, steps_of
+from core.teaching.classes.live_drills import lifecycle
+from core.teaching.classes.live_drills.debrief.steps import drill_of, steps_of
 from core.teaching.scripts import checks
 from tests.support.teaching.classroom.live import LiveRoom
 from tests.support.teaching.classroom.live_clusters import LiveClusters

@@ -9,7 +9,7 @@ from django.test import Client
 
 from core.lib.instance.public import parse_origin
 from core.models import Assignment, AssignmentWork, Cluster, Course, Enrollment
-from core.teaching.classroom import roster
+from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.web.common.access.links import key_of, share
 from tests.support.world import World

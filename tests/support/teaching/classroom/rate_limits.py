@@ -3,7 +3,8 @@
 import pytest
 
 from core.kubernetes.apiserver.http.rates import Rates
-from core.teaching.classroom import roster, student_views
+from core.teaching.classes.enrollment import roster
+from core.teaching.classes.student_work import student_views
 from core.web.common.guards import rate_limits
 from core.web.common.guards.attempts import Tries
 

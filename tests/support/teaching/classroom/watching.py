@@ -10,7 +10,7 @@ from django.test import Client
 from core.models import Cluster, Course, Enrollment, WatchedCommand
 from core.simulator.engine.clock import WallClock
 from core.simulator.processes import shared_state
-from core.teaching.classroom.watching import notice
+from core.teaching.classes.watching import notice
 from core.terminal.workstation import line_batches, watched_output, workstation
 from core.terminal.workstation.home import home_of_student
 from tests.support.machine import eventually

@@ -7,7 +7,7 @@ from django.http import HttpResponse
 from django.test import Client
 from django.urls import get_resolver, path, resolve
 
-from core.teaching.classroom import courses
+from core.teaching.classes.class_settings import courses
 from core.web.common.policies import ENTER, route
 from core.web.dashboard import socket_guard
 from core.web.dashboard.api.operations import OPERATIONS

@@ -21,7 +21,7 @@ from django.urls import resolve
 from core.analysis.readmodel.secrecy import BUTTONS, CLOSED, EXPLANATIONS, TERMINAL_ONLY
 from core.hosting import bodies
 from core.models import Cluster, Course, Exam, LabRun, Upload
-from core.teaching.classroom import access_views
+from core.teaching.classes import access_views
 from core.web.common import hooks
 from core.web.common.access import links, student_sessions, visitor
 from core.web.common.access.visitor import EDITING, Visitor

@@ -1,0 +1,71 @@
+"""The student's button *Ask for help*, and the staff's action that marks a request as answered."""
+
+from http import HTTPStatus
+
+from django.http import Http404, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_POST
+
+from core.lib.language import marked, tr
+from core.models import Enrollment
+from core.teaching.classes.console import help_requests
+from core.teaching.classes.console.help_requests import Requester
+from core.teaching.classes.live_drills.lookup import current_live_drill
+from core.teaching.classes.lookup import course_with, enrollment_in, find_work
+from core.teaching.labs.forms import parse_index
+from core.web.common.errors import BadRequest
+from core.web.common.forms import UNKNOWN_ACTION, Choice, CommandForm
+from core.web.common.notifications import said
+from core.web.common.security import HtmxHttpRequest
+
+ASKED = marked("Your instructor can now see that you need help.")
+
+
+class HelpForm(CommandForm):
+    """The action is explicit, so a request that is sent twice has the same effect as one."""
+
+    action = Choice(("ask", "withdraw"), UNKNOWN_ACTION)
+
+
+@never_cache
+@require_http_methods(["GET", "POST"])
+def ask_for_help(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Return the button for the work on `?assignment=`, or else for the student's team. A POST asks or withdraws."""
+    enrollment = enrollment_in(request, code)
+    requester = _requester(enrollment, request.GET.get("assignment", "")) if enrollment else None
+    if requester is None or not requester.can_ask_for_help:
+        return HttpResponse()
+    if request.method == "GET":
+        return _button(request, requester)
+    try:
+        action = HelpForm.read(request.POST)["action"]
+    except BadRequest as error:
+        return HttpResponse(str(error), "text/plain", HTTPStatus.BAD_REQUEST)
+    if action == "withdraw":
+        help_requests.withdraw(requester)
+        return _button(request, requester)
+    help_requests.ask(requester)
+    return said(_button(request, requester), tr(ASKED))
+
+
+def _requester(enrollment: Enrollment, assignment_id: str) -> Requester | None:
+    if assignment_id:
+        return find_work(enrollment, assignment_id)
+    live = current_live_drill(enrollment.course)
+    return live.members.filter(enrollment=enrollment).first() if live else None
+
+
+def _button(request: HtmxHttpRequest, requester: Requester) -> HttpResponse:
+    return render(request, "classroom/help/button.html", {"requester": requester, "address": request.get_full_path()})
+
+
+@require_POST
+def help_answered(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Close the requests of the student whose enrollment has the ID `student`."""
+    course = course_with(code)
+    student = parse_index(request.POST.get("student", ""))
+    if student is None:
+        raise Http404
+    help_requests.mark_answered(get_object_or_404(Enrollment, course=course, pk=student))
+    return HttpResponse(status=HTTPStatus.NO_CONTENT) if request.htmx else redirect("class", course.code)
