@@ -42,7 +42,7 @@ def _load() -> models.QuerySet[ServerLoad]:
 
 
 class WaitingStudent(models.Model):
-    """A student who waits for a cluster (`core.teaching.classes.waiting_line.waiting`). The ID gives the order of arrival."""
+    """A student who waits for a cluster (`core.teaching.classes.waiting_line`). The ID gives the order of arrival."""
 
     student = models.OneToOneField(AssignmentWork, on_delete=models.CASCADE, related_name="+")
     arrived = models.FloatField(null=True, help_text="wall-clock start of the wait, which an absence resets")

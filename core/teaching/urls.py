@@ -1,4 +1,4 @@
-"""The routes of labs, and those that the other kinds of exercise register."""
+"""The routes of labs, the learning path and links, and those that the other kinds of exercise register."""
 
 from dataclasses import replace
 

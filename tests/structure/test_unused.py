@@ -30,6 +30,8 @@ BY_OTHERS = {
 """Files whose names Django looks for."""
 
 ENTRIES = {
+    "core/admin.py",  # Django imports this and the next
+    "core/apps.py",
     "core/teaching/game_days/own_application/measuring.py",  # a job of the report server
     "core/web/common/access/sessions.py",  # SESSION_ENGINE
     "core/browser/background.py",  # BACKGROUND
@@ -76,9 +78,13 @@ NOT_READ = {
     "core/browser/warm_up.py: print_empty_database",
     *(f"{path}: urlpatterns" for path in ENTRIES if path.endswith("urls.py")),  # Django looks for this name
     *(f"{path.replace('.', '/')}.py: urlpatterns" for path in paths_of("urls").values()),
+    "core/browser/settings.py: ROOT_URLCONF",
     "core/teaching/links/urls.py: urlpatterns",
     *(f"core/teaching/classes/live_drills/{name}/urls.py: urlpatterns" for name in ("console", "debrief", "faults")),
-    *(f"core/teaching/classes/{name}/urls.py: urlpatterns" for name in ("live/challenge", "live/students", "watching")),
+    *(
+        f"core/teaching/classes/{name}/urls.py: urlpatterns"
+        for name in ("live_drills/challenge", "live_drills/students", "watching")
+    ),
     "core/lib/apimachinery/gotypes.py: PRESENT",  # a sign of a file format, named with those that the code compares
 }
 

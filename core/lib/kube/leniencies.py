@@ -1,7 +1,7 @@
 """The leniencies: behavior of earlier releases that a cluster keeps for an exercise that was written for them. Pure.
 
-A cluster stores their names in its database row, which no API request can change. `core.teaching.exercise_format.loading.releases`
-selects them for an exercise.
+A cluster stores their names in its database row, which no API request can change.
+`core.teaching.exercise_format.loading.releases` selects them for an exercise.
 """
 
 from collections.abc import Callable, Collection

@@ -2,6 +2,7 @@
 
     checking, concepts              the errors that `lab check` and an upload report
     check                           the checks that run an exercise, which depend on its kind
+    solutions/                      playing a `solution.txt`
     uploads, unzipping              installing the labs of a zip file
 
 Start with: `checking.py`.

@@ -7,6 +7,7 @@
     worked_repair, path_output      the commands and the output that a debrief shows
     setup, verdict, guard_rails     breaking a cluster, and judging a repair
     symptom                         whether the ticket's symptom remains after a repair
+    node_responses                  undoing a learner's response to an instructor's node fault
     access/                         the goals that compare connections and permissions
     changes/                        the objects and fields that a solution may change
     goal_tester, reasons            testing one goal, and saying why it is not met

@@ -11,7 +11,7 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.requests import PatchType, Request
 from core.models import LabRun
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
-from core.teaching.attribution import authors as attribution
+from core.teaching.attribution import authors
 from core.teaching.attribution.teacher_faults import NODE_RECOVERY
 from core.teaching.runs.teacher_undo import view_at
 from core.teaching.scripts.virtual_cluster import VirtualCluster
@@ -32,7 +32,7 @@ def node_responses(run: LabRun, state: Checkpoint) -> dict[str, NodeResponse]:
     view = view_at(run, state)
     failed = _failure_times(view)
     responses: dict[str, NodeResponse] = {}
-    for write in attribution.student_writes_to(view, "nodes") if failed else ():
+    for write in authors.student_writes_to(view, "nodes") if failed else ():
         name = write.name[2]
         if write.old is None or write.new is None or name not in failed or write.time < failed[name]:
             continue
@@ -61,7 +61,7 @@ def without_responses(state: Checkpoint, responses: Mapping[str, NodeResponse]) 
 def _failure_times(view: ClusterView) -> dict[str, float]:
     """Return when the instructor first broke each node."""
     times: dict[str, float] = {}
-    for override in attribution.teacher_faults(view).faults.overrides:
+    for override in authors.teacher_faults(view).faults.overrides:
         kind, _, name = override.effect.target.partition("/")
         if override.is_outage and kind == "node":
             times.setdefault(name, override.time)

@@ -7,7 +7,7 @@ from core.journal.events import Intervened
 from core.models import Cluster
 from core.models.homes import homes_with_id
 from core.models.prepared import prepared_cursor
-from core.teaching.attribution import authors as attribution
+from core.teaching.attribution import authors
 from core.teaching.expressions.compiling import Expression, stored_name
 from core.teaching.expressions.last_command import TypedCommand, last_command
 from core.teaching.expressions.query_filters import only
@@ -77,8 +77,8 @@ class Inputs:
         entries = [(LATER_ENTRY, seq, kind) for kind in self.kinds if has_entries]
         return (
             _any_exists(cluster.pk, writes + entries)
-            or (self.has_actions and (has_writes or has_entries) and attribution.has_acted(cluster, revision, seq))
-            or (self.has_instructor and has_writes and attribution.has_client_write(cluster, revision))
+            or (self.has_actions and (has_writes or has_entries) and authors.has_acted(cluster, revision, seq))
+            or (self.has_instructor and has_writes and authors.has_client_write(cluster, revision))
         )
 
 

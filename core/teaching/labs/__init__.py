@@ -1,13 +1,14 @@
-"""The views that all kinds of exercise share.
+"""The list of labs, and the lab page, which every kind of exercise uses.
 
-    views, forms                    the lab catalog, and the lab page with its actions
-    page                            what a kind of exercise shows differently
-    step_state                      the judged step, and a cache that tells when it is unchanged
-    lab_list, next_item             the catalog's numbered labs, and where Continue leads
-    lab_references                  the titles of the labs that a lesson refers to
-    study, study_views              the lab steps to review after a failure
-    reconciliation                  the reconciliation that a step or a scene draws
-    picture_views                   the pictures of a lesson
+    views, forms           the list, and the lab page with its actions
+    page                   what a kind of exercise shows differently
+    step_state, feedback   the judged step, and what the page says about its goals
+    lab_list, next_item    the numbered labs, and where Continue leads
+    lab_references         the titles of the labs that a lesson refers to
+    study, study_views     the lab steps to review after a failure
+    learned_commands       *Your commands*
+    reconciliation         the reconciliation that a step or a scene draws
+    picture_views          the pictures of a lesson
 
 Start with: `views.py`.
 """

@@ -1,6 +1,7 @@
 """A student's run of a lab, from its first step to its grade.
 
-    lab_run, record_store           a student's actions, and how they are stored
+    lab_run, records, record_store  a student's actions, and how they are stored
+    teacher_undo                    undoing an instructor's actions in the copy that a check judges
     result                          how the runs of a kind of exercise count
     setup_runner                    runs the set-up of a step
     points, written_answers         what a run has earned, and the answers that an instructor grades

@@ -26,7 +26,7 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.faults import NothingToDo, act
 from core.simulator.jobs.protocol import JobFailed
-from core.teaching.attribution import authors as attribution
+from core.teaching.attribution import authors
 from core.teaching.exercise_format.answer_types import BadAnswer
 from core.teaching.exercise_format.clauses import FileGoal
 from core.teaching.exercise_format.model.lab import Lab
@@ -391,15 +391,15 @@ class LabSession:
         if any(step.id in self.run.steps for step in self.lab.steps[place + 1 :]):
             return True
         self.inputs.has_actions = True
-        return attribution.has_acted(self.run.cluster, record.began.revision, record.began.seq)
+        return authors.has_acted(self.run.cluster, record.began.revision, record.began.seq)
 
-    def teacher_faults(self, view: ClusterView) -> attribution.Attribution:
+    def teacher_faults(self, view: ClusterView) -> authors.Attribution:
         """Return the instructor's actions in this cluster up to `view`."""
         if not self.run.has_teacher_faults:
-            return attribution.Attribution()
+            return authors.Attribution()
         self.inputs.has_actions = self.inputs.has_instructor = True
-        self.inputs.kinds.update(attribution.FAULT_KINDS)
-        return attribution.teacher_faults(view)
+        self.inputs.kinds.update(authors.FAULT_KINDS)
+        return authors.teacher_faults(view)
 
     def _own(self) -> Record:
         record = self.record(self.step)

@@ -20,7 +20,7 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.faults import NothingToDo, UnknownTarget, act
 from core.simulator.faults.experiments.steps import steps_of
 from core.simulator.jobs.protocol import JobFailed
-from core.teaching.attribution import authors as attribution
+from core.teaching.attribution import authors
 from core.teaching.attribution.teacher_faults import NODE_RECOVERY, TeacherFaults
 from core.teaching.attribution.teacher_writes import Name, TeacherWrites
 from core.teaching.scripts.virtual_cluster import VirtualCluster
@@ -51,7 +51,7 @@ def without_instructor(run: LabRun, state: Checkpoint, call: Callable[..., Undon
     if not LabRun.objects.filter(pk=run.pk, has_teacher_faults=True).exists():
         return state, []
     (row,) = state.cluster
-    teacher = attribution.teacher_faults(view_at(run, state))
+    teacher = authors.teacher_faults(view_at(run, state))
     undo = Undo(list(_actions(teacher.faults)), teacher.faults.plugins, _objects(teacher.writes))
     later = JournalEntry.objects.filter(cluster=run.cluster_id, seq__gt=row["journal_seq"])
     if later.filter(kind=Continued.kind, data__how="reset").exists():

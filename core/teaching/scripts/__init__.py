@@ -4,7 +4,6 @@
     actions                         the interpreter, with `placeholders`, `comparison` and `settling`
     cluster_driver                  applies a command to a live cluster
     virtual_cluster                 a cluster that runs inline in virtual time
-    beginning                       the cluster with which an exercise starts
     jobs, checks                    run such clusters in the job service, while the caller waits or in the background
 
 Start with: `virtual_cluster.py`.

@@ -48,6 +48,7 @@ def record_finished_drill(room) -> str:
 
 def record_paused_drill(room) -> None:
     from core.teaching.classroom.live import lifecycle, teams
+
     from tests.support.teaching.classroom.live import OUTAGE
     from tests.support.teaching.classroom.live_clusters import LiveClusters
 

@@ -1,5 +1,6 @@
 """build: twenty lines of a controller, which have to hold in every world of a table: told twice, told late, killed in the
-middle. The student's program is walked by an interpreter of ours and never run by Python (`core.teaching.exercise_format.code`)."""
+middle. The student's program is walked by an interpreter of ours and never run by Python
+(`core.teaching.exercise_format.code`)."""
 
 from dataclasses import dataclass
 from functools import lru_cache
