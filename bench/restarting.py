@@ -52,8 +52,10 @@ def see_a_write(machine: Machine, cluster: ClusterClient) -> None:
     page = f"127.0.0.1:{machine.port}/clusters/{cluster.name}/"
     picture = requests.get(f"http://{page}snapshot.json?compact", timeout=10).json()
     since = ".".join(map(str, picture["at"]))
-    door = f"127.0.0.1:{machine.port}"
-    with connect(f"ws://{door}/ws/clusters/{cluster.name}/?since={since}", origin=Origin(f"http://{door}")) as socket:
+    address = f"127.0.0.1:{machine.port}"
+    with connect(
+        f"ws://{address}/ws/clusters/{cluster.name}/?since={since}", origin=Origin(f"http://{address}")
+    ) as socket:
         written = int(cluster.post(PATH, config_map("seen")).json()["metadata"]["resourceVersion"])
         while orjson.loads(socket.recv(timeout=30)).get("at", [0])[0] < written:
             pass

@@ -42,7 +42,7 @@ sockets = behind_proxy(guarded(websocket_application))
 
 
 async def application(scope: Scope, receive: Receive, send: Send) -> None:
-    """Both doors: which one it is tells the port that was listened on."""
+    """Serves the dashboard and the Kubernetes API. The port of a request decides which one gets it."""
     start_listening()
     start_sharing()
     server = scope.get("server") or ("", 0)

@@ -10,7 +10,7 @@ ACTOR_MAX = 253
 
 
 class JournalEntry(models.Model):
-    """One happening, numbered per cluster under the cluster's lock, so that order is total and repeatable.
+    """One event, numbered per cluster under the cluster's lock, so that order is total and repeatable.
 
     A row can also hold several Raft messages or commits: see `core.journal.packing`.
     """

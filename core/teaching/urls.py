@@ -63,7 +63,7 @@ urlpatterns = [
     route(f"{CLUSTER}/lab/pictures/<slug:key>", picture_views.picture, "lab-picture", WORK),
     route(f"{CLUSTER}/lab/draft", views.draft, "lab-draft", ANSWER),
     route(f"{CLUSTER}/lab/hand-in", views.hand_in, "hand-in", EXPORT),
-    route(f"{CLUSTER}/lab/do/<slug:deed>", views.do, "do-lab", LAB_ACTION),
+    route(f"{CLUSTER}/lab/do/<slug:action_name>", views.do, "do-lab", LAB_ACTION),
     path("", include(links)),
     *(path("", include(module)) for module in paths_of("urls").values()),
 ]

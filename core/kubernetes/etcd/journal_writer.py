@@ -34,16 +34,16 @@ class JournalWriter:
     def __bool__(self) -> bool:
         return bool(self._rows or self._pack)
 
-    def record(self, happening: JournalEvent) -> None:
+    def record(self, event: JournalEvent) -> None:
         """Add an event to the journal, with the cluster's next sequence number."""
-        if happening.packed:
-            self.record_packed(happening.kind, happening.to_wire())
+        if event.packed:
+            self.record_packed(event.kind, event.to_wire())
             return
         if self._pack:
             self._close_pack()
-        cluster, actor, data = self.cluster, happening.who[:ACTOR_MAX], dump_json(happening.to_wire())
+        cluster, actor, data = self.cluster, event.who[:ACTOR_MAX], dump_json(event.to_wire())
         cluster.journal_seq += 1
-        self._rows.append((cluster.pk, cluster.journal_seq, self.time, cluster.revision, happening.kind, actor, data))
+        self._rows.append((cluster.pk, cluster.journal_seq, self.time, cluster.revision, event.kind, actor, data))
 
     def record_packed(self, kind: str, data: dict[str, Any]) -> None:
         """Add a frequent event, such as a Raft message, which shares a database row with adjacent events of its kind.

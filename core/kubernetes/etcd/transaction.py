@@ -211,9 +211,9 @@ class Transaction:
         """Delete the compacted history before `revision` from the database, so that the timeline no longer has it."""
         history.purge(self.cluster, revision)
 
-    def record(self, happening: JournalEvent) -> None:
+    def record(self, event: JournalEvent) -> None:
         """Add an event to the cluster's journal. It is written when the transaction ends."""
-        self.journal.record(happening)
+        self.journal.record(event)
 
     def member(self, name: str) -> Member | None:
         """Return the etcd member with this name, or None."""

@@ -85,7 +85,7 @@ class Pull:
 
 @dataclass(frozen=True, slots=True)
 class Said:
-    """When a happening was that was told last, and how many of its kind were told in a row."""
+    """The time of the last recorded event, and how many of its kind were recorded in a row."""
 
     at: float
     times: int = 1

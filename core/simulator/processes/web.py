@@ -1,7 +1,7 @@
 """The web process: daphne with the dashboard, and uvicorn with the Kubernetes API over TLS, in one event loop.
 
-One loop and one process, so that one tail and one watch cache serve both doors, and the supervisor looks after one role.
-Which server has which door, and what it costs: docs/decisions/0008-daphne-serves-the-dashboard.md.
+One loop and one process, so that one tail and one watch cache serve both ports, and the supervisor looks after one role.
+Which server has which port, and what it costs: docs/decisions/0008-daphne-serves-the-dashboard.md.
 """
 
 import asyncio

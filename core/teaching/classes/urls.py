@@ -64,7 +64,7 @@ urlpatterns = [
     path("", include(debrief_urls)),
     path("", include(fault_urls)),
     route(f"{CLASS}/fault-fields", fault_views.fields, "class-fault-fields", TEACH),
-    route(f"{CLASS}/do/<slug:deed>", views.do, "do-class", TEACH),
+    route(f"{CLASS}/do/<slug:action_name>", views.do, "do-class", TEACH),
     route(f"{CLASS}/results.<slug:form>", views.results, "results", ASSISTANTS_READ),
     route(
         f"{ASSIGNMENT}/results/",

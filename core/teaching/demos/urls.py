@@ -8,5 +8,5 @@ urlpatterns = [
     route("demos/export", export_view.export, "export-demo", MAKE),
     route("scripts/<slug:script>/", views.begin, "begin-script", MAKE),
     route(f"{CLUSTER}/showing/", views.demo_page, "showing", WORK, "first-demo/"),
-    route(f"{CLUSTER}/showing/do/<slug:deed>", views.do, "do-showing", WORK),
+    route(f"{CLUSTER}/showing/do/<slug:action_name>", views.do, "do-showing", WORK),
 ]

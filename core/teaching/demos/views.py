@@ -104,22 +104,22 @@ def demo_page(request: HttpRequest, name: str) -> HttpResponse:
 
 
 @require_POST
-def do(request: HttpRequest, name: str, deed: str) -> HttpResponse:
+def do(request: HttpRequest, name: str, action_name: str) -> HttpResponse:
     """Apply one of `ACTIONS`, and return the caption. `act` is the scene that the page shows, or the target of a jump."""
     try:
         play = play_in(request, cluster_named(name))
     except UnknownScript:
         return HttpResponse(status=HTTPStatus.CONFLICT)
     form = SceneActionForm(request.POST)
-    if deed not in ACTIONS:
-        raise Http404(f"unknown action {deed!r}; choose from: {', '.join(ACTIONS)}")
+    if action_name not in ACTIONS:
+        raise Http404(f"unknown action {action_name!r}; choose from: {', '.join(ACTIONS)}")
     if not form.is_valid():
         raise Http404(form.errors["act"][0])
     if play.is_outdated:
         return HttpResponse(status=HTTPStatus.CONFLICT)
     mark_watched(play.row.cluster)  # a scene can wait for a detailed event while its tab is hidden
     jobs.prepare()
-    ACTIONS[deed](play, form.cleaned_data["act"])
+    ACTIONS[action_name](play, form.cleaned_data["act"])
     announce_change(play.row)
     return render(request, "labs/caption.html", _caption(request, play))
 

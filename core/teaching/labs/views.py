@@ -179,16 +179,16 @@ def _templates_modified() -> int:
 
 
 @require_POST
-def do(request: HtmxHttpRequest, name: str, deed: str) -> HttpResponse:
+def do(request: HtmxHttpRequest, name: str, action_name: str) -> HttpResponse:
     """Perform one of `ACTIONS`. A form that was submitted before htmx had loaded gets a whole page."""
     session, problem = session_of(cluster_named(name)), ""
     actions = page_of(session.lab).actions(ACTIONS)
-    if deed not in actions:
-        return HttpResponse(f"unknown action {deed!r}; choose from: {', '.join(actions)}", "text/plain", 404)
+    if action_name not in actions:
+        return HttpResponse(f"unknown action {action_name!r}; choose from: {', '.join(actions)}", "text/plain", 404)
     form = StepActionForm(request.POST)
     if form.is_for(session.run.step):
         try:
-            actions[deed](session, form.cleaned_data["answer"])
+            actions[action_name](session, form.cleaned_data["answer"])
         except (BadAnswer, CheckpointGone) as error:
             problem = session.lab.translations.say(error.args[0])
     if request.htmx:

@@ -34,10 +34,10 @@ class RoutePolicy:
     closed_in_pause        a paused exam also refuses reads; it always refuses writes
     pause_redirect         the route to which a student is sent while the exam `exam_id` is paused
     moves_clock            a POST can start, step or set back the clock, so a paused class refuses it
-    clock_actions          the same, but only for these values of the parameter `deed`
+    clock_actions          the same, but only for these values of the parameter `action_name`
     open_to_teams          a team can write to its cluster while its live drill runs; other writes are refused
-    team_actions           the same, but only for these values of the parameter `deed`
-    debrief_actions        the values of `deed` that a team can send only after the end of its live drill
+    team_actions           the same, but only for these values of the parameter `action_name`
+    debrief_actions        the values of `action_name` that a team can send only after the end of its live drill
     deletes_cluster        a POST deletes the cluster, which a live drill still needs
     reveals_seed           a student cannot download it while the seed is worth points
     is_terminal            it is a socket that runs commands, so it counts as a write

@@ -70,7 +70,7 @@ urlpatterns = [
     route(f"{CLUSTER}/record/", recording.form, "record", WORK_UNLESS_DRILL, "time-travel/#save-a-recording"),
     route(f"{CLUSTER}/recording.html", recording.download, "recording", WORK_UNLESS_DRILL),
     route(f"{CLUSTER}/do/admission", commands.admission, "do-admission", WORK_UNLESS_DRILL),
-    route(f"{CLUSTER}/do/deed", commands.deed, "do-deed", BUTTON),
+    route(f"{CLUSTER}/do/deed", commands.act_on_object, "do-deed", BUTTON),
     route(f"{CLUSTER}/do/by-hand", by_hand.act, "do-by-hand", DO_BY_HAND),
     route(f"{CLUSTER}/do/hand-back", by_hand.hand_back, "do-hand-back", BY_HAND),
     route(f"{CLUSTER}/by-hand/preview", by_hand.preview, "by-hand-preview", BY_HAND),

@@ -51,7 +51,14 @@ def open_routes(browser, parameter, samples, methods=("GET", "POST")):
 def test_every_class_route_checks_the_role():
     work, colleague, assistant, outsider = staffed()
     code = Course.objects.get().code
-    samples = {"code": f"{code.lower()}-", "deed": "thaw", "form": "csv", "number": 0, "assignment_id": 0, "week_id": 0}
+    samples = {
+        "code": f"{code.lower()}-",
+        "action_name": "thaw",
+        "form": "csv",
+        "number": 0,
+        "assignment_id": 0,
+        "week_id": 0,
+    }
     samples["action"] = "pause"
     assert open_routes(outsider, "class/<", samples) == set()
     assert open_routes(login("member", teaches=False), "class/<", samples) == set()

@@ -49,7 +49,7 @@ def detached_context(
         informers=informers,
         random=random.Random(seed),
         send=lambda request, failed: None,
-        record=lambda happening: None,
+        record=lambda event: None,
         is_watched=lambda: False,
         id=loop_id,
         profile=Cluster.Profile.INSTANT,

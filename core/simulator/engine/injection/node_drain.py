@@ -209,8 +209,8 @@ def _tell(server: ApiServer, *turned: DrainChanged) -> None:
     """Have it journaled."""
 
     def record(transaction: Transaction) -> None:
-        for happening in turned:
-            transaction.record(happening)
+        for event in turned:
+            transaction.record(event)
 
     server.execute((), record)
 

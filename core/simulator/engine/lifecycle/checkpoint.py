@@ -98,7 +98,7 @@ def take(
     """Return a consistent copy of the cluster's current state.
 
     without   parts that the copy can do without, as its journal
-    past      how many changes and happenings it is to remember, besides what is in force; the rest is compacted. None: all
+    past      how many changes and events it is to remember, besides what is in force; the rest is compacted. None: all
     now       its virtual time, where that does not follow the wall clock
     """
     with store.transaction(cluster.pk) as row:

@@ -49,7 +49,7 @@ def keep(cluster: Cluster) -> Path:
     path, url, authority = path_of(cluster.name), api_url(), authority_pem(settings.DATA_DIR)
     found = _read(path)
     token = _valid_token(cluster, found)
-    if not token or (f"{url}/clusters/{cluster.name}", authority) not in _doors(found):
+    if not token or (f"{url}/clusters/{cluster.name}", authority) not in _servers(found):
         username, groups = KNOWN_USERS[USER]
         is_instructor = not cluster.allows(SERVER_KUBECONFIGS)
         token = token or issue_token(
@@ -145,7 +145,7 @@ def _tokens(config: object) -> list[str]:
     return [str(user.get("token") or "") for user in _entries(config, "users", "user")]
 
 
-def _doors(config: object) -> list[tuple[str, bytes]]:
+def _servers(config: object) -> list[tuple[str, bytes]]:
     """The servers, each with the authority to trust."""
     return [
         (str(cluster.get("server")), _decoded(str(cluster.get("certificate-authority-data") or "")))

@@ -64,7 +64,7 @@ def on_server(listener: Callable[[ApiServer], None]) -> None:
 
 
 def server_by_name(name: str) -> ApiServer:
-    """The API server of the cluster called `name`, for whoever comes to its door: that wakes it. Raises
+    """The API server of the cluster called `name`, for a request to it, which wakes it. Raises
     Cluster.DoesNotExist, also after it was deleted."""
     cluster = Cluster.named(name)
     suspension.touch(cluster)

@@ -10,7 +10,7 @@ from core.lib.kube.consumption import KUBELET_PATHS
 from core.lib.kube.errors import Unauthorized
 from core.lib.kube.requests import ANONYMOUS, User
 from core.linux.kernel.interfaces import Reply
-from core.simulator.engine.nodes.pod_api import PodDoor
+from core.simulator.engine.nodes.pod_api import PodApi
 
 VERBS = {"GET": "get", "POST": "create", "PUT": "update", "PATCH": "patch", "DELETE": "delete"}
 PROXY = ("proxy",)
@@ -29,7 +29,7 @@ NOT_SIMULATED = "cluster-viz: the request is authorized, but {method} /{path} of
 NO_NODE = "cluster-viz: the kubelet's API is simulated only at the address of a registered node\n"
 
 
-class KubeletApi(PodDoor):
+class KubeletApi(PodApi):
     """The kubelets of one cluster. They accept the API server's credentials, and apply its RBAC rules."""
 
     _node = ""  # whose kubelet serves the current request

@@ -68,9 +68,9 @@ class ApiForPods:
 
     @cached_property
     def _call(self) -> Callable[[str, float], Reply | None]:
-        from core.simulator.engine.nodes.pod_api import PodDoor
+        from core.simulator.engine.nodes.pod_api import PodApi
 
-        return PodDoor(self.server, self.write, self.cluster, self.wall, self._serve_again).call
+        return PodApi(self.server, self.write, self.cluster, self.wall, self._serve_again).call
 
     @cached_property
     def call_kubelet(self) -> Callable[[str, str, float], Reply | None]:
@@ -82,9 +82,9 @@ class ApiForPods:
     @cached_property
     def costs(self) -> ApiCosts:
         """The estimates for steady load. They have their own rate limit, so they use up nothing of the Pods'."""
-        from core.simulator.engine.nodes.pod_api import PodDoor
+        from core.simulator.engine.nodes.pod_api import PodApi
 
-        api = PodDoor(self.server, self._dry_run, self.cluster, self.wall, lambda data: False)
+        api = PodApi(self.server, self._dry_run, self.cluster, self.wall, lambda data: False)
         return ApiCosts(api.call, self.server.counts)
 
     def _dry_run(self, request: Request) -> Obj | ApiError:

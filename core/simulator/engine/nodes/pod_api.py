@@ -42,7 +42,7 @@ NO_STREAMS = "cluster-viz: watches, followed logs, exec and proxies are not simu
 TOO_MANY = f"cluster-viz: the Pods of a cluster can send {RATE:g} API requests a second in the simulator"
 
 
-class PodDoor(Router):
+class PodApi(Router):
     """One cluster's API for its Pods. `write` executes a request that changes something.
 
     serve_again   has the kernel repeat a `call` with this data, and returns whether a client still waits for it
@@ -155,7 +155,7 @@ class TokenIdentities(Identities):
 
 
 class Unlimited(Rates):
-    """`PodDoor` limits the rate in virtual time instead."""
+    """`PodApi` limits the rate in virtual time instead."""
 
     def allow(self, cluster: Cluster, bucket: object = None) -> bool:
         """Allow every request."""

@@ -154,14 +154,14 @@ def class_results(request: HtmxHttpRequest, code: str, number: int) -> HttpRespo
 
 
 @require_POST
-def do(request: HtmxHttpRequest, code: str, deed: str) -> HttpResponse:
+def do(request: HtmxHttpRequest, code: str, action_name: str) -> HttpResponse:
     """Apply an instructor's action, and show its result on the console."""
     course = course_with(code)
-    if deed not in ACTIONS:
-        raise Http404(tr(UNKNOWN_ACTION, name=deed, names=", ".join(ACTIONS)))
+    if action_name not in ACTIONS:
+        raise Http404(tr(UNKNOWN_ACTION, name=action_name, names=", ".join(ACTIONS)))
     try:
         arguments = Arguments(**forms.ClassActionForm.read(request.POST))
-        messages.info(request, perform(course, deed, arguments, person(request)))
+        messages.info(request, perform(course, action_name, arguments, person(request)))
     except (BadRequest, StalePage) as error:
         messages.warning(request, str(error))
     return redirect("classes") if course.pk is None else redirect("class", course.code)

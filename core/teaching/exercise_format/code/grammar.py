@@ -148,7 +148,7 @@ def _is_odd(node: ast.Constant) -> bool:
     return False
 
 
-def _has_twins(node: ast.arguments) -> bool:
+def _has_duplicates(node: ast.arguments) -> bool:
     names = [each.arg for each in node.args]
     return len(set(names)) < len(names)
 
@@ -165,7 +165,7 @@ FAULTS: tuple[tuple[type[ast.AST], Callable[[Any], Any], str], ...] = (
         lambda node: node.defaults or node.vararg or node.kwarg or node.kwonlyargs or node.posonlyargs,
         phrase("parameters must be plain names, without defaults, `*` or `/`"),
     ),
-    (ast.arguments, _has_twins, phrase("two parameters have the same name")),
+    (ast.arguments, _has_duplicates, phrase("two parameters have the same name")),
     (ast.keyword, lambda node: node.arg is None, UNKNOWN.format(word="**")),
     (ast.Dict, lambda node: None in node.keys, UNKNOWN.format(word="**")),
     (ast.comprehension, lambda node: node.is_async, UNKNOWN.format(word="async")),

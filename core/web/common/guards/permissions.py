@@ -12,7 +12,7 @@ CLUSTERS = ("name", "one", "other")
 def moves_clock(found: ResolverMatch) -> bool:
     """Whether a POST to this route can start, step or set back a cluster's clock."""
     policy = route_policy(found)
-    return policy.moves_clock or found.kwargs.get("deed") in policy.clock_actions
+    return policy.moves_clock or found.kwargs.get("action_name") in policy.clock_actions
 
 
 def required(found: ResolverMatch, method: str) -> tuple[Permission | None, list[str]]:

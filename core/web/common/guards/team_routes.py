@@ -37,7 +37,7 @@ def _refusal_for_member(live: LiveDrill, found: ResolverMatch, method: str) -> s
     policy = route_policy(found)
     if method in READS:
         return NOT_FOR_TEAMS if policy.reveals_seed else ""
-    action = found.kwargs.get("deed")
+    action = found.kwargs.get("action_name")
     if live.is_over:
         return "" if action in policy.debrief_actions else ENDED
     if not policy.open_to_teams and action not in policy.team_actions:

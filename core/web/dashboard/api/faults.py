@@ -15,7 +15,7 @@ from core.web.common.found import cluster_named
 from core.web.dashboard.actions import break_or_heal, person
 from core.web.dashboard.api.answers import body_of
 
-DONE_MAX = 30  # deeds that are named, the newest first
+DONE_MAX = 30  # actions that are named, the newest first
 
 
 def every(request: HttpRequest, name: str) -> JsonResponse:

@@ -34,7 +34,7 @@ THINGS: dict[type[JournalEvent], Callable[[Any], str]] = {
     Bound: lambda event: f"pods/{event.pod}",
     Reported: lambda event: "/".join(filter(None, (event.resource, event.namespace, event.name))),
 }
-"""What a happening is about, where that says what it follows from."""
+"""What an event is about, where that says what it follows from."""
 
 
 class Lineage:
@@ -67,7 +67,7 @@ class Lineage:
         return self._of_thing.get(thing, 0)
 
     def root_of(self, entry: Entry[Any]) -> int:
-        """The write of a person that a happening follows from."""
+        """The write of a person that an event follows from."""
         if isinstance(entry.event, Written):
             return entry.seq
         thing = THINGS.get(type(entry.event))

@@ -15,7 +15,7 @@ ABOUT: dict[str, Callable[[str], str]] = {
     "node": lambda name: f"node/{name}",
     "impair": lambda target: target,
     "fault": lambda target: target,
-    "predict": lambda deed: deed.partition("/")[2].partition(",")[0],
+    "predict": lambda address: address.partition("/")[2].partition(",")[0],
 }
 """Kind of panel → the part that one of this subject is about, as a fault names it."""
 

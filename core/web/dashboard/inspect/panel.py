@@ -104,8 +104,8 @@ class Act:
     @property
     def tone(self) -> str:
         """Its colour: breaks, heals, or none."""
-        deed = FAULT_VERBS.get(self.verb)
-        return deed.effect if deed and deed.effect != CHANGES else ""
+        fault = FAULT_VERBS.get(self.verb)
+        return fault.effect if fault and fault.effect != CHANGES else ""
 
     @property
     def text(self) -> str:

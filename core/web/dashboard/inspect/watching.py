@@ -29,7 +29,7 @@ from core.web.dashboard.templatetags.formatting import span
 
 SHOWN = 16  # watchers in the list of all
 NAMED = 3  # resources in one line
-TOLD = 200  # happenings in which is looked for what woke somebody last
+TOLD = 200  # events in which is looked for what woke somebody last
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,7 +159,7 @@ def listed(view: ClusterView, part: Part, role: str, silence: Unavailability | N
 
 
 def of_client(watch: Watch, view: ClusterView) -> Watcher:
-    """A watch that somebody holds open at the API server's door."""
+    """A watch that a client holds open on the API server."""
     request = watch.request
     chosen = (request.options.get(name) for name in ("labelSelector", "fieldSelector"))
     where = request.resource

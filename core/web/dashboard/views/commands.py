@@ -117,7 +117,7 @@ def admission(request: HtmxHttpRequest, name: str) -> HttpResponse:
 
 
 @command
-def deed(request: HtmxHttpRequest, name: str) -> HttpResponse:
+def act_on_object(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Perform an action on an object, as kubectl would."""
     cluster = cluster_named(name)
     verb, target, to = ObjectActionForm.read(request.POST).values()

@@ -13,7 +13,7 @@ SAMPLES = {
     "kind": "everything",
     "subject": "secrets",
     "action": "pause",
-    "deed": "over",
+    "action_name": "over",
     "key": "picture",
     "seq": 1,
     "revision": 1,

@@ -8,7 +8,7 @@ import pytest
 from core.analysis.readmodel.cluster_view import NothingThere, Past
 from core.journal.events import Compared, Depth, QueuedKey, QueuesChanged, Reconciled
 from core.web.dashboard.inspect.controller import facts, words
-from core.web.dashboard.inspect.controller.facts import LOOPS, Controller, Deed, Manager, Run, purpose, runs
+from core.web.dashboard.inspect.controller.facts import LOOPS, Controller, Manager, Reconciliation, Run, purpose, runs
 from core.web.dashboard.inspect.controller.panel import controller, controllers
 from core.web.dashboard.inspect.failing import Failure
 from core.web.dashboard.inspect.silence import FailurePoint, Unavailability
@@ -18,7 +18,7 @@ STOPPED = Unavailability(FailurePoint.PROCESS, "the controller manager", "stoppe
 FAILURE = Failure("controller-manager", "", "replicaset", "", 0, "KeyError", 7, 95, 33)
 
 
-def deed(key: str = "default/web", age: float = 1.0, **more: object) -> Deed:
+def deed(key: str = "default/web", age: float = 1.0, **more: object) -> Reconciliation:
     return Past(0, age, Reconciled("controller-manager", "replicaset", key, **more))  # type: ignore[arg-type]
 
 
@@ -117,7 +117,7 @@ DEEDS = {
 
 
 @pytest.mark.parametrize(("done", "says"), DEEDS.values(), ids=DEEDS)
-def test_deed(done: Deed, says: str) -> None:
+def test_deed(done: Reconciliation, says: str) -> None:
     assert words.did(done) == says
 
 

@@ -49,7 +49,7 @@ def test_what_is_foretold_ends_the_guessing():
     prediction = Prediction(guess={"moved": "1"}, bill=bill(*DEAD_NODE))
     found = rows(predict(moment(prediction=prediction), WISH))
     assert not any(row.ask for row in found.values())
-    assert (found["moved"].guessed, found["moved"].foretold) == ("1", "1, the first after 5 min 40 s")
+    assert (found["moved"].guessed, found["moved"].predicted) == ("1", "1, the first after 5 min 40 s")
     assert found["moved"].happened == ""
 
 
@@ -57,7 +57,7 @@ def test_fact_stands_beside_prediction_and_guess_with_a_link_to_its_moment():
     prediction = Prediction(guess={"noticed": "soon", "moved": "1"}, bill=bill(*DEAD_NODE))
     found = rows(predict(moment(bill(*DEAD_NODE), prediction), WISH))
     noticed = found["noticed"]
-    assert noticed.foretold == noticed.happened == "after 40 s, by the node-controller"
+    assert noticed.predicted == noticed.happened == "after 40 s, by the node-controller"
     assert (noticed.was_right, found["moved"].was_right) == (False, True)
     assert noticed.address.startswith("?at=")
 
@@ -105,7 +105,7 @@ def test_an_election_is_a_pause_for_writes():
 
 def test_why_there_is_no_prediction_is_said():
     panel = predict(moment(prediction=Prediction(bill={PROBLEM: "the server is busy"})), WISH)
-    assert (panel.facts.problem, panel.facts.foretold) == ("the server is busy", None)
+    assert (panel.facts.problem, panel.facts.predicted) == ("the server is busy", None)
 
 
 @pytest.mark.parametrize("subject", ["", "kill", "kill/", "restart/etcd-0", "sing/etcd-0"])

@@ -1,4 +1,4 @@
-"""What may change of a pod that exists: little, and each part through its own door.
+"""What may change of a pod that exists: little, and each part through its own subresource.
 
 `update` is for the pod itself, `resize`, `ephemeral` and `status` for its subresources.
 Reference: `pkg/apis/core/validation` (ValidatePodUpdate, ValidatePodResize, ValidatePodEphemeralContainersUpdate,

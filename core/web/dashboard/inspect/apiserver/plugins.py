@@ -33,13 +33,13 @@ class Plugin:
 
 def read(view: ClusterView) -> tuple[Plugin, ...]:
     """In the order in which they are asked."""
-    last = deeds(view)
+    last = last_decisions(view)
     return tuple(
         Plugin(one.name, purpose(one), is_on(view.cluster, one), one.is_built_in, last.get(one.name)) for one in PLUGINS
     )
 
 
-def deeds(view: ClusterView) -> dict[str, PluginDecision]:
+def last_decisions(view: ClusterView) -> dict[str, PluginDecision]:
     """The newest of each that did more than let a request pass."""
     found: dict[str, PluginDecision] = {}
     for past in view.journal(RequestAnswered, most=LOOKED_AT):

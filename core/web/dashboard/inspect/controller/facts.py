@@ -30,15 +30,15 @@ SIMULTANEOUS = 0.001  # seconds
 DEPTH = len(("core", "kubernetes", "controllers", "workloads", "replicaset"))
 
 
-Deed = Past[Reconciled]
+Reconciliation = Past[Reconciled]
 """A key that a control loop handled."""
 
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """The same deed, `times` times one after the other; `deed` is the newest. `is_open`: there may have been more before."""
+    """The newest of `times` equal reconciliations in a row. If `is_open`, there may have been more before them."""
 
-    deed: Deed
+    reconciliation: Reconciliation
     times: int = 1
     is_open: bool = False
 
@@ -69,7 +69,7 @@ class Loop:
     """
 
     name: str
-    last: Deed | None = None
+    last: Reconciliation | None = None
     error: str = ""
     queue: Queue | None = None
     stored: LastWork | None = None
@@ -93,13 +93,13 @@ def read(view: ClusterView, name: str) -> Controller:
     if name not in LOOPS:
         raise NothingThere(tr("unknown controller {name!r}; choose from: {known}", name=name, known=", ".join(LOOPS)))
     home = next(manager for manager, loops in MANAGERS.items() if name in loops)
-    deeds = deeds_of(view, home, LOOKED_AT, loop=name)
+    reconciliations = reconciliations_of(view, home, LOOKED_AT, loop=name)
     failures, queue = failures_of(view, home, loop=name), queue_of(noted(view, home), name)
     silence = loop_unavailability(view, home, name)
     if silence and silence.failure_point in (FailurePoint.LOOP, FailurePoint.MANUAL_ROLE):
         queue = None  # it ended with the process that had it
-    cause = woken(view, deeds[0].event.cause) if deeds else None
-    return Controller(name, home, silence, failures, runs(deeds, LOOKED_AT)[:SHOWN], queue, cause)
+    cause = woken(view, reconciliations[0].event.cause) if reconciliations else None
+    return Controller(name, home, silence, failures, runs(reconciliations, LOOKED_AT)[:SHOWN], queue, cause)
 
 
 def manager(view: ClusterView, name: str) -> Manager:
@@ -115,9 +115,9 @@ def manager(view: ClusterView, name: str) -> Manager:
 
 def loops(view: ClusterView, manager: str) -> tuple[Loop, ...]:
     """Each control loop of a process, with what it did last."""
-    latest: dict[str, Deed] = {}
-    for deed in deeds_of(view, manager, LOOKED_AT_OF_ALL):
-        latest.setdefault(deed.event.loop, deed)
+    latest: dict[str, Reconciliation] = {}
+    for reconciliation in reconciliations_of(view, manager, LOOKED_AT_OF_ALL):
+        latest.setdefault(reconciliation.event.loop, reconciliation)
     errors = {name: next(iter(failures_of(view, manager, loop=name)), None) for name in installed(view, manager)}
     queues = noted(view, manager)
     stored = {name: of_controller(view, name) for name in errors}
@@ -143,28 +143,28 @@ def installed(view: ClusterView, manager: str) -> list[str]:
     ]
 
 
-def deeds_of(view: ClusterView, manager: str, most: int, **fields: str) -> list[Deed]:
+def reconciliations_of(view: ClusterView, manager: str, most: int, **fields: str) -> list[Reconciliation]:
     """What its loops did, whichever of its processes led then; newest first."""
     found = [
-        deed
+        reconciliation
         for process in replicas(view, manager).processes
-        for deed in view.journal(Reconciled, most=most, target=process.target, **fields)
+        for reconciliation in view.journal(Reconciled, most=most, target=process.target, **fields)
     ]
-    return sorted(found, key=lambda deed: deed.age)[:most]
+    return sorted(found, key=lambda reconciliation: reconciliation.age)[:most]
 
 
-def runs(deeds: list[Deed], most: int) -> tuple[Run, ...]:
-    """Deeds that say the same one after the other become one; `most` is how many were looked for, so that the run at the end
-    may be longer than what was found of it."""
-    alike = [list(run) for _, run in groupby(deeds, key=_said)]
+def runs(reconciliations: list[Reconciliation], most: int) -> tuple[Run, ...]:
+    """Merge equal reconciliations in a row. Only `most` were read, so the last run can be longer than what was found."""
+    alike = [list(run) for _, run in groupby(reconciliations, key=_said)]
     last = len(alike) - 1
     return tuple(
-        Run(run[0], len(run), is_open=number == last and len(deeds) == most) for number, run in enumerate(alike)
+        Run(run[0], len(run), is_open=number == last and len(reconciliations) == most)
+        for number, run in enumerate(alike)
     )
 
 
-def _said(deed: Deed) -> tuple[object, ...]:
-    event = deed.event
+def _said(reconciliation: Reconciliation) -> tuple[object, ...]:
+    event = reconciliation.event
     return event.key, event.note, event.writes, event.found
 
 

@@ -14,7 +14,7 @@ def controller(view: ClusterView, name: str) -> Panel:
     """`name`: replicaset, deployment …"""
     found = facts.read(view, name)
     is_installed = name in facts.installed(view, found.manager)
-    last = found.runs[0].deed if found.runs else None
+    last = found.runs[0].reconciliation if found.runs else None
     return Panel(
         kick=tr("controller"),
         title=tr("{name} controller", name=name),
@@ -33,7 +33,7 @@ def controller(view: ClusterView, name: str) -> Panel:
             "did": last and words.did(last),
             "then": last and words.then(last, found.queue, view.now),
             "counted": [words.counted_of(one) for one in last.event.found] if last else [],
-            "runs": [(run.deed, words.did(run.deed), words.times(run)) for run in found.runs],
+            "runs": [(run.reconciliation, words.did(run.reconciliation), words.times(run)) for run in found.runs],
         },
     )
 

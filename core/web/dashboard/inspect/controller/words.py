@@ -9,7 +9,7 @@ from core.analysis.why.formatting import quoted
 from core.journal.events import Compared
 from core.lib.kube.addons import CLOUD
 from core.lib.language import marked, retold, tr, trc, trn
-from core.web.dashboard.inspect.controller.facts import Controller, Deed, Manager, Run, purpose
+from core.web.dashboard.inspect.controller.facts import Controller, Manager, Reconciliation, Run, purpose
 from core.web.dashboard.inspect.controller.queue import Queue
 from core.web.dashboard.inspect.failing import why_failed
 from core.web.dashboard.inspect.panel import Why, at_work, well, wrong
@@ -135,8 +135,8 @@ def why(controller: Controller) -> Why:
 
 
 def retrying(controller: Controller) -> Why | None:
-    """Its last deed failed, and it will try again; None when it did not."""
-    last = controller.runs[0].deed if controller.runs else None
+    """Its last reconciliation failed, and it will try again; None when it did not."""
+    last = controller.runs[0].reconciliation if controller.runs else None
     if last is None or not last.event.retry_after:
         return None
     left = last.event.retry_after - last.age
@@ -190,11 +190,11 @@ def difference(lacking: int) -> str:
     return tr("{count} too many", count=-lacking) if lacking else trc("no difference", "none")
 
 
-def then(deed: Deed, queue: Queue | None, now: float) -> str:
-    """When the key of a deed is handled again."""
-    due, retry = queue.due(deed.event.key) if queue else None, deed.event.retry_after
+def then(reconciliation: Reconciliation, queue: Queue | None, now: float) -> str:
+    """When the key of a reconciliation is handled again."""
+    due, retry = queue.due(reconciliation.event.key) if queue else None, reconciliation.event.retry_after
     if due is None and retry is not None:
-        due = now - deed.age + retry
+        due = now - reconciliation.age + retry
     if due is None:
         return tr("when a watched object changes")
     left = lasting(due - now)
@@ -216,9 +216,9 @@ def note(text: str) -> str:
     return quoted(text) if text and said == text else said
 
 
-def did(deed: Deed) -> str:
+def did(reconciliation: Reconciliation) -> str:
     """What came of it."""
-    event = deed.event
+    event = reconciliation.event
     if event.note:
         return note(event.note)
     return trn("wrote {count} change", "wrote {count} changes", event.writes) if event.writes else tr(NOTHING)

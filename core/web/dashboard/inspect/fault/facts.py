@@ -1,4 +1,4 @@
-"""A fault that somebody thinks of, or that happened: what was guessed, foretold, and what it came to."""
+"""A fault that somebody thinks of, or that happened: what was guessed, predicted, and what it came to."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -12,14 +12,14 @@ from core.journal.fault_verbs import FAULT_VERBS, HEALS, fault_verb
 from core.lib.impairments import ETCD, NODES
 from core.lib.language import tr
 
-LOOKED_THROUGH = 20  # newest deeds on one target
+LOOKED_THROUGH = 20  # newest faults on one target
 
 
 @dataclass(frozen=True, slots=True)
 class Case:
     """
     happened     its impact report so far; None if it has not been injected
-    foretold     that of a copy that ran ahead, if somebody asked
+    predicted    that of a copy that ran ahead, if somebody asked
     problem      why there is none, if somebody did
     is_looking   one runs ahead now
     guess        aspect → answer
@@ -30,7 +30,7 @@ class Case:
 
     wish: PlannedFault
     happened: ImpactReport | None = None
-    foretold: ImpactReport | None = None
+    predicted: ImpactReport | None = None
     problem: str = ""
     is_looking: bool = False
     guess: Mapping[str, str] = field(default_factory=dict)
@@ -78,9 +78,9 @@ def thought_of(view: ClusterView, subject: str) -> Case:
                 subject=subject,
             )
         )
-    deeds = view.journal(Intervened, most=1, target=target)
-    if deeds and (deeds[0].event.verb, deeds[0].event.peer) == (verb, peer):
-        return done(view, str(deeds[0].seq))
+    entries = view.journal(Intervened, most=1, target=target)
+    if entries and (entries[0].event.verb, entries[0].event.peer) == (verb, peer):
+        return done(view, str(entries[0].seq))
     view.trials().prepare()
     return case(view, PlannedFault(verb, target, peer))
 
@@ -96,7 +96,7 @@ def case(view: ClusterView, wish: PlannedFault, happened: ImpactReport | None = 
     return Case(
         wish=wish,
         happened=happened,
-        foretold=report if report and PROBLEM not in report else None,
+        predicted=report if report and PROBLEM not in report else None,
         problem=report.get(PROBLEM, ""),
         is_looking=happened is None and trials.is_looking(prediction.pk),
         position=0 if happened else trials.position(prediction.pk),

@@ -36,7 +36,7 @@ def predict(view: ClusterView, subject: str) -> Panel:
 def panel(view: ClusterView, found: Case) -> Panel:
     """Of both."""
     wish = found.wish
-    shown = found.happened or found.foretold
+    shown = found.happened or found.predicted
     return Panel(
         kick=tr("impact report") if found.happened else tr("prediction"),
         title=words.title(found),
@@ -51,7 +51,7 @@ def panel(view: ClusterView, found: Case) -> Panel:
             "strips": [(answers(one, shown["until"]), source(one)) for one in shown["services"]] if shown else [],
             "span": duration(shown["until"]) if shown else "",
             "moves": shown["moved"] if shown else [],
-            "deed": Act(wish.verb, wish.target, wish.peer, words.deed(wish)),
+            "action": Act(wish.verb, wish.target, wish.peer, words.action(wish)),
         },
     )
 
@@ -98,7 +98,7 @@ class Row(NamedTuple):
     choices: tuple[Choice, ...]
     guessed: str
     was_right: bool | None
-    foretold: str
+    predicted: str
     happened: str
     address: str
     at: str
@@ -107,7 +107,7 @@ class Row(NamedTuple):
 def row(found: Case, aspect: Aspect) -> Row:
     """What there is to say of it by now."""
     guess = found.guess.get(aspect.key, "")
-    is_asked = bool(aspect.ask) and aspect.is_asked(found.wish.target) and found.foretold is None
+    is_asked = bool(aspect.ask) and aspect.is_asked(found.wish.target) and found.predicted is None
     choices = aspect.choices if is_asked else {}
     report = found.happened
     at = aspect.at(report) if report else None
@@ -119,7 +119,7 @@ def row(found: Case, aspect: Aspect) -> Row:
         choices=tuple(Choice(value, tr(text), value == guess) for value, text in choices.items()),
         guessed=tr(aspect.choices.get(guess, "")),
         was_right=aspect.answer(report) == guess if report and guess and is_over(report, aspect) else None,
-        foretold=aspect.say(found.foretold) if found.foretold else "",
+        predicted=aspect.say(found.predicted) if found.predicted else "",
         happened=aspect.say(report) if report else "",
         address=time_link(time, found.started) if time else "",
         at=clock(time - found.started) if time else "",

@@ -21,7 +21,7 @@ SIMULATED = marked(
 )
 
 
-def deed(wish: PlannedFault) -> str:
+def action(wish: PlannedFault) -> str:
     """`Kill node/worker-1`, `Cut node/worker-1 from apiserver`."""
     return Act(wish.verb, wish.target, wish.peer).order
 
@@ -29,7 +29,7 @@ def deed(wish: PlannedFault) -> str:
 def title(case: Case) -> str:
     """A question before, a statement after."""
     if case.happened is None:
-        return f"{deed(case.wish)}?"
+        return f"{action(case.wish)}?"
     return f"{case.wish.target} · {tr(fault_verb(case.wish.verb).now)}"
 
 
@@ -37,9 +37,9 @@ def why(case: Case) -> Why:
     """The sentence on top."""
     if case.happened is not None:
         return describe_impact(case.happened, case.age)
-    if case.foretold is None:
+    if case.predicted is None:
         return well(tr(GUESS, ahead=duration(AHEAD_MAX)))
-    return well(tr("What will happen? {estimate}", estimate=caveat(case.foretold)))
+    return well(tr("What will happen? {estimate}", estimate=caveat(case.predicted)))
 
 
 def describe_impact(report: ImpactReport, age: float) -> Why:
@@ -73,7 +73,7 @@ def done(report: ImpactReport, age: float) -> str:
 
 def remarks(case: Case) -> tuple[str, ...]:
     """What must be known to read the numbers rightly."""
-    report = case.happened or case.foretold
+    report = case.happened or case.predicted
     if report is None:
         return ()
     others = ", ".join(f"{one['target']} ({tr(fault_verb(one['verb']).now)})" for one in report["meanwhile"])

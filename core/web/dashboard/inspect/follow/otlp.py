@@ -1,6 +1,6 @@
 """A followed write as OpenTelemetry has traces: OTLP in its JSON encoding, which Jaeger, Tempo and the Collector read.
 
-Each component is a service, each deed a span, which begins when its cause was there and so holds the wait; the steps of
+Each component is a service, each action a span, which begins when its cause was there and so holds the wait; the steps of
 a write are its events. Identifiers come from the cluster and the revision: exported twice, it is the same trace.
 
 Reference: https://opentelemetry.io/docs/specs/otlp/#json-protobuf-encoding (identifiers in hexadecimal, 64-bit numbers
@@ -59,7 +59,7 @@ def export(cluster: Cluster, found: Followed) -> Json:
 
 
 def attributes(cluster: Cluster, span: Span) -> Iterator[tuple[str, str | int]]:
-    """What names the deed in the cluster."""
+    """What names the action in the cluster."""
     yield "k8s.cluster.name", cluster.name
     if isinstance(span.what, Change):
         yield "enduser.id", span.what.actor

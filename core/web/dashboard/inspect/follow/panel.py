@@ -14,8 +14,8 @@ from core.web.dashboard.inspect.follow.facts import Followed
 from core.web.dashboard.inspect.panel import Panel, well
 from core.web.dashboard.templatetags.formatting import lasting
 
-OVER = 60.0  # virtual seconds after the last deed: from then on the panel is not asked for anew
-LEAST = 0.5  # percent of the axis that even the shortest deed gets
+OVER = 60.0  # virtual seconds after the last action: from then on the panel is not asked for anew
+LEAST = 0.5  # percent of the axis that even the shortest action gets
 REAL = marked(
     "A real cluster does not record causes. Its API server can export each request as a trace span "
     "(--tracing-config-file), but you have to reconstruct from audit logs which change triggered which."
@@ -42,7 +42,7 @@ class Bar(NamedTuple):
 
 class Row(NamedTuple):
     """
-    who, did   the deed in words
+    who, did   the action in words
     wait       how long it waited, if that can be seen
     took       how long it took, if it did
     proof      the panel that shows it

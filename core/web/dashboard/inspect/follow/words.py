@@ -129,12 +129,14 @@ def short(name: str) -> str:
 def sentence(span: Span, state: State | None = None) -> str:
     """Who did what. A user's name is written as it is."""
     who = author(span.what, span.steps)
-    deed = did(span.what, state, span.steps)
-    return f"{who.name} {deed}" if who.place == CLIENT else tr("The {component} {did}", component=who.name, did=deed)
+    action = did(span.what, state, span.steps)
+    return (
+        f"{who.name} {action}" if who.place == CLIENT else tr("The {component} {did}", component=who.name, did=action)
+    )
 
 
 def alike(what: Activity) -> str:
-    """What several deeds have in common that are told as one sort: who did what to which kind of thing."""
+    """What several actions have in common that are told as one sort: who did what to which kind of thing."""
     match what:
         case Reconciled():
             return what.loop

@@ -14,7 +14,7 @@ SHOWN = 8
 
 
 class Plans(NamedTuple):
-    """The next deeds and waits, the soonest first, each with its pod; and for how many pods there is nothing to do."""
+    """The next actions and waits, the soonest first, each with its pod; and for how many pods there is nothing to do."""
 
     shown: tuple[tuple[str, Next], ...] = ()
     more: int = 0

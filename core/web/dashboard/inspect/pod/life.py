@@ -1,4 +1,4 @@
-"""A pod's life as a line: what happened to it, and between two happenings how long it waited, and for what.
+"""A pod's life as a line: what happened to it, and between two events how long it waited, and for what.
 
 It is read off the versions of its object, each of which says who wrote it and when; and of its Events when its images were
 there. What is older than these the object's own stamps tell.
@@ -20,13 +20,13 @@ from core.web.dashboard.inspect.widgets.strips import Piece, Strip, strip, windo
 from core.web.dashboard.templatetags.formatting import lasting
 
 VERSIONS = 200
-FIRST_SHOWN, LAST_SHOWN = 5, 9  # happenings; what is between them is counted
+FIRST_SHOWN, LAST_SHOWN = 5, 9  # events; what is between them is counted
 WORTH_TELLING = 0.05  # seconds
 RESTS = "CrashLoopBackOff"  # said by the wait before the next start
 
 
 class Turn(NamedTuple):
-    """A kind of happening: its tone, and what the time before it was a wait for."""
+    """A kind of event: its tone, and what the time before it was a wait for."""
 
     tone: str
     waited: str = ""
@@ -60,7 +60,7 @@ class Lived(NamedTuple):
 
 
 class Life(NamedTuple):
-    """The line; how many happenings after the first ones are left out; and the STATUS of the pod over the last `seconds`."""
+    """The line; how many events after the first ones are left out; and the STATUS of the pod over the last `seconds`."""
 
     first: tuple[Lived, ...] = ()
     left_out: int = 0
