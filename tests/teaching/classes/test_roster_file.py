@@ -53,7 +53,7 @@ EXPORTS = {
     "no header, other order": export("", "{last}, {first};{id}@x.test;{id}"),
     "unknown header": "Matricule,Nom\n" + BODY,
 }
-ENCODINGS = ("utf-8-sig", "utf-16", "cp1252", "mac_roman", "cp850")
+ENCODINGS = ("utf-8", "utf-16", "cp1252", "mac_roman", "cp850")
 
 
 def students_in(text: str, columns: Columns | None = None) -> list[tuple[str, str]]:
@@ -159,6 +159,26 @@ def test_a_name_that_a_spreadsheet_has_garbled_is_refused(name):
     garbled = name.encode().decode("cp1252", "replace")
     (problem,) = parse_roster(f"ID,Name\n1,{garbled}".encode()).problems
     assert "damaged characters" in problem.message
+
+
+@pytest.mark.parametrize("name", ["Groß\u00a0Meier", "Strauß\u2013Meier", "RENÉ\u00a0DUPONT"])
+def test_a_correct_name_that_looks_garbled_is_accepted(name):
+    assert students_in(f"ID,Name\n1,{name}") == [("1", name.replace("\u00a0", " "))]
+
+
+def test_a_byte_order_mark_is_not_part_of_the_first_cell():
+    assert students_in("\ufeff" + BODY) == STUDENTS
+
+
+def test_utf_16_without_a_byte_order_mark_asks_for_its_encoding():
+    data = b"".join(bytes([byte, 0]) for byte in b"ID,Name\n1,Ada")
+    assert parse_roster(data).needs_encoding
+    assert [entry.name for entry in parse_roster(data, encoding="utf-16").entries] == ["Ada"]
+
+
+def test_an_unknown_encoding_names_the_known_ones():
+    (problem,) = parse_roster(CLEAN.encode(), encoding="latin-9").problems
+    assert problem.message.startswith("The encoding must be one of utf-8, cp1252, utf-16")
 
 
 def test_a_damaged_file_gives_students_or_a_problem():

@@ -15,6 +15,7 @@ GROUPED = re.compile(r"[1-9]\d{0,2}([., '])\d{3}(\1\d{3})*")  # formatted with a
 ROUNDED = re.compile(r"\d+([.,]\d+E\+?|E\+)\d+", re.IGNORECASE)
 SPREADSHEET_ERROR = re.compile(r"#(#+|N/?[AV]|[A-ZÜ/0]+[!?])")
 NAME_SUFFIX = re.compile(r"([JS]r|II|III|IV|Ph\.?D|[BM]\.? ?Sc|[BM]\. ?A)\.?")
+LETTER_BEFORE_SEPARATOR = re.compile("[ßÉ][\u00a0\u2013\u2019]")  # in Windows-1252, these pairs are also valid UTF-8
 
 ROUNDED_ID = marked(
     "A spreadsheet has rounded the student ID to “{value}”. Export the roster again, with the column formatted as text."
@@ -72,6 +73,8 @@ def _intact(cell: str) -> str:
 
 def _is_garbled(cell: str) -> bool:
     """Return whether the cell has UTF-8 that a spreadsheet has opened as Windows-1252."""
+    if LETTER_BEFORE_SEPARATOR.search(cell):
+        return False
     try:
         return cell.encode("cp1252").decode() != cell
     except UnicodeError:

@@ -16,7 +16,7 @@ COLUMNS_MAX = 1000
 HEAD_ROWS = 30  # rows that are searched for the delimiter and the header
 DELIMITERS = "\t;,|"  # a comma can be part of a name, so a tab or a semicolon wins a tie
 SEPARATOR_LINE = re.compile(r'\A"?sep=([^\w" \n])"?[\t;,]*(?=\n|$)', re.IGNORECASE)
-DEFAULT_ENCODING = "utf-8-sig"
+DEFAULT_ENCODING = "utf-8"
 ENCODINGS = {
     DEFAULT_ENCODING: "UTF-8",
     "cp1252": "Windows-1252 (Excel, CSV)",
@@ -36,6 +36,7 @@ NOT_CSV = marked("The file is not CSV text. Save the roster as CSV in UTF-8.")
 WRONG_ENCODING = marked(
     "The file is not in the encoding {encoding}. Select the one in which it was saved, or save it as CSV in UTF-8."
 )
+UNKNOWN_ENCODING = marked("The encoding must be one of {names}.")
 UNCLOSED = marked("A quotation mark is not closed.")
 
 
@@ -75,13 +76,15 @@ def decode(data: bytes, encoding: str) -> str:
     if data.startswith(WORKBOOK_MARKS):
         raise BadRoster(tr(WORKBOOK))
     if encoding not in ENCODINGS:
-        raise BadRoster(tr(NOT_CSV))
+        raise WrongEncoding(tr(UNKNOWN_ENCODING, names=", ".join(ENCODINGS)))
     try:
         text = data.decode(encoding)
     except UnicodeDecodeError:
         raise WrongEncoding(tr(WRONG_ENCODING, encoding=ENCODINGS[encoding])) from None
     text = normalize_text(text).rstrip("\x1a")  # DOS ends a file with Ctrl-Z
-    if "\0" in text or re.match(r"\s*(%PDF|\{\\rtf|<[?!a-zA-Z])", text):
+    if "\0" in text:
+        raise WrongEncoding(tr(WRONG_ENCODING, encoding=ENCODINGS[encoding]))
+    if re.match(r"\s*(%PDF|\{\\rtf|<[?!a-zA-Z])", text):
         raise BadRoster(tr(NOT_CSV))
     return text
 
