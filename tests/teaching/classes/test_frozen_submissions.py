@@ -8,10 +8,10 @@ import time
 from contextlib import suppress
 from functools import partial
 from importlib import import_module
+from types import SimpleNamespace
 
 import pytest
 import yaml
-from django.apps import apps
 from django.db import connection
 from django.urls import reverse
 
@@ -152,6 +152,7 @@ def test_work_that_closed_before_the_upgrade_is_not_frozen(extension, count, wal
     work.configure(closes=in_hours(-1))
     AssignmentWork.objects.update(extension=extension and time.time() + extension)
     migration = import_module("core.migrations.0049_frozen_submissions")
+    apps = SimpleNamespace(get_model=lambda app, name: Assignment)  # the migration uses the model's earlier name
     migration.skip_closed_work(apps, connection.schema_editor())
     wall_clock.advance(900)
     closing.freeze_due()

@@ -94,9 +94,11 @@ class BuiltIn:
     """A copy that takes the place of a built-in exercise."""
 
     def __init__(self, parent, name, home, monkeypatch):
-        original, listed = next(parent.glob(f"*{name}")), registry._folders_in
+        original, listed = next(parent.glob(f"*{name}")), registry.list_exercises
         replaced = {original: shutil.copytree(original, home / ".catalog" / original.name)}
-        monkeypatch.setattr(registry, "_folders_in", lambda *args: [replaced.get(each, each) for each in listed(*args)])
+        monkeypatch.setattr(
+            registry, "list_exercises", lambda *args: [replaced.get(each, each) for each in listed(*args)]
+        )
         self.lesson = replaced[original] / "lesson.md"
         self.text = self.lesson.read_text()
 
