@@ -1,9 +1,5 @@
 # The image that compose.yaml runs. docs/deployment.md explains how to use both.
-FROM debian:12-slim
-
-RUN apt-get update \
-    && apt-get install --yes --no-install-recommends ca-certificates python3-venv \
-    && rm -rf /var/lib/apt/lists/*
+FROM python:3.14-slim
 
 COPY . /usr/src/cluster-viz
 RUN python3 -m venv /opt/cluster-viz \

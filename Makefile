@@ -31,7 +31,7 @@ help: ## list the targets
 run: setup-run ## start the dashboard (PORT) and the Kubernetes API (API_PORT) with a demo cluster, storing all state in DATA
 	@exec $(PY) manage.py up --port $(PORT) --api-port $(API_PORT) --data "$$DATA"
 
-setup-run: ## create the virtual environment with Python 3.11 to 3.14 (PYTHON) and install the run-time dependencies
+setup-run: ## create the virtual environment with Python 3.14 (PYTHON) and install the run-time dependencies
 	@bin/setup --run-time $(VENV)
 
 site: $(if $(WITH_PLAY),node,setup-run) ## write the demos (all, or DEMOS="…") and the manual into FOLDER (dist/site), for a static host; PLAY=1 adds the simulator
@@ -48,7 +48,7 @@ setup: ## create the virtual environment and also install the tools for tests an
 format: $(JS_CHECKS) ## format Python code, JavaScript and templates
 	@$(VENV)/bin/ruff check --fix .
 	@$(VENV)/bin/ruff format .
-	@$(VENV)/bin/djade --target-version 5.2 $(TEMPLATES) || true # exits with 1 if it changed a file
+	@$(VENV)/bin/djade --target-version 6.1 $(TEMPLATES) || true # exits with 1 if it changed a file
 	@$(VENV)/bin/djlint --reformat --quiet --warn templates
 	@$(WITH_TOOLS) node tests/lint/check.js --fix
 
@@ -57,7 +57,7 @@ lint: setup lint-js ## check code style, types, import contracts, templates and 
 	@$(VENV)/bin/ruff format --check .
 	@$(VENV)/bin/mypy
 	@$(VENV)/bin/lint-imports
-	@$(VENV)/bin/djade --check --target-version 5.2 $(TEMPLATES)
+	@$(VENV)/bin/djade --check --target-version 6.1 $(TEMPLATES)
 	@$(VENV)/bin/djlint --check templates
 	@! LC_ALL=C.UTF-8 grep -rnE '.{161}' templates || { echo "Wrap these template lines at 160 characters."; false; }
 	@$(PY) manage.py makemigrations --check --dry-run
@@ -79,7 +79,7 @@ docs: setup ## regenerate the parts of the manual that are generated from the co
 	@$(PY) -m tools.docs
 
 pictures: setup ## regenerate the README's recording and the manual's screenshots (all, or PICTURES="…"); needs chromium-headless-shell
-	@test -d $(IMAGE_TOOLS)/PIL || $(PY) -m pip install --quiet --target $(IMAGE_TOOLS) pillow==13.0.0
+	@test -d $(IMAGE_TOOLS)/PIL || $(PY) -m pip install --quiet --target $(IMAGE_TOOLS) pillow==13.1.0
 	@PYTHONPATH=$(IMAGE_TOOLS) $(PY) -m tests.support.manual_pictures $(PICTURES)
 
 scenes: setup ## draw the dashboard in the middle of failures (all, or SCENES="…") into FOLDER (dist/scenes); needs chromium-headless-shell
@@ -125,7 +125,7 @@ durations: test-tools $(JS_CHECKS) ## run all tests and record each file's cost,
 
 test-browsers: setup ## run a smoke test of the dashboard and an exported demo in Firefox and WebKit (both, or BROWSERS="…"); not part of CI
 	@$(PY) -m tests.support.tools.install Firefox geckodriver WebKit Xvfb xauth nginx
-	@test -d $(BROWSER_TOOLS)/selenium || $(PY) -m pip install --quiet --target $(BROWSER_TOOLS) selenium==4.51.0
+	@test -d $(BROWSER_TOOLS)/selenium || $(PY) -m pip install --quiet --target $(BROWSER_TOOLS) selenium==4.55.0
 	@$(WITH_TOOLS) PYTHONPATH=$(BROWSER_TOOLS) xvfb-run --auto-servernum --server-args="-screen 0 2000x1300x24" $(PY) -m tests.support.browsers $(BROWSERS)
 
 test-tools: setup ## install the programs of the system tests into .venv/test-tools, and name those that need root

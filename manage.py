@@ -32,7 +32,7 @@ def has_what_is_pinned() -> bool:
 
     A requirement with an environment marker may not apply here, so its version is not compared.
     """
-    if sys.version_info < (3, 11):  # noqa: UP036  any Python can come by
+    if sys.version_info < (3, 14):
         return False
     from importlib.metadata import PackageNotFoundError, version
 

@@ -3,17 +3,10 @@
 import os
 from argparse import ArgumentError, ArgumentParser
 from collections.abc import Callable, Sequence
-from typing import NoReturn
 
 from core.lib.instance.environment import count, port
 
 HELP_FLAGS = frozenset(["-h", "--help"])
-
-
-class _QuietParser(ArgumentParser):
-    def error(self, message: str) -> NoReturn:
-        """In Python 3.11, an ambiguous option exits despite `exit_on_error=False`."""
-        raise ArgumentError(None, message)
 
 
 def _folder(text: str) -> str:
@@ -34,7 +27,7 @@ TYPES: dict[str, Callable[[str], object]] = {
 
 def as_variables(arguments: Sequence[str]) -> dict[str, str]:
     """Return the environment variables that the options stand for. The command's own parser reports invalid options."""
-    parser = _QuietParser(add_help=False)
+    parser = ArgumentParser(add_help=False, exit_on_error=False)
     for option, convert in TYPES.items():
         parser.add_argument(option, type=convert)
     try:

@@ -65,7 +65,7 @@ class Follower:
     async def wait(self, seconds: float = POLL) -> bool:
         """Wait up to `seconds` for a change. Return True if the follower was woken, and False on a timeout."""
         try:
-            async with asyncio.timeout(seconds):  # `wait_for` can lose a cancellation in Python 3.11
+            async with asyncio.timeout(seconds):
                 await self.changed.wait()
         except TimeoutError:
             return False

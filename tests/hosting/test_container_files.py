@@ -42,6 +42,11 @@ def test_the_health_check_needs_no_login_and_the_ports_are_the_defaults(client, 
     assert client.get(path).status_code == 200
 
 
+def test_the_image_has_the_supported_python():
+    version = (ROOT / ".python-version").read_text().strip()
+    assert IMAGE["FROM"] == f"python:{version}-slim"
+
+
 def test_nothing_runs_as_root_and_the_password_has_no_default():
     users = {IMAGE["USER"].partition(":")[0], SERVICES["postgres"]["user"], SERVICES["redis"]["user"]}
     assert users.isdisjoint({"0", "root"})

@@ -10,7 +10,7 @@ from typing import Any, AnyStr, Generic
 
 ASCII, DOTALL, IGNORECASE, POSIX = re.ASCII, re.DOTALL, re.IGNORECASE, 1 << 16
 Match, error = re.Match, re.error
-TOKEN = re.compile(r"(?s)\\.|\[\^?+\]?+(?:\[:\^?\w+:\]|\\.|[^\]]|(?!))*+\]|\(\?<(?![=!])|\(\?p\)|\(\?:\(\?i\)")
+TOKEN = re.compile(r"(?s)\\.|\[\^?+\]?+(?:\[:\^?\w+:\]|\\.|[^\]])*+\]|\(\?<(?![=!])|\(\?p\)|\(\?:\(\?i\)")
 SET_PART = re.compile(r"(?s)\[:(\^?\w+):\]|\\.|[\[&~|]")
 GAP = re.compile(r"bad escape \\[pPKGXRLgh]|unknown (extension|flag)|global flags|look-behind|redefinition|range .*\\")
 SPELLINGS = {r"\m": r"\b(?=\w)", r"\M": r"\b(?<=\w)", r"\z": r"\Z", r"\h": r"[ \t]", "(?<": "(?P<", "(?p)": ""}

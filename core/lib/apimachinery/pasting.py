@@ -12,7 +12,7 @@ YAML_MISTAKES = {
     re.compile(r"^[ -]*+\t"): noted("this line is indented with a tab; use spaces"),
     IN_YAML: NO_BREAK_SPACE,
 }
-IN_TOML = re.compile(r"""^(?:[^"'#\xa0]++|"[^"]*+"|'[^']*+'|(?!))*+\xa0""")
+IN_TOML = re.compile(r"""^(?:[^"'#\xa0]++|"[^"]*+"|'[^']*+')*+\xa0""")
 TOML_LINE = re.compile(r"\(at line (\d+),")
 
 

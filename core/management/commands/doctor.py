@@ -29,7 +29,7 @@ from core.simulator.processes.limits import allow_open_files
 from core.simulator.processes.trials import dotted
 from core.teaching.scripts import jobs
 
-PYTHON_OLDEST, PYTHON_NEWEST = (3, 11), (3, 14)
+PYTHON = (3, 14)
 FREE_MIB_MIN = 200
 CONNECT_SECONDS = 5
 
@@ -59,9 +59,9 @@ class Command(ClusterCommand):
 def check_python() -> Result:
     """Warn of a version that the tests do not cover."""
     found = f"{platform.python_version()} on {platform.system()} {platform.machine()} ({sys.executable})"
-    if PYTHON_OLDEST <= sys.version_info[:2] <= PYTHON_NEWEST:
+    if sys.version_info[:2] == PYTHON:
         return Result("ok", found)
-    return Result("warning", f"{found} is not supported; use Python {dotted(PYTHON_OLDEST)} to {dotted(PYTHON_NEWEST)}")
+    return Result("warning", f"{found} is not supported; use Python {dotted(PYTHON)}")
 
 
 def check_data_folder() -> Result:

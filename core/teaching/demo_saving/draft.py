@@ -12,7 +12,7 @@ from core.lib.releases import CURRENT_RELEASE
 from core.teaching.drills.saving.capture import Capture
 
 ASSIGNMENTS = re.compile(
-    r"""(?:(?:export |alias )?\w+=(?:\$\((?:[^()]|\([^()]*\))*\)|"[^"]*"|'[^']*'|[^\s;&|]|(?!))*+[; ]*|(?!))*+"""
+    r"""(?:(?:export |alias )?\w+=(?:\$\((?:[^()]|\([^()]*\))*\)|"[^"]*"|'[^']*'|[^\s;&|])*+[; ]*)*+"""
 )
 QUOTED = re.compile(r""""[^"]*"|'[^']*'|\$\(.*\)""", re.DOTALL)
 ASSIGNED_NAME = re.compile(r"(?:^|[; ])(\w+)=")

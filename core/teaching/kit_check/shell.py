@@ -21,7 +21,7 @@ SUBSTITUTION = re.compile(r"[$<]\(([^()]*)\)")
 HERE_DOCUMENT = re.compile(r"(?<!<)<<-? *['\"\\]?(\w+)")
 QUOTED = r"""'[^']*+'|"(?:[^"\\]|\\.)*+"|\\."""
 QUOTATION = re.compile(QUOTED)
-TOKEN = re.compile(rf"""(#.*)|(\d?[<>]++&?\s*+[^\s;|&]*)|([;|&()]+)|((?:{QUOTED}|[^\s;|&()<>'"\\]|(?!))++)|(['"].*)""")
+TOKEN = re.compile(rf"""(#.*)|(\d?[<>]++&?\s*+[^\s;|&]*)|([;|&()]+)|((?:{QUOTED}|[^\s;|&()<>'"\\])++)|(['"].*)""")
 OUTPUT = re.compile(r'\S+(?: {2,}|\t| = )\S|\S+ (?:"[^"]*"|\S+) [a-z]+ed$|[^|;&]*[a-z][,.:]$|\S+$')
 LISTING_OR_SENTENCE = re.compile(
     r"[-bcdlps][-rwxsStT]{9}|\S+ [\d(\[]|[^|;&'\"#]*? (?:the|is|are|was|has|been|not|you|your|will|should|to|of|and) "

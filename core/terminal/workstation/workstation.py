@@ -362,7 +362,7 @@ class Workstation:
 
 
 def _cancel(task: asyncio.Task[None]) -> None:
-    """Repeat the cancellation until the task ends, because `asyncio.wait_for` can lose one in Python 3.11."""
+    """Repeat the cancellation until the task ends, because its clean-up can wait again."""
     if task.cancel():
         timer = task.get_loop().call_later(CLEANUP_SECONDS, _cancel, task)
         task.add_done_callback(lambda _: timer.cancel())

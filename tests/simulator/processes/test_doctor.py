@@ -62,4 +62,6 @@ def test_only_the_running_instance_may_hold_a_port(tmp_path, settings, monkeypat
 
 def test_supported_pythons_match_the_package():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
-    assert project["requires-python"] == f">=3.{doctor.PYTHON_OLDEST[1]},<3.{doctor.PYTHON_NEWEST[1] + 1}"
+    major, minor = doctor.PYTHON
+    assert project["requires-python"] == f">={major}.{minor},<{major}.{minor + 1}"
+    assert (ROOT / ".python-version").read_text() == f"{major}.{minor}\n"

@@ -33,9 +33,9 @@ def test_each_line_is_an_exact_version_without_an_address():
     assert [pin for pin in read("constraints.txt") if [each.operator for each in pin.specifier] != ["=="]] == []
 
 
-@pytest.mark.parametrize("python", ["3.11", "3.12", "3.13", "3.14"])
 @pytest.mark.parametrize("platform", ["Linux x86_64", "Linux aarch64", "Darwin x86_64", "Darwin arm64"])
-def test_every_dependency_has_a_matching_pin(dependencies, platform, python):
+def test_every_dependency_has_a_matching_pin(dependencies, platform):
+    python = (ROOT / ".python-version").read_text().strip()
     system, machine = platform.split()
     environment = {
         "sys_platform": system.lower(),

@@ -13,13 +13,13 @@ from tests.support.machine import ROOT
 TOOLS = ("bash", "cat", "cksum", "cp", "dirname", "env", "mkdir", "rm", "sed", "tail")
 SHIM = '#!/bin/bash\necho "pyenv: $(basename $0): command not found" >&2\nexit 127\n'
 OLD = "#!/bin/bash\nprintf '3.9.2\\nis too old\\n'\n"  # what a Python 3.9 answers
-BARE = "#!/bin/bash\nprintf '3.11.2\\nlacks the module ensurepip (Debian: apt install python3-venv)\\n'\n"
+BARE = "#!/bin/bash\nprintf '3.14.2\\nlacks the module ensurepip (Debian: apt install python3-venv)\\n'\n"
 # As much of a Python as is asked of it here: a real environment takes seconds to make.
 GOOD = """#!/bin/bash
 case "$1 $2" in
   "-m venv") rm -rf "$4"; mkdir -p "$4/bin"; cp "$0" "$4/bin/python"; : >"$4/pyvenv.cfg" ;;
   "-m pip") echo "$@"; cat "${@: -1}" ;;
-  *) cat >/dev/null; echo 3.11.7 ;;
+  *) cat >/dev/null; echo 3.14.8 ;;
 esac
 """
 OPTIMIZED = GOOD.replace("  *)", '  "-c import sys, sysconfig"*) echo True ;;\n  *)')
@@ -32,6 +32,7 @@ def project(tmp_path: Path) -> Path:
     folder = tmp_path / "the project"
     (folder / "bin").mkdir(parents=True)
     shutil.copy(ROOT / "bin" / "setup", folder / "bin")
+    shutil.copy(ROOT / ".python-version", folder)
     (folder / "requirements.txt").touch()
     (folder / "constraints.txt").touch()
     return folder
@@ -64,9 +65,9 @@ def setup(project: Path, pythons: dict[str, str], *options: str, **environment: 
     ("pythons", "environment", "words"),
     [
         pytest.param({}, {}, "no working Python is on the PATH", id="none"),
-        pytest.param({"python3.13": SHIM, "python3": SHIM}, {}, "no working Python is on the PATH", id="shims only"),
+        pytest.param({"python3.14": SHIM, "python3": SHIM}, {}, "no working Python is on the PATH", id="shims only"),
         pytest.param({"python3": OLD}, {}, "python3 is 3.9.2 and is too old", id="old"),
-        pytest.param({"python3.11": BARE}, {}, "lacks the module ensurepip (Debian", id="Debian without venv"),
+        pytest.param({"python3.14": BARE}, {}, "lacks the module ensurepip (Debian", id="Debian without venv"),
         pytest.param({"python3": GOOD}, {"PYTHON": "python9"}, "'python9' cannot be run", id="named, not there"),
         pytest.param({"python3": GOOD, "old": OLD}, {"PYTHON": "old"}, "old is 3.9.2 and is too old", id="named, old"),
     ],
@@ -76,7 +77,7 @@ def test_no_usable_python_is_one_sentence(
 ):
     code, said = setup(project, pythons, **environment)
     assert code == 1
-    assert said.startswith("cluster-viz needs Python 3.11 to 3.14; ")
+    assert said.startswith("cluster-viz needs Python 3.14; ")
     assert words in said
     assert said.count("\n") == 1
     assert not (project / ".venv").exists()
@@ -91,8 +92,8 @@ def test_a_folder_that_is_no_environment_is_not_emptied(project: Path):
 
 
 def test_environment_is_made_once_and_anew_when_it_no_longer_fits(project: Path):
-    pythons = {"python3.13": SHIM, "python3.12": OLD, "python3.11": GOOD}
-    made = "creating .venv with python3.11 (Python 3.11.7)"
+    pythons = {"python3.14": SHIM, "python3": OLD, "python": GOOD}
+    made = "creating .venv with python (Python 3.14.8)"
     code, said = setup(project, pythons)
     assert (code, made in said, "recreating" in said) == (0, True, False)
     assert setup(project, pythons) == (0, "")
@@ -116,7 +117,7 @@ def test_environment_is_made_once_and_anew_when_it_no_longer_fits(project: Path)
     [
         pytest.param(OPTIMIZED, {}, "system/python3", id="optimized"),
         pytest.param(OPTIMIZED, {"PYTHON": "python3"}, "python3", id="named"),
-        pytest.param(OPTIMIZED.replace("echo 3.11.7", "printf '3.9.2\\nis too old\\n'"), {}, "python3", id="unusable"),
+        pytest.param(OPTIMIZED.replace("echo 3.14.8", "printf '3.9.2\\nis too old\\n'"), {}, "python3", id="unusable"),
         pytest.param(GOOD, {}, "python3", id="not optimized"),
     ],
 )
@@ -143,10 +144,11 @@ def test_run_time_option_leaves_out_the_tools_until_they_are_asked_for(project: 
     assert setup(project, pythons, "--run-time") == setup(project, pythons) == (0, "")
 
 
-def test_python_newer_than_the_wheels_is_refused(project: Path):
-    pretend = "import sys; sys.version_info = (3, 15, 0); sys.argv.pop(0); exec(sys.stdin.read())"
+@pytest.mark.parametrize(("minor", "problem"), [(13, "too old"), (15, "too new")])
+def test_another_python_is_refused(project: Path, minor: int, problem: str):
+    pretend = f"import sys; sys.version_info = (3, {minor}, 0); sys.argv.pop(0); exec(sys.stdin.read())"
     code, output = setup(project, {"python3": f'#!/bin/bash\nexec "{sys.executable}" -c "{pretend}" "$@"\n'})
-    assert (code, "python3 is 3.15.0 and is too new" in output) == (1, True)
+    assert (code, f"python3 is 3.{minor}.0 and is {problem}" in output) == (1, True)
 
 
 def test_windows_is_sent_to_wsl(project: Path):
@@ -176,7 +178,7 @@ def test_uv_is_named_and_then_used_without_a_supported_python(project: Path, pyt
     assert "Install uv" in setup(project, {"python3": python})[1]
     programs = {"python3": python, "uv": UV, "downloaded": GOOD}
     code, output = setup(project, programs)
-    assert (code, "--seed --python >=3.11,<3.15 .venv" in output, "pip install" in output) == (0, True, True)
+    assert (code, "--seed --python 3.14 .venv" in output, "pip install" in output) == (0, True, True)
     assert setup(project, programs) == (0, "")
 
 

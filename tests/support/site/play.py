@@ -11,7 +11,7 @@ from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
 import pytest
-import zstandard
+from compression import zstd
 
 from tests.support.machine import ROOT
 from tests.support.tools.table import system_path
@@ -41,12 +41,12 @@ def play_folder(tmp_path_factory) -> Path:
 
 def inflate(play: Path, kind: str) -> bytes:
     parts = json.loads((play / "manifest.json").read_bytes())[kind]
-    return b"".join(zstandard.decompress((play / part["name"]).read_bytes()) for part in parts)
+    return b"".join(zstd.decompress((play / part["name"]).read_bytes()) for part in parts)
 
 
 def deferred_part_of(play: Path, name: str) -> str:
     index = json.loads((play / "manifest.json").read_bytes())["files"][-1]
-    entries = json.loads(zstandard.decompress((play / index["name"]).read_bytes()))
+    entries = json.loads(zstd.decompress((play / index["name"]).read_bytes()))
     return next(part for each, _, part in entries if each == name)
 
 
@@ -56,7 +56,7 @@ def started(play: Path) -> Iterator[Pyodide]:
         write_files(Path(folder), read_files(play, "runtime.js", "pyodide/*"))
         write_files(Path(folder), {kind: inflate(play, kind) for kind in ("memory", "files")})
         deferred = (part["name"] for part in json.loads((play / "manifest.json").read_bytes())["deferred"])
-        write_files(Path(folder), {name: zstandard.decompress((play / name).read_bytes()) for name in deferred})
+        write_files(Path(folder), {name: zstd.decompress((play / name).read_bytes()) for name in deferred})
         with patch.dict(os.environ, PATH=system_path()):
             python = Pyodide(Path(folder))
         with closing(python):

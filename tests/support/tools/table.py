@@ -58,7 +58,7 @@ NPM = ("npm", "install", "--ignore-scripts", "--no-audit", "--no-fund")
 TOOLS: dict[str, CondaTool | DebianTool | Library] = {
     "kubectl": CondaTool("kubernetes-client", "1.32", ("kubectl",)),  # the version that the transcripts record
     "Helm": CondaTool("kubernetes-helm", "4", ("helm",)),
-    "Node.js": CondaTool("nodejs", "22", ("node", "npm")),
+    "Node.js": CondaTool("nodejs", "26", ("node", "npm")),
     "PostgreSQL": CondaTool("postgresql", "17", ("initdb", "pg_ctl", "createdb", "pg_dump", "psql")),
     "nginx": CondaTool("nginx", "1", ("nginx",)),
     "Redis": CondaTool("redis-server", "8", ("redis-server",)),  # `make test` uses the Valkey from PyPI
@@ -67,8 +67,8 @@ TOOLS: dict[str, CondaTool | DebianTool | Library] = {
     "curl": CondaTool("curl", "8", ("curl",)),
     "OpenSSL": CondaTool("openssl", "3", ("openssl",)),
     "ps": CondaTool("procps-ng", "4", ("ps",)),
-    "oidc-provider": Library("oidc-provider", (*NPM, "oidc-provider@9.16.1", "--prefix")),
-    "Open edX's LTI platform": Library("lti-consumer", (*PIP, "lti-consumer-xblock==11.4.4", "--target")),
+    "oidc-provider": Library("oidc-provider", (*NPM, "oidc-provider@9.17.0", "--prefix")),
+    "Open edX's LTI platform": Library("lti-consumer", (*PIP, "lti-consumer-xblock==11.5.1", "--target")),
     "Chromium": DebianTool("chromium-headless-shell", ("chromium-headless-shell",)),
     "PgBouncer": DebianTool("pgbouncer", ("pgbouncer",)),
     "BusyBox": DebianTool("busybox", ("busybox",)),

@@ -13,7 +13,7 @@ _RAW = "|".join(rf"{quote * 3}[\s\S]*?{quote * 3}|{quote}[^{quote}\r\n]*{quote}"
 _QUOTED = "|".join(
     [f"[rR](?:{_RAW})"]
     + [rf"{quote * 3}(?:{_ESCAPE}|[^\\])*?{quote * 3}" for quote in "'\""]
-    + [rf"{quote}(?:{_ESCAPE}|[^\\{quote}\r\n]|(?!))*+{quote}" for quote in "'\""]
+    + [rf"{quote}(?:{_ESCAPE}|[^\\{quote}\r\n])*+{quote}" for quote in "'\""]
 )
 _TOKEN = re.compile(
     r"(?P<space>[ \t\r\n\f]+|//[^\n]*)"
@@ -22,7 +22,7 @@ _TOKEN = re.compile(
     r"|(?P<int>(?:0x[0-9a-fA-F]+|[0-9]+)[uU]?)"
     r"|(?P<sign>[=!<>]=|&&|\|\||[-+*/%!<>?:.,(){}\[\]]|(?:in|true|false|null)(?![A-Za-z0-9_]))"
     r"|(?P<name>[A-Za-z_][A-Za-z0-9_]*)"
-    rf"""|(?P<error>(?P<quote>['"])(?:{_ESCAPE}|[^\\\r\n]|(?!))*+\\?[\s\S]?|[=&|][\s\S]?|[\s\S])"""
+    rf"""|(?P<error>(?P<quote>['"])(?:{_ESCAPE}|[^\\\r\n])*+\\?[\s\S]?|[=&|][\s\S]?|[\s\S])"""
 )
 _STANDARD_TOKEN = re.compile(
     rf"(?P<quoted_name>`[A-Za-z0-9_./ -]+`)|(?P<raw_bytes>[rR][bB](?:{_RAW}))|{_TOKEN.pattern}"

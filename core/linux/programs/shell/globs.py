@@ -13,7 +13,7 @@ from core.linux.kernel.errors import SystemCallError
 from core.linux.programs.shell.flavors import LimitError
 from core.linux.programs.shell.limits import PATTERN_MAX, check_fields, check_size
 
-ATOM = re.compile(r"\\.|\[[!^]?+\]?+(?:\[:\w+:\]|\\.|[^]]|(?!)){0,256}+\]|.", re.DOTALL)
+ATOM = re.compile(r"\\.|\[[!^]?+\]?+(?:\[:\w+:\]|\\.|[^]]){0,256}+\]|.", re.DOTALL)
 MEMBER = re.compile(r"\[:(\w+):\]|\\?(.)(?:-\\?(.))?", re.DOTALL)
 WILDCARD = re.compile(r"(?:\\.|[^\\*?[])*+[*?[]", re.DOTALL)
 SPECIAL = re.compile(r"[][\\*?!^-]")

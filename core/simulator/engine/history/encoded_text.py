@@ -31,7 +31,7 @@ WORD = re.compile(rf"[A-Za-z0-9+/_.-]+(?:=+|{MORE_LINES})")
 BASE64 = re.compile(rf"[A-Za-z0-9+/]{{{WORD_MIN},}}(?:{LINE_BREAK}[A-Za-z0-9+/]+)*=*")
 GZIP, SNAPSHOT = "\x1f\x8b\x08", from_bytes(snapshot_file.MAGIC)
 PACKED = re.compile(rf"{GZIP}|{SNAPSHOT}.{{1,100}}\n")
-JSON_STRING = re.compile(r'"(?:[^"\\]++|\\.|(?!))*+"?')
+JSON_STRING = re.compile(r'"(?:[^"\\]++|\\.)*+"?')
 CHUNK = 1 << 12
 TRAILING_ZEROS = bytes(4)  # at most, of a compressed stream
 TAR_BLOCK, TAR_MAGIC = 512, "ustar"

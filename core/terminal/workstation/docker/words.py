@@ -8,10 +8,10 @@ from core.terminal.workstation.docker.errors import BuildError, not_simulated
 
 Variables = Mapping[str, str]
 
-BRACED = r"\$\{(?:[^{}]|\{[^{}]*+\}|(?!))*+\}"
+BRACED = r"\$\{(?:[^{}]|\{[^{}]*+\})*+\}"
 VARIABLE = rf"{BRACED}|\$\w+|\$\{{"
 QUOTED = r""""(?:\\.|[^"\\])*+"|'[^']*+'"""
-WORD = re.compile(rf"(?:{QUOTED}|{BRACED}|\\.|\S|(?!))++")
+WORD = re.compile(rf"(?:{QUOTED}|{BRACED}|\\.|\S)++")
 IN_WORD = re.compile(rf"""{QUOTED}|{VARIABLE}|\\.|["']""")
 IN_QUOTES = re.compile(rf'{VARIABLE}|\\[$"\\]')
 IN_DOCUMENT = re.compile(rf"{VARIABLE}|\\[$\\]")

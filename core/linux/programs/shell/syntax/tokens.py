@@ -7,7 +7,7 @@ from core.linux.programs.shell.flavors import ASH, BASH, DASH, NotSimulatedError
 from core.linux.programs.shell.syntax.tree import Assignment, Literal, ParseError, Redirection, Word
 from core.linux.programs.shell.syntax.words import WordReader, make_word
 
-BLANK = re.compile(r"(?:[ \t]+|\\\n|(?!))*+(?:#[^\n]*)?")
+BLANK = re.compile(r"(?:[ \t]+|\\\n)*+(?:#[^\n]*)?")
 _POSIX = r"\n|&&|\|\||;;|[;&|()]"
 _REDIRECTIONS = r"<<-?|<[&>]|>[>&|]"
 OPERATOR = {
@@ -16,7 +16,7 @@ OPERATOR = {
     BASH: re.compile(rf"\d{{0,4}}(?:<<<|{_REDIRECTIONS}|[<>](?!\())|&>>?|;;?&|\|&|{_POSIX}", re.ASCII),
 }
 ASSIGNMENT = re.compile(r"([A-Za-z_]\w*+)()()=", re.ASCII)
-_SUBSCRIPT = r"""\[((?:[^][\s"']|"[^"]*"|'[^']*'|\[[^][]*\]|(?!))++)\]"""
+_SUBSCRIPT = r"""\[((?:[^][\s"']|"[^"]*"|'[^']*'|\[[^][]*\])++)\]"""
 BASH_ASSIGNMENT = re.compile(rf"([A-Za-z_]\w*+)(?:{_SUBSCRIPT})?(\+?)=", re.ASCII)
 ELEMENT = re.compile(rf"{_SUBSCRIPT}=")
 QUOTES = re.compile(r"""\\(.)|['"]""")

@@ -13,7 +13,7 @@ from core.linux.programs.shell.flavors import ASH, BASH
 from core.linux.programs.shell.syntax.parser import CLOSERS, Parser
 from core.linux.programs.shell.syntax.tree import Node, ParseError
 
-EMPTY_LINES = re.compile(r"(?:[ \t]*+(?:#[^\n]*+)?(?:\n|\Z)|(?!))*+")
+EMPTY_LINES = re.compile(r"(?:[ \t]*+(?:#[^\n]*+)?(?:\n|\Z))*+")
 CACHED_SCRIPT_MAX = 8 << 10
 CACHE_WEIGHT_MAX = 100_000  # tokens, of which each takes about 300 bytes
 

@@ -9,13 +9,13 @@ from core.linux.programs.text.inputs import unescape
 
 Node = tuple[Any, ...]
 TOKEN = re.compile(
-    r"""(?:[ \t\r]|\\\n|\#[^\n]*|(?!))*+(?:
+    r"""(?:[ \t\r]|\\\n|\#[^\n]*)*+(?:
       (?P<number>(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?) | (?P<call>[A-Za-z_]\w*+(?=\()) | (?P<name>[A-Za-z_]\w*)
     | "(?P<string>(?:\\.|[^"\\\n])*+)"
     | (?P<operator>\+\+|--|&&|\|\||>>|!~|\*\*|[-+*/%^<>=!]=?|[{}()\[\];,?:~|$\n]) | (?P<end>\Z))""",
     re.VERBOSE | re.ASCII,
 )
-REGEX = re.compile(r"((?:\\.|\[\^?+\]?+[^\]\n]*+\]|[^/\\\n]|(?!))*+)/")
+REGEX = re.compile(r"((?:\\.|\[\^?+\]?+[^\]\n]*+\]|[^/\\\n])*+)/")
 KEYWORDS = {"BEGIN", "END", "function", "if", "else", "while", "for", "do", "break", "continue", "next", "exit"}
 KEYWORDS |= {"return", "delete", "in", "getline", "print", "printf"}
 BUILTINS = {"length", "substr", "index", "split", "sub", "gsub", "match", "sprintf", "tolower", "toupper", "int"}

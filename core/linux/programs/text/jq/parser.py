@@ -9,7 +9,7 @@ from core.linux.programs.text.jq.values import Unsupported, number
 Node = tuple[Any, ...]
 IDENTITY: Node = ("identity",)
 TOKEN = re.compile(
-    r"(?:\s|#.*|(?!))*+([0-9]+\.?[0-9]*(?:[eE][-+]?[0-9]+)?|\.[0-9]+|[.$@]?[A-Za-z_][A-Za-z_0-9]*|\.\.|//=?|[-+*/%|=!<>]=|\S|)"
+    r"(?:\s|#.*)*+([0-9]+\.?[0-9]*(?:[eE][-+]?[0-9]+)?|\.[0-9]+|[.$@]?[A-Za-z_][A-Za-z_0-9]*|\.\.|//=?|[-+*/%|=!<>]=|\S|)"
 )
 STRING_PART = re.compile(r'(?:[^"\\]|\\[^(])*+')
 # From the loosest to the tightest.
