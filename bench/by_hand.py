@@ -36,7 +36,7 @@ def main() -> None:
         print(name, millis)
 
 
-def _millis(world: "World", read: Callable[..., Any], role: str) -> float:
+def _millis(world: World, read: Callable[..., Any], role: str) -> float:
     """Change a Pod first, so that no result about it can be reused."""
     from tests.support.traffic.clusters import view_of
 
@@ -49,7 +49,7 @@ def _millis(world: "World", read: Callable[..., Any], role: str) -> float:
     return 1000 * (time.process_time() - began)
 
 
-def _cases() -> Iterator[tuple[str, "World"]]:
+def _cases() -> Iterator[tuple[str, World]]:
     """Each case continues from the one before it."""
     from core.lib.kube.manual_roles import ManualRole
     from core.simulator.faults import act
@@ -94,7 +94,7 @@ def _cases() -> Iterator[tuple[str, "World"]]:
     yield from _preemption_cases()
 
 
-def _preemption_cases() -> Iterator[tuple[str, "World"]]:
+def _preemption_cases() -> Iterator[tuple[str, World]]:
     """Half of the Pods fill the nodes. The others have a higher priority, and wait."""
     from core.simulator.faults import act
     from tests.support.kubernetes.controllers.stage import deployment

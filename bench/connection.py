@@ -81,7 +81,7 @@ class Kubeconfig:
         self.folder = folder
 
     @classmethod
-    def read(cls, path: Path) -> "Kubeconfig":
+    def read(cls, path: Path) -> Kubeconfig:
         return cls(path.read_text(), path.parent)
 
     def connect(self) -> Connection:

@@ -88,7 +88,7 @@ def real_api_server() -> Iterator[Kubeconfig]:
             assert all(server.poll() is None for server in servers), (folder / "log").read_text()[-3000:]
             try:
                 return kubeconfig.connect().request("GET", "/readyz").status == 200
-            except (OSError, HttpError):
+            except OSError, HttpError:
                 return False
 
         eventually(is_ready, 120, 0.5)

@@ -4,11 +4,9 @@ import os
 import statistics
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
-from typing import TypeVar
 
 from bench.budgets import BUDGETS, Budget, require_budgets
 
-Side = TypeVar("Side")
 Figures = Iterable[tuple[str, float]]
 Samples = dict[str, dict[str, list[float]]]  # figure → side → its value in each round
 
@@ -19,7 +17,7 @@ def new_samples() -> Samples:
     return defaultdict(lambda: defaultdict(list))
 
 
-def alternate(sides: Mapping[str, Side], measure: Callable[[Side], Figures], rounds: int = ROUNDS) -> Samples:
+def alternate[Side](sides: Mapping[str, Side], measure: Callable[[Side], Figures], rounds: int = ROUNDS) -> Samples:
     """Measure one side after the other in each round, so that a change in the machine's speed affects all sides."""
     samples = new_samples()
     for number in range(1, rounds + 1):

@@ -22,7 +22,7 @@ class Usage:
     cpu_seconds: defaultdict[str, float]  # by role
     written_bytes: int
 
-    def __sub__(self, earlier: "Usage") -> "Rates":
+    def __sub__(self, earlier: Usage) -> Rates:
         seconds = self.time - earlier.time
         cpu = {role: 100 * (total - earlier.cpu_seconds[role]) / seconds for role, total in self.cpu_seconds.items()}
         return Rates(seconds, cpu, (self.written_bytes - earlier.written_bytes) / seconds)

@@ -40,7 +40,7 @@ def _exit_on_signals() -> None:
             os._exit(SIGNALED + number)
         sys.exit(SIGNALED + number)
 
-    def retry(error: "sys.UnraisableHookArgs") -> None:
+    def retry(error: sys.UnraisableHookArgs) -> None:
         """Python discards an exception in a finalizer or a fork hook, so raise it again a moment later."""
         if not isinstance(error.exc_value, SystemExit):
             sys.__unraisablehook__(error)

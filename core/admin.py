@@ -169,7 +169,7 @@ def as_time(seconds: float | None) -> str:
         return "never"
     try:
         return timestamp(seconds)
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         return f"{seconds:g} s"
 
 

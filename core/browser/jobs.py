@@ -25,7 +25,7 @@ NO_RESULT = noted("the simulation ended without a result; try again")
 REPLACED = noted("this tab runs one simulation at a time, and you started another one; try again")
 
 _ids = count(1)
-_running: dict[int, "Job"] = {}  # at most one
+_running: dict[int, Job] = {}  # at most one
 
 
 class Job:

@@ -41,7 +41,7 @@ BUSY = Refusal(503, lambda: tr("the server is receiving too many large uploads; 
 class BodyReader:
     """The body of one request. Once that is read, the reader is the request's `receive`."""
 
-    def __init__(self, scope: dict[str, Any], receive: Receive, pages: "BoundedPages") -> None:
+    def __init__(self, scope: dict[str, Any], receive: Receive, pages: BoundedPages) -> None:
         self.scope, self.receive, self.pages = scope, receive, pages
         self.limit: BodyLimit | None = None  # looked up when the body exceeds the anonymous limit
         self.reserved = 0
@@ -133,6 +133,6 @@ def limit_of(scope: dict[str, Any]) -> BodyLimit:
             visitor == Visitor() or not (route and is_allowed(visitor, route, scope["method"]))
         ):
             return body_limits.ANONYMOUS
-    except (UnicodeDecodeError, DatabaseError):  # Django runs into the same error next, and responds to it
+    except UnicodeDecodeError, DatabaseError:  # Django runs into the same error next, and responds to it
         return body_limits.ANONYMOUS
     return route_policy(route).body_limit

@@ -12,7 +12,7 @@ from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from core.journal.events import Decided, RaftMessage, Reconciled, RequestAnswered, RuntimeCalled, WatchDelivered
 from core.journal.events.base import JournalEvent
@@ -21,8 +21,6 @@ from core.journal.reading import Entry
 ACKNOWLEDGED = "MsgAppResp"
 READ = (RaftMessage, RequestAnswered, WatchDelivered, Reconciled, Decided, RuntimeCalled)
 """The kinds that are joined."""
-
-H = TypeVar("H", bound=JournalEvent)
 
 
 class Change(NamedTuple):
@@ -98,9 +96,9 @@ class Span:
     begun: float
     end: float
     steps: Steps = UNSEEN
-    after: tuple["Span", ...] = ()
+    after: tuple[Span, ...] = ()
 
-    def every(self) -> Iterator["Span"]:
+    def every(self) -> Iterator[Span]:
         """Yield this span and all its descendants, depth first, each before the spans that it caused."""
         left = [self]
         while left:
@@ -227,7 +225,7 @@ def _needs_span(work: Reconciled) -> bool:
     return not work.writes and ("/" in work.target or work.retry_after is not None)
 
 
-def _by(entries: Iterable[Entry[H]], key: Callable[[H], Any]) -> dict[Any, list[Entry[H]]]:
+def _by[H: JournalEvent](entries: Iterable[Entry[H]], key: Callable[[H], Any]) -> dict[Any, list[Entry[H]]]:
     found: dict[Any, list[Entry[H]]] = defaultdict(list)
     for entry in entries:
         if (name := key(entry.event)) is not None:

@@ -7,7 +7,7 @@ from functools import lru_cache
 from math import inf
 from operator import attrgetter
 from sys import maxsize
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from django.db.models import Max, Min, QuerySet, TextField
 from django.db.models.fields.json import KT
@@ -20,7 +20,6 @@ from core.models import JournalEntry
 from core.models.fields import load_json
 from core.models.prepared import prepared, prepared_cursor
 
-H = TypeVar("H", bound=JournalEvent)
 Rows = dict[str, dict[str, Any] | None]
 COLUMNS = ("seq", "time", "kind", "data")
 BETWEEN = (
@@ -29,7 +28,7 @@ BETWEEN = (
 SENT = {name: kind for name, kind in KINDS.items() if not kind.untold}
 
 
-class Entry(NamedTuple, Generic[H]):
+class Entry[H: JournalEvent](NamedTuple):
     """A journal event with its sequence number and its time, in virtual seconds."""
 
     seq: int
@@ -46,7 +45,7 @@ class RawEntry(NamedTuple):
     data: dict[str, Any]
 
     @classmethod
-    def of(cls, entry: Entry[Any]) -> "RawEntry":
+    def of(cls, entry: Entry[Any]) -> RawEntry:
         """Return the JSON form of an entry."""
         return cls(entry.seq, entry.time, type(entry.event), entry.event.to_wire())
 
@@ -90,7 +89,7 @@ def _sent_of_kind(cluster_id: int, seq: int, kind: str) -> QuerySet[JournalEntry
     return _sent_after(cluster_id, seq).filter(kind=kind)
 
 
-def newest(
+def newest[H: JournalEvent](
     cluster_id: int,
     kinds: Iterable[type[H]],
     most: int,
@@ -107,7 +106,12 @@ def newest(
     filters         the values that the events' fields must have, by their JSON names
     """
     names = tuple(each.kind for each in kinds)
-    if names and most and (since, before) == (0.0, inf) and all(map(_is_plain, filters, filters.values())):
+    if (
+        names
+        and most
+        and (since, before) == (0.0, inf)
+        and all(map(_is_plain, filters, filters.values(), strict=False))
+    ):
         rows = _newest_query(names, tuple(filters), most)(
             cluster_id, maxsize if until is None else until, *filters.values()
         )

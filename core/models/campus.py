@@ -105,7 +105,7 @@ class ResourceLink(models.Model):
         return f"{self.key} at {self.provider}"
 
     @classmethod
-    def in_course(cls, course_id: int) -> "models.QuerySet[ResourceLink]":
+    def in_course(cls, course_id: int) -> models.QuerySet[ResourceLink]:
         """Return the links to the assignments and weeks of a class."""
         return cls.objects.filter(models.Q(assignment__course=course_id) | models.Q(week__course=course_id))
 

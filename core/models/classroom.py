@@ -317,7 +317,7 @@ class AssignmentWork(WithHelpRequest):
         return [*Cluster.objects.filter(student=self), *self.other_clusters.all()]
 
     @classmethod
-    def owning(cls, cluster_id: int) -> "AssignmentWork | None":
+    def owning(cls, cluster_id: int) -> AssignmentWork | None:
         """Return the work that this cluster belongs to, or None."""
         try:
             work = (_with_cluster(cluster_id) or _with_other_cluster(cluster_id))[0]

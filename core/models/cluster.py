@@ -141,7 +141,7 @@ class Cluster(models.Model):
         return self.name
 
     @classmethod
-    def read(cls, pk: int, *, lock: bool = False) -> "Cluster":
+    def read(cls, pk: int, *, lock: bool = False) -> Cluster:
         """The row as it is now, `created_at` deferred. Raises Cluster.DoesNotExist.
 
         `lock`: hold the row until the transaction ends (PostgreSQL).
@@ -151,7 +151,7 @@ class Cluster(models.Model):
         raise cls.DoesNotExist(f"there is no cluster with the id {pk}")
 
     @classmethod
-    def named(cls, name: str) -> "Cluster":
+    def named(cls, name: str) -> Cluster:
         """The row of the cluster called so. Raises Cluster.DoesNotExist."""
         for row in _named(name):
             return row

@@ -43,7 +43,7 @@ class Component(models.Model):
         return self.target
 
     @classmethod
-    def on_node(cls, cluster: Cluster, node: str, since: float, starts: int = 1, **settings: Any) -> "list[Component]":
+    def on_node(cls, cluster: Cluster, node: str, since: float, starts: int = 1, **settings: Any) -> list[Component]:
         """The rows of a worker node's machine, and of what runs on it. A kube-proxy in a Pod waits for that Pod."""
         rows = {
             kind: cls(cluster=cluster, target=f"{kind}/{node}", kind=kind, node=node, since=since, starts=starts)
@@ -55,7 +55,7 @@ class Component(models.Model):
         return list(rows.values())
 
     @classmethod
-    def in_static_pods(cls, cluster: Cluster, node: str, since: float) -> "list[Component]":
+    def in_static_pods(cls, cluster: Cluster, node: str, since: float) -> list[Component]:
         """The rows of the components on a control plane node. Its etcd member is an `EtcdMember`."""
         kinds = (kind for kind in STATIC_PODS if kind != ETCD)
         return [cls(cluster=cluster, target=target_on(kind, node), kind=kind, since=since) for kind in kinds]
@@ -115,7 +115,7 @@ class Fault(models.Model):
         return f"{self.kind} {self.target} {self.peer}".strip()
 
     @classmethod
-    def open(cls, cluster_id: int, time: float | None = None) -> models.QuerySet["Fault"]:
+    def open(cls, cluster_id: int, time: float | None = None) -> models.QuerySet[Fault]:
         """What is not healed; with a `time` of the cluster, what was not healed then."""
         mine = cls.objects.filter(cluster_id=cluster_id)
         if time is None:
@@ -123,7 +123,7 @@ class Fault(models.Model):
         return mine.filter(models.Q(healed=None) | models.Q(healed__gt=time), since__lte=time)
 
     @classmethod
-    def active(cls, cluster_id: int, *kinds: str) -> "list[Fault]":
+    def active(cls, cluster_id: int, *kinds: str) -> list[Fault]:
         """Return the faults of these kinds that are not healed, oldest first."""
         return [fault for fault in _active(cluster_id) if fault.kind in kinds]
 
@@ -138,7 +138,7 @@ class Fault(models.Model):
         return Links(_active(cluster_id))
 
     @classmethod
-    def wires_among(cls, faults: "Iterable[Fault]") -> list[frozenset[str]]:
+    def wires_among(cls, faults: Iterable[Fault]) -> list[frozenset[str]]:
         """Those of `faults` that are cut wires, each as its two ends."""
         return [frozenset((fault.target, fault.peer)) for fault in faults if fault.kind == PARTITION]
 

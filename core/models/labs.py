@@ -48,7 +48,7 @@ class LabRun(models.Model):
         return f"{self.lab} in {self.cluster}"
 
     @classmethod
-    def of(cls, cluster: Cluster) -> "LabRun | None":
+    def of(cls, cluster: Cluster) -> LabRun | None:
         """Return the cluster's run as it is now, or None."""
         for run in _runs(cluster.pk):
             run.cluster = cluster

@@ -26,12 +26,12 @@ class ServerLoad(models.Model):
         return "server load"
 
     @classmethod
-    def read(cls) -> "ServerLoad":
+    def read(cls) -> ServerLoad:
         """Return the row, or an unsaved one if there is none."""
         return next(iter(_load()), None) or cls(pk=cls.ID)
 
     @classmethod
-    def lock(cls) -> "ServerLoad":
+    def lock(cls) -> ServerLoad:
         """Return the row, and hold it until the transaction ends."""
         return cls.objects.select_for_update().get_or_create(pk=cls.ID)[0]
 

@@ -13,14 +13,13 @@ looked at; the rows are whole models, or the tuples of `values_list`.
 
 from collections.abc import Callable
 from functools import cache, wraps
-from typing import Any, TypeVar, TypeVarTuple
+from typing import Any, TypeVarTuple
 
 from django.db import DEFAULT_DB_ALIAS, connections
 from django.db.backends.utils import CursorWrapper
 from django.db.models import QuerySet
 from django.db.models.query import ModelIterable, ValuesListIterable
 
-Row = TypeVar("Row")
 Values = TypeVarTuple("Values")
 UNLIKELY = 2**31 - 1  # and fits every column of numbers
 
@@ -32,7 +31,7 @@ def prepared_cursor() -> CursorWrapper:
     return cursor
 
 
-def prepared(query: Callable[[*Values], QuerySet[Any, Row]]) -> Callable[[*Values], list[Row]]:
+def prepared[*Values, Row](query: Callable[[*Values], QuerySet[Any, Row]]) -> Callable[[*Values], list[Row]]:
     """Decorator: the rows of the query that the function makes. Raises TypeError, when asked, if it cannot be built once."""
 
     @cache

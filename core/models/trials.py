@@ -29,7 +29,7 @@ class ChaosExperiment(models.Model):
         return self.title
 
     @classmethod
-    def running(cls, cluster_id: int) -> "ChaosExperiment | None":
+    def running(cls, cluster_id: int) -> ChaosExperiment | None:
         """Return the cluster's running experiment, or None. A cluster runs at most one at a time."""
         return next(iter(_running(cluster_id)), None)
 
@@ -83,7 +83,7 @@ class TimedFault(models.Model):
         return self.ends if self.state == self.State.ACTIVE else None
 
     @classmethod
-    def unfinished(cls, cluster_id: int) -> "list[TimedFault]":
+    def unfinished(cls, cluster_id: int) -> list[TimedFault]:
         """Return the cluster's scheduled and active faults, oldest first."""
         return list(_unfinished(cluster_id))
 

@@ -5,11 +5,8 @@ A kind names its parts by dotted path, so the shared code imports no kind, and a
 
 from dataclasses import dataclass
 from functools import cache
-from typing import TypeVar
 
 from django.utils.module_loading import import_string
-
-T = TypeVar("T")
 
 KINDS = (
     "core.teaching.kinds.LAB",
@@ -63,7 +60,7 @@ def paths_of(part: str) -> dict[str, str]:
     return {name: getattr(kind, part) for name, kind in kinds().items() if getattr(kind, part)}
 
 
-def part_of(kind: str, part: str, default: type[T]) -> type[T]:
+def part_of[T](kind: str, part: str, default: type[T]) -> type[T]:
     """Return the class of a kind's part, or `default` if the kind has none."""
     path = getattr(kinds()[kind], part)
     return import_string(path) if path else default

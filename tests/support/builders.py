@@ -27,23 +27,23 @@ class Builder:
     def status(self) -> Obj:
         return self._obj.setdefault("status", {})
 
-    def label(self, key: str, value: str = "") -> "Any":
+    def label(self, key: str, value: str = "") -> Any:
         self._obj["metadata"].setdefault("labels", {})[key] = value
         return self
 
-    def labels(self, labels: dict[str, str]) -> "Any":
+    def labels(self, labels: dict[str, str]) -> Any:
         self._obj["metadata"].setdefault("labels", {}).update(labels)
         return self
 
-    def annotation(self, key: str, value: str) -> "Any":
+    def annotation(self, key: str, value: str) -> Any:
         self._obj["metadata"].setdefault("annotations", {})[key] = value
         return self
 
-    def uid(self, uid: str) -> "Any":
+    def uid(self, uid: str) -> Any:
         self._obj["metadata"]["uid"] = uid
         return self
 
-    def owned_by(self, owner: Obj) -> "Any":
+    def owned_by(self, owner: Obj) -> Any:
         reference = {"apiVersion": owner["apiVersion"], "kind": owner["kind"], "name": owner["metadata"]["name"]}
         reference |= {"uid": owner["metadata"]["uid"], "controller": True, "blockOwnerDeletion": True}
         self._obj["metadata"].setdefault("ownerReferences", []).append(reference)
@@ -55,11 +55,11 @@ class PodBuilder(Builder):
     def container(self) -> Obj:
         return self.spec["containers"][0]
 
-    def on(self, node: str) -> "PodBuilder":
+    def on(self, node: str) -> PodBuilder:
         self.spec["nodeName"] = node
         return self
 
-    def asks(self, **requests: str) -> "PodBuilder":
+    def asks(self, **requests: str) -> PodBuilder:
         """`asks(cpu="1", memory="1Gi")`; a second call is a second container. Dashes as underscores."""
         named = {name.replace("_", "-"): value for name, value in requests.items()}
         if "resources" in self.container:
@@ -69,7 +69,7 @@ class PodBuilder(Builder):
         self.spec["containers"][-1]["resources"] = {"requests": named}
         return self
 
-    def init(self, *, sidecar: bool = False, **requests: str) -> "PodBuilder":
+    def init(self, *, sidecar: bool = False, **requests: str) -> PodBuilder:
         containers = self.spec.setdefault("initContainers", [])
         containers.append(
             {"name": f"init{len(containers)}", "image": "busybox:1.36", "resources": {"requests": requests}}
@@ -77,35 +77,35 @@ class PodBuilder(Builder):
         )
         return self
 
-    def image(self, image: str) -> "PodBuilder":
+    def image(self, image: str) -> PodBuilder:
         self.container["image"] = image
         return self
 
-    def port(self, port: int, **more: Any) -> "PodBuilder":
+    def port(self, port: int, **more: Any) -> PodBuilder:
         self.container.setdefault("ports", []).append({"containerPort": port, "protocol": "TCP"} | more)
         return self
 
-    def host_port(self, port: int, protocol: str = "TCP", ip: str = "") -> "PodBuilder":
+    def host_port(self, port: int, protocol: str = "TCP", ip: str = "") -> PodBuilder:
         return self.port(port, hostPort=port, protocol=protocol, **({"hostIP": ip} if ip else {}))
 
-    def priority(self, value: int) -> "PodBuilder":
+    def priority(self, value: int) -> PodBuilder:
         self.spec["priority"] = value
         return self
 
-    def created(self, moment: str) -> "PodBuilder":
+    def created(self, moment: str) -> PodBuilder:
         self._obj["metadata"]["creationTimestamp"] = moment
         return self
 
-    def tolerates(self, key: str = "", operator: str = "Exists", value: str = "", effect: str = "") -> "PodBuilder":
+    def tolerates(self, key: str = "", operator: str = "Exists", value: str = "", effect: str = "") -> PodBuilder:
         toleration = {"key": key, "operator": operator, "value": value, "effect": effect}
         self.spec.setdefault("tolerations", []).append({name: text for name, text in toleration.items() if text})
         return self
 
-    def selects(self, **labels: str) -> "PodBuilder":
+    def selects(self, **labels: str) -> PodBuilder:
         self.spec["nodeSelector"] = labels
         return self
 
-    def requires_node(self, *terms: list[dict[str, Any]]) -> "PodBuilder":
+    def requires_node(self, *terms: list[dict[str, Any]]) -> PodBuilder:
         """Each term is a list of requirements; a key of `metadata.name` makes it a field."""
         listed = []
         for term in terms:
@@ -118,43 +118,43 @@ class PodBuilder(Builder):
         affinity["requiredDuringSchedulingIgnoredDuringExecution"] = {"nodeSelectorTerms": listed}
         return self
 
-    def prefers_node(self, weight: int, *requirements: dict[str, Any]) -> "PodBuilder":
+    def prefers_node(self, weight: int, *requirements: dict[str, Any]) -> PodBuilder:
         affinity = self.spec.setdefault("affinity", {}).setdefault("nodeAffinity", {})
         affinity.setdefault("preferredDuringSchedulingIgnoredDuringExecution", []).append(
             {"weight": weight, "preference": {"matchExpressions": list(requirements)}}
         )
         return self
 
-    def near(self, topology: str, weight: int = 0, **labels: str) -> "PodBuilder":
+    def near(self, topology: str, weight: int = 0, **labels: str) -> PodBuilder:
         return self._affinity("podAffinity", topology, weight, labels)
 
-    def apart(self, topology: str, weight: int = 0, **labels: str) -> "PodBuilder":
+    def apart(self, topology: str, weight: int = 0, **labels: str) -> PodBuilder:
         return self._affinity("podAntiAffinity", topology, weight, labels)
 
-    def spread(self, topology: str, max_skew: int = 1, when: str = "DoNotSchedule", **more: Any) -> "PodBuilder":
+    def spread(self, topology: str, max_skew: int = 1, when: str = "DoNotSchedule", **more: Any) -> PodBuilder:
         """Over pods of the same labels, unless `labelSelector` says otherwise."""
         constraint = {"topologyKey": topology, "maxSkew": max_skew, "whenUnsatisfiable": when}
         constraint["labelSelector"] = {"matchLabels": dict(self._obj["metadata"].get("labels", {}))}
         self.spec.setdefault("topologySpreadConstraints", []).append(constraint | more)
         return self
 
-    def gated(self, *names: str) -> "PodBuilder":
+    def gated(self, *names: str) -> PodBuilder:
         self.spec["schedulingGates"] = [{"name": name} for name in names]
         return self
 
-    def terminating(self, moment: str = "2026-01-01T00:00:30Z") -> "PodBuilder":
+    def terminating(self, moment: str = "2026-01-01T00:00:30Z") -> PodBuilder:
         self._obj["metadata"]["deletionTimestamp"] = moment
         return self
 
-    def ip(self, address: str) -> "PodBuilder":
+    def ip(self, address: str) -> PodBuilder:
         self.status.update(podIP=address, podIPs=[{"ip": address}])
         return self
 
-    def phase(self, phase: str) -> "PodBuilder":
+    def phase(self, phase: str) -> PodBuilder:
         self.status["phase"] = phase
         return self
 
-    def _affinity(self, kind: str, topology: str, weight: int, labels: dict[str, str]) -> "PodBuilder":
+    def _affinity(self, kind: str, topology: str, weight: int, labels: dict[str, str]) -> PodBuilder:
         term: dict[str, Any] = {"topologyKey": topology, "labelSelector": {"matchLabels": labels}}
         affinity = self.spec.setdefault("affinity", {}).setdefault(kind, {})
         if weight:
@@ -166,33 +166,33 @@ class PodBuilder(Builder):
 
 
 class NodeBuilder(Builder):
-    def offers(self, **allocatable: str) -> "NodeBuilder":
+    def offers(self, **allocatable: str) -> NodeBuilder:
         named = {name.replace("_", "-"): value for name, value in allocatable.items()}
         self.status["allocatable"].update(named)
         self.status["capacity"].update(named)
         return self
 
-    def zone(self, zone: str) -> "NodeBuilder":
+    def zone(self, zone: str) -> NodeBuilder:
         return self.label("topology.kubernetes.io/zone", zone)
 
-    def taint(self, key: str, value: str = "", effect: str = "NoSchedule") -> "NodeBuilder":
+    def taint(self, key: str, value: str = "", effect: str = "NoSchedule") -> NodeBuilder:
         taint = {"key": key, "effect": effect} | ({"value": value} if value else {})
         self.spec.setdefault("taints", []).append(taint)
         return self
 
-    def cordoned(self) -> "NodeBuilder":
+    def cordoned(self) -> NodeBuilder:
         self.spec["unschedulable"] = True
         return self.taint("node.kubernetes.io/unschedulable")
 
-    def has_image(self, name: str, size: int) -> "NodeBuilder":
+    def has_image(self, name: str, size: int) -> NodeBuilder:
         self.status.setdefault("images", []).append({"names": [name], "sizeBytes": size})
         return self
 
-    def pod_cidr(self, cidr: str) -> "NodeBuilder":
+    def pod_cidr(self, cidr: str) -> NodeBuilder:
         self.spec.update(podCIDR=cidr, podCIDRs=[cidr])
         return self
 
-    def address(self, address: str) -> "NodeBuilder":
+    def address(self, address: str) -> NodeBuilder:
         self.status["addresses"] = [
             {"type": "InternalIP", "address": address},
             {"type": "Hostname", "address": self._obj["metadata"]["name"]},
@@ -238,38 +238,38 @@ def make_node(name: str = "node-1") -> NodeBuilder:
 
 
 class ServiceBuilder(Builder):
-    def port(self, port: int, name: str = "", **more: Any) -> "ServiceBuilder":
+    def port(self, port: int, name: str = "", **more: Any) -> ServiceBuilder:
         entry = {"port": port, "protocol": "TCP", "targetPort": port} | ({"name": name} if name else {})
         self.spec.setdefault("ports", []).append(entry | more)
         return self
 
-    def selects(self, **labels: str) -> "ServiceBuilder":
+    def selects(self, **labels: str) -> ServiceBuilder:
         self.spec["selector"] = labels
         return self
 
-    def at(self, cluster_ip: str) -> "ServiceBuilder":
+    def at(self, cluster_ip: str) -> ServiceBuilder:
         self.spec.update(clusterIP=cluster_ip, clusterIPs=[cluster_ip])
         return self
 
-    def headless(self) -> "ServiceBuilder":
+    def headless(self) -> ServiceBuilder:
         return self.at("None")
 
-    def of_type(self, kind: str) -> "ServiceBuilder":
+    def of_type(self, kind: str) -> ServiceBuilder:
         self.spec["type"] = kind
         return self
 
-    def with_spec(self, **fields: Any) -> "ServiceBuilder":
+    def with_spec(self, **fields: Any) -> ServiceBuilder:
         """`with_spec(internalTrafficPolicy="Local")`."""
         self.spec.update(fields)
         return self
 
 
 class SliceBuilder(Builder):
-    def port(self, port: int, name: str = "", protocol: str = "TCP") -> "SliceBuilder":
+    def port(self, port: int, name: str = "", protocol: str = "TCP") -> SliceBuilder:
         self._obj["ports"].append({"port": port, "protocol": protocol, "name": name})
         return self
 
-    def endpoint(self, address: str, node: str = "node-1", *, hostname: str = "", **conditions: bool) -> "SliceBuilder":
+    def endpoint(self, address: str, node: str = "node-1", *, hostname: str = "", **conditions: bool) -> SliceBuilder:
         """Ready, unless `conditions` say otherwise."""
         told = {"ready": True, "serving": True, "terminating": False} | conditions
         entry: dict[str, Any] = {"addresses": [address], "conditions": told, "nodeName": node}

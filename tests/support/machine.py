@@ -71,7 +71,7 @@ class Machine:
         self.log_path = Path(self.folder.name) / "log"
         self.started = 0.0
 
-    def __enter__(self) -> "Machine":
+    def __enter__(self) -> Machine:
         try:
             self.start()
         except BaseException:
@@ -150,7 +150,7 @@ class Machine:
         result: dict[str, Any] = response.json()
         return result
 
-    def create_cluster(self, name: str, **options: Any) -> "ClusterClient":
+    def create_cluster(self, name: str, **options: Any) -> ClusterClient:
         self.control("POST", name=name, **options)
         return self.cluster(name)
 
@@ -160,7 +160,7 @@ class Machine:
         for cluster in self.control("GET")["clusters"]:
             self.control("DELETE", f"/{cluster['name']}")
 
-    def cluster(self, name: str) -> "ClusterClient":
+    def cluster(self, name: str) -> ClusterClient:
         return ClusterClient(self, name)
 
 

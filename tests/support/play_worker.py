@@ -90,7 +90,7 @@ def run(page):
         settings.DATA_DIR = Path(tempfile.mkdtemp(dir=settings.DATA_DIR.parent))
         name, *arguments = page.recv()
         {"serve": serve, "job": job, "downgrade": downgrade}[name](page, *arguments)
-    except (EOFError, ConnectionError):
+    except EOFError, ConnectionError:
         pass
     except Exception:
         traceback.print_exc()

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from functools import wraps
 from pathlib import Path
-from typing import Any, ParamSpec, Self
+from typing import Any, Self
 from unittest.mock import patch
 
 import yaml
@@ -24,7 +24,6 @@ from core.simulator.engine.loop.drive import Driven, Driver
 from core.simulator.engine.loop.host import Host
 
 Wish = dict[str, Any]
-Made = ParamSpec("Made")
 START = 1_767_225_600.0  # 2026-01-01T00:00:00Z
 
 _made: dict[str, Checkpoint] = {}
@@ -145,7 +144,7 @@ class World:
         return self.host.server.cache.all(resource, namespace)
 
 
-def played_once(play: Callable[Made, World]) -> Callable[Made, World]:
+def played_once[**Made](play: Callable[Made, World]) -> Callable[Made, World]:
     """A beginning that several tests share: `play` runs once, and every test, also the first, gets a copy of its result.
 
     For what depends on its arguments alone, not on what a test has patched.

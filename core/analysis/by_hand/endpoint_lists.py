@@ -46,11 +46,11 @@ class Entry(NamedTuple):
         conditions = self.endpoint["conditions"]
         return bool(conditions["serving"] and not conditions["terminating"])
 
-    def with_conditions(self, conditions: Obj) -> "Entry":
+    def with_conditions(self, conditions: Obj) -> Entry:
         """Return a copy with other conditions."""
         return self._replace(endpoint=self.endpoint | {"conditions": conditions})
 
-    def with_readiness(self, *, is_ready: bool) -> "Entry":
+    def with_readiness(self, *, is_ready: bool) -> Entry:
         """Return the entry as ready or as not ready, whatever the state of its Pod."""
         if is_ready == self.is_ready:
             return self
@@ -58,7 +58,7 @@ class Entry(NamedTuple):
             self.endpoint["conditions"] | {"ready": is_ready, "serving": is_ready},
         )
 
-    def has_same_target(self, other: "Entry") -> bool:
+    def has_same_target(self, other: Entry) -> bool:
         """Return whether both point at the same Pod, with the same address."""
         fields = ("targetRef", "addresses")
         return all(self.endpoint.get(field) == other.endpoint.get(field) for field in fields)

@@ -46,7 +46,7 @@ class Replicas(NamedTuple):
     active: list[Obj]
 
     @classmethod
-    def of(cls, view: ClusterView, owner: Obj) -> "Replicas":
+    def of(cls, view: ClusterView, owner: Obj) -> Replicas:
         """Find the Pods of a ReplicaSet."""
         inventory = inventory_of(view)
         claimed = claim_replicas(owner, inventory.owned(owner), inventory.orphans(owner))

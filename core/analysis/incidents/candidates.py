@@ -209,5 +209,5 @@ def _direction(path: str, old: Any, new: Any) -> int:
         return -sign if ".limits" in path else sign
     try:
         return compare(new, old)
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return 0

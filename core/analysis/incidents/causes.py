@@ -183,7 +183,7 @@ class CauseFinder:
                 return finding
         return None
 
-    def _finder_at(self, time: float) -> "CauseFinder | None":
+    def _finder_at(self, time: float) -> CauseFinder | None:
         """The earlier finder shares the log, so it knows which changes have been undone since."""
         if time not in self._earlier and len(self._earlier) < LOOKBACKS_MAX:
             with suppress(Forgotten):

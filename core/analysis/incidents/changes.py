@@ -79,7 +79,7 @@ class Change:
     event: Intervened | None = field(default=None, compare=False)
     effects: tuple[Effect, ...] = ()
     edit: FileEdit | None = field(default=None, compare=False, repr=False)
-    related: tuple["Change", ...] = field(default=(), compare=False, repr=False)
+    related: tuple[Change, ...] = field(default=(), compare=False, repr=False)
     replaced: Obj = field(default_factory=dict, compare=False, repr=False)
 
     @property
@@ -116,13 +116,13 @@ class Change:
         return self.resource, self.namespace, self.name
 
     @cached_property
-    def as_update(self) -> "Change":
+    def as_update(self) -> Change:
         """A deletion and a creation of one name as one update. Any other change is returned as it is."""
         if not self.replaced:
             return self
         return replace(self, action=Action.UPDATE, before=_with_identity(self.replaced, self.after))
 
-    def together_with(self, others: Iterable["Change"]) -> "Change":
+    def together_with(self, others: Iterable[Change]) -> Change:
         """Return this change with more related ones."""
         changes = dict.fromkeys(each for other in (self, *others) for each in (other, *other.related))
         related = tuple(changes)[1:]

@@ -163,7 +163,7 @@ def _was_in_crash_loop(view: ClusterView, resource: str, workload: Obj, time: fl
     try:
         past = ClusterView.at(view.cluster, time)
         subject = subject_at(past, address_of(resource, key_of(workload)))
-    except (Forgotten, UnknownSubject):
+    except Forgotten, UnknownSubject:
         return False
     return any(is_in_crash_loop(past, each) for pod in pods_of(past, subject) for each in reported(pod))
 

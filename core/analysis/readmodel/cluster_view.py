@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, cached_property, partial
 from math import inf
-from typing import Any, Generic, Protocol, TypeVar, cast
+from typing import Any, Protocol, TypeVar, cast
 
 from core.analysis.readmodel.failure_series import SERIES_ENTRIES_MAX, SERIES_SECONDS, FailureSeries, series_by_client
 from core.analysis.readmodel.fault_records import FaultRecords
@@ -89,7 +89,7 @@ EventT = TypeVar("EventT", bound=JournalEvent)
 
 
 @dataclass(frozen=True, slots=True)
-class Past(Generic[EventT]):
+class Past[EventT: JournalEvent]:
     """A journal event with its sequence number and its age in seconds."""
 
     seq: int
@@ -193,7 +193,7 @@ class ClusterView:
     pushed_tags: Callable[[], Mapping[str, str]] = dict
     pushed_manifest: Callable[[str], str] = str
     secret_filter: SecretFilter | None = None
-    unfiltered: "ClusterView | None" = None
+    unfiltered: ClusterView | None = None
     read_proxy_notes: Callable[[Sequence[str]], Mapping[str, Disk]] | None = None
     read_last_writes: Callable[[], Mapping[str, StoredWrite]] = dict
     keeps_ended_outages: bool = False  # in `recent_traffic`, for a measurement
@@ -204,12 +204,12 @@ class ClusterView:
         return not (self.is_shared or self.hidden)
 
     @classmethod
-    def at(cls, cluster: Cluster, time: float) -> "ClusterView":
+    def at(cls, cluster: Cluster, time: float) -> ClusterView:
         """Return the view at a past cluster time. Raises core.simulator.engine.history.past.Forgotten."""
         return cls.then(cluster, position_at(cluster, time))
 
     @classmethod
-    def then(cls, cluster: Cluster, then: Then) -> "ClusterView":
+    def then(cls, cluster: Cluster, then: Then) -> ClusterView:
         """Return the view at an exact journal position, which can lie between two events with the same time."""
         server = server_of(cluster.pk)
         server.cache.catch_up()
@@ -231,17 +231,17 @@ class ClusterView:
         )
 
     @classmethod
-    def of(cls, cluster: Cluster, now: float | None = None) -> "ClusterView":
+    def of(cls, cluster: Cluster, now: float | None = None) -> ClusterView:
         """Return the current view, with hidden components shown as running."""
         return cls._now(cluster, hidden_in(cluster.pk), now=now)
 
     @classmethod
-    def bare(cls, cluster: Cluster, now: float | None = None) -> "ClusterView":
+    def bare(cls, cluster: Cluster, now: float | None = None) -> ClusterView:
         """Return the current view with the true state of hidden components. Use it for checks, never for display."""
         return cls._now(cluster, {}, now=now)
 
     @classmethod
-    def for_judging(cls, cluster: Cluster, now: float | None = None) -> "ClusterView":
+    def for_judging(cls, cluster: Cluster, now: float | None = None) -> ClusterView:
         """Return the same view as `bare`, but read its status on first use. Most lab steps never use it."""
         cluster.reread()
         return cls._now(cluster, {}, cast("Status", _LazyStatus(cluster)), now)
@@ -249,7 +249,7 @@ class ClusterView:
     @classmethod
     def _now(
         cls, cluster: Cluster, hidden: Mapping[str, str], status: Status | None = None, now: float | None = None
-    ) -> "ClusterView":
+    ) -> ClusterView:
         server = server_of(cluster.pk)
         server.cache.catch_up()
         now = WallClock().now(cluster) if now is None else now

@@ -32,7 +32,7 @@ class FaultRecords:
     position: Callable[[int], int] = lambda _: 0
 
     @classmethod
-    def of(cls, cluster: Cluster, now: float) -> "FaultRecords":
+    def of(cls, cluster: Cluster, now: float) -> FaultRecords:
         """Return the records of a stored cluster up to `now`."""
         records: FaultRecords = hooks.read_fault_records(cluster, now)
         return records

@@ -77,7 +77,7 @@ class History:
     objects: Callable[[int], Objects] = forgotten
 
     @classmethod
-    def of(cls, cluster: Cluster, server: ApiServer, now: float) -> "History":
+    def of(cls, cluster: Cluster, server: ApiServer, now: float) -> History:
         """That of a real cluster, up to the revision of its row, which was `now`."""
         return cls(partial(_versions, cluster, now), partial(_objects, cluster, server))
 

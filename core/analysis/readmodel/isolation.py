@@ -8,16 +8,13 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from enum import IntEnum
 from functools import wraps
-from typing import Concatenate, NamedTuple, ParamSpec, TypeVar
+from typing import Concatenate, NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.history import Objects
 from core.analysis.readmodel.tracebacks import dicts_in
 from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj, key_of
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 ATTEMPTS_MAX = 40
 VERIFIED_MAX = 8  # suspects; with more, each counts as unreadable without a test of its own
@@ -62,7 +59,7 @@ class ObjectsWithout:
         return [obj for obj in self._objects.all(resource, namespace) if (resource, *key_of(obj)) not in self._suspects]
 
 
-def isolating(reader: Callable[Concatenate[ClusterView, P], T]) -> Callable[Concatenate[ClusterView, P], T]:
+def isolating[**P, T](reader: Callable[Concatenate[ClusterView, P], T]) -> Callable[Concatenate[ClusterView, P], T]:
     """Decorate a function that reads a view and has no side effect, so that it leaves out what it cannot read."""
 
     @wraps(reader)
@@ -75,7 +72,7 @@ def isolating(reader: Callable[Concatenate[ClusterView, P], T]) -> Callable[Conc
     return isolated  # type: ignore[return-value]  # `view` is a keyword too, as in the reader
 
 
-def _read_again(view: ClusterView, read: Callable[[ClusterView], T], first: Exception) -> T:
+def _read_again[T](view: ClusterView, read: Callable[[ClusterView], T], first: Exception) -> T:
     """Raises `first` if no set of objects explains it."""
     unreadable.raise_unless_guarded(first)
     if GAVE_UP in getattr(first, "__notes__", ()):  # a reader that this one calls has used up the attempts
@@ -98,7 +95,7 @@ def _read_again(view: ClusterView, read: Callable[[ClusterView], T], first: Exce
     raise first
 
 
-def _verified(view: ClusterView, read: Callable[[ClusterView], T], suspects: Suspects, result: T) -> T:
+def _verified[T](view: ClusterView, read: Callable[[ClusterView], T], suspects: Suspects, result: T) -> T:
     """Put back each suspect that turns out to be readable, and report the others."""
     for address in list(suspects) if 1 < len(suspects) <= VERIFIED_MAX else ():
         others = {each: suspect for each, suspect in suspects.items() if each != address}

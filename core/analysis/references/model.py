@@ -94,6 +94,6 @@ class Reference(NamedTuple):
         """Whether it is broken and not optional."""
         return self.state == State.BROKEN and not self.is_optional
 
-    def unmet(self, reason: Phrase, state: State = State.BROKEN) -> "Reference":
+    def unmet(self, reason: Phrase, state: State = State.BROKEN) -> Reference:
         """Return a copy that is broken, or in another state, for this reason."""
         return self._replace(state=state, reason=reason)

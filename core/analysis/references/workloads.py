@@ -121,7 +121,7 @@ class Workload:
             return scaled(spec["maxUnavailable"], total, up=True)
         return total - scaled(spec.get("minAvailable") or 0, total, up=True)
 
-    def under_same_budget(self) -> list["Workload"]:
+    def under_same_budget(self) -> list[Workload]:
         """Return the workloads that one of its budgets selects, including itself."""
         own = self.budgets()
         selected = (each for each in workloads_of(self.objects).values() if each.obj is self.obj or not each.is_owned)

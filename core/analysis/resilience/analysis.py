@@ -34,7 +34,7 @@ ASSUMPTIONS = (
 
 def analyze(
     source: Manifests | Checkpoint, options: Options, workers: int = WORKERS_MAX
-) -> Generator[Progress | Baseline | Row | Report, None, None]:
+) -> Generator[Progress | Baseline | Row | Report]:
     """Yield the baseline, each row, each row with advice again, and finally the report.
 
     Closing the generator cancels it. Raises BadInput.

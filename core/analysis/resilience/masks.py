@@ -59,6 +59,6 @@ class Redactor:
         )
 
 
-def rewritten(result: T, rewrite: Callable[[str], str]) -> T:
+def rewritten[T: Row | Report | Experiment](result: T, rewrite: Callable[[str], str]) -> T:
     """Return a result after a change to its JSON text."""
     return cast("T", decoded(orjson.loads(rewrite(orjson.dumps(asdict(result)).decode())), type(result)))

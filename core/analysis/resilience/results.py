@@ -231,14 +231,14 @@ class Objective:
     max_outage_s: float | None = None
     max_failed: int | None = None
     max_failed_share: float | None = None
-    faults: dict[str, "Objective"] = field(default_factory=dict)
+    faults: dict[str, Objective] = field(default_factory=dict)
 
-    def missed(self, report: "Report") -> list[Row]:
+    def missed(self, report: Report) -> list[Row]:
         """Return the rows that miss the objective."""
         rows = [row for row in report.rows if row.lost_data or self._is_missed_by(row, report.options.rate)]
         return rows + [row for row in report.extra_rows if row.lost_data]
 
-    def is_met(self, report: "Report") -> bool:
+    def is_met(self, report: Report) -> bool:
         """Return whether the report has a judged row and no untested workload, and no row misses the objective."""
         return any(row.is_judged for row in report.rows) and not report.untested and not self.missed(report)
 

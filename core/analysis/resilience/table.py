@@ -79,7 +79,7 @@ class Table:
         self.extra_rows: list[Row] = []
         self.results: list[Result] = []
 
-    def run(self, extra: Collection[str] = ()) -> Generator[Progress | Row, None, None]:
+    def run(self, extra: Collection[str] = ()) -> Generator[Progress | Row]:
         """Run the selected faults and the extra ones with these keys. Extra rows are not yielded."""
         if self.baseline.start_incident:
             return
@@ -96,7 +96,7 @@ class Table:
                 for each in repeated
             ]
 
-    def _run(self, baseline: Baseline, faults: Sequence[Fault]) -> Generator[Progress | Row, None, None]:
+    def _run(self, baseline: Baseline, faults: Sequence[Fault]) -> Generator[Progress | Row]:
         application = survey(baseline.checkpoint, baseline.workloads, self.options, baseline.calls)
         table = [(fault, self._targets(baseline, application, fault)) for fault in faults]
         runs = {_run_key(target): target for _, targets in table for target in targets if target.experiment}
@@ -145,7 +145,7 @@ def _run_key(target: Target) -> str:
 
 def _measurements(
     state: Checkpoint, application: Application, targets: Sequence[Target], workers: int
-) -> Generator[Measurement | None, None, None]:
+) -> Generator[Measurement | None]:
     measure_copy = partial(_measure_copy, state, application)
     processes = min(workers, os.cpu_count() or 1)
     if workers <= 1 or not can_fork():

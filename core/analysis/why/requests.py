@@ -1,15 +1,12 @@
 """Requests as the journal has them. One that waited has two entries there, and is one request."""
 
 from collections.abc import Iterable
-from typing import TypeVar
 
 from core.analysis.why.view import Past
 from core.journal.events import RequestAnswered
 
-Request = TypeVar("Request", bound=Past[RequestAnswered])
 
-
-def each_once(requests: Iterable[Request]) -> list[Request]:
+def each_once[Request: Past[RequestAnswered]](requests: Iterable[Request]) -> list[Request]:
     """Without the entries that told that a request waits, where another tells what it was answered."""
     found = list(requests)
     answered = {request.event.of for request in found}

@@ -124,7 +124,7 @@ def _may_have_chosen(gateway: Obj, field: Field) -> bool:
     """The API server fills in `Same`, so only the applied manifest shows whether someone wrote it."""
     try:
         applied = json.loads(annotations_of(gateway)[LAST_APPLIED])
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return True
     return value_at(applied, (*field.path, "namespaces", "from")) is not None
 

@@ -6,7 +6,7 @@
 import logging
 import re
 from functools import partialmethod
-from typing import Any, AnyStr, Generic
+from typing import Any
 
 ASCII, DOTALL, IGNORECASE, POSIX = re.ASCII, re.DOTALL, re.IGNORECASE, 1 << 16
 Match, error = re.Match, re.error
@@ -20,7 +20,7 @@ CLASSES |= {"space": r" \t-\r", "blank": r" \t-\t", "xdigit": "0-9a-fA-F", "punc
 CLASSES |= {"print": " -~", "graph": "!-~", "cntrl": r"\x7f\0-\x1f", "ascii": r"\0-\x7f"}
 
 
-class Pattern(Generic[AnyStr]):
+class Pattern[AnyStr: (bytes, str)]:
     """A compiled pattern."""
 
     def __init__(self, text: str, flags: int = 0, cache_pattern: bool = True) -> None:

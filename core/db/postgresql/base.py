@@ -59,9 +59,9 @@ def writer_slots(pool_size: int) -> threading.Semaphore:
 class BorrowingCursor(utils.CursorWrapper):
     """Borrows a connection at its first statement, when it knows whether it writes, and returns it when it closes."""
 
-    db: "DatabaseWrapper"
+    db: DatabaseWrapper
 
-    def __init__(self, db: "DatabaseWrapper", name: str | None) -> None:
+    def __init__(self, db: DatabaseWrapper, name: str | None) -> None:
         self.db, self._name = db, name
 
     @cached_property

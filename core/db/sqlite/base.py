@@ -34,7 +34,7 @@ def _close_all(connections: list[sqlite3.Connection]) -> None:
 class Cursor(base.SQLiteCursorWrapper):
     """Takes the turn for a write outside a transaction."""
 
-    db: "DatabaseWrapper"
+    db: DatabaseWrapper
     returned: Iterator[Any] | None = None  # the rows of such a write
 
     def execute(self, query: str, params: Any = None) -> Any:  # type: ignore[override,unused-ignore]

@@ -96,7 +96,7 @@ def _check_manifest(archive: zipfile.ZipFile) -> None:
         with archive.open(MANIFEST) as file:
             manifest = json.loads(file.read(MANIFEST_MAX))
         is_backup, is_newer = manifest["format"] == FORMAT, manifest["version"] > VERSION
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         is_backup = is_newer = False
     if not is_backup:
         raise BackupError(f"it is not a cluster-viz backup: it has no valid {MANIFEST}")

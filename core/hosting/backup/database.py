@@ -186,7 +186,7 @@ def _copy_rows(
             _copy_sequence(model._meta.db_table, str(model._meta.pk.column), source, target)
 
 
-def _prepared(field: "Field[Any, Any]", value: Any, target: BaseDatabaseWrapper) -> Any:
+def _prepared(field: Field[Any, Any], value: Any, target: BaseDatabaseWrapper) -> Any:
     if value is None and isinstance(field, JSONField) and not field.null:
         return field.get_db_prep_value(None, target)  # JSON's null, not SQL's
     return field.get_db_prep_save(value, target)

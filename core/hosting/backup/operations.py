@@ -120,7 +120,7 @@ def _prepare(staged: Path, progress: Progress, *, needs_instructor: bool) -> int
         if (staged / "pki").exists():
             (staged / "pki" / "ca.pem").stat()  # or a new authority would be generated
             authority_pem(staged)
-    except (FileNotFoundError, ValueError, TypeError, AssertionError):
+    except FileNotFoundError, ValueError, TypeError, AssertionError:
         raise BackupError("its certificate authority is damaged") from None
     with database.as_default(staged / DATABASE):
         database.check_integrity()

@@ -11,7 +11,7 @@ This memory may be lost. Such a timestamp then counts as one that the client wro
 import re
 from collections.abc import Hashable
 from functools import partial
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 import orjson
 
@@ -29,10 +29,8 @@ REMEMBERED = 2048  # reads
 SAME_COMMAND = 5.0  # wall seconds within which a write counts as part of the same command as the read before it
 TIME_OF_DAY = re.compile(rb"T[0-9]{2}:[0-9]{2}:[0-9]{2}")
 
-Value = TypeVar("Value")
 
-
-class Recent(Generic[Value]):
+class Recent[Value]:
     """A map that keeps between `REMEMBERED` and twice that many of its newest entries. Threads share it without a lock."""
 
     def __init__(self) -> None:
@@ -61,7 +59,7 @@ class ClockReading(NamedTuple):
         """The same instant on a client's clock."""
         return self.cluster_time + self.offset
 
-    def not_before(self, cluster_time: float) -> "ClockReading":
+    def not_before(self, cluster_time: float) -> ClockReading:
         """Correct a reading from an outdated row of the cluster, given a time that the cluster is known to have reached."""
         if cluster_time <= self.cluster_time:
             return self

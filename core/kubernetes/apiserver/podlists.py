@@ -37,7 +37,7 @@ class PodListEncoder:
         listed = self._last
         if listed.offset != offset:
             listed = Listed(offset)
-        if len(pods) != len(listed.pods) or not all(map(is_, pods, listed.pods)):
+        if len(pods) != len(listed.pods) or not all(map(is_, pods, listed.pods, strict=False)):
             listed = _updated(listed, pods)
             self._last = listed if sum(listed.sizes) <= BYTES_MAX else Listed(offset)
         return listed.items

@@ -26,7 +26,7 @@ Getter = Callable[..., Obj | None]
 class Pool:
     """A node pool, and the state of its machines."""
 
-    def __init__(self, snapshot: "Snapshot", obj: Obj) -> None:
+    def __init__(self, snapshot: Snapshot, obj: Obj) -> None:
         self.obj, self.name, self.spec = obj, key_of(obj).name, obj["spec"]
         self.deleted, timeout = self.spec.get("deleteMachines", ()), snapshot.flags["max-node-provision-time"]
         machines = [each for each in machines_in(obj) if each["name"] not in self.deleted]

@@ -8,9 +8,7 @@ is called with that owner, and the other timers still fire.
 import heapq
 from collections import OrderedDict
 from collections.abc import Callable, Hashable
-from typing import Generic, TypeVar
 
-Loop = TypeVar("Loop", bound=Hashable)
 """The owner of keys and timers: a `Reconciler`, or any hashable value in a test."""
 
 
@@ -19,7 +17,7 @@ def next_multiple(now: float, period: float) -> float:
     return (now // period + 1) * period
 
 
-class Agenda(Generic[Loop]):
+class Agenda[Loop: Hashable]:
     """A FIFO queue of the control loops that are ready to run, and a heap of timers in virtual seconds."""
 
     def __init__(self, now: float) -> None:

@@ -24,7 +24,7 @@ class Call:
 
     requests: Sequence[Request]
 
-    def __await__(self) -> Generator["Call", Responses, Responses]:
+    def __await__(self) -> Generator[Call, Responses, Responses]:
         return (yield self)
 
 

@@ -200,7 +200,7 @@ class Informers:
         self._informers: dict[str, Informer] = {}
         self._made: dict[Callable[[Informers], Any], Any] = {}
 
-    def once(self, make: "Callable[[Informers], T]") -> T:
+    def once(self, make: Callable[[Informers], T]) -> T:
         """Return `make(self)`, which is computed once and shared by all users of this informer factory."""
         if make not in self._made:
             self._made[make] = make(self)

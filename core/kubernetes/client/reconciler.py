@@ -62,7 +62,7 @@ class Context:
     is_driven   whether that process was already running, and another worker has only taken it over
     """
 
-    agenda: "Agenda[Reconciler]"
+    agenda: Agenda[Reconciler]
     informers: Informers
     random: random.Random
     send: Send
@@ -171,7 +171,7 @@ class Reconciler:
             self.listen(lambda: informer.add_indexed_handler(*among, guarded))
         return informer
 
-    def listen(self, subscribe: "Subscribe") -> None:
+    def listen(self, subscribe: Subscribe) -> None:
         """Register an event subscription. It begins when the loop starts running, or immediately if it already runs."""
         if self.phase is Phase.RUNNING:
             self._subscriptions.append(subscribe())

@@ -26,7 +26,7 @@ class Envelope(NamedTuple):
         return [self.id, self.leaves, self.due, *fields, configurations]
 
     @classmethod
-    def restored(cls, stored: list[Any]) -> "Envelope":
+    def restored(cls, stored: list[Any]) -> Envelope:
         """Deserialize an envelope from the list that `stored` returned."""
         id, leaves, due, kind, *fields, configurations = stored
         message = Message(Type(kind), *fields)

@@ -63,7 +63,7 @@ class Metadata:
     measured: tuple[int, int, int] | None = None
 
     @classmethod
-    def parse(cls, stored: dict[str, Any]) -> "Metadata":
+    def parse(cls, stored: dict[str, Any]) -> Metadata:
         """Deserialize the JSON field `Cluster.etcd`. Changing the result does not change `stored`."""
         parsed = cls(**stored)
         parsed.members = _identities(parsed.members)

@@ -229,7 +229,7 @@ class NodeHeartbeat(Reconciler):
         try:
             if (self.lease.get("spec") or {}).get("renewTime") != stamp:
                 self.lease = await self.client.update(LEASES, fresh)
-        except (Conflict, NotFound):
+        except Conflict, NotFound:
             self.lease = None  # another client changed or deleted it: the retry reads or creates it
             raise
         self.renews_at_once = False

@@ -179,7 +179,7 @@ class PodWorkers(Reconciler):
             return waiting
         try:
             return await self._sync_pod(pod)
-        except (Conflict, NotFound):
+        except Conflict, NotFound:
             raise  # the cache has the newer state by the time of the retry
         except ApiError as error:
             return again(RETRY, error.message)

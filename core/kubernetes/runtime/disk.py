@@ -6,7 +6,7 @@ requests that go with it. Sandboxes and containers are found by the pod they bel
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Protocol, TypeVar
 
 from core.kubernetes.runtime.built.registry import EMPTY_REGISTRY, Registry
 from core.kubernetes.runtime.machine import counts_of
@@ -33,7 +33,6 @@ class OfPod(Record, Protocol):
         """`namespace/name`."""
 
 
-R = TypeVar("R", bound=Record)
 P = TypeVar("P", bound=OfPod)
 N = TypeVar("N", bound=Note)
 LOGS = "logs"
@@ -41,7 +40,7 @@ Changes = dict[tuple[str, str], Any]
 """(shelf, key) → the record that was put, or None for one that was deleted."""
 
 
-class Shelf(Generic[R]):
+class Shelf[R: Record]:
     """The records of one kind, in the order in which they came."""
 
     __slots__ = ("changed", "name", "records")

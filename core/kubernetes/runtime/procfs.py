@@ -36,7 +36,7 @@ class OtherRoot(NamedTuple):
     overlay: Overlay
     path: str = "/"
 
-    def get(self, name: str) -> "OtherRoot | None":
+    def get(self, name: str) -> OtherRoot | None:
         """Return the path of a name in this directory."""
         return None if self.path == "/proc" else OtherRoot(self.overlay, child_of(self.path, name))
 

@@ -7,7 +7,7 @@ again on each node alone, and then with its Pods. Kubernetes has nothing like th
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack
 from dataclasses import replace
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from core.kubernetes.scheduler.cache import Cache
 from core.kubernetes.scheduler.framework import CycleState
@@ -18,8 +18,6 @@ from core.kubernetes.scheduler.profile import Profile
 from core.kubernetes.scheduler.schedule_one import Cycle
 from core.lib.kube import unreadable
 
-T = TypeVar("T")
-
 
 class Culprit(NamedTuple):
     """A Pod on `node` that makes a plugin raise `error`. Without a Pod, the node itself does."""
@@ -29,7 +27,7 @@ class Culprit(NamedTuple):
     pod: PodInfo | None = None
 
 
-def isolated(handle: Handle, pod: PodInfo, run_plugins: Callable[[], T]) -> T:
+def isolated[T](handle: Handle, pod: PodInfo, run_plugins: Callable[[], T]) -> T:
     """Return `run_plugins()`, if necessary without the objects that the plugins cannot read.
 
     Raises the plugin's exception if no other object explains it. The caller then reports `pod`.

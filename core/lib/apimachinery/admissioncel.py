@@ -55,7 +55,7 @@ class Environment:
         self.variables: dict[str, cel.Program | cel.CompileError] = {}
 
     @classmethod
-    def of_policy(cls, spec: Obj) -> "Environment":
+    def of_policy(cls, spec: Obj) -> Environment:
         """Return the environment with all variables of a policy."""
         environment = cls(has_params="paramKind" in spec)
         for variable in spec.get("variables") or ():

@@ -140,7 +140,7 @@ def _part(value: Any, name: str) -> Obj:
 def _parsed(text: Any) -> Any:
     try:
         return nesting.loads(text)
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return None
 
 

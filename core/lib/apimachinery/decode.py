@@ -233,7 +233,7 @@ def _why_not_json(raw: bytes, error: orjson.JSONDecodeError) -> str:
             return JSON_ENDS
         where = next((go for python, go in GO_TEXTS if found.msg.startswith(python)), "in JSON")
         return f"invalid character '{text[found.pos]}' {where}"
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return RANGE
     return error.msg.partition(":")[0]  # read by Python, refused by orjson: NaN, lone surrogates, 1e999
 

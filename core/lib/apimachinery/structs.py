@@ -119,8 +119,8 @@ class Shape:
     """What an object of one type always has: `zeros` by field, `structs` of theirs, and where to look further below."""
 
     zeros: dict[str, Any]
-    structs: dict[str, "Shape"]
-    parts: dict[str, "Shape"]
+    structs: dict[str, Shape]
+    parts: dict[str, Shape]
     """Fields that may hold a struct, a list of them or a map of them, in which something has to be."""
 
     @property
@@ -144,7 +144,7 @@ def completeness_validator(resource: Resource) -> Any:
     return jsonschema_rs.Draft4Validator({"allOf": [_described(shape(name), name, found)], "definitions": found})
 
 
-def _described(shape: "Shape", path: str, found: dict[str, Definition]) -> Definition:
+def _described(shape: Shape, path: str, found: dict[str, Definition]) -> Definition:
     """Put into `found` what a struct looks like that lacks nothing, and answer a reference to it."""
     here = {"$ref": f"#/definitions/{path}"}
     fields: dict[str, Definition] = {}
@@ -244,7 +244,7 @@ def _part(held: Any, shape: Shape) -> Any:
     if not isinstance(held, list):
         return held
     full = [_struct(item, shape) if isinstance(item, dict) else item for item in held]
-    return held if all(map(_is, held, full)) else full
+    return held if all(map(_is, held, full, strict=False)) else full
 
 
 def _is(one: Any, other: Any) -> bool:

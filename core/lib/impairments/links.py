@@ -39,7 +39,7 @@ class Active:
     since: float = 0.0
 
     @classmethod
-    def of(cls, row: Row) -> "Active":
+    def of(cls, row: Row) -> Active:
         """Return a row as a plain value. Its `settings` and `since` are optional."""
         if isinstance(row, Active):
             return row
@@ -71,7 +71,7 @@ class Links:
                 self._by_ends.setdefault((row.peer, row.target), []).append(fault)
 
     @classmethod
-    def of_status(cls, faults: Iterable[Mapping[str, Any]]) -> "Links":
+    def of_status(cls, faults: Iterable[Mapping[str, Any]]) -> Links:
         """Return the links for the faults in a cluster's status."""
         return cls(
             Active(

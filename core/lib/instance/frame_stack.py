@@ -7,14 +7,13 @@ A larger frame gets a chunk whose size is the next power of two, and the frames 
 """
 
 from collections.abc import Callable
-from typing import TypeVar, TypeVarTuple
+from typing import TypeVarTuple
 
 Arguments = TypeVarTuple("Arguments")
-Result = TypeVar("Result")
 RESERVED_WORDS = 1 << 14  # about a thousand frames; pages that no frame reaches take no memory
 
 
-def call_with_reserve(function: Callable[[*Arguments], Result], *arguments: *Arguments) -> Result:
+def call_with_reserve[*Arguments, Result](function: Callable[[*Arguments], Result], *arguments: *Arguments) -> Result:
     """Call the function with one large chunk for all of its frames."""
     return function(*arguments)
 

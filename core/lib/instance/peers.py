@@ -104,7 +104,7 @@ def try_lock(descriptor: int, mode: int) -> bool:
     return True
 
 
-def _map_for_reading(descriptor: int) -> "memoryview[float]":
+def _map_for_reading(descriptor: int) -> memoryview[float]:
     return memoryview(mmap.mmap(descriptor, TABLE_BYTES, access=mmap.ACCESS_READ)).cast("d")
 
 
@@ -118,6 +118,6 @@ def _locate(area: int, key: object) -> tuple[int, int]:
     return hashed, (area * ROWS + hashed % ROWS) * 2 * ROW_KEYS
 
 
-def _find(table: "memoryview[float]", row: int, hashed: int) -> int | None:
+def _find(table: memoryview[float], row: int, hashed: int) -> int | None:
     hashes = table[row : row + ROW_KEYS].tolist()
     return row + ROW_KEYS + hashes.index(hashed) if hashed in hashes else None

@@ -70,7 +70,7 @@ def decode_aliases(text: str) -> Aliases:
         tables = orjson.loads(text)
         is_valid = all(_is_valid(name, table) for name, table in tables.items())
         return Aliases(**tables) if is_valid else NO_ALIASES
-    except (ValueError, TypeError, AttributeError):
+    except ValueError, TypeError, AttributeError:
         return NO_ALIASES
 
 

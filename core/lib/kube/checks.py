@@ -22,7 +22,7 @@ class Field(NamedTuple):
     value: str = ""
 
     @classmethod
-    def of(cls, resource: str, obj: Obj, path: Path = (), value: str = "") -> "Field":
+    def of(cls, resource: str, obj: Obj, path: Path = (), value: str = "") -> Field:
         """Return a field of an existing object."""
         return cls(resource, obj["metadata"].get("namespace", ""), obj["metadata"]["name"], path, value)
 

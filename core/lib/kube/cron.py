@@ -56,7 +56,7 @@ def time_zone(name: str) -> tzinfo | None:
         return UTC
     try:
         return ZoneInfo(name)
-    except (KeyError, OSError, ValueError):  # unknown, a folder of zones, no name of a file
+    except KeyError, OSError, ValueError:  # unknown, a folder of zones, no name of a file
         return None
 
 

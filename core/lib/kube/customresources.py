@@ -30,7 +30,7 @@ class CustomResource(Resource):
 
     definition: Obj = field(repr=False)
     spec: Obj = field(repr=False)
-    versions: dict[str, "CustomResource"] = field(repr=False)
+    versions: dict[str, CustomResource] = field(repr=False)
 
     @cached_property
     def singular(self) -> str:
@@ -53,7 +53,7 @@ class CustomResource(Resource):
         return (self.spec.get("subresources") or {}).get("scale") or {}
 
     @cached_property
-    def storage_version(self) -> "CustomResource":
+    def storage_version(self) -> CustomResource:
         """The version in which objects are written."""
         return next(row for row in self.versions.values() if row.spec["storage"])
 

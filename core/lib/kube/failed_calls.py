@@ -108,7 +108,7 @@ class FailedCall(NamedTuple):
         """Why the server did not serve the call, if it gave a reason."""
         return ServerReason(self.reason, self.about, self.detail, self.place, self.container) if self.reason else None
 
-    def with_reason(self, given: ServerReason) -> "FailedCall":
+    def with_reason(self, given: ServerReason) -> FailedCall:
         """Return the call with a server's reason."""
         kind, about, detail, place, container = given
         return self._replace(reason=kind, about=about, detail=detail, place=place, container=container)

@@ -1,13 +1,9 @@
 """Groups items by a key. Unlike with `itertools.groupby`, the items do not have to be sorted."""
 
 from collections.abc import Callable, Iterable
-from typing import TypeVar
-
-K = TypeVar("K")
-T = TypeVar("T")
 
 
-def group_by(items: Iterable[T], key: Callable[[T], K]) -> dict[K, list[T]]:
+def group_by[T, K](items: Iterable[T], key: Callable[[T], K]) -> dict[K, list[T]]:
     """Return the items that have each key. Both the keys and the items keep their order."""
     groups: dict[K, list[T]] = {}
     for item in items:

@@ -4,11 +4,11 @@ Objects that came from a cache are shared and never mutated: copy with `clone` f
 """
 
 from collections.abc import Iterable
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, NamedTuple
 
 import orjson
 
-Obj: TypeAlias = dict[str, Any]
+Obj = dict[str, Any]
 
 
 class Key(NamedTuple):
@@ -21,7 +21,7 @@ class Key(NamedTuple):
         return f"{self.namespace}/{self.name}" if self.namespace else self.name
 
     @classmethod
-    def parse(cls, text: str) -> "Key":
+    def parse(cls, text: str) -> Key:
         """Read `namespace/name`. A name that comes from a reference may contain slashes, but then names no object."""
         namespace, _, name = text.partition("/")
         return cls(namespace, name)

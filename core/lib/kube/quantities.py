@@ -14,13 +14,13 @@ import re
 from collections.abc import Mapping
 from decimal import MAX_EMAX, MIN_EMIN, ROUND_CEILING, ROUND_UP, Context, Decimal
 from functools import lru_cache
-from typing import Final, TypeAlias
+from typing import Final
 
 from core.lib.kube.numbers import INT64_MAX, saturated
 from core.lib.kube.remembering import remembered
 
-Quantity: TypeAlias = str | int | float
-Amounts: TypeAlias = "dict[str, Decimal]"
+Quantity = str | int | float
+type Amounts = dict[str, Decimal]
 
 BAD = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
 BAD_SUFFIX = "unable to parse quantity's suffix"

@@ -19,7 +19,7 @@ class Registry:
     custom   the served versions of all custom resources, ordered by name and then by preference
     """
 
-    def __init__(self, definitions: Iterable[Obj] = (), previous: "Registry | None" = None) -> None:
+    def __init__(self, definitions: Iterable[Obj] = (), previous: Registry | None = None) -> None:
         known = previous._versions if previous is not None else {}
         self._versions: dict[str, dict[str, CustomResource]] = {}
         for definition in sorted(definitions, key=lambda obj: obj["metadata"]["name"]):

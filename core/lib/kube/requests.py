@@ -33,7 +33,7 @@ class User:
     uid: str = ""
     extra: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     is_instructor: bool = False
-    impersonator: "User | None" = field(default=None, compare=False, repr=False)
+    impersonator: User | None = field(default=None, compare=False, repr=False)
 
     @property
     def info(self) -> dict[str, Any]:

@@ -57,7 +57,7 @@ def record_of(obj: Obj) -> TimeRecord:
             "is_miscounted" in found,
         )
         return record if all(map(is_timestamp, stamps)) else TimeRecord()
-    except (ValueError, TypeError, KeyError, AttributeError):
+    except ValueError, TypeError, KeyError, AttributeError:
         return TimeRecord()
 
 

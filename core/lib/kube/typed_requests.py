@@ -61,12 +61,12 @@ class TypedRequest(NamedTuple):
         """Return the request that `encode` has turned into `text`, or None. An imported file can hold any text."""
         try:
             fields = {"host": "", **json.loads(text)}
-        except (ValueError, TypeError, RecursionError):
+        except ValueError, TypeError, RecursionError:
             return None
         is_valid = all(type(value) is cls.__annotations__.get(name) for name, value in fields.items())
         return cls(**fields) if is_valid else None
 
-    def with_message(self, message: str, token: str = "") -> "TypedRequest":
+    def with_message(self, message: str, token: str = "") -> TypedRequest:
         """Add what can be kept of an HTTP request, if `message` starts with one. `token` is that of the client's Pod."""
         head, _, body = message[:HEAD_MAX].partition("\r\n\r\n")
         if (line := REQUEST_LINE.match(head + "\n")) is None:

@@ -12,14 +12,12 @@ from contextvars import ContextVar
 from dataclasses import dataclass, field
 from itertools import chain, islice
 from pathlib import Path
-from typing import TypeVar
 
 from core.lib.kube.objects import Obj
 from core.lib.language import marked, tr, trn
 
 logger = logging.getLogger(__name__)
 
-T = TypeVar("T")
 
 MARK = marked("cluster-viz cannot read this object")
 EXPLANATION = marked("cluster-viz cannot read this object. This is a gap in the simulator, not your mistake.")
@@ -83,7 +81,7 @@ def raise_unless_guarded(error: Exception) -> None:
         raise error
 
 
-def read_each(
+def read_each[T](
     read: Callable[[Obj], T], objects: Iterable[Obj], instead: Callable[[Obj], T] | None = None
 ) -> Iterator[T]:
     """Yield `read(obj)` for each object. If that fails, yield `instead(obj)`, or else leave the object out."""
@@ -110,7 +108,7 @@ def select(is_selected: Callable[[Obj], object], objects: Iterable[Obj]) -> list
     return selected
 
 
-def chain_each(read: Callable[[Obj], Iterable[T]], objects: Iterable[Obj]) -> Iterator[T]:
+def chain_each[T](read: Callable[[Obj], Iterable[T]], objects: Iterable[Obj]) -> Iterator[T]:
     """Yield the items of `read(obj)` for each object. An object for which that fails contributes none."""
     return chain.from_iterable(read_each(lambda obj: list(read(obj)), objects))
 

@@ -76,12 +76,12 @@ def issue(authority: Pair, profile: Profile, now: float, lifetime: float = YEAR,
     return Pair(keys.certify(profile, key, now, lifetime, issuer, parse_key(authority.key)), keys.key_pem(key))
 
 
-def derive_key(seed: str) -> "keys.Key":
+def derive_key(seed: str) -> keys.Key:
     """Return the private key that follows from `seed`."""
     return keys.p256_key(1 + int.from_bytes(hashlib.sha256(seed.encode()).digest()[:31]))
 
 
-def serial_number(key: "keys.Key") -> int:
+def serial_number(key: keys.Key) -> int:
     """Return the serial number of the certificate for a key."""
     return 1 + (int.from_bytes(hashlib.sha256(keys.public_pem(key).encode()).digest()[:8]) >> 2)
 
@@ -99,7 +99,7 @@ def parse_all(pem: str) -> list[Certificate]:
     return [keys.load_certificate(block) for block in blocks]
 
 
-def parse_key(pem: str) -> "keys.Key":
+def parse_key(pem: str) -> keys.Key:
     """Return the first private key in a file. Raises PkiError."""
     if "PRIVATE KEY-----" not in pem:
         is_certificate = "CERTIFICATE-----" in pem

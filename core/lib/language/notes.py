@@ -62,7 +62,7 @@ class Mould:
     free: frozenset[str]
 
     @classmethod
-    def of(cls, form: str, one: str, many: str) -> "Mould":
+    def of(cls, form: str, one: str, many: str) -> Mould:
         """Of `form`, which is `one` or `many`. A place with a format, as `{seconds:.1f}`, and `{count}` are numbers."""
         words, places, numbers, free = [""], [], set(), {VERBATIM}
         for before, place, spec, conversion in Formatter().parse(form):

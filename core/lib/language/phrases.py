@@ -19,11 +19,11 @@ class Phrase(str):
     forms: tuple[str, ...]
     values: Mapping[str, object]
 
-    def format(self, *args: object, **values: object) -> "Phrase":
+    def format(self, *args: object, **values: object) -> Phrase:
         """Filled in, and still a phrase. A value may be one itself."""
         return phrase(self.forms[0], **values)
 
-    def cut(self, length: int) -> "Phrase":
+    def cut(self, length: int) -> Phrase:
         """Neither it nor a text in it is longer."""
         values = {name: value[:length] if type(value) is str else value for name, value in self.values.items()}
         return _made(self[:length], self.forms, values)

@@ -85,7 +85,7 @@ class Route(NamedTuple):
     stop: str = ""
     stop_detail: str = ""
 
-    def stopped(self, error: Errno, stop: Stop, detail: str = "") -> "Route":
+    def stopped(self, error: Errno, stop: Stop, detail: str = "") -> Route:
         """Return the route with an error, and with what causes it."""
         return self._replace(error=error, stop=stop, stop_detail=detail)
 

@@ -138,7 +138,7 @@ class Kernel(KernelTables):
             self.now = due
             try:
                 self.load.step()
-            except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
+            except ArithmeticError, AttributeError, LookupError, TypeError, ValueError:
                 self.load_failed()
         return False
 

@@ -40,7 +40,7 @@ class Mount:
     is_generated: bool = False
     inodes_max: int = INODES_MAX
     when_full: str = ""
-    chroot: Callable[[], "Spec"] | None = None
+    chroot: Callable[[], Spec] | None = None
     write: Callable[[str, str], None] | None = None
 
     @property

@@ -30,10 +30,10 @@ class Pod:
     address: str
     host_network: bool = False
     shares_pids: bool = False
-    tasks: dict[str, "Task"] = field(default_factory=dict)
+    tasks: dict[str, Task] = field(default_factory=dict)
     lazy: list[Timer] = field(default_factory=list)
 
-    def listeners(self) -> Iterator[tuple["Task", Listener]]:
+    def listeners(self) -> Iterator[tuple[Task, Listener]]:
         """Yield the listening sockets of all containers."""
         return ((task, listener) for task in self.tasks.values() for listener in task.state.listeners)
 
@@ -68,7 +68,7 @@ class Task:
         "zombies",
     )
 
-    def __init__(self, id: str, pod: Pod, state: TaskState, make_spec: Callable[["Task"], Spec]) -> None:
+    def __init__(self, id: str, pod: Pod, state: TaskState, make_spec: Callable[[Task], Spec]) -> None:
         self.id = id
         self.pod = pod
         self.state = state
@@ -144,7 +144,7 @@ class Task:
         self.state.open_files[key := str(self.state.last_key)] = file
         return key
 
-    def neighbors(self) -> list["Task"]:
+    def neighbors(self) -> list[Task]:
         """Return the tasks whose processes this one can see."""
         namespace, shared = self.state.pid_target or self.id, self.pod.shares_pids
         others = (each for each in self.pod.tasks.values() if each is not self)

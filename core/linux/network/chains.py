@@ -35,9 +35,9 @@ class Way:
     before: float
     share: float | None
     chance: float | None
-    below: tuple["Way", ...] = ()
+    below: tuple[Way, ...] = ()
 
-    def every(self) -> Iterator["Way"]:
+    def every(self) -> Iterator[Way]:
         """It, and all below."""
         yield self
         for way in self.below:

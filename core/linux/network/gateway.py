@@ -223,7 +223,7 @@ class GatewayProxy:
             return compile_bounded(wanted, PERL, False).fullmatch(to_text(value), timeout=MATCH_SECONDS) is not None
         except PatternError:
             return False
-        except (TimeoutError, MemoryError):
+        except TimeoutError, MemoryError:
             self._slow.add(wanted)
             raise TooMuchWork(TOO_SLOW) from None
 

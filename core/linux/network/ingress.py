@@ -55,7 +55,7 @@ class Proxy:
         self.flags: ingress_nginx.Flags = {}
         self._slow: set[str] = set()
 
-    def with_flags(self, flags: ingress_nginx.Flags) -> "Proxy":
+    def with_flags(self, flags: ingress_nginx.Flags) -> Proxy:
         """Return the proxy of an installed controller. The built-in one has no flags."""
         proxy = copy(self)
         proxy.flags = flags
@@ -201,7 +201,7 @@ class Proxy:
             found = compile_bounded(pattern, PERL, ignores_case).match(path, timeout=MATCH_SECONDS)
         except PatternError:
             return None
-        except (TimeoutError, MemoryError):
+        except TimeoutError, MemoryError:
             self._slow.add(pattern)
             raise TimeoutError from None
         return None if found is None else found.groups("")

@@ -19,7 +19,7 @@ class Ports:
     bounds: tuple[int, ...] = ()
 
     @classmethod
-    def of(cls, ranges: Iterable[tuple[str, int, int]]) -> "Ports":
+    def of(cls, ranges: Iterable[tuple[str, int, int]]) -> Ports:
         """Return the union of ranges, each as a protocol, its first port and its last port."""
         bounds: list[int] = []
         numbered = [(_number(each, max(first, 1)), _number(each, last) + 1) for each, first, last in ranges]
@@ -41,13 +41,13 @@ class Ports:
     def __bool__(self) -> bool:
         return bool(self.bounds)
 
-    def __and__(self, other: "Ports") -> "Ports":
+    def __and__(self, other: Ports) -> Ports:
         return self if not self or other is ALL_PORTS else self._combine(other, lambda own, theirs: own and theirs)
 
-    def __or__(self, other: "Ports") -> "Ports":
+    def __or__(self, other: Ports) -> Ports:
         return self._combine(other, lambda own, theirs: own or theirs) if self else other
 
-    def __sub__(self, other: "Ports") -> "Ports":
+    def __sub__(self, other: Ports) -> Ports:
         return self._combine(other, lambda own, theirs: own and not theirs) if self and other else self
 
     def __str__(self) -> str:
@@ -60,7 +60,7 @@ class Ports:
     def _has(self, number: int) -> bool:
         return bisect_right(self.bounds, number) % 2 == 1
 
-    def _combine(self, other: "Ports", keeps: Callable[[bool, bool], bool]) -> "Ports":
+    def _combine(self, other: Ports, keeps: Callable[[bool, bool], bool]) -> Ports:
         bounds: list[int] = []
         for number in sorted({*self.bounds, *other.bounds}):
             is_in_range = len(bounds) % 2 == 1

@@ -24,7 +24,7 @@ class Packet(NamedTuple):
     def __str__(self) -> str:
         return f"{self.source}:{self.source_port} → {self.destination}:{self.port}"
 
-    def answer(self) -> "Packet":
+    def answer(self) -> Packet:
         """The packet the receiver sends back."""
         return Packet(self.destination, self.source, self.protocol, self.port, self.source_port, state="ESTABLISHED")
 

@@ -64,7 +64,7 @@ def decode_response(line: str) -> Response | None:
             tuple(Record(str(name), str(type), str(data), int(ttl)) for name, type, data, ttl in section)
             for section in sections
         )
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return None
     return Response(str(code), answers, authority, additional, bool(needs_internet))
 

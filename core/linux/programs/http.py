@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from http import HTTPStatus
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 from urllib.parse import parse_qsl, unquote
 
 from core.lib.kube.server_reasons import ServerReason
@@ -16,7 +16,6 @@ from core.linux.kernel.calls import System
 from core.linux.kernel.limits import BYTES_PER_UNIT, STRING_MAX
 
 Headers = Sequence[tuple[str, str]]
-T = TypeVar("T")
 
 HEAD_MAX, HEADERS_MAX, CHUNKS_MAX, READS_MAX = 32 << 10, 200, 4096, 512
 REASONS = {status.value: status.phrase for status in HTTPStatus} | {
@@ -162,7 +161,7 @@ def read_response(
     return _read(system, fd, timeout, lambda data, at_end: parse_response(data, method, at_end=at_end), received)
 
 
-def _read(
+def _read[T](
     system: System, fd: int, timeout: float | None, parse: Callable[[str, bool], T | None], received: str = ""
 ) -> T | None:
     """The process repeats this loop whenever it wakes, so an earlier piece must cost nothing."""

@@ -50,7 +50,7 @@ class Pattern:
             self.system.work(SLOW_UNITS)
         try:
             return self.compiled.search(text, pos, timeout=SLOW)
-        except (TimeoutError, MemoryError):
+        except TimeoutError, MemoryError:
             self.system.write_notice(TOO_SLOW)
             self.system.exit(SIGNALED + Signal.XCPU)
 

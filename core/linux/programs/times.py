@@ -110,7 +110,7 @@ def parse_time(text: str, now: float, forms: tuple[str, ...], zone: timezone = U
             moment = _absolute(next(filter(None, matches)).groupdict(), moment)
         year, month = divmod(moment.year * 12 + moment.month - 1 + months, 12)
         moment = moment.replace(year, month + 1, 1) + timedelta(days=moment.day - 1, seconds=seconds)
-    except (StopIteration, ValueError, OverflowError):
+    except StopIteration, ValueError, OverflowError:
         return None
     return (moment - EPOCH).total_seconds()
 

@@ -111,7 +111,7 @@ def program(main: Callable[[Tool, System], int | None]) -> Callable[[System], in
     return run
 
 
-def with_fallback(start: Callable[[Sequence[str]], T], argv: Sequence[str]) -> T:
+def with_fallback[T](start: Callable[[Sequence[str]], T], argv: Sequence[str]) -> T:
     """Start a command as `execvp` does: a file without a `#!` line is a shell script."""
     try:
         return start(argv)

@@ -95,7 +95,7 @@ class Episode:
         """Whether the instance is over capacity at the wall time `wall`."""
         return self.last - self.first >= OVERLOADED_AFTER and wall < self.calm_at
 
-    def after(self, sample: Sample, wall: float) -> "Episode":
+    def after(self, sample: Sample, wall: float) -> Episode:
         """Return the latest episode after a sample that was taken at `wall`."""
         is_overloaded = self.is_overloaded(wall)
         if not sample.is_strained(is_overloaded=is_overloaded):

@@ -50,7 +50,7 @@ class JobClient:
     on_position: Callable[[int], object] = lambda _: None
     since: float = field(default_factory=monotonic)
 
-    def results(self, get_arguments: Callable[[], tuple[Any, ...]]) -> Generator[Any, None, None]:
+    def results(self, get_arguments: Callable[[], tuple[Any, ...]]) -> Generator[Any]:
         """Wait for a slot, call `get_arguments`, and yield the job's results. Raises JobFailed."""
         for _ in range(ATTEMPTS):
             position = None

@@ -10,17 +10,14 @@ from collections import deque
 from collections.abc import Callable, Generator, Sequence
 from contextlib import suppress
 from multiprocessing.connection import Connection, Pipe, wait
-from typing import Any, TypeVar
+from typing import Any
 
 from core.simulator.jobs import child
 from core.simulator.jobs.kinds import CPU_MAX
 from core.simulator.jobs.protocol import Reply
 
-T = TypeVar("T")
-R = TypeVar("R")
 
-
-def fork_map(function: Callable[[T], R], items: Sequence[T], workers: int) -> Generator[R | None, None, None]:
+def fork_map[T, R](function: Callable[[T], R], items: Sequence[T], workers: int) -> Generator[R | None]:
     """Yield the results in order, with None for a child that has died. Closing the generator kills the children.
 
     Each item gets its own fork. Where forking is unsafe, new processes take one item after another instead. They

@@ -7,12 +7,10 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from math import inf
-from typing import Any, TypeVar
+from typing import Any
 
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-
-T = TypeVar("T")
 
 WRITE_UNITS = 30
 ROUND_UNITS = 10
@@ -64,7 +62,7 @@ def metered_separately() -> Iterator[None]:
     _meter.used = max(before, _meter.used)
 
 
-def metered(limit: float, function: Callable[..., T], *arguments: Any) -> tuple[T | None, int]:
+def metered[T](limit: float, function: Callable[..., T], *arguments: Any) -> tuple[T | None, int]:
     """Return the function's result and its work. The result is None if the work exceeds the limit."""
     _meter.used, _meter.limit = 0, limit
     try:

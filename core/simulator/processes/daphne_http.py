@@ -24,7 +24,7 @@ Message = dict[str, Any]
 class BodyStream:
     """A request body on its way from the socket to the application."""
 
-    def __init__(self, channel: "BoundedChannel") -> None:
+    def __init__(self, channel: BoundedChannel) -> None:
         self.channel = channel
         self.unread = bytearray()
         self.is_complete = self.is_lost = self.is_delivered = False

@@ -38,6 +38,6 @@ def _ps(*options: str) -> str:
     """Return the output of `ps` with untruncated lines, or an empty string if it cannot run."""
     try:
         done = subprocess.run(["ps", "-ww", *options], capture_output=True, timeout=PS_SECONDS, check=False)
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         return ""
     return done.stdout.decode(errors="replace")

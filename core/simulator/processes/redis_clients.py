@@ -74,7 +74,7 @@ class Transactions(redis.Redis):
         add_commands(commands)
         try:
             return list(commands.execute())
-        except (redis.RedisError, OSError):
+        except redis.RedisError, OSError:
             return None
 
 
@@ -93,7 +93,7 @@ def broker_status(cluster_id: int) -> Broker | None:
             pipeline.zcard(WAITING + queue)
         lengths = dict(zip(queues, pipeline.execute(), strict=True))
         is_woken = server.zscore(WAITING + (own or SHARED_QUEUE), cluster_id)
-    except (redis.RedisError, OSError):
+    except redis.RedisError, OSError:
         return None
     finally:
         server.close()

@@ -118,7 +118,7 @@ class TeacherFaults:
     _teacher_until: float = -inf  # until when a process that starts or stops is due to the instructor
 
     @classmethod
-    def of(cls, entries: Iterable[Entry[Any]]) -> "TeacherFaults":
+    def of(cls, entries: Iterable[Entry[Any]]) -> TeacherFaults:
         """Read a cluster's entries of `attribution.FAULT_KINDS`, oldest first."""
         faults, decoder = cls(), Decoder()
         turned: list[Entry[ComponentChanged]] = []  # a fault records these just before itself

@@ -81,7 +81,7 @@ class TeacherWrites:
     _controllers: dict[Name, Name] = field(default_factory=dict)
 
     @classmethod
-    def of(cls, writes: Iterable[Write], faults: TeacherFaults, owners: Iterable[Obj] = ()) -> "TeacherWrites":
+    def of(cls, writes: Iterable[Write], faults: TeacherFaults, owners: Iterable[Obj] = ()) -> TeacherWrites:
         """Read writes, oldest first. `owners` are objects that control Pods, and may have a controller themselves."""
         result = cls()
         for owner in owners:

@@ -60,17 +60,17 @@ class Schema:
 
     type: str = "dyn"
     label: str = "this object"
-    fields: Mapping[str, "Schema"] | None = None
+    fields: Mapping[str, Schema] | None = None
     definition: Definition | None = None
-    item: "Schema | None" = None
-    key: "Schema | None" = None
+    item: Schema | None = None
+    key: Schema | None = None
     allowed: tuple[str, ...] = ()
     usual: tuple[str, ...] = ()
     constants: tuple[Any, ...] = ()
     is_constant: bool = False
     source: str = ""
 
-    def properties(self) -> Mapping[str, "Schema"] | None:
+    def properties(self) -> Mapping[str, Schema] | None:
         """Return the fields of an object, or None if it can have any."""
         if self.definition is None:
             return self.fields

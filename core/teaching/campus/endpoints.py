@@ -77,7 +77,7 @@ def _request_line(url: str, body: bytes | None) -> str:
 def _reasons(error: HTTPError) -> list[str]:
     try:
         return _messages_in(orjson.loads(error.read(RESPONSE_MAX)))
-    except (OSError, HTTPException, ValueError, RecursionError):
+    except OSError, HTTPException, ValueError, RecursionError:
         return []
 
 

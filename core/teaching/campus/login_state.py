@@ -60,7 +60,7 @@ def resume(request: HttpRequest, key: str, kind: str) -> tuple[IdentityProvider,
     try:
         state = LoginState(**signing.loads(request.COOKIES.get(name, ""), salt=name, max_age=LIFETIME))
         return IdentityProvider.objects.get(pk=state.provider, kind=kind), state
-    except (signing.BadSignature, IdentityProvider.DoesNotExist):
+    except signing.BadSignature, IdentityProvider.DoesNotExist:
         raise LoginRefused(tr(EXPIRED)) from None
 
 

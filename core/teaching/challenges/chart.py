@@ -19,7 +19,7 @@ class ChartRow(NamedTuple):
 
 def chart_row(counts: Counts) -> ChartRow:
     """Return the row of one cluster."""
-    heights = map(_height, counts.failed, counts.sent)
+    heights = map(_height, counts.failed, counts.sent, strict=False)
     path, left = "", 0
     for height, seconds in groupby(heights):
         width = len(list(seconds))

@@ -14,7 +14,7 @@ class Counts:
 
     by_outcome: Mapping[str, list[int]]
 
-    def until(self, second: int) -> "Counts":
+    def until(self, second: int) -> Counts:
         """Return the counts before a second."""
         return Counts({outcome: each[:second] for outcome, each in self.by_outcome.items()})
 

@@ -31,12 +31,12 @@ class Goal(CommandGoal):
     points: int = 1
     needs: tuple[int, ...] = ()
     name: str = ""
-    also: tuple["Goal", ...] = ()
+    also: tuple[Goal, ...] = ()
     access: AccessGoal | None = None
     changes: tuple[Entry, ...] = ()  # the goal fails if one of these objects has a change that is not allowed
 
     @property
-    def conditions(self) -> tuple["Goal", ...]:
+    def conditions(self) -> tuple[Goal, ...]:
         """Everything that must hold for the goal to be met."""
         return (self, *self.also)
 

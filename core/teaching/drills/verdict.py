@@ -105,7 +105,7 @@ class Expectations:
     uses_hosts_file: bool = False
     initial_versions: str = field(default="", repr=False)  # empty in a run that began without `changes`
     symptom: Script | None = None  # a check requires that it is gone
-    is_symptom_reliable: Callable[["Expectations"], bool] = field(default=bool, compare=False)  # costly
+    is_symptom_reliable: Callable[[Expectations], bool] = field(default=bool, compare=False)  # costly
 
 
 @fails_on_internal_error(is_pass=lambda verdict: not verdict.stage)

@@ -51,7 +51,7 @@ def _with_input(command: str, lines: list[str]) -> str:
 def _yaml_patch(found: re.Match[str]) -> str:
     try:
         patch = json.loads(found[2])
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return found[0]
     events = list(yaml.parse(yaml.safe_dump(patch, sort_keys=False), yaml.SafeLoader))
     for event in events:

@@ -62,7 +62,7 @@ def check_early(task: ExamTask) -> None:
         snapshot = snapshot_of(task.run.cluster)
         with jobs.using(JobClient("background-check")):
             verdict = session.evaluate(read(io.BytesIO(snapshot))[1])
-    except (JobFailed, BadFile, Cluster.DoesNotExist):
+    except JobFailed, BadFile, Cluster.DoesNotExist:
         return
     failures = [[goal, stage, found and list(found), *rest] for goal, stage, found, *rest in verdict.failures]
     stored = {"digest": digest_of(session, snapshot), "verdict": verdict._asdict() | {"failures": failures}}

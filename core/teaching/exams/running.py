@@ -145,7 +145,7 @@ def _set_up(task: ExamTask) -> LabRun:
         run = start_drill(task.drill, task.seed, name, exam.student, is_for_exam=True, exam=exam)
     except FilesInUse:
         raise
-    except (JobFailed, UnknownLab, BadCluster):
+    except JobFailed, UnknownLab, BadCluster:
         with turn():
             row.update(has_failed_set_up=True)
         raise BadCluster(NOT_SET_UP_IN_CLASS if exam.student else NOT_SET_UP) from None

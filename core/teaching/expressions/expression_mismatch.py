@@ -77,7 +77,7 @@ class Scope:
         """Return the source of a node."""
         return excerpt(source_text(node, self.labels))
 
-    def bind(self, name: str, value: Any, label: str) -> "Scope":
+    def bind(self, name: str, value: Any, label: str) -> Scope:
         """Return the scope inside a macro."""
         return replace(self, variables={**self.variables, name: value}, labels={**self.labels, name: label})
 
@@ -87,7 +87,7 @@ def explain(tree: Node, variables: Mapping[str, Any], connect: Callable[..., Any
     try:
         with counting(StepCounter(limit=STEPS_MAX)):
             return _explain(tree, Scope(PartEvaluator({"connect": connect}), variables))
-    except (StepLimitExceeded, CostLimitExceeded, DuplicateKeyError, RecursionError):
+    except StepLimitExceeded, CostLimitExceeded, DuplicateKeyError, RecursionError:
         return None
 
 

@@ -4,7 +4,7 @@
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from core.lib.language import LANGUAGES, retold, speaking, tr
 from core.models import FrozenSubmission, LabRun
@@ -18,12 +18,11 @@ from core.teaching.frozen_submissions.session import FrozenSession
 from core.teaching.runs.points import points_on_scale
 from core.teaching.runs.records import counts_as_supplied, has_passed
 
-T = TypeVar("T")
 Json = dict[str, Any]
 Findings = Mapping[str, Sequence[Finding]]
 
 
-def in_each_language(render: Callable[[], T]) -> dict[str, T]:
+def in_each_language[T](render: Callable[[], T]) -> dict[str, T]:
     """Return what a function renders, by language."""
     rendered = {}
     for code in LANGUAGES:
@@ -112,7 +111,7 @@ def _answer(lab: Lab, step: Step, given: Any) -> str:
     question = getattr(step, "question", None)
     try:
         return str(question.answer.tell(given, lab.translations.say) if question else given)
-    except (KeyError, TypeError, ValueError):  # the author has changed the question since the answer
+    except KeyError, TypeError, ValueError:  # the author has changed the question since the answer
         return str(given)
 
 

@@ -148,7 +148,7 @@ def _contains(current: Any, original: Any) -> bool:
     if isinstance(original, dict) and isinstance(current, dict):
         return all(_contains(current.get(name), value) for name, value in original.items())
     if isinstance(original, list) and isinstance(current, list):
-        return len(current) == len(original) and all(map(_contains, current, original))
+        return len(current) == len(original) and all(map(_contains, current, original, strict=False))
     return str(current) == str(original)
 
 

@@ -145,7 +145,7 @@ def _setting(obj: Obj, path: str) -> str:
     try:
         for key in re.findall(r"\w+", path):
             value = value[int(key) if key.isdecimal() else key]
-    except (LookupError, TypeError):
+    except LookupError, TypeError:
         return ""
     if value == "" or not isinstance(value, str | int):
         return ""

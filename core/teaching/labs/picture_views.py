@@ -21,7 +21,7 @@ def picture(request: HttpRequest, name: str, key: str) -> HttpResponse:
     lab = lab_of(get_object_or_404(LabRun, cluster__name=name))
     try:
         content, media_type = {each.key: each for each in lab.pictures.values()}[key].read()
-    except (KeyError, BadPicture):
+    except KeyError, BadPicture:
         raise Http404 from None
     tag = f'"{sha256(content).hexdigest()}"'
     response = get_conditional_response(request, tag) or HttpResponse(content, media_type)

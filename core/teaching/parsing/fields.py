@@ -77,11 +77,11 @@ class Fields:
             self.report(f"{name!r}: {error}", name)
             return Expression("false")
 
-    def mapping(self, name: str) -> "Fields":
+    def mapping(self, name: str) -> Fields:
         """Return the fields of a nested mapping."""
         return self._nested(self.take(name, dict), self.nodes.get(name), name)
 
-    def inner(self, name: str, default: list[Any] | None = None) -> Iterator["Fields"]:
+    def inner(self, name: str, default: list[Any] | None = None) -> Iterator[Fields]:
         """Yield the fields of each mapping in a list."""
         for index, value in enumerate(self.take(name, list, default)):
             if isinstance(value, dict):
@@ -89,7 +89,7 @@ class Fields:
             else:
                 self.report(f"each entry of {name!r} must be a mapping, not {value!r}", name)
 
-    def _nested(self, value: dict[str, Any], node: yaml.Node | None, name: str) -> "Fields":
+    def _nested(self, value: dict[str, Any], node: yaml.Node | None, name: str) -> Fields:
         if isinstance(node, yaml.MappingNode):
             return _fields_of(self.place, node, value, self.first, self.first + node.start_mark.line, self.problems)
         return Fields(self.place, self.lines.get(name, self.line), dict(value), problems=self.problems)

@@ -43,11 +43,11 @@ class Variant:
         problems.raise_any()
         return self.fill(text)
 
-    def for_each(self) -> list["Variant"]:
+    def for_each(self) -> list[Variant]:
         """Return a variant for each value of `{{each}}`."""
         return [Variant({**self.values, EACH: self.values[name]}) for name in ("app", "app2")]
 
-    def stand_ins(self) -> "Variant":
+    def stand_ins(self) -> Variant:
         """Return a variant whose values `unfill` can find again. They are numbers, which YAML and CEL accept anywhere."""
         return Variant({name: str(FIRST_STAND_IN + place) for place, name in enumerate(self.values)})
 

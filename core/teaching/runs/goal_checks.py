@@ -107,7 +107,7 @@ def _finish(run_id: int, step_id: str, check: dict[str, Any]) -> None:
         state, _ = without_instructor(run, checkpoints.opened(saved.get()), jobs.call)
         files = decode_files(check["files"])
         result = jobs.with_retry(lambda: jobs.call(evaluate, state, goals, files, check["earned"]))
-    except (JobStalled, JobCanceled):
+    except JobStalled, JobCanceled:
         raise  # `resume` queues it again
     except Exception:
         logger.exception("Cannot check a step of run %s", run_id)

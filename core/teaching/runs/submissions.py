@@ -107,7 +107,7 @@ def _can_be(step: Step, kept: Any, revision: int, seq: int) -> bool:
     try:
         record = record_of(kept)
         is_answer = all(_is_answer(step, each) for each in (record.given, record.passing_answer))
-    except (TypeError, KeyError, ValueError):  # BadAnswer is one
+    except TypeError, KeyError, ValueError:  # BadAnswer is one
         return False
     return (
         is_answer

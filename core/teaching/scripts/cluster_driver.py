@@ -83,7 +83,7 @@ class ClusterDriver:
             raise Declined(printed)
         return printed
 
-    def do_by_hand(self, action: "Action") -> str:
+    def do_by_hand(self, action: Action) -> str:
         """Perform an action of a role that is taken over, and return its message. Raises Declined."""
         # Few scripts need these, and they would delay the start.
         from core.analysis.by_hand.model import BadAction

@@ -4,7 +4,7 @@ import logging
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from django.utils.module_loading import import_string
 
@@ -16,7 +16,6 @@ from core.teaching.kinds import paths_of
 
 logger = logging.getLogger(__name__)
 
-T = TypeVar("T")
 
 _client: ContextVar[JobClient | None] = ContextVar("job_client", default=None)
 
@@ -38,12 +37,12 @@ def using(job_client: JobClient) -> Iterator[None]:
         _client.reset(token)
 
 
-def call(function: Callable[..., T], *arguments: Any) -> T:
+def call[T](function: Callable[..., T], *arguments: Any) -> T:
     """Return the result of a module-level function, which runs as a job. Raises JobFailed."""
     return call_deferred(function, lambda: arguments)
 
 
-def call_deferred(function: Callable[..., T], get_arguments: Callable[[], tuple[Any, ...]]) -> T:
+def call_deferred[T](function: Callable[..., T], get_arguments: Callable[[], tuple[Any, ...]]) -> T:
     """Like `call`, but get the arguments after the wait in the queue."""
     job_client = _client.get() or JobClient("set-up")
     result: T
@@ -53,14 +52,14 @@ def call_deferred(function: Callable[..., T], get_arguments: Callable[[], tuple[
     return result
 
 
-def with_retry(evaluate: Callable[[], T]) -> T:
+def with_retry[T](evaluate: Callable[[], T]) -> T:
     """Call a function that grades work, and call it once more if one of its jobs fails. Raises JobFailed.
 
     A stalled job is not repeated here: the server is too busy, so the caller leaves the work queued.
     """
     try:
         return evaluate()
-    except (JobStalled, JobCanceled):
+    except JobStalled, JobCanceled:
         raise
     except JobFailed as error:
         logger.warning("Repeating a job that failed: %s", error)

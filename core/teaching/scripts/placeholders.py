@@ -56,7 +56,7 @@ def with_names(line: str, look: Callable[[], ClusterView]) -> str:
     def resolve(word: str) -> str:
         try:
             return " ".join(named([word], lambda: seen_in(look())))
-        except (LookupError, StopIteration, TypeError):
+        except LookupError, StopIteration, TypeError:
             raise ValueError(f"nothing in the cluster matches {word} now") from None
 
     return " ".join(map(resolve, line.split(" ")))

@@ -57,7 +57,7 @@ class Folder:
         examples = ", ".join(self.left_out[:EXAMPLES_MAX]) + ", …" * (len(self.left_out) > EXAMPLES_MAX)
         return tr(LEFT_OUT, count=len(self.left_out), examples=examples) if self.left_out else ""
 
-    def moved(self, old: str, new: str) -> "Folder":
+    def moved(self, old: str, new: str) -> Folder:
         """Return a copy in which each path starts with `new` instead of `old`."""
         return Folder(
             {new + path.removeprefix(old): content for path, content in self.files.items()},

@@ -61,7 +61,7 @@ class Client:
     agent: str = AGENT
 
     @classmethod
-    def of(cls, cluster: Cluster, login: str = "", *, is_insecure: bool = False) -> "Client":
+    def of(cls, cluster: Cluster, login: str = "", *, is_insecure: bool = False) -> Client:
         """Raises ApiError when the API server is down."""
         entry = _directory.find_insecurely(cluster.name) if is_insecure else _directory.find(cluster.name)
         if entry.cluster.pk != cluster.pk:  # deleted, and another made of that name, a moment ago
@@ -85,7 +85,7 @@ class Client:
         self.entry.server.cache.catch_up()
         return self.entry.server.cache.registry
 
-    def with_current_clock(self) -> "Client":
+    def with_current_clock(self) -> Client:
         """Return a copy that has read the cluster's clock again, for a command that keeps running."""
         cluster = Cluster.read(self.entry.cluster.pk)
         return replace(self, entry=self.entry._replace(cluster=cluster), offset=self.entry.server.offset(cluster))

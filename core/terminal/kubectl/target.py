@@ -19,7 +19,7 @@ class Target(NamedTuple):
     name: str
 
     @classmethod
-    def at(cls, subject: str, registry: Registry = BUILT_IN) -> "Target":
+    def at(cls, subject: str, registry: Registry = BUILT_IN) -> Target:
         """`deployments.apps/default/web`, `nodes/worker-1`. Raises BadRequest."""
         resource, *path = subject.split("/")
         row = registry.find(resource)
@@ -28,7 +28,7 @@ class Target(NamedTuple):
         return cls(row, "" if not row.namespaced else path[0], path[-1])
 
     @classmethod
-    def of(cls, row: Resource, obj: Obj) -> "Target":
+    def of(cls, row: Resource, obj: Obj) -> Target:
         """An object that there is."""
         return cls(row, *key_of(obj))
 

@@ -4,14 +4,11 @@ import asyncio
 from collections.abc import Callable
 from concurrent.futures import Executor
 from contextvars import ContextVar
-from typing import TypeVar
 
 from django.db import close_old_connections
 
 from core import background
 from core.lib.language import language, speaking
-
-T = TypeVar("T")
 
 THREADS_MAX = 40  # enough for the commands of a whole class at once
 POOL = background.Pool(THREADS_MAX, thread_name_prefix="kubectl")
@@ -20,7 +17,7 @@ IS_INLINE = ContextVar("is_inline", default=False)
 """Set while the engine runs kubectl for a container, without threads or an event loop."""
 
 
-async def compute(function: Callable[[], T], threads: Executor = POOL) -> T:
+async def compute[T](function: Callable[[], T], threads: Executor = POOL) -> T:
     """Call a slow function outside the event loop, in the caller's language."""
     if IS_INLINE.get():
         return function()
@@ -33,7 +30,7 @@ async def compute(function: Callable[[], T], threads: Executor = POOL) -> T:
     return await asyncio.get_running_loop().run_in_executor(threads, run)
 
 
-async def in_thread(function: Callable[[], T], threads: Executor = POOL) -> T:
+async def in_thread[T](function: Callable[[], T], threads: Executor = POOL) -> T:
     """As `compute`, for a function that uses the database."""
 
     def run() -> T:

@@ -93,7 +93,7 @@ class LimitedSystem(System):
 class OutgoingSystem(LimitedSystem):
     """System calls for connections that leave the kernel."""
 
-    kernel: "WorkstationKernel"
+    kernel: WorkstationKernel
     has_pools = False
 
     def public_address(self, name: str) -> str:
@@ -171,7 +171,7 @@ class OutgoingSystem(LimitedSystem):
 class ContainerSystem(OutgoingSystem):
     """The system calls in a container that docker runs."""
 
-    kernel: "WorkstationKernel"
+    kernel: WorkstationKernel
 
     def host_call(self, name: str, /, *, timeout: float | None = None, **arguments: Json) -> Json:
         """Connect an editor or a pager to the terminal. There is no cluster for any other call."""
@@ -198,7 +198,7 @@ class ContainerSystem(OutgoingSystem):
 class WorkstationSystem(OutgoingSystem):
     """The system calls of a workstation's programs."""
 
-    kernel: "WorkstationKernel"
+    kernel: WorkstationKernel
 
     def write_prompt(self, text: str, *, is_continuation: bool) -> None:
         """Leave the prompt to the terminal."""

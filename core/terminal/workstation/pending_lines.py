@@ -9,7 +9,6 @@ import secrets
 import threading
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from typing import TypeVar
 
 import orjson
 
@@ -17,7 +16,6 @@ from core.models.homes import homes_with_id
 from core.simulator.engine.clock import wall_time
 from core.simulator.processes.shared_state import shared
 
-T = TypeVar("T")
 LINES_MAX = 400  # of one home directory; at half as many, its terminals wait for the database
 SHARED_SECONDS = 3600
 HOME_KEY, CLUSTER_KEY = "lines:home:{}", "lines:cluster:{}"
@@ -92,7 +90,7 @@ def forget(lines: set[Line]) -> None:
     shared().remove_members(_members(lines))
 
 
-def read_with(key: str, read: Callable[[], T]) -> tuple[T, list[Line]]:
+def read_with[T](key: str, read: Callable[[], T]) -> tuple[T, list[Line]]:
     """Return what `read` finds in the database, and the lines that this lacks. Repeat it if a batch commits meanwhile."""
     if not (lines := find(key)):
         return read(), []

@@ -53,7 +53,7 @@ class Host(NamedTuple):
     slots: asyncio.Semaphore
     starts: TokenBucket
     open_stream: Open
-    run_for_node: Callable[["Program"], Coroutine[Any, Any, None]]
+    run_for_node: Callable[[Program], Coroutine[Any, Any, None]]
     downloads: Downloads = Downloads()
 
 
@@ -69,7 +69,7 @@ class Attachment:
 
     tty: Tty
     context: Context
-    open_session: Callable[["Program", Exec | Attach, Open], Awaitable[Connection]]
+    open_session: Callable[[Program, Exec | Attach, Open], Awaitable[Connection]]
     viewer: Viewer | None = None
     completions: dict[str, asyncio.Future[list[str] | str]] = field(default_factory=dict)
 

@@ -60,7 +60,7 @@ NOT_COPIED = marked("your change to ~{path} does not last, and your home directo
 COPIES_SHOWN = 10  # messages for one command
 
 _batch_thread = background.Pool(1, thread_name_prefix="workstation-batch")
-_workstations: dict[tuple[int, int], "Workstation"] = {}
+_workstations: dict[tuple[int, int], Workstation] = {}
 
 
 class TooManyTerminals(Exception):
@@ -108,7 +108,7 @@ class Workstation:
         self._announced: set[tuple[str, str]] = set()  # of `HomeDirectory.copies`
 
     @classmethod
-    async def attach(cls, cluster: Cluster, login: str, home_id: int) -> tuple["Workstation", Tty]:
+    async def attach(cls, cluster: Cluster, login: str, home_id: int) -> tuple[Workstation, Tty]:
         """Start a shell, and the workstation if it does not run yet. Raises TooManyTerminals or Stopped."""
         nodes, kit = await in_thread(lambda: (node_names(cluster), current_kit(cluster)))
         notice = "" if kit else await in_thread(partial(missing_kit_notice, cluster))

@@ -51,7 +51,7 @@ def _parse_form(request: HttpRequest) -> Refusal | None:
         request.POST  # noqa: B018  parses the body
     except RequestDataTooBig:
         return Refusal(413, BodyLimit(settings.DATA_UPLOAD_MAX_MEMORY_SIZE, body_limits.DEFAULT.message).explain)
-    except (TooManyFieldsSent, TooManyFilesSent):
+    except TooManyFieldsSent, TooManyFilesSent:
         most = {"fields": settings.DATA_UPLOAD_MAX_NUMBER_FIELDS, "files": settings.DATA_UPLOAD_MAX_NUMBER_FILES}
         return Refusal(413, lambda: tr("a form can have at most {fields} fields and {files} files", **most))
     except OSError:

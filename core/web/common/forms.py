@@ -69,7 +69,7 @@ class Integer(forms.Field):
         """Return the integer. Raises ValidationError."""
         try:
             return int(value or 0)
-        except (TypeError, ValueError, OverflowError):
+        except TypeError, ValueError, OverflowError:
             raise forms.ValidationError(tr(BAD_NUMBER)) from None
 
 
@@ -162,7 +162,7 @@ class ResetForm(CommandForm):
         """Convert the number to an ID."""
         try:
             return int(self.cleaned_data["to"] or 0) or None
-        except (ValueError, OverflowError):  # nan and inf
+        except ValueError, OverflowError:  # nan and inf
             raise forms.ValidationError(tr("`to` must be the ID of a checkpoint")) from None
 
 

@@ -49,7 +49,7 @@ class StaticFiles(ASGIStaticFilesHandler):
                 await send_versioned(versioned[1], versioned[2], scope, send)
                 return
             answer = self.serve(ASGIRequest(scope, BytesIO()))
-        except (Http404, SuspiciousFileOperation, UnicodeDecodeError):
+        except Http404, SuspiciousFileOperation, UnicodeDecodeError:
             answer = HttpResponseNotFound("there is no such file", "text/plain", headers={"Cache-Control": "no-store"})
         await self.send_response(answer, send)
 

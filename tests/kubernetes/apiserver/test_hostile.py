@@ -110,6 +110,6 @@ def test_no_read_or_watch_makes_a_500(server, request):
     request.verb = "watch"
     try:
         opened = server.watch(request)
-    except (BadRequest, Invalid, NotFound):
+    except BadRequest, Invalid, NotFound:
         return
     opened.poll()

@@ -104,7 +104,7 @@ class Run:
         self.in_flight: list[tuple[Op, str, InFlight]] = []
         self.overlaps = 0  # writes that began while another was in flight
 
-    def go(self, steps: int | None = None) -> "Run":
+    def go(self, steps: int | None = None) -> Run:
         for step in range(steps or (IMPAIRED_STEPS if self.is_impaired else STEPS)):
             if self.is_impaired:
                 if step % EPISODE == 0:

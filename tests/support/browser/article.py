@@ -15,7 +15,7 @@ PAGE = '<!DOCTYPE html><meta charset="utf-8"><title>Article</title><body style="
 class Figure(Tab):
     """Has the actions of a tab, for the product's page inside a figure."""
 
-    def __init__(self, article: "Article", index: int) -> None:
+    def __init__(self, article: Article, index: int) -> None:
         self.page = article.page
         self.outer: FrameLocator = self.page.locator("iframe").nth(index).content_frame
         self.frame = self.outer.frame_locator("iframe")

@@ -114,7 +114,7 @@ def load_peer(kubeconfig: Path, folder: Path) -> Peer:
     """Return the server of a kubeconfig, or exit with a message if the file is invalid."""
     try:
         return Peer(kubeconfig, folder)
-    except (OSError, yaml.YAMLError, AttributeError, KeyError, TypeError, ValueError, StopIteration):
+    except OSError, yaml.YAMLError, AttributeError, KeyError, TypeError, ValueError, StopIteration:
         sys.exit(f"{kubeconfig} is not a readable kubeconfig whose current context has a cluster and a user.")
 
 

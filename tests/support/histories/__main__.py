@@ -23,7 +23,7 @@ def seed_range(text: str) -> range:
     return seeds
 
 
-def outcomes_of(seeds: list[int], *, is_replay: bool) -> Generator[Outcome, None, None]:
+def outcomes_of(seeds: list[int], *, is_replay: bool) -> Generator[Outcome]:
     """Yield the outcome of each seed, in order. A replay runs in this process, and prints each step."""
     if is_replay:
         yield from (run_seed(seed, is_verbose=True) for seed in seeds)

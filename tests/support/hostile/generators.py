@@ -83,5 +83,5 @@ def _value(kind: str, random: Random) -> Any:
 def _with(row: Resource, obj: Obj, path: Path, value: Any) -> Obj:
     try:
         return placed(row, obj, path, value)
-    except (KeyError, TypeError, AttributeError):
+    except KeyError, TypeError, AttributeError:
         return obj  # an earlier field took away what this one would lie in

@@ -58,7 +58,7 @@ def value_at(value: Any, path: Path) -> Any:
     try:
         for step in path:
             value = value[step]
-    except (LookupError, TypeError):
+    except LookupError, TypeError:
         return None
     return value
 

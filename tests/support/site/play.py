@@ -5,13 +5,13 @@ import os
 import subprocess
 import sys
 from collections.abc import Iterator
+from compression import zstd
 from contextlib import closing, contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
 import pytest
-from compression import zstd
 
 from tests.support.machine import ROOT
 from tests.support.tools.table import system_path

@@ -42,7 +42,7 @@ def do_something(world: World, draw: random.Random) -> None:
     verb, target, peer = draw.choice(ACTS), draw.choice(TARGETS), draw.choice(("", *TARGETS))
     try:
         act(world.cluster, verb, target, peer, now=lambda cluster: world.now)
-    except (NothingToDo, UnknownTarget):
+    except NothingToDo, UnknownTarget:
         with suppress(StoreTimeout):  # there may be no quorum
             world.create("pods", make_pod(f"p{draw.randrange(10**6)}").obj())
 

@@ -48,7 +48,7 @@ def worst_placement(baseline: Baseline, options: Options) -> Baseline | None:
             return None
         try:
             has_moved = _move(runner, moves)
-        except (ApiError, NothingToDo, UnknownTarget):  # such as an admission policy that forbids the deletion
+        except ApiError, NothingToDo, UnknownTarget:  # such as an admission policy that forbids the deletion
             has_moved = False
         plan = Plan([Document(clone(obj)) for obj in baseline.objects], is_live=True)
         if not has_moved or Startup(runner, plan).wait():

@@ -1,7 +1,7 @@
 """What every fault of the table has, and the helpers that they share."""
 
 from collections.abc import Callable, Hashable, Iterable
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from core.analysis.resilience.measuring.application import Application, Doubt, Target, name_of
 from core.analysis.resilience.results import Experiment
@@ -9,8 +9,6 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.pods import workload_of
 from core.lib.kube.services import selects
 from core.lib.language import noted
-
-T = TypeVar("T")
 
 NAMES_MAX = 3
 NO_PODS = noted("The application has no Pods that keep running.")
@@ -31,7 +29,7 @@ def experiment(*actions: str) -> Experiment:
     return Experiment("\n".join(lines) + "\n")
 
 
-def distinct(items: Iterable[T], signature: Callable[[T], Hashable]) -> list[T]:
+def distinct[T](items: Iterable[T], signature: Callable[[T], Hashable]) -> list[T]:
     """Return the first item with each signature."""
     first: dict[Hashable, T] = {}
     for item in items:

@@ -98,7 +98,7 @@ class Parser:
         while (space := SPACE.match(piece, start)) and space.end() < len(piece):
             try:
                 value, end = json.JSONDecoder().raw_decode(piece, space.end())
-            except (ValueError, RecursionError):
+            except ValueError, RecursionError:
                 return []
             text = piece[start:end]
             self._budget.charge(1 + sum(map(text.count, ",[{")), len(text))

@@ -26,7 +26,7 @@ def is_available() -> bool:
     probe = Kustomization("/", {"configMapGenerator": [{"name": "probe"}]})
     try:
         return bool(settings.KUBECTL) and "ConfigMap" in render(probe)
-    except (Failed, OSError):
+    except Failed, OSError:
         return False
 
 

@@ -34,7 +34,7 @@ class PodState(NamedTuple):
 class Sample:
     """`pods` has the state of each Pod by UID. The Pods of the workloads in `listening` need an open port."""
 
-    def __init__(self, runner: Runner, listening: Collection[str], previous: "Sample | None" = None) -> None:
+    def __init__(self, runner: Runner, listening: Collection[str], previous: Sample | None = None) -> None:
         self._objects = runner.host.server.cache
         self.live_nodes = set(runner.host.tasks.disks)
         self.pods: dict[str, PodState] = {}
@@ -49,7 +49,7 @@ class Sample:
                 self._by_workload.setdefault(workload, []).append(state)
         self.has_changed: bool = not previous or (previous.pods, previous.live_nodes) != (self.pods, self.live_nodes)
 
-    def stopped_since(self, previous: "Sample") -> list[PodState]:
+    def stopped_since(self, previous: Sample) -> list[PodState]:
         """Return the Pods that stopped as soon as they were deleted, as the dead endpoints that they briefly were."""
         kept = {uid for uid, pod in self.pods.items() if pod.is_up or not pod.is_deleting}
         gone = (pod for uid, pod in previous.pods.items() if uid not in kept)

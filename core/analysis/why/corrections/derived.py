@@ -51,5 +51,5 @@ def repair_between(written: str, meant: str) -> Derivation | None:
 def _decoded(text: str) -> str | None:
     try:
         return b64decode(text, validate=True).decode()
-    except (Error, ValueError):
+    except Error, ValueError:
         return None

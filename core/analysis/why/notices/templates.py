@@ -53,7 +53,7 @@ class Template(NamedTuple):
         labels = labels_of(self.source.pod).items()
         return (pod for pod in view.objects.all(PODS, self.source.root.namespace) if labels <= labels_of(pod).items())
 
-    def servers(self) -> Iterator["Server"]:
+    def servers(self) -> Iterator[Server]:
         """Yield the regular containers that run the own server of an image in the catalog."""
         for index, container in enumerate(self.source.pod["spec"]["containers"]):
             try:

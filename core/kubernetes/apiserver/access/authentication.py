@@ -106,7 +106,7 @@ def _review_service_account(credentials: Credentials) -> Review:
         private = claims["kubernetes.io"]
         bound_objects.check(private, credentials.cache.get, credentials.now)
         account, extra = private["serviceaccount"], bound_objects.user_extra(private)
-    except (KeyError, TypeError, AttributeError):
+    except KeyError, TypeError, AttributeError:
         raise BadToken("the private claims are malformed") from None
     user = service_account(private["namespace"], account["name"])
     extra = {"authentication.kubernetes.io/credential-id": (f"JTI={claims.get('jti', '')}",), **extra}

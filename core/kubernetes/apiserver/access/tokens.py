@@ -122,7 +122,7 @@ def unverified_claims(token: str) -> Obj | None:
     """Return the claims of any cluster's ServiceAccount token, or None for other text."""
     try:
         claims: Obj = jwt.decode(token, options={"verify_signature": False})
-    except (jwt.PyJWTError, ValueError, RecursionError):
+    except jwt.PyJWTError, ValueError, RecursionError:
         return None
     return claims if claims.get("iss") == ISSUER else None
 

@@ -54,7 +54,7 @@ class Gone(Exception):
 class Body:
     """The body of one request, while it arrives and until it is answered."""
 
-    def __init__(self, application: "KubernetesApplication") -> None:
+    def __init__(self, application: KubernetesApplication) -> None:
         self.application = application
         self.chunks: list[bytes] = []
         self.size = 0
@@ -176,7 +176,7 @@ class KubernetesApplication:
         await send({"type": "websocket.http.response.body", "body": answer.body})
 
     @contextmanager
-    def holding(self) -> Iterator["Body"]:
+    def holding(self) -> Iterator[Body]:
         """Yield a request body whose size counts toward the server's memory limit until the block ends."""
         body = Body(self)
         try:
@@ -184,7 +184,7 @@ class KubernetesApplication:
         finally:
             self.bodies -= body.size
 
-    async def read(self, scope: Scope, receive: Receive, body: "Body") -> Incoming:
+    async def read(self, scope: Scope, receive: Receive, body: Body) -> Incoming:
         """Receive a request and its whole body. Raises TooLarge as early as possible, TooManyRequests, or Gone."""
         headers = scope["headers"]
         declared = next((value for name, value in headers if name == b"content-length"), b"0")

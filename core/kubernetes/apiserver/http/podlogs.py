@@ -80,7 +80,7 @@ async def following(log: Log, piece: LogPiece, readers: Executor) -> AsyncIterat
             await tail.catch_up(readers)
             try:
                 piece = await loop.run_in_executor(readers, log.read, piece.cursor)
-            except (ApiError, Cluster.DoesNotExist):
+            except ApiError, Cluster.DoesNotExist:
                 return  # the line broke: what came so far is all there is
     finally:
         tail.leave(follower)

@@ -111,7 +111,7 @@ class Router:
             return error_response(incoming, self.directory.missing(name))
         except NotWritable as error:
             return error_response(incoming, Unavailable(str(error), retry_after=1))
-        except (OperationalError, InterfaceError):
+        except OperationalError, InterfaceError:
             log.warning("%s %s: cannot reach the database", incoming.method, incoming.raw_path, exc_info=True)
             return of_error(Unavailable(NO_DATABASE, retry_after=1))
         finally:

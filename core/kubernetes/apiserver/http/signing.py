@@ -64,7 +64,7 @@ class ClusterAuthority:
         try:
             if not asked.is_signature_valid:
                 raise InvalidSignature
-        except (InvalidSignature, UnsupportedAlgorithm):
+        except InvalidSignature, UnsupportedAlgorithm:
             raise ValueError(BAD_REQUEST_SIGNATURE) from None
         issuer, key = authority_in(self.data_dir / FOLDER)
         now = datetime.datetime.fromtimestamp(self.wall(), datetime.UTC)

@@ -41,7 +41,7 @@ def convert_with(call: CallWebhooks, row: CustomResource, objects: Sequence[Obj]
         return [_accept(row, *pair) for pair in zip(objects, _converted(review, outcome), strict=True)]
     except ValueError as error:
         why = str(error)[:TEXT_MAX]
-    except (LookupError, TypeError, AttributeError):
+    except LookupError, TypeError, AttributeError:
         why = f"the response is not a {KIND}"
     raise ApiError(WEBHOOK_FAILED.format(api_version=objects[0]["apiVersion"], kind=row.kind, why=why))
 

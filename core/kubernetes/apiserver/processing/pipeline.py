@@ -66,7 +66,7 @@ def decide(request: Request, view: Batch | ReadSource) -> Obj:
             with converting(partial(convert_with, view.call_webhooks)):
                 return handler(row, request, view)
         return answered(row, handler(stored_row(row), request, view))
-    except (ApiError, Deferred):
+    except ApiError, Deferred:
         raise
     except RecursionError:
         raise BadRequest(TOO_DEEP) from None

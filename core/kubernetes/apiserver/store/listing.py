@@ -267,7 +267,7 @@ def _parse_token(token: Any) -> tuple[int, str]:
     try:
         data = nesting.loads(base64.b64decode(token + "=" * (-len(token) % 4), altchars=b"-_", validate=True))
         version, revision, start = data.get("v", ""), data.get("rv"), data.get("start")
-    except (ValueError, binascii.Error, AttributeError):
+    except ValueError, binascii.Error, AttributeError:
         raise BadRequest(TOKEN_INVALID.format(why="the token was not issued by this server")) from None
     if version != "meta.k8s.io/v1":
         raise BadRequest(TOKEN_INVALID.format(why=f"server does not recognize this encoded version {version}"))

@@ -16,7 +16,7 @@ class Stored:
 
     __slots__ = ("_like", "_object", "_sum", "_text", "revision", "size")
 
-    def __init__(self, text: bytes, revision: int, obj: Obj | None = None, before: "Stored | None" = None) -> None:
+    def __init__(self, text: bytes, revision: int, obj: Obj | None = None, before: Stored | None = None) -> None:
         """Wrap an object's JSON. Pass `obj` if it is already parsed, and the previous version as `before`."""
         self.revision = revision
         self.size = len(text)
@@ -54,7 +54,7 @@ class Stored:
         """Return whether `text` has the same checksum as this version's JSON."""
         return self._sum == crc32(text)
 
-    def gone(self, revision: int) -> "Stored":
+    def gone(self, revision: int) -> Stored:
         """Return the object's last state for a DELETED event, with the revision of the deletion."""
         if self._text is not None:
             return Stored(self._text, revision)

@@ -47,5 +47,5 @@ def since(timestamp: Any, now: float) -> str:
         return UNKNOWN
     try:
         return human(now - parse_timestamp(timestamp))
-    except (ValueError, AttributeError):
+    except ValueError, AttributeError:
         return UNKNOWN

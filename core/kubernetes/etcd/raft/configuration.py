@@ -19,15 +19,15 @@ class Configuration(NamedTuple):
         """The IDs of all voters and learners."""
         return self.voters + self.learners
 
-    def with_learner(self, id: int) -> "Configuration":
+    def with_learner(self, id: int) -> Configuration:
         """Return a copy with `id` added as a learner."""
         return Configuration(self.voters, (*self.learners, id))
 
-    def with_voter(self, id: int) -> "Configuration":
+    def with_voter(self, id: int) -> Configuration:
         """Return a copy in which `id` is a voter, and no longer a learner."""
         return Configuration(tuple(sorted((*self.voters, id))), _without(self.learners, id))
 
-    def without(self, id: int) -> "Configuration":
+    def without(self, id: int) -> Configuration:
         """Return a copy with the member `id` removed."""
         return Configuration(_without(self.voters, id), _without(self.learners, id))
 

@@ -103,6 +103,6 @@ def line_of(description: str, path: Path) -> int:
             for step in above:
                 parent = parent[step]
             return next(int(each.rpartition("-")[2]) for each in parent if each.startswith(name + LINE_MARK))
-        except (ValueError, LookupError, StopIteration):
+        except ValueError, LookupError, StopIteration:
             pass
     return line_of(description, tuple(above))

@@ -137,7 +137,7 @@ class Manager:
             command = command_of(self.files, definition)
             self._check_executable(unit, command)
             return self.programs[unit](command[1:], now).settings
-        except (StartFailed, FileNotFoundError):
+        except StartFailed, FileNotFoundError:
             return None
 
     def _run(self, unit: str, now: float) -> None:

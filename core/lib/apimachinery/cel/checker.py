@@ -151,7 +151,7 @@ class Checker:
         if node.value in LITERAL_PARSERS and (last := node.children[-1]).kind is Kind.LITERAL and last.type == STRING:
             try:
                 LITERAL_PARSERS[node.value](last.value)
-            except (EvaluationError, PatternError):
+            except EvaluationError, PatternError:
                 self.literal_issues.append((last.at, f"invalid {node.value.removeprefix('.')} argument"))
 
     def _entry(self, node: Node, is_optional: bool) -> Type:

@@ -32,7 +32,7 @@ class Estimate(NamedTuple):
     declared: Type | None = None
     item_size: int = UNKNOWN
 
-    def part(self, index: int = -1) -> "Estimate":
+    def part(self, index: int = -1) -> Estimate:
         """Return the estimate for an item, or with index 0 for a map's key."""
         if self.declared is not None and self.declared.parameters:
             return _of(self.declared.parameters[index])

@@ -52,7 +52,7 @@ class Program:
                 spend(EVALUATION_STEPS + NODE_STEPS * self.tree.count)
                 value = self._evaluate(frame)
             frame.charge(0)
-        except (StepLimitExceeded, RecursionError):
+        except StepLimitExceeded, RecursionError:
             raise CostLimitExceeded from None
         finally:
             budget.remaining -= frame.cost
@@ -105,7 +105,7 @@ def to_json(value: Any) -> Any:
     try:
         with counting():
             return _to_json(value)
-    except (StepLimitExceeded, RecursionError):
+    except StepLimitExceeded, RecursionError:
         raise CostLimitExceeded from None
 
 

@@ -96,7 +96,7 @@ class StandardProgram:
         try:
             with counting(StepCounter(limit=steps)):
                 return _to_python(self._evaluate(frame))
-        except (StepLimitExceeded, RecursionError):
+        except StepLimitExceeded, RecursionError:
             raise CostLimitExceeded from None
 
 

@@ -36,7 +36,7 @@ class Node:
     kind: Kind
     at: int
     value: Any
-    children: tuple["Node", ...] = ()
+    children: tuple[Node, ...] = ()
     names: tuple[str, ...] = ()
     type: Type = DYN
     overloads: tuple[Overload, ...] = ()
@@ -47,7 +47,7 @@ class Node:
         self.depth = 1 + max((child.depth for child in self.children), default=0)
         self.count = 1 + sum(child.count for child in self.children)
 
-    def walk(self) -> Iterator["Node"]:
+    def walk(self) -> Iterator[Node]:
         """Yield this node and all below it."""
         stack = [self]
         while stack:
@@ -62,8 +62,8 @@ class Node:
         return self.value if self.kind is Kind.NAME else ""
 
     def free_variables(
-        self, bound: frozenset[str] = frozenset(), parent: "Node | None" = None
-    ) -> Iterator[tuple["Node", "Node | None"]]:
+        self, bound: frozenset[str] = frozenset(), parent: Node | None = None
+    ) -> Iterator[tuple[Node, Node | None]]:
         """Yield each name that no macro binds, in source order, with the node whose first operand it is, if any."""
         if self.kind is Kind.NAME and self.value not in bound:
             yield self, parent

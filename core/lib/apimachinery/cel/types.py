@@ -14,8 +14,8 @@ class Type:
     """
 
     name: str
-    parameters: tuple["Type", ...] = ()
-    fields: Mapping[str, "Type"] | None = field(default=None, compare=False)
+    parameters: tuple[Type, ...] = ()
+    fields: Mapping[str, Type] | None = field(default=None, compare=False)
     max_size: int = field(default=0, compare=False)
     min_json: int = field(default=0, compare=False)
 
@@ -104,7 +104,7 @@ def most_general(one: Type, other: Type) -> Type:
     if other == DYN or one.is_parameter:
         return other
     if one.name == other.name and one.parameters and other.parameters:
-        return Type(one.name, tuple(map(most_general, one.parameters, other.parameters)))
+        return Type(one.name, tuple(map(most_general, one.parameters, other.parameters, strict=False)))
     return one
 
 

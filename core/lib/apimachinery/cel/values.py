@@ -121,7 +121,7 @@ def equal(one: Any, other: Any) -> bool:
         if isinstance(one, UnorderedList):
             by_identity = {one.identity(item): item for item in one}
             return all((key := one.identity(item)) in by_identity and equal(by_identity[key], item) for item in other)
-        return all(map(equal, one, other))
+        return all(map(equal, one, other, strict=False))
     if isinstance(one, dict) and isinstance(other, dict):
         if len(one) != len(other):
             return False

@@ -201,7 +201,7 @@ def _shares(entries: Any) -> Shares | None:
                 entry.get("subresource", ""),
             )
             shares[author] = Share(read(entry.get("fieldsV1", {})), entry.get("time", ""), version)
-    except (KeyError, TypeError, ValueError, AttributeError):
+    except KeyError, TypeError, ValueError, AttributeError:
         return None
     return shares
 

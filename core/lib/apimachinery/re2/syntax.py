@@ -3,14 +3,14 @@
 import re
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 import regex
 
 REPEAT_MAX = 1000
 DEPTH_MAX = 100
 
-Ranges: TypeAlias = tuple[tuple[str, str], ...]
+type Ranges = tuple[tuple[str, str], ...]
 
 PERL = {"d": "09", "s": "\t\n\f\r  ", "w": "09AZ__az"}
 POSIX = {
@@ -41,7 +41,7 @@ class Characters:
     """Matches one character that is in a range, has a Unicode property or matches a part."""
 
     ranges: Ranges = ()
-    parts: tuple["Characters", ...] = ()
+    parts: tuple[Characters, ...] = ()
     unicode: regex.Pattern[str] | None = None
     is_negated: bool = False
     ignores_case: bool = False
@@ -70,7 +70,7 @@ class Assertion(NamedTuple):
 class Repeat(NamedTuple):
     """`most` is None for no limit."""
 
-    body: "Tree"
+    body: Tree
     least: int
     most: int | None
     is_greedy: bool
@@ -79,10 +79,10 @@ class Repeat(NamedTuple):
 class Choice(NamedTuple):
     """Alternatives in order of preference, each a sequence."""
 
-    alternatives: list[list["Tree"]]
+    alternatives: list[list[Tree]]
 
 
-Tree: TypeAlias = Characters | Assertion | Repeat | Choice
+type Tree = Characters | Assertion | Repeat | Choice
 
 
 def parse(pattern: str) -> Tree:

@@ -164,7 +164,7 @@ def _string(text: str, format_: str) -> Any:
         if format_ == "duration":
             return _duration(text)
         return b64decode(text, altchars=b"-_") if format_ == "byte" else text
-    except (EvaluationError, ValueError):
+    except EvaluationError, ValueError:
         return text
 
 

@@ -31,28 +31,28 @@ class Node:
         self.has_default = schema.get("default") is not None
 
     @cached_property
-    def properties(self) -> dict[str, "Node"]:
+    def properties(self) -> dict[str, Node]:
         """The schemas of an object's named fields."""
         return {name: Node(schema) for name, schema in self.schema.get("properties", {}).items()}
 
     @cached_property
-    def additional(self) -> "Node | None":
+    def additional(self) -> Node | None:
         """The schema of a map's values."""
         return _node(self.schema.get("additionalProperties"))
 
     @cached_property
-    def items(self) -> "Node | None":
+    def items(self) -> Node | None:
         """The schema of a list's items."""
         return _node(self.schema.get("items"))
 
     @cached_property
-    def junctors(self) -> dict[str, list["Node"]]:
+    def junctors(self) -> dict[str, list[Node]]:
         """The alternatives of `allOf`, `anyOf`, `oneOf` and `not`."""
         found = {name: [Node(schema) for schema in self.schema[name]] for name in JUNCTORS if self.schema.get(name)}
         return found | ({"not": [Node(self.schema["not"])]} if "not" in self.schema else {})
 
     @cached_property
-    def children(self) -> list["Node"]:
+    def children(self) -> list[Node]:
         """The schemas of all fields and items."""
         return [*self.properties.values(), *filter(None, (self.additional, self.items))]
 
@@ -79,7 +79,7 @@ class Node:
         return orjson.dumps(self.schema["default"])
 
     @cached_property
-    def defaulted(self) -> dict[str, "Node"]:
+    def defaulted(self) -> dict[str, Node]:
         """The properties that have a default."""
         return {name: node for name, node in self.properties.items() if node.has_default}
 
@@ -105,7 +105,7 @@ class Node:
         is_simple = self.schema.keys().isdisjoint(("pattern", "not", *JUNCTORS, RULES))
         return is_simple and all(node.is_simple for node in self.children)
 
-    def field(self, name: str) -> "Node | None":
+    def field(self, name: str) -> Node | None:
         """Return the schema of an object's field."""
         return self.properties.get(name) or self.additional
 

@@ -32,7 +32,7 @@ NOT_CHECKED = invalid_value(
 NO_FURTHER = "no further validation rules will be run"
 
 _STEP = re.compile(r"\.([^.\[\]]+)|\['((?:[^'\\]|\\.)*+)'\]")
-_rules: WeakKeyDictionary[Node, list["Rule"]] = WeakKeyDictionary()
+_rules: WeakKeyDictionary[Node, list[Rule]] = WeakKeyDictionary()
 
 
 @dataclass

@@ -39,7 +39,7 @@ class Node(NamedTuple):
     """Text or an expression to print. With a `body`, a `range` over the values of the path."""
 
     path: Path
-    body: "list[Node] | None" = None
+    body: list[Node] | None = None
 
 
 def parse(template: str) -> list[Node]:

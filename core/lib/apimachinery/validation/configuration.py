@@ -77,7 +77,7 @@ def _registry_access(data: dict[str, str], key: str) -> Iterator[Cause]:
         return
     try:
         found = json.loads(base64.b64decode(data[key]))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         yield invalid_value(f"data[{key}]", REDACTED, _json_fault(base64.b64decode(data[key]).decode(errors="replace")))
         return
     if not isinstance(found, dict) and found is not None:

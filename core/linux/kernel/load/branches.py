@@ -7,9 +7,8 @@ one connection also gives the share of each endpoint, and steady load needs no s
 import random
 from collections.abc import Callable, Hashable, Sequence
 from heapq import heappop, heappush
-from typing import Any, TypeVar
+from typing import Any
 
-T = TypeVar("T", bound=Hashable)
 SHARE_MIN = 1e-4  # a rarer branch is not followed
 
 
@@ -54,7 +53,7 @@ class Decisions(random.Random):
 class _Undecided(float):
     """A number between `low` and `high`. Each comparison narrows that range."""
 
-    def __new__(cls, decisions: Decisions) -> "_Undecided":
+    def __new__(cls, decisions: Decisions) -> _Undecided:
         return super().__new__(cls, 0.5)
 
     def __init__(self, decisions: Decisions) -> None:
@@ -70,7 +69,7 @@ class _Undecided(float):
         return not self < bound
 
 
-def branches(function: Callable[[random.Random], T], most: int) -> dict[T, float]:
+def branches[T: Hashable](function: Callable[[random.Random], T], most: int) -> dict[T, float]:
     """Return the probability of each result. After `most` runs, the rest is left out, so the sum can be below 1."""
     found: dict[T, float] = {}
     waiting: list[tuple[float, tuple[int, ...]]] = [(-1.0, ())]

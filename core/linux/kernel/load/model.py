@@ -64,7 +64,7 @@ class Server:
     wait: float
     refused: float
     random_wait: float
-    handlers: list["Handler"] = field(default_factory=list)
+    handlers: list[Handler] = field(default_factory=list)
     arrivals: float = 0.0
     cpu: float = 0.0
     holding: float = 0.0
@@ -109,7 +109,7 @@ class Edge(NamedTuple):
 
     share: float
     destination: Destination
-    handler: "Handler | None" = None
+    handler: Handler | None = None
 
 
 @dataclass(slots=True, eq=False)
@@ -190,7 +190,7 @@ class Source:
     handler: Handler
     rate: float = 0.0
     share: float = 1.0
-    siblings: list["Source"] = field(default_factory=list)
+    siblings: list[Source] = field(default_factory=list)
 
     @property
     def clients(self) -> float:

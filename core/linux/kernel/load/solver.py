@@ -42,7 +42,7 @@ def solve(graph: Graph, now: int) -> None:
         _propagate(graph)
     waits = zip(graph.servers.values(), random_waits, strict=True)
     random_waits = [cpu_limits.add_waiting_clients(server, wait, closed) for server, wait in waits]
-    if any([*map(_update_wait, graph.servers.values(), random_waits)]):
+    if any([*map(_update_wait, graph.servers.values(), random_waits, strict=False)]):
         evaluate(graph)
 
 

@@ -163,7 +163,7 @@ def _review(system: System, request: Request) -> Response:
         asked = orjson.loads(to_bytes(request.body))["request"]
         uid, ingress = str(asked["uid"]), orjson.dumps(asked["object"]).decode()
         denial = system.host_call("ingress/review", ingress=ingress)
-    except (ValueError, LookupError, TypeError, HostCallError):
+    except ValueError, LookupError, TypeError, HostCallError:
         return web.text("", 400, cause=ServerReason(ReasonKind.BAD_REQUEST, "not an AdmissionReview"))
     response: dict[str, object] = {"uid": uid, "allowed": not denial}
     if denial:

@@ -35,6 +35,6 @@ def main(system: System) -> int:
             system.write(message, fd)
             if response := read_response(system, fd, RESPONSE_SECONDS, request.method):
                 system.write(response.encode("HEAD"))
-    except (SystemCallError, HttpError):
+    except SystemCallError, HttpError:
         return 1
     return 0

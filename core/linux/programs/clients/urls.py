@@ -43,7 +43,7 @@ class Url(NamedTuple):
     written: str = ""
 
     @classmethod
-    def parse(cls, text: str) -> "Url":
+    def parse(cls, text: str) -> Url:
         """Split a URL. One without a scheme is HTTP."""
         found = URL.fullmatch(text)
         assert found is not None  # every part is optional
@@ -71,7 +71,7 @@ class Url(NamedTuple):
         """The last segment of the path."""
         return self.target.partition("?")[0].rpartition("/")[2]
 
-    def redirect(self, response: Response) -> "Url | None":
+    def redirect(self, response: Response) -> Url | None:
         """Return where a response redirects to, or None."""
         if response.status in REDIRECTS and (location := response.header("Location")):
             with suppress(ValueError):

@@ -1,7 +1,6 @@
 """Reads the certificates, keys and kubeconfigs that flags name, from the files of the container."""
 
 from collections.abc import Callable, Iterable
-from typing import TypeVar
 
 from core.lib.kubeadm import kubeconfig, pki
 from core.linux.kernel.calls import System
@@ -10,12 +9,11 @@ from core.linux.kernel.errors import SystemCallError
 from core.linux.programs.control_plane.component import StartError
 from core.linux.programs.control_plane.flags import Flags
 
-T = TypeVar("T")
 CHECK_UNITS = 10  # of work, for parsing a file or verifying a signature
 FILE_MAX = 1 << 16
 
 
-def checked(system: System, action: Callable[[], T]) -> T:
+def checked[T](system: System, action: Callable[[], T]) -> T:
     """Run `action` once, and record only its result, not the files that it reads. Raises StartError."""
 
     def run() -> tuple[T | None, str]:

@@ -52,7 +52,7 @@ def _handshake(system: System, fd: int, certificate: str, *, is_tls: bool) -> tu
     try:
         system.write(Request("POST", HANDSHAKE, (("Host", "etcd"),), certificate).encode(), fd)
         response = read_response(system, fd, TIMEOUT)
-    except (HttpError, SystemCallError):
+    except HttpError, SystemCallError:
         response = None
     if response is None or response.status != 200:
         return "", f"error reading server preface: {response.body if response and response.status == 400 else 'EOF'}"

@@ -17,7 +17,7 @@ class Directive(NamedTuple):
 
     line: int
     words: list[str]
-    body: list["Directive"]
+    body: list[Directive]
 
     @property
     def name(self) -> str:

@@ -77,7 +77,7 @@ def read_log(system: System, directory: str) -> Log | None:
                 log["member"] in peers and len(peers) <= PEERS_MAX if "peers" in log else type(log["generation"]) is int
             )
         )
-    except (ValueError, TypeError, KeyError, AttributeError):
+    except ValueError, TypeError, KeyError, AttributeError:
         is_valid = False
     if not is_valid:
         raise CommandError(DAMAGED)

@@ -64,7 +64,7 @@ def decode(data: bytes) -> Snapshot:
         revision = orjson.loads(header)["revision"]
         lines = unpacker.decompress(packed, CONTENT_MAX + 1).decode().split("\n")
         values = dict(zip(lines[:-1:2], lines[1::2], strict=True))
-    except (ValueError, TypeError, KeyError, zlib.error):
+    except ValueError, TypeError, KeyError, zlib.error:
         raise SnapshotError(CORRUPT) from None
     if not unpacker.eof or type(revision) is not int:
         raise SnapshotError(CORRUPT)

@@ -118,7 +118,7 @@ def findmnt(system: System) -> int:
     table = [known] * ("n" not in options) + [[each.path, each.device, each.type, _options(each)] for each in mounts]
     rows = [[row[known.index(name)] for name in columns] for row in table] if mounts else []
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    system.write("".join(" ".join(map(str.ljust, row, widths)).rstrip(" ") + "\n" for row in rows))
+    system.write("".join(" ".join(map(str.ljust, row, widths, strict=False)).rstrip(" ") + "\n" for row in rows))
     return int(not mounts)
 
 
@@ -141,7 +141,7 @@ def _df_table(tool: Tool, rows: list[list[str]], *, has_type: bool, is_posix: bo
     for device, kind, *numbers, path in rows:
         is_long = tool.is_busybox and len(device) > widths[0] and not is_posix
         cells = [f"{device}\n{'':20}" if is_long else device.ljust(widths[0]), *[kind.ljust(widths[1])] * has_type]
-        right = list(map(str.rjust, numbers, widths[2:]))
+        right = list(map(str.rjust, numbers, widths[2:], strict=False))
         if tool.is_busybox and len(numbers[0]) > widths[2]:  # a long title takes its room from the next column
             right[1] = right[1][len(numbers[0]) - widths[2] :] if numbers[1] == "Used" else right[1]
         lines.append(" ".join([*cells, *right, path]) + "\n")

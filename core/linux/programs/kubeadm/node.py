@@ -3,7 +3,6 @@
 import posixpath
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import TypeVar
 
 from core.lib.kube.go import tabwriter
 from core.lib.kubeadm import packages, paths
@@ -16,8 +15,6 @@ from core.linux.kernel.inodes import DIRECTORY
 
 CERTIFICATE_UNITS = 25  # of work to issue or to parse one certificate
 PATIENCE = 30  # seconds after which a wait says what it is waiting for
-
-T = TypeVar("T")
 
 
 class KubeadmError(Exception):
@@ -33,7 +30,7 @@ def phase(name: str) -> Iterator[None]:
         raise KubeadmError(f"error execution phase {name}: {error}") from None
 
 
-def retry(system: System, attempt: Callable[[], T], timeout: float) -> T:
+def retry[T](system: System, attempt: Callable[[], T], timeout: float) -> T:
     """Call `attempt` until it raises no KubeadmError, and return its result. After `timeout`, raise its last error.
 
     kubeadm waits in silence. Here, a long wait prints the reason once.

@@ -92,6 +92,6 @@ def _random_key(system: System) -> str:
     return system.random().randbytes(32).hex()
 
 
-def _cipher(key: str) -> "keys.Cipher":
+def _cipher(key: str) -> keys.Cipher:
     check_key(key)
     return keys.Cipher(bytes.fromhex(key))

@@ -45,7 +45,7 @@ def parse(call: Invocation, section: Section, config: Config) -> list[Extension]
             call.system.work(text.count(","))
             try:
                 found.append(_extension(name, text, config))
-            except (KeyError, ValueError):
+            except KeyError, ValueError:
                 raise OpensslError(f"Error in extension: name={name}, value={text}") from None
         elif name not in IDENTIFIERS or text == "none":
             call.system.not_simulated(f"the extension {name}={text}")

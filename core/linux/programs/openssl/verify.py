@@ -29,7 +29,7 @@ def verify(call: Invocation) -> int:
 def _bundle(call: Invocation, option: str) -> list[Certificate]:
     try:
         return pki.parse_all(call.read(call.options.get(option))) if option in call.options else []
-    except (OpensslError, pki.PkiError):
+    except OpensslError, pki.PkiError:
         raise OpensslError(f"Error loading file {call.options.get(option)}") from None
 
 

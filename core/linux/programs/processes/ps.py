@@ -159,5 +159,7 @@ def _table(columns: list[Column], rows: list[Row], *, is_busybox: bool) -> str:
     layouts = [column.layout for column in columns]
     lines = [" ".join(format(str(column.value(row)), column.layout) for column in columns) for row in rows]
     if any(titles):
-        lines.insert(0, " ".join(map(format, titles, [f"<{each[1:]}" if is_busybox else each for each in layouts])))
+        lines.insert(
+            0, " ".join(map(format, titles, [f"<{each[1:]}" if is_busybox else each for each in layouts], strict=False))
+        )
     return "".join(f"{line.rstrip(' ')}\n" for line in lines)

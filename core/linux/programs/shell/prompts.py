@@ -34,7 +34,7 @@ def expand(shell: Shell, name: str) -> str:
     shell.set_option("xtrace", False)
     try:
         text = expansion.string(shell, Parser(text, shell.flavor).word("", quoted=True))
-    except (ParseError, ShellError):
+    except ParseError, ShellError:
         text = text or name
     shell.options, shell.substituted = options, substituted
     return text

@@ -35,7 +35,7 @@ def _table(system: System, options: Options, lines: list[str]) -> list[str]:
     *widths, _ = (max(map(len, column)) for column in zip_longest(*rows, fillvalue=""))
     if len(rows) * sum(width + len(gap) for width in widths) > STRING_MAX:
         system.not_simulated(f"a table of more than {STRING_MAX >> 20} MiB")
-    return [gap.join(map(str.ljust, row + [""] * len(widths), [*widths, 0])) for row in rows]
+    return [gap.join(map(str.ljust, row + [""] * len(widths), [*widths, 0], strict=False)) for row in rows]
 
 
 def _filled(lines: list[str]) -> list[str]:

@@ -59,6 +59,6 @@ def paste(system: System) -> int:
         [lines for _, lines in files] if "s" in options else [list(row) for row in zip_longest(*columns, fillvalue="")]
     )
     for row in rows:
-        row[:-1] = map(str.__add__, row[:-1], islice(cycle(delimiters), len(row)))
+        row[:-1] = map(str.__add__, row[:-1], islice(cycle(delimiters), len(row)), strict=False)
     system.write(join_lines(["".join(row) for row in rows]))
     return int(inputs.failed)

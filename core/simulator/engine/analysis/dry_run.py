@@ -7,7 +7,6 @@ creations or deletions. Each key is reconciled once, and no time passes.
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from typing import Generic, TypeVar
 
 from core.journal.events import Compared
 from core.journal.events.base import JournalEvent
@@ -19,8 +18,6 @@ from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.requests import PatchType, Request
 from core.simulator.engine.analysis.watches import detached_context
 from core.simulator.engine.analysis.whatif import FixedTransport, Listed
-
-Loop = TypeVar("Loop", bound=Reconciler)
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +37,7 @@ class Reconciliation:
     events: tuple[JournalEvent, ...]
 
 
-class DryRun(Generic[Loop]):
+class DryRun[Loop: Reconciler]:
     """A started `loop`, whose keys name objects of `resource`."""
 
     def __init__(self, loop_class: type[Loop], resource: str, objects: Listed, now: float) -> None:

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import pairwise
 from math import inf
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from django.db.models import Max, QuerySet, Sum
 
@@ -65,9 +65,6 @@ class Kept(Protocol):
     @property
     def size(self) -> int:
         """Bytes."""
-
-
-K = TypeVar("K", bound=Kept)
 
 
 def keep(cluster: Cluster, why: Why, about: str = "", *, found: Checkpoint | None = None) -> SavedCheckpoint:
@@ -182,7 +179,7 @@ def opened(saved: SavedCheckpoint) -> Checkpoint:
     return upgrade_nodes(read(io.BytesIO(saved.packed))[1])
 
 
-def surplus(kept: Sequence[K], bytes_max: int = BYTES_MAX) -> list[K]:
+def surplus[K: Kept](kept: Sequence[K], bytes_max: int = BYTES_MAX) -> list[K]:
     """Return the checkpoints to delete, given all in the order in which they were saved.
 
     Older ones are farther apart, counted in revisions, so a quiet cluster keeps its checkpoints longer. Above

@@ -10,7 +10,7 @@ from bisect import bisect_right
 from collections.abc import Callable
 from math import inf
 from operator import attrgetter
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from django.db.models import Q, QuerySet
 
@@ -22,8 +22,6 @@ from core.lib.language import noted
 from core.models import Cluster, Component, Failure, Fault, JournalEntry, Revision
 from core.models.prepared import prepared
 from core.simulator.engine.lifecycle.status import Status, described
-
-M = TypeVar("M", Component, Failure)
 
 
 class Forgotten(ControlFlow, LookupError):
@@ -146,7 +144,7 @@ def faults_then(cluster: Cluster, then: Then) -> QuerySet[Fault]:
     return Fault.objects.filter(Q(healed=None) | Q(healed__gt=then.time), cluster=cluster, since__lte=then.time)
 
 
-def rows_then(model: type[M], cluster: Cluster, then: Then) -> list[M]:
+def rows_then[M: (Component, Failure)](model: type[M], cluster: Cluster, then: Then) -> list[M]:
     """The rows of a small table, which are noted under the names they go by."""
     rows = {str(row): row for row in model._default_manager.filter(cluster=cluster)}
     for name, was in rows_as_of(cluster.pk, then.seq, model._meta.model_name or "").items():

@@ -62,7 +62,7 @@ def review(call: Call, *, ingress: str) -> str:
         if is_deleting(obj) or not proxy.serves(obj):
             return ""
         return next(ingress_nginx.denials(obj, filter(proxy.serves, _ingresses(call)), proxy.config), "")
-    except (LookupError, TypeError, AttributeError):
+    except LookupError, TypeError, AttributeError:
         raise HostCallError("the object is not an Ingress") from None
 
 

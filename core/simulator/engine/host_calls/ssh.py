@@ -21,7 +21,7 @@ def authenticate(call: Call, credentials: str) -> Json:
     try:
         *fields, is_insecure = orjson.loads(credentials)
         config = kubeconfig.Kubeconfig(*map(str, fields))
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         raise HostCallError("error: the credentials are malformed") from None
     try:
         user = connect(call.engine, call.node, config, insecure=bool(is_insecure)).user

@@ -221,7 +221,7 @@ def _apply_verb(cluster: Cluster, step: Step, target: str, by: str, now: Now) ->
         return pods.end(cluster, files.owner_of(step), by=by, now=now) > 0
     try:
         act(cluster, step.verb, target, step.peer, by=by, now=now)
-    except (NothingToDo, UnknownTarget):
+    except NothingToDo, UnknownTarget:
         return False
     return True
 

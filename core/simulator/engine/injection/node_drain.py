@@ -58,7 +58,7 @@ class Drain(NamedTuple):
             found = orjson.loads(annotations_of(node)[DRAIN])
             stays = {str(pod): str(refusal) for pod, refusal in found["stays"].items()}
             return cls(float(found["since"]), str(found["by"]), stays)
-        except (ValueError, TypeError, KeyError, AttributeError):  # anybody may write an annotation
+        except ValueError, TypeError, KeyError, AttributeError:  # anybody may write an annotation
             return None
 
 

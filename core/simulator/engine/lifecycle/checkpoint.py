@@ -74,7 +74,7 @@ class Table:
         """The rows by column."""
         return (dict(zip(self.columns, row, strict=True)) for row in self.rows)
 
-    def with_values(self, **values: Any) -> "Table":
+    def with_values(self, **values: Any) -> Table:
         """The same with these values in every row."""
         return Table(self.columns, tuple(tuple((row | values)[name] for name in self.columns) for row in self))
 

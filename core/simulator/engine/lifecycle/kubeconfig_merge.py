@@ -67,7 +67,7 @@ def _parse(content: bytes) -> Config:
     try:
         text = content.decode("utf-8-sig")
         config = yaml.safe_load(text)
-    except (UnicodeDecodeError, yaml.YAMLError, ValueError, RecursionError):
+    except UnicodeDecodeError, yaml.YAMLError, ValueError, RecursionError:
         raise CannotMerge(NO_KUBECONFIG) from None
     if not isinstance(config, dict) or not isinstance(config.get("current-context") or "", str):
         raise CannotMerge(NO_KUBECONFIG)

@@ -131,7 +131,7 @@ def _read(path: Path) -> object:
     """What is in a file that people and kubectl may have changed; None if it says nothing."""
     try:
         return yaml.safe_load(path.read_text())
-    except (OSError, UnicodeDecodeError, yaml.YAMLError):
+    except OSError, UnicodeDecodeError, yaml.YAMLError:
         return None
 
 

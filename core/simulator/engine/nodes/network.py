@@ -365,7 +365,7 @@ class ClusterNetwork:
             return [each for disk in disks for each in (disk.notes.get(Rules.key), disk.sandboxes.get(route.pod))]
 
         before = read()
-        return lambda: all(map(is_, read(), before))
+        return lambda: all(map(is_, read(), before, strict=False))
 
     def _remember(self, nodes: Sequence[Node]) -> None:
         """Store what decides about later connections, so that it survives this process."""

@@ -28,7 +28,7 @@ class Branch:
     """A choice with the probability `takes`, or the end of a walk."""
 
     takes: float | None = None
-    next: dict[bool, "Branch"] = field(default_factory=dict)
+    next: dict[bool, Branch] = field(default_factory=dict)
     walked: Walked | None = None
 
 

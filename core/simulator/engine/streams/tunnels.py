@@ -17,7 +17,7 @@ PORTS_MAX = 4  # of one tunnel, that the journal lists
 class TunnelStream(Stream):
     """The connection to the kubelet, which lasts as long as `kubectl port-forward` does."""
 
-    def __init__(self, target: PortForward, now: float, on_end: Callable[["TunnelStream"], None]) -> None:
+    def __init__(self, target: PortForward, now: float, on_end: Callable[[TunnelStream], None]) -> None:
         super().__init__(target.node)
         self.target = target
         self.pod = f"{target.namespace}/{target.pod}"

@@ -40,7 +40,7 @@ NO_WORKER = (
 class RemoteStream:
     """A `core.lib.kube.streams.Connection` to a worker."""
 
-    def __init__(self, bridge: "Bridge", cluster_id: int, number: int) -> None:
+    def __init__(self, bridge: Bridge, cluster_id: int, number: int) -> None:
         self.bridge, self.cluster_id, self.number = bridge, cluster_id, number
         self.heard = bridge.loop.time()
         self._is_open = False

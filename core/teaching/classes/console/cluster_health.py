@@ -89,7 +89,7 @@ def _main_incident(view: ClusterView) -> str:
     return text
 
 
-def _actor_of(incident: "Incident") -> str:
+def _actor_of(incident: Incident) -> str:
     actor = incident.cause.actor if incident.cause else ""
     return actor if actor in ORDER_OF_ACTORS else ""
 

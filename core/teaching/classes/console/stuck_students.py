@@ -91,7 +91,7 @@ def _examine_oldest(seats: list[Seat], lab: Lab, now: float) -> None:
         try:
             run = LabRun.objects.select_related("cluster").get(cluster=seat.cluster)
             result.goal = _unmet_goal(LabSession(run, lab, is_read_only=True))
-        except (LabRun.DoesNotExist, Cluster.DoesNotExist):  # it has just been deleted
+        except LabRun.DoesNotExist, Cluster.DoesNotExist:  # it has just been deleted
             continue
 
 

@@ -91,7 +91,7 @@ def _file_of(request: HtmxHttpRequest) -> bytes:
         return bytes(upload.read(FILE_MAX + 1))
     try:
         return urlsafe_b64decode(request.POST["content"])
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         raise BadRequest(tr("choose a roster file")) from None
 
 

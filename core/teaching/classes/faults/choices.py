@@ -51,7 +51,7 @@ class FaultChoice:
     rate: int = 0
 
     @classmethod
-    def parse(cls, value: str) -> "FaultChoice":
+    def parse(cls, value: str) -> FaultChoice:
         """Return the choice whose `value` a form has sent. Raises BadRequest."""
         if found := VALUE.fullmatch(value):
             choice = cls(found["verb"], found["target"], int(found["rate"] or 0))
@@ -81,7 +81,7 @@ class FaultChoice:
         """What it does, in the reader's language."""
         return tr(KINDS[self.verb, self.target_type].title, name=self.name, rate=self.rate)
 
-    def resolved_in(self, cluster: Cluster) -> "FaultChoice":
+    def resolved_in(self, cluster: Cluster) -> FaultChoice:
         """Return the choice with the namespace that its Service has in a cluster."""
         return replace(self, target=_service_in(cluster, self.name)) if self.target_type == SERVICE else self
 

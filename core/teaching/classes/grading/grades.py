@@ -50,7 +50,7 @@ class Work(NamedTuple):
     used_extension: float | None = None
 
     @classmethod
-    def of(cls, row: object) -> "Work":
+    def of(cls, row: object) -> Work:
         """Return the columns of a model instance."""
         return cls._make(getattr(row, name) for name in cls._fields)
 

@@ -41,7 +41,7 @@ class Unit:
         return next(iter(self.columns.values()))
 
     @property
-    def parts(self) -> list["Unit"]:
+    def parts(self) -> list[Unit]:
         """A unit for each of its assignments."""
         return [Unit(column.assignment, {index: column}) for index, column in self.columns.items()]
 

@@ -30,7 +30,7 @@ class Change(NamedTuple):
     paths: tuple[str, ...] = ()
     detail: str = ""
 
-    def about(self, path: str) -> "Change":
+    def about(self, path: str) -> Change:
         """Return the change with a sentence about one of its fields."""
         kind, _, name = self.key.split("/", 2)
         return self._replace(sentence=wording.UNNEEDED.format(kind=kind, name=name, word=wording.part_at(path)))

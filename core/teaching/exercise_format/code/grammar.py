@@ -71,7 +71,7 @@ def read(text: str, known: Collection[type[ast.AST]]) -> Program:
         tree = ast.parse(text)
     except SyntaxError as error:
         raise Stopped(PYTHON_SAYS.format(error_of_python=error.msg), error.lineno or 0) from None
-    except (ValueError, RecursionError, MemoryError):
+    except ValueError, RecursionError, MemoryError:
         raise Stopped(UNREADABLE) from None
     nodes = list(ast.walk(tree))
     heights = _heights(nodes)
@@ -110,7 +110,7 @@ def _count(text: str) -> None:
                 raise Stopped(TOO_DEEP, token.start[0])
             if length > TOKENS_MAX or (is_pattern and len(token.string) > PATTERN_MAX):
                 raise Stopped(TOO_MUCH, token.start[0])
-    except (tokenize.TokenError, SyntaxError):
+    except tokenize.TokenError, SyntaxError:
         return
 
 
@@ -143,7 +143,7 @@ def _is_odd(node: ast.Constant) -> bool:
             node.value.encode()
         elif node.value is not None:
             number(node.value)
-    except (UnicodeEncodeError, Stopped):
+    except UnicodeEncodeError, Stopped:
         return True
     return False
 

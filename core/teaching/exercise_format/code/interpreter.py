@@ -67,7 +67,7 @@ class Scope:
     """The variables of a program, call or comprehension. `own` lists the local names, assigned or not."""
 
     names: dict[str, Any]
-    outer: "Scope | None" = None
+    outer: Scope | None = None
     own: frozenset[str] = frozenset()
 
     def find(self, name: str) -> Any:

@@ -26,7 +26,7 @@ def number(value: Any) -> Any:
     return value
 
 
-def _reckoned(sign: str, reckon: Callable[[Any, Any], Any]) -> "Reckon":
+def _reckoned(sign: str, reckon: Callable[[Any, Any], Any]) -> Reckon:
     def of_numbers(one: Any, other: Any, budget: Budget) -> Any:
         if type(one) not in NUMBERS or type(other) not in NUMBERS:
             raise Stopped(NOT_TOGETHER.format(one=word(one), sign=sign, other=word(other)))
@@ -58,7 +58,7 @@ def _multiply(one: Any, other: Any, budget: Budget) -> Any:
     return _MULTIPLY(one, other, budget)
 
 
-def _of_sets(sign: str, operation: sets.Operation, otherwise: "Reckon | None" = None) -> "Reckon":
+def _of_sets(sign: str, operation: sets.Operation, otherwise: Reckon | None = None) -> Reckon:
     def reckon(one: Any, other: Any, budget: Budget) -> Any:
         if isinstance(one, Set) and isinstance(other, Set):
             return operation(one, other, budget)

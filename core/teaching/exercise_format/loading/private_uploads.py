@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Mapping
 from pathlib import Path
-from typing import TypeVar
 
 from django.http import HttpRequest
 
@@ -14,8 +13,6 @@ from core.teaching.exercise_format.loading.registry import UnknownLab, uploads_f
 from core.web.common.access.staff import role_in
 from core.web.common.access.visitor import visitor_of
 
-Value = TypeVar("Value")
-
 
 def hidden_from(request: HttpRequest) -> set[str]:
     """Return the names of the exercises that the visitor may not list, start or assign."""
@@ -24,7 +21,7 @@ def hidden_from(request: HttpRequest) -> set[str]:
     return _names_in(each for each in _private_uploads() if not (may_be_staff and role_in(each, visitor.user)))
 
 
-def visible(request: HttpRequest, by_name: Mapping[str, Value]) -> dict[str, Value]:
+def visible[Value](request: HttpRequest, by_name: Mapping[str, Value]) -> dict[str, Value]:
     """Leave out the hidden exercises. A key is the name of an exercise or of its folder."""
     hidden = hidden_from(request)
     return {name: value for name, value in by_name.items() if hidden.isdisjoint((name, lab_name(Path(name))))}

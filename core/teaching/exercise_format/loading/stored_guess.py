@@ -49,7 +49,7 @@ def stored_guess(folder: Path, fitting: frozenset[str] = frozenset()) -> Guess |
         added = fitting & _added_after(str(stored.get("release", LAST_WITHOUT_RELEASE)))
         first, *others = (added | {each.name for each in leniencies_named(names)} for names in stored["leniencies"])
         return Guess(first, tuple(others))
-    except (KeyError, TypeError, ValueError, RecursionError):
+    except KeyError, TypeError, ValueError, RecursionError:
         return None
 
 

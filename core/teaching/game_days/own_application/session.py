@@ -26,7 +26,7 @@ def graded_baseline(cluster: Cluster) -> int | None:
     """Return the baseline that grades a cluster, so that its resilience page agrees with the grade."""
     try:
         step = lab_of(cluster.run).experiment
-    except (LabRun.DoesNotExist, UnknownLab):
+    except LabRun.DoesNotExist, UnknownLab:
         return None
     return step.baseline if isinstance(step, Resilience) else None
 

@@ -114,7 +114,7 @@ def _is_default(resource: str, obj: Obj, owner: Obj, key: str) -> bool:
     try:
         apply_defaults(REGISTRY[resource], complete)
         apply_defaults(REGISTRY[resource], reduced)
-    except (LookupError, TypeError):  # the field is required
+    except LookupError, TypeError:  # the field is required
         return False
     return complete == reduced
 

@@ -69,7 +69,7 @@ def difference(tree: Node, variables: Mapping[str, Any], is_changed: Callable[[O
                 names = {name.value for name, _ in node.free_variables()}
                 if names and names <= variables.keys() and not search.holds(node):
                     return search.compare(node)
-    except (StepLimitExceeded, CostLimitExceeded, DuplicateKeyError, RecursionError):
+    except StepLimitExceeded, CostLimitExceeded, DuplicateKeyError, RecursionError:
         pass
     return Difference()
 
@@ -115,7 +115,7 @@ class Search:
                 return Difference(UNMET, path, "true")
         return self._field(node)
 
-    def _with(self, name: str, value: Any, path: Path | None) -> "Search":
+    def _with(self, name: str, value: Any, path: Path | None) -> Search:
         paths = {} if path == () else dict(self.paths)
         return Search(
             self.scope.bind(name, value, ""), self.is_changed, paths if path is None else paths | {name: path}

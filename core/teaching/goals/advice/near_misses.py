@@ -54,7 +54,7 @@ class Advice(NamedTuple):
     subject: Address | None = None
     is_status: bool = False
 
-    def limited_to(self, lesson: str) -> "Advice | None":
+    def limited_to(self, lesson: str) -> Advice | None:
         """Return the advice for a student who has read `lesson`."""
         values = filter(None, map(str.strip, re.split(r"[…|≥≤<>=,\[\]]", self.expected)))
         if all(is_stated(each, lesson) for each in values):

@@ -83,7 +83,7 @@ class Command:
         """Return all values of a flag that also takes a comma-separated list."""
         return [part for value in self.flags.get(name, ()) for part in value.split(",")]
 
-    def with_flags(self, changes: Mapping[str, Sequence[str]]) -> "Command":
+    def with_flags(self, changes: Mapping[str, Sequence[str]]) -> Command:
         """Return a copy with other values for some flags. A flag without values is removed."""
         return replace(
             self, flags={name: tuple(values) for name, values in {**self.flags, **changes}.items() if values}

@@ -59,11 +59,11 @@ class Backend:
         """Wait for virtual seconds."""
         await asyncio.sleep(wall_seconds(client.entry.cluster, seconds))
 
-    async def finish(self, running: "RunningVerb") -> None:
+    async def finish(self, running: RunningVerb) -> None:
         """Let a verb clean up, even if its command is cancelled."""
         await asyncio.shield(self._close(running))
 
-    async def _close(self, running: "RunningVerb") -> None:
+    async def _close(self, running: RunningVerb) -> None:
         while running.lock.locked():  # in a single thread, `close` would run inside the verb's wait
             await asyncio.sleep(CLOSE_POLL)
         await self.call(running.close)

@@ -1,20 +1,17 @@
 """Shares the sandboxes between commands, and lets the built-in kubectl run a command that the real one cannot."""
 
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
 
 from core.terminal.kubectl.cli import sandbox
 from core.terminal.kubectl.cli.arguments import Command
 from core.terminal.kubectl.cli.verbs.table import check_supported, find_command
 from core.terminal.kubectl.errors import Refused
 
-T = TypeVar("T")
-
 NEWER_FLAGS = {"autoscale": ("cpu", "memory")}
 """Flags that kubectl 1.32 and 1.33 lack, by verb."""
 
 
-async def real_or_built_in(real: Awaitable[T], built_in: Callable[[], Awaitable[T]]) -> T:
+async def real_or_built_in[T](real: Awaitable[T], built_in: Callable[[], Awaitable[T]]) -> T:
     """Return the result of `real`, or that of `built_in` if no sandbox is free. Raises NoFreeSandbox if neither runs."""
     try:
         return await real

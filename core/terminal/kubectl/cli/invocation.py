@@ -26,7 +26,7 @@ from core.terminal.kubectl.target import Target
 
 Step = Callable[[Process, Open], Awaitable[None]]
 """Work that needs the workstation's streams, files or ports. What it raises is raised inside the verb."""
-Output = Generator[str | Step | None, None, None]
+Output = Generator[str | Step | None]
 """A verb yields text to print, a Step to run, or None to wait for a change in the cluster."""
 Verb = Callable[["Invocation"], Output]
 
@@ -122,11 +122,11 @@ class Invocation:
         scope = f" in {self.namespace} namespace." if self.namespace else ""
         return Notice(f"No resources found{scope}\n")
 
-    def with_names(self, names: Iterable[str]) -> "Invocation":
+    def with_names(self, names: Iterable[str]) -> Invocation:
         """Return a copy with other positional arguments."""
         return Invocation(self.client, replace(self.command, names=tuple(names)))
 
-    def with_flag(self, flag: str, value: str) -> "Invocation":
+    def with_flag(self, flag: str, value: str) -> Invocation:
         """Return a copy in which a flag has the value."""
         return Invocation(self.client, replace(self.command, flags={**self.command.flags, flag: (value,)}))
 
@@ -252,7 +252,7 @@ class Invocation:
             raise
         return {"apiVersion": target.row.api_version, "kind": target.row.kind, **found}
 
-    def for_each(self, action: Callable[["Invocation", Target], Output]) -> Output:
+    def for_each(self, action: Callable[[Invocation, Target], Output]) -> Output:
         """Run an action on each target, and report all failures at the end. Raises Failed, ApiError."""
         errors: list[Exception] = []
         for target in self.targets():

@@ -43,10 +43,10 @@ class Kubeconfig:
     path: str
     current: str
     sections: dict[str, dict[str, Obj]]
-    sources: tuple["Kubeconfig", ...] = ()
+    sources: tuple[Kubeconfig, ...] = ()
 
     @classmethod
-    def initial(cls, cluster: Cluster, login: str, path: str = "") -> "Kubeconfig":
+    def initial(cls, cluster: Cluster, login: str, path: str = "") -> Kubeconfig:
         """Return the configuration with one context, for this cluster and user."""
         user = user_of(login).name
         name = f"{user}@{cluster.name}"
@@ -70,7 +70,7 @@ class Kubeconfig:
             raise Failed(NO_CONTEXT.format(name=name) if name else NO_CURRENT)
         return self.contexts[name]
 
-    def source_of(self, section: str, name: str) -> "Kubeconfig":
+    def source_of(self, section: str, name: str) -> Kubeconfig:
         """Return the file that defines an entry. A new entry belongs to the first file."""
         sources = self.sources or (self,)
         return next((each for each in sources if name in each.sections[section]), sources[0])
@@ -169,5 +169,5 @@ def parse_kubeconfig(path: str, text: str) -> Kubeconfig:
         return Kubeconfig(path, str(content.get("current-context") or ""), sections)
     except plainyaml.YamlError as error:
         raise Failed(BAD_FILE.format(path=path, why=error)) from None
-    except (AttributeError, KeyError, TypeError):
+    except AttributeError, KeyError, TypeError:
         raise Failed(BAD_FILE.format(path=path, why=tr(NOT_A_CONFIG))) from None

@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Awaitable
-from typing import TypeVar
 
 from core.lib.kube.errors import ApiError
 from core.lib.language import marked, tr
@@ -10,8 +9,6 @@ from core.simulator.processes import load_monitor
 from core.terminal.kubectl.cli.invocation import Failed, told
 from core.terminal.kubectl.cli.line import Refused
 from core.terminal.kubectl.process import Process
-
-T = TypeVar("T")
 
 SECONDS = 60.0  # that a command may take
 WAITING_SECONDS = 3600.0  # that a command may take if it waits for the cluster or for the user
@@ -22,7 +19,7 @@ TOO_LONG = marked("\n[stopped: time limit exceeded]\n")
 OVERLOADED = marked("[the server is over capacity; this is not a fault in the cluster]")
 
 
-async def within(seconds: float, work: Awaitable[T]) -> T:
+async def within[T](seconds: float, work: Awaitable[T]) -> T:
     """Return the result of `work`. Raises Failed if it takes too long."""
     try:
         async with asyncio.timeout(seconds):

@@ -66,7 +66,7 @@ class NoFreeSandbox(Refused):
 class BaseSandbox:
     """The directory of one command. It holds a kubeconfig and copies of the files that the command names."""
 
-    def __init__(self, cache: "tempfile.TemporaryDirectory[str] | None" = None) -> None:
+    def __init__(self, cache: tempfile.TemporaryDirectory[str] | None = None) -> None:
         self.folder = tempfile.TemporaryDirectory(prefix="cluster-viz-kubectl-")  # readable by the owner only
         self.home = Path(self.folder.name).resolve()
         self.cache = cache or self.folder
@@ -162,7 +162,7 @@ class Sandbox(BaseSandbox):
         self._resources.close()
 
 
-async def end_program(child: ChildProcess, copies: Sequence["asyncio.Task[None]"]) -> None:
+async def end_program(child: ChildProcess, copies: Sequence[asyncio.Task[None]]) -> None:
     """End a program and whatever it started. It gets a moment first, in which Helm marks its release as failed."""
     await asyncio.gather(*copies, return_exceptions=True)
     exited = asyncio.gather(child.wait(), discard(child.stdout), discard(child.stderr))
@@ -180,7 +180,7 @@ async def discard(stream: asyncio.StreamReader) -> None:
 
 
 @lru_cache(CACHES_MAX)
-def cache_directory(cluster_id: int) -> "tempfile.TemporaryDirectory[str]":
+def cache_directory(cluster_id: int) -> tempfile.TemporaryDirectory[str]:
     """Return the directory for a cluster's discovery documents. It is deleted with its last reference."""
     return tempfile.TemporaryDirectory(prefix=f"{cluster_id}-", dir=cache_root(), ignore_cleanup_errors=True)
 
@@ -236,7 +236,7 @@ async def open_sandbox(
         await asyncio.shield(close_when_open(opening))
 
 
-async def close_when_open(opening: "asyncio.Future[Sandbox]") -> None:
+async def close_when_open(opening: asyncio.Future[Sandbox]) -> None:
     """Close a sandbox, even if its command was cancelled while it was being created."""
     with suppress(OSError, DatabaseError):
         await in_thread((await opening).close)

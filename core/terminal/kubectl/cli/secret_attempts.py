@@ -20,7 +20,7 @@ class Attempt:
         self._process = process
         self._command: Command | None = None
 
-    async def run(self, main: Callable[["Attempt"], Awaitable[int]]) -> int:
+    async def run(self, main: Callable[[Attempt], Awaitable[int]]) -> int:
         """Return the exit status of `main`, and record the values unless it succeeds."""
         try:
             status = await main(self)

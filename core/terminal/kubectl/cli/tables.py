@@ -44,7 +44,7 @@ class Printer:
         for row in rows:
             widths = [max(len(text) + GAP, WIDTH_MIN) for text in row]
             self.widths = [max(pair) for pair in zip(self.widths or widths, widths, strict=True)]
-        return "".join(f"{''.join(map(str.ljust, row[:-1], self.widths))}{row[-1]}\n" for row in rows)
+        return "".join(f"{''.join(map(str.ljust, row[:-1], self.widths, strict=False))}{row[-1]}\n" for row in rows)
 
 
 def cell_of(value: object) -> str:

@@ -152,7 +152,7 @@ def time_text(timestamp: str | None) -> str:
     """Format a time as `Sat, 26 Dec 2026 06:00:00 +0000`."""
     try:
         return format_datetime(datetime.fromtimestamp(parse_timestamp(timestamp), UTC)) if timestamp else ZERO_TIME
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return str(timestamp)
 
 

@@ -104,7 +104,7 @@ def unpack(files: Files, path: str, content: bytes) -> Chart:
             if not member.isfile() or member.issparse() or not is_plain(name) or "/" not in name:
                 raise tarfile.TarError
             chart[name.partition("/")[2]] = text
-    except (tarfile.TarError, zlib.error):
+    except tarfile.TarError, zlib.error:
         raise Refused(tr(BAD_ARCHIVE, path=path)) from None
     return chart
 

@@ -64,7 +64,7 @@ async def update(files: Files, path: str, *, keeps_versions: bool = False) -> st
         return ""
     is_locked = keeps_versions and lock_name in chart
     wanted = await compute(partial(dependencies_of, chart, (lock_name,))) if is_locked else declared
-    if is_locked and not (len(wanted) == len(declared) and all(map(_fulfills, wanted, declared))):
+    if is_locked and not (len(wanted) == len(declared) and all(map(_fulfills, wanted, declared, strict=False))):
         raise Failed(OUT_OF_SYNC)
     locked = [{key: text_field(each, key) for key in LOCKED} for each in wanted]
     archives: dict[str, bytes] = {}

@@ -101,7 +101,7 @@ def formatted(command: Command, fields: Sequence[str], rows: Sequence[Sequence[s
 def table(rows: Sequence[Sequence[str]]) -> str:
     """Return padded columns with tabs between them, as Helm prints them."""
     widths = [min(max(map(len, column)), PADDING_MAX) for column in zip(*rows, strict=True)]
-    return "".join("\t".join(map(str.ljust, row, widths)) + "\n" for row in rows)
+    return "".join("\t".join(map(str.ljust, row, widths, strict=False)) + "\n" for row in rows)
 
 
 async def _add(files: Files, command: Command, known: dict[str, str]) -> str:

@@ -25,7 +25,7 @@ class Operation:
 
     words: tuple[Any, ...]
 
-    def __await__(self) -> Generator["Operation", list[Any], Any]:
+    def __await__(self) -> Generator[Operation, list[Any], Any]:
         error, result = yield self
         if error:
             number = getattr(errno, Errno(error).name)

@@ -20,8 +20,8 @@ class Position:
 
     line: int
     text: str = ""
-    fields: dict[str, "Position"] = field(default_factory=dict)
-    items: list["Position"] = field(default_factory=list)
+    fields: dict[str, Position] = field(default_factory=dict)
+    items: list[Position] = field(default_factory=list)
 
     def line_of(self, path: str) -> int:
         """Of `spec.containers[0].image` or `.spec.containers[name="c"].image`; of what is not there, where it would
@@ -34,7 +34,7 @@ class Position:
             spot = below
         return spot.line
 
-    def below(self, step: str) -> "Position | None":
+    def below(self, step: str) -> Position | None:
         """One step further: a field's name, an item's number, or its keys. Go's decoder leaves the numbers out."""
         if not self.items:
             return self.fields.get(step.strip('"'))

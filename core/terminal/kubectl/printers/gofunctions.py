@@ -38,7 +38,7 @@ def _index(value: Any, *keys: Any) -> Any:
 def _exists(value: Any, *keys: Any) -> bool:
     try:
         return _index(value, *keys) is not None
-    except (TemplateError, TypeError):
+    except TemplateError, TypeError:
         return False
 
 

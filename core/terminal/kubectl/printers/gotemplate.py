@@ -31,7 +31,7 @@ Variables = ChainMap[str, Any]
 class Group:
     """A pipeline in parentheses, and the fields that follow it."""
 
-    commands: "Pipeline"
+    commands: Pipeline
     fields: str
 
 
@@ -45,8 +45,8 @@ class Action:
     keyword: str
     variables: list[str]
     pipeline: Pipeline
-    body: "list[str | Action]" = field(default_factory=list)
-    otherwise: "list[str | Action]" = field(default_factory=list)
+    body: list[str | Action] = field(default_factory=list)
+    otherwise: list[str | Action] = field(default_factory=list)
 
 
 Nodes = list[str | Action]

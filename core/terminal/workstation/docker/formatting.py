@@ -72,7 +72,7 @@ def _evaluate(action: str, value: Any) -> str:
     for step in (*filter(None, path.split(".")), *indexes):
         try:
             value = value[step]
-        except (LookupError, TypeError):
+        except LookupError, TypeError:
             raise DockerError(f'template parsing error: at <{action}>: no entry for key "{step}"') from None
     return orjson.dumps(value).decode() if function == "json" else _go_text(value)
 

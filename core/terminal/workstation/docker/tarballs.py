@@ -54,7 +54,7 @@ def unpack(data: bytes) -> Tree | None:
             if count >= INODES_MAX:
                 raise DockerError(TOO_LARGE)
             tree[normpath(f"/{member.name.lstrip('/')}")] = _inode_of(member, content)
-    except (tarfile.TarError, zlib.error, ValueError, OverflowError):
+    except tarfile.TarError, zlib.error, ValueError, OverflowError:
         return None
     return tree or None
 

@@ -33,7 +33,7 @@ class Worktree:
     current: Tree
 
     @classmethod
-    def find(cls, files: FileSystem) -> "Worktree":
+    def find(cls, files: FileSystem) -> Worktree:
         """Return the clone that holds the working directory. Raises Failed."""
         found, path = None, files.cwd
         while path != "/":

@@ -21,5 +21,5 @@ def table(header: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
     """Return a table with borders."""
     widths = [max(map(len, column)) for column in zip(header, *rows, strict=True)]
     rule = "|" + "|".join("-" * (width + 2) for width in widths) + "|\n"
-    first, *others = ("| " + " | ".join(map(str.ljust, row, widths)) + " |\n" for row in (header, *rows))
+    first, *others = ("| " + " | ".join(map(str.ljust, row, widths, strict=False)) + " |\n" for row in (header, *rows))
     return rule + first + rule + "".join(others) + rule

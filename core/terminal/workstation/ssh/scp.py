@@ -26,7 +26,7 @@ class Place(NamedTuple):
     process: Program
     path: str
 
-    def __truediv__(self, name: str) -> "Place":
+    def __truediv__(self, name: str) -> Place:
         return Place(self.process, posixpath.join(self.path, name))
 
 

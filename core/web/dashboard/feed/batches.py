@@ -49,7 +49,7 @@ class Position(NamedTuple):
     seq: int
 
     @classmethod
-    def parse(cls, text: str) -> "Position | None":
+    def parse(cls, text: str) -> Position | None:
         """`1279.88` as the browser sends it back; None when it is not one."""
         revision, _, seq = text.partition(".")
         return cls(int(revision), int(seq)) if is_number(revision) and is_number(seq) else None

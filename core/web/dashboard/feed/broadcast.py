@@ -17,7 +17,7 @@ from concurrent.futures import Executor
 from contextlib import suppress
 from functools import partial
 from math import ceil, inf
-from typing import Any, TypeVar
+from typing import Any
 
 import orjson
 from django.conf import settings
@@ -47,7 +47,6 @@ RESET, GONE, TICK = '{"t":"reset"}', '{"t":"gone"}', '{"t":"tick"}'
 
 _threads = background.Pool(2 if connection.vendor == "sqlite" else POSTGRESQL_THREADS + 1, thread_name_prefix="feed")
 _writer = background.Pool(1, thread_name_prefix="scribe")
-T = TypeVar("T")
 
 
 class Subscriber:
@@ -81,7 +80,7 @@ class Subscriber:
 class Broadcast:
     """The sockets of one event loop that show one cluster in one language. It ends with the last of them."""
 
-    def __init__(self, server: ApiServer, dispatcher: "Dispatcher", is_read_only: bool = False) -> None:
+    def __init__(self, server: ApiServer, dispatcher: Dispatcher, is_read_only: bool = False) -> None:
         self.is_read_only = is_read_only
         self.server = server
         self.language = language()
@@ -103,7 +102,7 @@ class Broadcast:
         try:
             past = await in_thread(lambda: self._shown(self._reader.catch_up(since)))
             subscriber.begin(_serialize(past, self._number))
-        except (TooOld, Expired):
+        except TooOld, Expired:
             subscriber.begin(RESET)
         except Cluster.DoesNotExist:
             subscriber.begin(GONE)
@@ -136,7 +135,7 @@ class Broadcast:
         except Cluster.DoesNotExist:
             self._retry_at = inf
             return GONE
-        except (TooOld, Expired):
+        except TooOld, Expired:
             self._reader.restart()
             return RESET
         except Exception:  # the other clusters of the round are not affected
@@ -269,7 +268,7 @@ def broadcast_of(server: ApiServer, *, is_read_only: bool = False) -> Broadcast:
     return broadcasts[key]
 
 
-async def in_thread(function: Callable[[], T], threads: Executor = _threads) -> T:
+async def in_thread[T](function: Callable[[], T], threads: Executor = _threads) -> T:
     """Run database work outside the event loop, on the feed's own threads or on others, in the caller's language."""
     code = language()
 

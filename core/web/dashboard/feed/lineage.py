@@ -8,7 +8,7 @@ shop" and fold under it what came of it. What follows from nobody's write (a nod
 import threading
 from collections import OrderedDict
 from collections.abc import Callable, Iterable
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from core.journal.actors import OF_NO_PERSON as OF_NO_PERSON
 from core.journal.actors import is_person as is_person
@@ -16,7 +16,6 @@ from core.journal.events import Bound, Decided, Reported, Written
 from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry
 
-Name = TypeVar("Name", int, str)
 KEPT = 20_000  # changes whose beginning is known: some minutes of a busy cluster
 
 
@@ -74,7 +73,7 @@ class Lineage:
         return self.of_thing(thing(entry.event)) if thing else 0
 
 
-def _keep(kept: OrderedDict[Name, int], name: Name, root: int) -> None:
+def _keep[Name: (int, str)](kept: OrderedDict[Name, int], name: Name, root: int) -> None:
     kept[name] = root
     kept.move_to_end(name)
     while len(kept) > KEPT:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from core.lib.kube.objects import Key
 from core.lib.language import tr
@@ -10,9 +10,6 @@ from core.lib.language import tr
 SIDE_MAX = 80  # rows, and columns
 LISTED_MAX = 20  # reasons in a cell, and items in a reason
 ALL, SOME, NONE = "all", "some", "none"
-
-RowT = TypeVar("RowT")
-ColumnT = TypeVar("ColumnT")
 
 
 class Filters(NamedTuple):
@@ -46,7 +43,7 @@ class Link:
     subject: str
 
     @classmethod
-    def to(cls, kind: str, resource: str, key: Key | str) -> "Link":
+    def to(cls, kind: str, resource: str, key: Key | str) -> Link:
         """Return the link to an object."""
         return cls(kind, str(key), f"object/{resource}/{key}")
 
@@ -80,7 +77,7 @@ class Matrix:
     note: str = ""
 
 
-def build_matrix(
+def build_matrix[RowT, ColumnT](
     rows: Mapping[Heading, RowT],
     columns: Mapping[Heading, ColumnT],
     cell_of: Callable[[RowT, ColumnT], Cell],

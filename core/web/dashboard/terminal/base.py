@@ -112,7 +112,7 @@ class ShellConsumer(SessionConsumer):
                 self.tasks = forwarding, asyncio.create_task(self._check_permission())
                 return
             self.terminal = await Terminal.open(cluster, visitor.name, home)
-        except (Cluster.DoesNotExist, Stopped):
+        except Cluster.DoesNotExist, Stopped:
             await self.close(UNKNOWN_CLUSTER)
         except TooManyTerminals:
             await self.close(TOO_MANY)

@@ -28,7 +28,7 @@ DISCONNECT = {"type": "websocket.disconnect", "code": 1006}
 Message = dict[str, Any]
 Serve = Callable[["Relay", Message], Awaitable[None]]
 
-_claims: dict[Path, "Claim"] = {}
+_claims: dict[Path, Claim] = {}
 _tasks: set[asyncio.Task[None]] = set()  # the event loop holds its tasks only weakly
 
 
@@ -51,7 +51,7 @@ class Relay:
         try:
             length = int.from_bytes(await self._reader.readexactly(LENGTH_BYTES))
             message: Message = pickle.loads(await self._reader.readexactly(length))
-        except (OSError, EOFError):
+        except OSError, EOFError:
             return DISCONNECT
         return message
 

@@ -31,7 +31,7 @@ BUSY = marked("the server is busy with other uploads; try again in a minute")
 INCOMPLETE = marked("the upload is incomplete")
 NOT_UPLOADED = marked("Nothing was uploaded: {reason}")
 
-_receiving: set["Upload"] = set()
+_receiving: set[Upload] = set()
 
 
 class Upload:

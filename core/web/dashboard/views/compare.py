@@ -74,12 +74,12 @@ def side(request: HttpRequest, name: str, which: str) -> Side:
     cluster = cluster_named(name)
     try:
         at = float(request.GET[which])
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return Side(cluster, None)
     return Side(cluster, at if 0 <= at < float("inf") else None)
 
 
-def differing(one: Side, other: Side) -> "chain[Odd]":
+def differing(one: Side, other: Side) -> chain[Odd]:
     """What runs first: there the stories part."""
     (parts, objects), (others, theirs) = state(one), state(other)
     return chain(odd_parts(parts, others), odd_objects(objects, theirs))

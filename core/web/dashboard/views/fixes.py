@@ -76,7 +76,7 @@ def find(request: HtmxHttpRequest, name: str) -> HttpResponse:
     return render(request, TEMPLATE, context)
 
 
-def _result_of(search: Iterable["Progress | SearchResult"]) -> "SearchResult":
+def _result_of(search: Iterable[Progress | SearchResult]) -> SearchResult:
     """Run a search to its end, and publish its progress for the page."""
     from core.analysis.incidents.fixes.model import Progress
 
@@ -112,18 +112,18 @@ def apply(request: HtmxHttpRequest, name: str) -> HttpResponse:
     return said(HttpResponse(message), message)
 
 
-def _cipher(cluster: Cluster) -> "keys.Cipher":
+def _cipher(cluster: Cluster) -> keys.Cipher:
     key = salted_hmac("incident-fix", f"{cluster.pk}/{cluster.created_at}", algorithm="sha256")
     return keys.Cipher(key.digest())
 
 
-def _token_of(cluster: Cluster, fix: "Fix") -> str:
+def _token_of(cluster: Cluster, fix: Fix) -> str:
     nonce = os.urandom(NONCE_BYTES)
     sealed = _cipher(cluster).encrypt(nonce, zlib.compress(orjson.dumps(fix.operations, default=list)), None)
     return signing.TimestampSigner(salt="incident-fix").sign(urlsafe_b64encode(nonce + sealed).decode())
 
 
-def _fix_in(cluster: Cluster, token: bytes) -> "Fix":
+def _fix_in(cluster: Cluster, token: bytes) -> Fix:
     from core.analysis.incidents.fixes.model import Edit, Fix, Operation, Verb
 
     try:

@@ -70,7 +70,7 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
     return response
 
 
-def _fix_offer(view: ClusterView, address: str, panel: Panel) -> "FixOffer | None":
+def _fix_offer(view: ClusterView, address: str, panel: Panel) -> FixOffer | None:
     """A panel that has a button to end its own fault needs no search."""
     from core.web.dashboard.fix_offers import fix_offer  # on first use, like the panels
     from core.web.dashboard.inspect.notice_rows import FURTHER_NOTICES, LEADING_NOTICES

@@ -122,7 +122,7 @@ def _context(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[
     return {"results": results, "warnings": problems, "outlook": outlook, **more, **found}
 
 
-def _work_cards(request: HttpRequest, view: ClusterView) -> "list[WorkCard]":
+def _work_cards(request: HttpRequest, view: ClusterView) -> list[WorkCard]:
     from core.web.dashboard.parts.by_hand.card import cards_of
 
     visitor = visitor_of(request)

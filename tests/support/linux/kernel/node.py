@@ -118,7 +118,7 @@ class Node:
         name = name or f"pod-{number}"
         return self.runtime.run_pod_sandbox(f"default/{name}", f"uid-{name}", f"10.244.1.{number + 2}", self.now)
 
-    def start(self, image="busybox", *command, pod=None, name="c", files=None, **config) -> "Running":
+    def start(self, image="busybox", *command, pod=None, name="c", files=None, **config) -> Running:
         """Start a container, in a new Pod unless one is given. `files`: path → content, written before it starts."""
         made = self.runtime.create_container(pod or self.pod(), name, Config(image, command, **config), self.now)
         running = Running(self, self.runtime.start_container(made, self.now).id)
@@ -127,7 +127,7 @@ class Node:
         self.run()
         return running
 
-    def idle(self, image="busybox", **options) -> "Running":
+    def idle(self, image="busybox", **options) -> Running:
         """A container that only waits, to run commands in."""
         return self.start(image, "sleep", "infinity", **options)
 

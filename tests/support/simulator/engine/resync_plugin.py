@@ -16,7 +16,7 @@ def observed_resyncs() -> Iterator[None]:
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_runtest_call() -> Generator[None, None, None]:
+def pytest_runtest_call() -> Generator[None]:
     """Fail after the test, because the engine catches the exceptions of control loops."""
     try:
         return (yield)

@@ -139,7 +139,7 @@ class Moodle(Mode):
         if self.settings["Public key type"] == "RSA key":
             try:
                 jwt.PyJWS().decode(form["client_assertion"], self.settings["Public key"], ["RS256"])
-            except (jwt.PyJWTError, ValueError):
+            except jwt.PyJWTError, ValueError:
                 raise Refused(400, {"error": "invalid_client"}) from None
         elif self.is_keyset_blocked():
             raise Refused(404, "<html>")

@@ -11,23 +11,23 @@ VOID = {"br", "hr", "img", "input", "link", "meta", "wbr"}
 class Element:
     tag: str
     attributes: dict[str, str]
-    parent: "Element | None" = field(default=None, repr=False)
-    children: list["Element"] = field(default_factory=list, repr=False)
+    parent: Element | None = field(default=None, repr=False)
+    children: list[Element] = field(default_factory=list, repr=False)
     text: str = ""
 
-    def walk(self) -> Iterator["Element"]:
+    def walk(self) -> Iterator[Element]:
         for child in self.children:
             yield child
             yield from child.walk()
 
-    def all(self, *tags: str) -> list["Element"]:
+    def all(self, *tags: str) -> list[Element]:
         return [each for each in self.walk() if each.tag in tags]
 
-    def by_id(self, name: str) -> "Element":
+    def by_id(self, name: str) -> Element:
         (found,) = [each for each in self.walk() if each.attributes.get("id") == name]
         return found
 
-    def by_class(self, name: str) -> list["Element"]:
+    def by_class(self, name: str) -> list[Element]:
         return [each for each in self.walk() if name in each.attributes.get("class", "").split()]
 
     @property

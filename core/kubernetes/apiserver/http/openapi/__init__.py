@@ -50,12 +50,12 @@ class Document:
     modified: str
 
     @classmethod
-    def of(cls, content: Schema) -> "Document":
+    def of(cls, content: Schema) -> Document:
         """Create a document by serializing `content` as JSON."""
         return cls.of_bytes(orjson.dumps(content))
 
     @classmethod
-    def of_bytes(cls, body: bytes) -> "Document":
+    def of_bytes(cls, body: bytes) -> Document:
         """Create a document from its bytes, and compute its ETag."""
         return cls(body, f'"{hashlib.sha512(body).hexdigest().upper()}"', formatdate(usegmt=True))
 

@@ -88,7 +88,7 @@ class Codec:
                 end = at + NUMBER.size + NUMBER.unpack_from(block, at)[0]
                 texts.append(block[at + NUMBER.size : end].decode("latin-1"))
                 at = end
-        except (zlib.error, struct.error):
+        except zlib.error, struct.error:
             raise ProtocolError from None
         if self._inflater.unconsumed_tail or self._inflater.eof:
             raise ProtocolError

@@ -36,7 +36,7 @@ def _parse(text: str, normalize: bool = False) -> Semver:
         raise EvaluationError("No Major.Minor.Patch elements found")
     rest, has_build, build = parts[2].partition("+")
     parts[2], has_prerelease, prerelease = rest.partition("-")
-    major, minor, patch = map(_number, parts, ("major", "minor", "patch"))
+    major, minor, patch = map(_number, parts, ("major", "minor", "patch"), strict=False)
     if has_build and not all(map(_IDENTIFIER.fullmatch, build.split("."))):
         raise EvaluationError(f'Invalid character(s) found in build meta data "{build}"')
     identifiers = tuple(map(_identifier, prerelease.split("."))) if has_prerelease else ()

@@ -74,7 +74,7 @@ def _zone(name: str) -> tzinfo:
         if _ZONE.fullmatch(name):
             spend(500)  # may read a file
             return ZoneInfo(name)
-    except (ValueError, KeyError, OSError):
+    except ValueError, KeyError, OSError:
         pass
     raise EvaluationError(f"unknown time zone {name[:100]}")
 

@@ -21,7 +21,7 @@ def serve(system: System, request: Request) -> Response:
         review = orjson.loads(to_bytes(request.body))
         response = {"uid": review["request"]["uid"], **_respond(review["request"])}
         body = orjson.dumps({"kind": "ConversionReview", "apiVersion": review["apiVersion"], "response": response})
-    except (ValueError, LookupError, TypeError, AttributeError):
+    except ValueError, LookupError, TypeError, AttributeError:
         return web.text(UNDECODABLE, 400, cause=ServerReason(ReasonKind.BAD_REQUEST, "not a ConversionReview"))
     golang.say(system, f"{request.path}: {response['result']['status']}")
     return web.text(from_bytes(body), kind="application/json")

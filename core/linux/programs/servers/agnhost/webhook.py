@@ -32,7 +32,7 @@ def serve(system: System, request: Request) -> Response:
         response = {"uid": asked["uid"], **WEBHOOKS[request.path](system, asked)}
         body = orjson.dumps({"kind": "AdmissionReview", "apiVersion": review["apiVersion"], "response": response})
         subject = f"{asked['operation']} {asked['resource']['resource']} {asked.get('name', '')}"
-    except (ValueError, LookupError, TypeError, AttributeError):
+    except ValueError, LookupError, TypeError, AttributeError:
         return web.text(UNDECODABLE, 400, cause=ServerReason(ReasonKind.BAD_REQUEST, "not an AdmissionReview"))
     golang.say(system, from_text(f"{request.path}: {subject}: allowed={str(response['allowed']).lower()}"))
     return web.text(from_bytes(body), kind="application/json")

@@ -44,10 +44,10 @@ class Block:
     """A context, such as a server. `script` holds the rewrite module's directives in order, each `if` as a block."""
 
     directive: Directive
-    parent: "Block | None" = None
+    parent: Block | None = None
     settings: dict[str, list[Directive]] = field(default_factory=dict)
-    locations: list["Block"] = field(default_factory=list)
-    script: list["Directive | Block"] = field(default_factory=list)
+    locations: list[Block] = field(default_factory=list)
+    script: list[Directive | Block] = field(default_factory=list)
 
     def inherited(self, name: str) -> list[Directive]:
         """Return the uses of a directive in the innermost block that has any."""

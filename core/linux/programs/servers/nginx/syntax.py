@@ -23,7 +23,7 @@ class Directive:
     name: str
     args: list[str] = field(default_factory=list)
     place: str = ""
-    block: list["Directive"] | None = None
+    block: list[Directive] | None = None
     error: str = ""
 
     @property

@@ -114,7 +114,7 @@ def _wait(system: System, plan: dict[str, Any], now: float) -> None:
         fd = link["fd"] if link else None
         if system.wait_for_update(lambda: _plan(system.state) != plan, fd, timeout, keepalive=LINK_SECONDS):
             _receive(system, link)
-    except (SystemCallError, ValueError):
+    except SystemCallError, ValueError:
         _disconnect(system, link, "Connection with master lost.")
 
 

@@ -42,7 +42,7 @@ def output_of(shell: Shell, argv: Sequence[str]) -> str | None:
         captured = _Captured(system.kernel, system.task, process)
         try:
             return None if system.kernel.programs(program)(captured) else captured.output
-        except (Blocked, Exited, SystemCallError):
+        except Blocked, Exited, SystemCallError:
             return None
 
     return system.once(run, "shortcut")

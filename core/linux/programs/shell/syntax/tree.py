@@ -23,17 +23,17 @@ class Parameter(NamedTuple):
     name: str
     quoted: bool
     operator: str = ""
-    argument: "Word | None" = None
-    second: "Word | None" = None
+    argument: Word | None = None
+    second: Word | None = None
     prefix: str = ""
-    subscript: "Word | None" = None
+    subscript: Word | None = None
 
 
 class Substitution(NamedTuple):
     """`$(text)`, or with a `direction`, `<(text)` or `>(text)`."""
 
     text: str
-    body: "Node"
+    body: Node
     quoted: bool
     direction: str = ""
 
@@ -41,7 +41,7 @@ class Substitution(NamedTuple):
 class Arithmetic(NamedTuple):
     """`$((expression))`."""
 
-    expression: "Word"
+    expression: Word
     quoted: bool
 
 
@@ -54,7 +54,7 @@ class Word(NamedTuple):
     parts: tuple[Part, ...]
     text: str
     constant: str | None = None
-    assignment: "Assignment | None" = None
+    assignment: Assignment | None = None
 
 
 class Assignment(NamedTuple):
@@ -64,7 +64,7 @@ class Assignment(NamedTuple):
     value: Word
     subscript: Word | None = None
     appends: bool = False
-    elements: "list[tuple[Word | None, Word]] | None" = None
+    elements: list[tuple[Word | None, Word]] | None = None
 
 
 @dataclass(slots=True, eq=False)
@@ -100,7 +100,7 @@ class Node:
     start: int
     line: int
     text: str = ""
-    children: "list[Node]" = field(default_factory=list)
+    children: list[Node] = field(default_factory=list)
     words: list[Word] = field(default_factory=list)
     assignments: list[Assignment] = field(default_factory=list)
     redirections: list[Redirection] = field(default_factory=list)

@@ -231,7 +231,7 @@ class Interpreter(Variables):
             if name in ("sub", "gsub", "split", "match"):
                 return self._call_with_pattern(name, arguments)
             return self._call_builtin(name, [self.evaluate(each) for each in arguments])
-        except (IndexError, TypeError):
+        except IndexError, TypeError:
             raise AwkError(f"Wrong number of arguments for {name}") from None
 
     def _call_function(self, parameters: list[str], body: Node, arguments: list[Node]) -> Value:

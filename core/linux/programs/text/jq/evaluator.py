@@ -24,7 +24,7 @@ class Item(NamedTuple):
     value: Any
     path: Path | None = None
 
-    def child(self, key: Any, value: Any) -> "Item":
+    def child(self, key: Any, value: Any) -> Item:
         """Return the element `value` that this item has under `key`."""
         return Item(value, None if self.path is None else (*self.path, key))
 
@@ -59,7 +59,7 @@ class Evaluator:
             found.append(item.path)
         return found
 
-    def _with(self, name: str, value: Any) -> "Evaluator":
+    def _with(self, name: str, value: Any) -> Evaluator:
         return type(self)(self.values, self.functions, self.variables | {name: value})
 
     def _identity(self, item: Item) -> Items:
@@ -172,7 +172,7 @@ class Evaluator:
             raise Unsupported(f"{name}/{len(arguments)}")
         try:
             yield from function(self, item, *arguments)
-        except (TypeError, AttributeError, ValueError, OverflowError):
+        except TypeError, AttributeError, ValueError, OverflowError:
             raise FilterError(f"{name} cannot be applied to {self.values.describe(item.value)}") from None
 
     def _pairs(self, item: Item, outer: Node, inner: Node) -> Iterator[tuple[Any, Any]]:

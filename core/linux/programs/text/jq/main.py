@@ -99,7 +99,7 @@ def _run(
         message, status = f"error: {error.value if isinstance(error.value, str) else '(not a string)'}", FAILED
     except Unsupported as error:
         message, status = f"{error} in a jq filter", None
-    except (TooMuchWork, RecursionError, OverflowError):
+    except TooMuchWork, RecursionError, OverflowError:
         message, status = "error: the filter needs more computation than the simulator allows", FAILED
     system.work(len(text) // 512 + min(values.steps, STEPS_MAX) // STEPS_PER_UNIT)
     return from_text("".join(lines)), from_text(message), status

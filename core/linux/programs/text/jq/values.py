@@ -77,7 +77,7 @@ class Values:
             keys = sorted(left)
             return self.compare(keys, sorted(right)) or self.compare([left[k] for k in keys], [right[k] for k in keys])
         if isinstance(left, list):
-            return next(filter(None, map(self.compare, left, right)), len(left) - len(right))
+            return next(filter(None, map(self.compare, left, right, strict=False)), len(left) - len(right))
         return 0 if left is None else int(left > right) - int(left < right)
 
     @property

@@ -60,7 +60,7 @@ def _new_state() -> dict[str, Any]:
     return {"number": 0, "hold": "", "ranges": {}, "status": None, "pattern": None}
 
 
-def _edit_in_place(editor: "_Editor", inputs: Inputs, suffix: str) -> dict[str, Any]:
+def _edit_in_place(editor: _Editor, inputs: Inputs, suffix: str) -> dict[str, Any]:
     system, state = editor.system, _new_state()
     for path, fd in inputs:
         before, mode = system.read_all(fd), system.stat(path).mode
@@ -78,7 +78,7 @@ def _edit_in_place(editor: "_Editor", inputs: Inputs, suffix: str) -> dict[str, 
     return state
 
 
-def _edit_stream(editor: "_Editor", inputs: Inputs) -> dict[str, Any]:
+def _edit_stream(editor: _Editor, inputs: Inputs) -> dict[str, Any]:
     system, state = editor.system, _new_state()
     addresses = (address for each in editor.commands for address in (each.first, each.second) if address is not None)
     if any(each.kind == LAST for each in addresses) or any(each.name in "nN" for each in editor.commands):

@@ -105,7 +105,7 @@ def _run(system: System, options: Options, expression: str, inputs: list[tuple[s
         problem = str(error)
     except Unsupported as error:
         problem, is_simulated = f"{error} in yq", False
-    except (TooMuchWork, RecursionError, OverflowError):
+    except TooMuchWork, RecursionError, OverflowError:
         problem = "the expression needs more computation than the simulator allows"
     system.work(min(values.steps, STEPS_MAX) // STEPS_PER_UNIT)
     return from_text("".join(lines)), from_text(problem), is_simulated

@@ -34,8 +34,8 @@ class Source:
     above: list[str] = field(default_factory=list)
     beside: str = ""
     below: list[str] = field(default_factory=list)
-    keys: dict[str, "Source"] = field(default_factory=dict)
-    children: dict[Any, "Source"] = field(default_factory=dict)
+    keys: dict[str, Source] = field(default_factory=dict)
+    children: dict[Any, Source] = field(default_factory=dict)
 
 
 def resolve(text: str) -> Any:

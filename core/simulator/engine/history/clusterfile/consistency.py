@@ -387,7 +387,7 @@ def check_journal_event(row: Row, known: _Known) -> None:
 # -- What is on the nodes -------------------------------------------------------------------------------------------------
 
 
-def check_disk_records(shelf: str) -> "Judge":
+def check_disk_records(shelf: str) -> Judge:
     """Check the records of one table of a node's disk."""
     table = TABLES[shelf]
 
@@ -441,7 +441,7 @@ def _can_run(record: Any) -> bool:
 def _is_valid_image(source: dict[str, str]) -> bool:
     try:
         return (not source["manifest"] or is_valid_manifest(source["manifest"])) and bool(find_image(**source))
-    except (KeyError, TypeError, PullError):
+    except KeyError, TypeError, PullError:
         return False
 
 

@@ -66,7 +66,7 @@ class Header:
     run: dict[str, Any] | None = None
 
 
-def fields_of(model: type[Model]) -> dict[str, "Field[Any, Any]"]:
+def fields_of(model: type[Model]) -> dict[str, Field[Any, Any]]:
     """The fields of a part's rows, by column."""
     return {
         str(field.column): field
@@ -75,6 +75,6 @@ def fields_of(model: type[Model]) -> dict[str, "Field[Any, Any]"]:
     }
 
 
-def fields_of_the_cluster() -> dict[str, "Field[Any, Any]"]:
+def fields_of_the_cluster() -> dict[str, Field[Any, Any]]:
     """Those of `OF_THE_CLUSTER`."""
     return {str(field.column): field for field in Cluster._meta.concrete_fields if field.column in OF_THE_CLUSTER}

@@ -197,7 +197,7 @@ def _opening(lines: _Lines, said: Any) -> tuple[type[Model], list[str], int]:
     return PARTS[name], fields, count
 
 
-def _check_fields(lines: _Lines, found: Mapping[str, Any], known: "Mapping[str, Field[Any, Any]]") -> None:
+def _check_fields(lines: _Lines, found: Mapping[str, Any], known: Mapping[str, Field[Any, Any]]) -> None:
     """None that nobody knows; none missing that was always there. One that came later has its default."""
     for name in found:
         if name not in known:
@@ -234,14 +234,14 @@ def _value(lines: _Lines, name: str, take: Taken, value: Any) -> Any:
         raise lines.wrong(error.of(name)) from None
 
 
-def _default(field: "Field[Any, Any]") -> Any:
+def _default(field: Field[Any, Any]) -> Any:
     """As the database holds it; None where there is none, for what is always told."""
     if isinstance(field, JSONField) and field.get_default() is not None:
         return _stored_json(field.get_default())  # for PostgreSQL, Django returns an adapter instead of text
     return field.get_db_prep_save(field.get_default(), connection)
 
 
-def taker(column: str, field: "Field[Any, Any]") -> Taken:
+def taker(column: str, field: Field[Any, Any]) -> Taken:
     """What makes a value of the file one of the database, or raises WrongValue."""
     if column == OBJECT:
         take: Taken = _object

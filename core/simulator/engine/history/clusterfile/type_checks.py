@@ -47,7 +47,9 @@ def _generic_check(origin: Any, arguments: tuple[Any, ...]) -> Check:
         return lambda value: isinstance(value, dict) and all(map(keys, value)) and all(map(values, value.values()))
     if origin is list or Ellipsis in arguments:
         return lambda value: isinstance(value, origin) and all(map(checks[0], value))
-    return lambda value: isinstance(value, tuple) and len(value) == len(checks) and all(map(call, checks, value))
+    return lambda value: (
+        isinstance(value, tuple) and len(value) == len(checks) and all(map(call, checks, value, strict=False))
+    )
 
 
 def _parts(hint: type[Any]) -> dict[str, Any]:

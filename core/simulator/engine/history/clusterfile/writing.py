@@ -93,14 +93,14 @@ def part(name: str, model: type[Model], table: Table) -> Iterator[bytes]:
         yield orjson.dumps(row, option=NEWLINE)
 
 
-def rows_of(table: Table, fields: "dict[str, Field[Any, Any]]") -> Iterator[list[Any]]:
+def rows_of(table: Table, fields: dict[str, Field[Any, Any]]) -> Iterator[list[Any]]:
     """The rows with the values of `fields` only, as JSON has them."""
     chosen = [(table.columns.index(column), plain(column, field)) for column, field in fields.items()]
     for row in table.rows:
         yield [convert(row[position]) if convert else row[position] for position, convert in chosen]
 
 
-def plain(column: str, field: "Field[Any, Any]") -> Plain | None:
+def plain(column: str, field: Field[Any, Any]) -> Plain | None:
     """What makes JSON of a column's values, if they are not so in the database already."""
     if isinstance(field, BooleanField):
         return bool  # SQLite has numbers for them

@@ -28,15 +28,15 @@ class Buckets(Sequence[Bucket]):
         return len(self.requests)
 
     def __iter__(self) -> Iterator[Bucket]:
-        return map(Bucket, self.requests, self.failed)
+        return map(Bucket, self.requests, self.failed, strict=False)
 
     @overload
     def __getitem__(self, index: int) -> Bucket: ...
 
     @overload
-    def __getitem__(self, index: slice) -> "Buckets": ...
+    def __getitem__(self, index: slice) -> Buckets: ...
 
-    def __getitem__(self, index: int | slice) -> "Bucket | Buckets":
+    def __getitem__(self, index: int | slice) -> Bucket | Buckets:
         if isinstance(index, slice):
             return Buckets(self.requests[index], self.failed[index])
         return Bucket(self.requests[index], self.failed[index])

@@ -45,7 +45,7 @@ def chart_of(buckets: Buckets, end: float, commands: Iterable[float], changes: I
         return round(WIDTH * min(end, steps * size * BUCKET) / span)
 
     counted = _area((HEIGHT if number else 0 for number in requests), edge)
-    failed = _area(map(_height, requests, failures), edge)
+    failed = _area(map(_height, requests, failures, strict=False), edge)
     return Chart(counted, failed, _ticks(commands, span), _ticks(changes, span))
 
 

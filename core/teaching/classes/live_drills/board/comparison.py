@@ -25,8 +25,8 @@ class Expected:
         requests, failed = [0.0] * count, [0.0] * count
         for target in self.untouched.requests:
             expected = cut_off(self.untouched.requests[target], self.untouched.counted, seconds)
-            requests = list(map(add, requests, expected))
-            failed = list(map(add, failed, self._failures(series, target, expected, seconds)))
+            requests = list(map(add, requests, expected, strict=False))
+            failed = list(map(add, failed, self._failures(series, target, expected, seconds), strict=False))
         for index in self._lost:
             if index < count:
                 requests[index] = failed[index] = 0.0
@@ -38,7 +38,7 @@ class Expected:
         factors = self._factors(series, target, expected)
         indexes = range(len(expected))
         has_same_users = factors.count(1.0) == len(factors)
-        unusual = compress(indexes, map(ne, arrived, expected)) if has_same_users else indexes
+        unusual = compress(indexes, map(ne, arrived, expected, strict=False)) if has_same_users else indexes
         for index in unusual:
             jitter = _jitter(self.untouched.requests[target], index)
             failed[index] = _failed_in_bucket(expected[index], arrived[index], failed[index], jitter, factors[index])

@@ -136,7 +136,12 @@ class Row:
         if not failing:
             return f"{tr('No request has failed.')} {activity}"
         worst = max(
-            map(truediv, compress(self.buckets.failed, is_failing), compress(self.buckets.requests, is_failing))
+            map(
+                truediv,
+                compress(self.buckets.failed, is_failing),
+                compress(self.buckets.requests, is_failing),
+                strict=False,
+            )
         )
         failures = tr(
             "Between {start} and {end}, up to {percent}% of the requests failed.",

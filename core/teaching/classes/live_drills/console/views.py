@@ -115,7 +115,7 @@ def do(request: HtmxHttpRequest, code: str, action: str) -> HttpResponse:
         record_action(course, message.format(who=person(request) or ANONYMOUS))
     except (BadRequest, StalePage) as error:
         messages.error(request, str(error))
-    except (LiveDrill.DoesNotExist, Course.DoesNotExist):
+    except LiveDrill.DoesNotExist, Course.DoesNotExist:
         messages.error(request, tr(lifecycle.WRONG_STATE))
     else:
         if request.htmx and action in ("pause", "resume"):

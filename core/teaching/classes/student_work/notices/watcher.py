@@ -79,7 +79,7 @@ class Page:
         try:
             with speaking(self.language), translation.override(self.language):
                 return step_digest(Cluster.read(self.key.cluster_id), self.socket.visitor)
-        except (Cluster.DoesNotExist, Http404):
+        except Cluster.DoesNotExist, Http404:
             return None
         except Exception:  # the other pages are not affected
             logger.exception("could not judge the step of cluster %s", self.key.cluster_id)

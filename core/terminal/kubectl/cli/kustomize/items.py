@@ -69,7 +69,7 @@ class Item:
         self.earlier_names.add(self.name)
         self.obj["metadata"]["name"] = name
 
-    def is_same(self, other: "Item") -> bool:
+    def is_same(self, other: Item) -> bool:
         """Report whether `other` names this object, as it is or as it was."""
         return self.kind == other.kind and other.name in self.names and other.namespace in self.namespaces
 

@@ -81,7 +81,7 @@ def apply(call: Invocation) -> Output:
             obj = with_configuration(obj)
             try:
                 result, operation = apply_on_client(call, path, target, obj, current)
-            except (Conflict, Invalid):
+            except Conflict, Invalid:
                 if current is None or not call.command.has("force"):
                     raise
                 delete(call.client, target)
@@ -126,7 +126,7 @@ def apply_on_client(call: Invocation, path: str, target: Target, obj: Obj, curre
         return send_new(call, path, target, obj, options), "created"
     try:
         original = json.loads(annotations_of(current).get(LAST_APPLIED, "{}"))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         original = {}
     patch = create_patch(target.row, original, obj, current)
     if not patch or dry_run(call) == "client":

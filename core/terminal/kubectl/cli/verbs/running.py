@@ -56,7 +56,7 @@ def run(call: Invocation) -> Output:
             yield from run_attached(call, pod)
         else:
             yield report(call, pod, "created")
-    except (Failed, ApiError):
+    except Failed, ApiError:
         yield from remove(call, created)
         raise
     except GeneratorExit:

@@ -25,7 +25,7 @@ class Usage(NamedTuple):
     memory: int
 
     @classmethod
-    def of(cls, *amounts: Obj) -> "Usage":
+    def of(cls, *amounts: Obj) -> Usage:
         """Return the sum of several lists of resources."""
         return cls(sum(milli(each["cpu"]) for each in amounts), sum(whole(each["memory"]) for each in amounts))
 

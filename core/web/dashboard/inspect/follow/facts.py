@@ -81,7 +81,7 @@ def trace(view: ClusterView, changes: Sequence[Change]) -> Span:
     return tree(shown, since(view.cluster.pk, shown[0].time, max(last, min(view.now, last + LATER)), READ, ENTRIES))
 
 
-def behind(rows: "QuerySet[Revision]", path: str) -> int:
+def behind(rows: QuerySet[Revision], path: str) -> int:
     """The newest write of a person to a key; of what only components write, the first that is left."""
     of = rows.filter(key=ROOT + path).order_by("revision").values_list("revision", flat=True)
     return of.exclude(OF_NO_PERSON).last() or of.first() or 0
@@ -107,7 +107,7 @@ def before(view: ClusterView, of: Change) -> tuple[Change, ...]:
     return tuple(chain)
 
 
-def states(rows: "QuerySet[Revision]", revisions: Collection[int]) -> dict[int, State]:
+def states(rows: QuerySet[Revision], revisions: Collection[int]) -> dict[int, State]:
     """Of each object that was stored. Who changes what is to be deleted already did not mark it."""
     stored = rows.filter(revision__in=revisions).values_list("revision", "resource", "value", "prev_revision")
     found = [

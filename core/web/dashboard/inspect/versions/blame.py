@@ -23,9 +23,9 @@ class Mark:
     """A value has been there since `version`; `parts` are the marks of what is in it, in its order."""
 
     version: Version
-    parts: Mapping[str, "Mark"] = field(default_factory=dict)
+    parts: Mapping[str, Mark] = field(default_factory=dict)
 
-    def at(self, path: Path) -> "Mark":
+    def at(self, path: Path) -> Mark:
         """That of a part of it, or of what holds it."""
         mark = self
         for step in path:
