@@ -106,7 +106,7 @@ class BoundedPages(Pages):
 
     reserved = SharedCounts("bodies")  # bytes of the large bodies that are being read or handled
 
-    async def handle(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+    async def handle(self, scope: Any, receive: Any, send: Any) -> None:
         """Django passes `receive` on to `read_body`."""
         reader = BodyReader(scope, receive, self)
         try:

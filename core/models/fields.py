@@ -72,7 +72,7 @@ class JSONField(models.JSONField):
     """The field type of every JSON column."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs | {"encoder": _Encoder, "decoder": _Decoder})
+        super().__init__(*args, **{**kwargs, "encoder": _Encoder, "decoder": _Decoder})
 
     def from_db_value(self, value: Any, expression: Any, connection: Any) -> Any:
         """Skip the custom decoder, which is slower, for a row that holds no escape."""
@@ -87,7 +87,7 @@ class JSONField(models.JSONField):
         return name, "django.db.models.JSONField", args, kwargs
 
 
-class RowIdField(models.BigAutoField):  # type: ignore[type-arg]  # not generic at run time
+class RowIdField(models.BigAutoField):
     """The primary key of a table that every write adds to, and whose IDs nothing refers to.
 
     On SQLite it has no AUTOINCREMENT, which costs a lookup for each row and a page for each commit. A new row still gets

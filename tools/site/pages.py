@@ -9,6 +9,7 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
+from django.conf import settings
 from django.template.loader import render_to_string
 from django.utils import translation
 
@@ -68,13 +69,14 @@ def manual_files() -> dict[str, bytes]:
 
 
 def _render(folder: str, template: str, context: dict[str, Any]) -> dict[str, bytes]:
+    language = translation.get_language() or settings.LANGUAGE_CODE
     common = {
         "site_layout": "site/base.html",
         "styles": STYLES,
         "query_max": QUERY_MAX,
         "chapters": contents(),
-        "play": f"/play/?lang={translation.get_language()}",
-        "home": f"/{language_folder(translation.get_language())}",
+        "play": f"/play/?lang={language}",
+        "home": f"/{language_folder(language)}",
         "languages": [(code, name, f"/{language_folder(code)}") for code, name in LANGUAGES.items()],
     }
     html: str = render_to_string(template, common | context)

@@ -19,9 +19,10 @@ def request_test(view: ClusterView, incident: Incident, is_wanted: Callable[[], 
     state = checkpoint.take(view.cluster, without=frozenset({JournalEntry}), past=0)
     subjects = {problem.subject for problem in incident.problems}
     client = JobClient("cause-test", requester_of(view.cluster), is_wanted)
-    result: Result
     try:
-        (result,) = client.results(lambda: (state, incident.cause, subjects, failed_calls(view, subjects)))
+        results: list[Result] = list(
+            client.results(lambda: (state, incident.cause, subjects, failed_calls(view, subjects)))
+        )
     except JobFailed as error:
         raise NoForecast(str(error)) from None
-    return result
+    return results[0]

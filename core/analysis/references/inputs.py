@@ -153,7 +153,7 @@ class Inputs:
 
 def template_of(resource: str, workload: Obj) -> PodSource:
     """Return a workload's Pod template."""
-    pod = pod_template(workload) | {"kind": "Pod"}
+    pod: Obj = pod_template(workload) | {"kind": "Pod"}
     pod["metadata"] = pod["metadata"] | key_of(workload)._asdict()
     return PodSource(Field.of(resource, workload, TEMPLATES.get(resource, ())), pod)
 

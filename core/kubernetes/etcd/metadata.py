@@ -83,7 +83,7 @@ class Metadata:
     def save(self, transaction: Transaction, *, undoable: bool = True) -> None:
         """Store the metadata of the current members. With `undoable`, the timeline can show the previous value."""
         keys = {key_of(member) for member in transaction.members}
-        stored = asdict(self) | {"alarms": [key for key in self.alarms if key in keys]}
+        stored = {**asdict(self), "alarms": [key for key in self.alarms if key in keys]}
         for name in ("members", "quotas", "allocated"):
             stored[name] = {key: value for key, value in stored[name].items() if key in keys}
         stored = {name: list(value) if isinstance(value, tuple) else value for name, value in stored.items() if value}

@@ -146,7 +146,7 @@ class Sandbox:
         pulls = {name: Pull(**pull) for name, pull in row["pulls"].items()}
         said = {topic: Said(**told) for topic, told in row["said"].items()}
         evicted = Eviction(**row["evicted"]) if row.get("evicted") else None
-        return cls(**row | {"pulls": pulls, "said": said, "evicted": evicted})
+        return cls(**{**row, "pulls": pulls, "said": said, "evicted": evicted})
 
 
 @dataclass(frozen=True, slots=True)
@@ -203,7 +203,7 @@ class Config:
         if security := row.get("security"):
             row = row | {"security": Security.from_row(security)}
         excepted = _value(row.get("any_port_except"))
-        return cls(**row | words | {"volume_mounts": mounts, "user": user, "any_port_except": excepted})
+        return cls(**{**row, **words, "volume_mounts": mounts, "user": user, "any_port_except": excepted})
 
 
 @dataclass(frozen=True, slots=True)
@@ -231,7 +231,7 @@ class CpuTime:
     @classmethod
     def from_row(cls, row: Row) -> Self:
         """Return the value that was stored as `row`."""
-        return cls(**row | {"earlier": tuple(map(tuple, row.get("earlier", ())))})
+        return cls(**{**row, "earlier": tuple(map(tuple, row.get("earlier", ())))})
 
 
 def _value(value: Any) -> Any:
@@ -313,7 +313,7 @@ class Container:
             "cpu_time": CpuTime.from_row(time) if time else None,
             "task": TaskState.from_row(task) if task else None,
         }
-        return cls(**row | parts | {"config": Config.from_row(row["config"])})
+        return cls(**{**row, **parts, "config": Config.from_row(row["config"])})
 
 
 @dataclass(frozen=True, slots=True)
@@ -363,7 +363,7 @@ class StoredImage:
     @classmethod
     def from_row(cls, row: Row) -> Self:
         """The value that was written as `row`."""
-        return cls(**row | {"layers": tuple(StoredLayer(**layer) for layer in row["layers"])})
+        return cls(**{**row, "layers": tuple(StoredLayer(**layer) for layer in row["layers"])})
 
 
 @dataclass(frozen=True, slots=True)
@@ -535,7 +535,7 @@ class FileEdit:
     @classmethod
     def from_row(cls, row: Row) -> Self:
         """Return the value that was stored as `row`."""
-        return cls(**row | {name: row[name] and Inode(**row[name]) for name in ("before", "after")})
+        return cls(**{**row, **{name: row[name] and Inode(**row[name]) for name in ("before", "after")}})
 
 
 @dataclass(frozen=True, slots=True)
@@ -550,7 +550,7 @@ class Edits:
     @classmethod
     def from_row(cls, row: Row) -> Self:
         """Return the value that was stored as `row`."""
-        return cls(**row | {"files": list(map(FileEdit.from_row, row["files"]))})
+        return cls(**{**row, "files": list(map(FileEdit.from_row, row["files"]))})
 
 
 Note = (
@@ -581,7 +581,7 @@ def note_from_row(key: str, row: Row) -> Note:
     if key == Servers.key:
         return Servers({kind: Server(**server) for kind, server in row["by_kind"].items()}, row["moved"])
     if key == NodeProcesses.key:
-        return NodeProcesses(**row | {"task": TaskState.from_row(row["task"])})
+        return NodeProcesses(**{**row, "task": TaskState.from_row(row["task"])})
     for nested in (Edits, Journal, Settings, UnitStates):
         if key == nested.key:
             return nested.from_row(row)

@@ -54,7 +54,7 @@ class Content:
         files = tree_from_row(row["files"])
         if row["key"].startswith(NODE) and "is_upgraded" not in row:
             files = with_unit_files(files)
-        return cls(**row | {"files": files})
+        return cls(**{**row, "files": files})
 
 
 class Records(Protocol):

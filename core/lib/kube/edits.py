@@ -47,7 +47,7 @@ def _as_maps(*versions: Any) -> list[dict[Any, Any]]:
     """Return the versions of a map or of a list of objects as maps, or nothing if their entries cannot be paired."""
     if all(isinstance(each, dict | None) for each in versions):
         return [each or {} for each in versions]
-    lists = [[] if each is None else each for each in versions]
+    lists: list[Any] = [[] if each is None else each for each in versions]
     if not all(isinstance(each, list) and all(isinstance(item, dict) for item in each) for each in lists):
         return []
     has_one_length = len(set(map(len, lists))) == 1

@@ -97,7 +97,7 @@ class Pool:
     @classmethod
     def from_row(cls, row: dict[str, Any]) -> Self:
         """Return the value that was stored as `row`."""
-        return cls(**row | {"kept": [KeptConnections(**each) for each in row["kept"]]})
+        return cls(**{**row, "kept": [KeptConnections(**each) for each in row["kept"]]})
 
 
 @dataclass(slots=True)
@@ -130,7 +130,7 @@ class Flow:
     @classmethod
     def from_row(cls, row: dict[str, Any]) -> Self:
         """Return the value that was stored as `row`."""
-        return cls(**row | {"calls": [Call(**each) for each in row["calls"]]})
+        return cls(**{**row, "calls": [Call(**each) for each in row["calls"]]})
 
 
 @dataclass(frozen=True, slots=True)

@@ -84,7 +84,7 @@ class Process:
         if (trace := row.get("trace")) is None and "is_prepaid" not in row:
             return cls(**row)
         values = {name: value for name, value in row.items() if name != "is_prepaid"}
-        return cls(**values | {"trace": Trace(**trace) if trace else None})
+        return cls(**{**values, "trace": Trace(**trace) if trace else None})
 
 
 @dataclass(slots=True, eq=False)
@@ -196,7 +196,7 @@ class OpenFile:
     def from_row(cls, row: Row) -> Self:
         """Return the value that was stored as `row`."""
         connection = row.get("connection")
-        return cls(**row | {"connection": Connection(**connection) if connection else None})
+        return cls(**{**row, "connection": Connection(**connection) if connection else None})
 
 
 ANY_PORT = 0

@@ -42,7 +42,8 @@ class RedisBridge(Bridge):
         try:
             while self.streams:
                 if first := await connection.blpop([key], 1):
-                    for item in (first[1], *(await connection.lpop(key, FRAMES_AT_ONCE) or ())):
+                    items: list[Any] = [first[1], *(await connection.lpop(key, FRAMES_AT_ONCE) or ())]
+                    for item in items:
                         self.deliver(Frame.decode(item))
                 if self.loop.time() - pinged >= PING_EVERY:
                     pinged = self.loop.time()

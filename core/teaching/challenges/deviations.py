@@ -6,6 +6,7 @@ from math import inf
 from core.journal import reading
 from core.journal.actors import SENT_FROM_OUTSIDE
 from core.journal.events import ClockSet, Intervened
+from core.journal.events.base import JournalEvent
 from core.lib.kube.manual_roles import ManualRole
 from core.models import TAKEN_OVER, ChallengeRun, ChaosExperiment, Fault
 from core.simulator.faults.experiments.parsing import API_VERBS
@@ -76,7 +77,7 @@ def deviations_of(run: ChallengeRun, stopped_at: float = inf) -> Deviations:
     )
 
 
-def _entries(run: ChallengeRun, kind: type[reading.H]) -> list[reading.Entry[reading.H]]:
+def _entries[H: JournalEvent](run: ChallengeRun, kind: type[H]) -> list[reading.Entry[H]]:
     found = reading.newest(run.cluster_id, [kind], ENTRIES_MAX)
     return [entry for entry in found if entry.time >= run.began]
 

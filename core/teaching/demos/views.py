@@ -131,7 +131,7 @@ def play_in(request: HttpRequest, cluster: Cluster) -> Playback:
 
 
 def _caption(request: HttpRequest, play: Playback) -> dict[str, Any]:
-    context = told(play) | {"following": NextItem(request, key_of(DEMO, play.script.name))}
+    context = {**told(play), "following": NextItem(request, key_of(DEMO, play.script.name))}
     if context["reconciles"]:
         cluster = Cluster.read(play.row.cluster_id)
         view = as_seen(ClusterView.of(cluster), visitor_of(request).rights(cluster.name))

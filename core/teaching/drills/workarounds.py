@@ -31,7 +31,7 @@ AUTHORIZATION_FLAG = re.compile(r"^[^#\n]*--authorization-(?:mode|config)\b", re
 def find_workarounds(objects: ListObjects, originals: Sequence[Obj], opened: float) -> Iterator[Setting]:
     """Yield each workaround. `originals` are the drill's manifests, and `opened` is the time at which it opened."""
     manifests = {key_of(obj): obj for obj in originals if obj["kind"] in RESOURCES}
-    workloads = [
+    workloads: list[Obj] = [
         obj | {"kind": kind}
         for kind, resource in RESOURCES.items()
         for obj in objects(resource)

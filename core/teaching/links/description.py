@@ -80,7 +80,7 @@ def parse_description(text: str) -> Description:
     given, positions, manifests = _split(normalize_text(text))
     _check_settings(given, positions)
     options = parse_options(given)
-    values = DEFAULTS | {"workers": options.default_workers()} | given
+    values: dict[str, Any] = DEFAULTS | {"workers": options.default_workers()} | given
     check_shape(values["members"], values["workers"], values["profile"], values["seed"], values["layout"])
     has_manifests = not given or any(pieces(manifests))
     beginning = Beginning(

@@ -86,7 +86,7 @@ class Pages(ASGIHandler):
         self._login_threads = background.Pool(LANE, "login")
         self.shares = read_shares.ReadShares()
 
-    async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         """As Django's, but for the thread of the request's own. Raises ValueError, which tells a server: no lifespan."""
         if scope["type"] != "http":
             raise ValueError(f"pages are HTTP, not {scope['type']}")
@@ -95,7 +95,7 @@ class Pages(ASGIHandler):
         else:
             await self.handle(scope, receive, send)
 
-    async def handle(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+    async def handle(self, scope: Any, receive: Any, send: Any) -> None:
         """Run Django's handler, which returns early if the client disconnects, and then notify the view's thread."""
         ended = Event()
         _request_ended.set(ended)

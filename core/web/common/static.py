@@ -42,7 +42,7 @@ class Prepared(NamedTuple):
 class StaticFiles(ASGIStaticFilesHandler):
     """In front of the pages: answers what begins with the address of static files."""
 
-    async def handle(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+    async def handle(self, scope: Any, receive: Any, send: Any) -> None:
         """Serve the file on the event loop. Reading a small file takes less time than handing it to a thread."""
         try:
             if versioned := VERSIONED.fullmatch(scope["path"].removeprefix(settings.STATIC_URL)):

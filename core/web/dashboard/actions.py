@@ -49,7 +49,7 @@ def create_cluster(body: Mapping[str, Any]) -> Cluster:
     options = parse_options(body)
     fields = NewClusterForm.read({**CLUSTER_DEFAULTS, "workers": options.default_workers(), **body})
     layout = fields["layout"] or CLUSTER_DEFAULTS["layout"]
-    return clusters.create(**fields | {"profile": str(fields["profile"]), "layout": str(layout)}, options=options)
+    return clusters.create(**{**fields, "profile": str(fields["profile"]), "layout": str(layout)}, options=options)
 
 
 def delete_cluster(cluster: Cluster) -> None:

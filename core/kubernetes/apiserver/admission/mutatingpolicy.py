@@ -96,7 +96,8 @@ def evaluate(invocations: list[Invocation], inputs: Inputs, row: Resource, state
     state = deepcopy(state)
     obj, results = inputs.request["object"], []
     for invocation in invocations:
-        key = (invocation.name, invocation.binding_name, invocation.params and key_of(invocation.params))
+        params_key = key_of(invocation.params) if invocation.params else None
+        key = (invocation.name, invocation.binding_name, params_key)
         if not state.is_due(key):
             continue
         mutated, result = _invoke(invocation, obj, inputs, row)

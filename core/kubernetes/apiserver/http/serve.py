@@ -83,7 +83,7 @@ class BoundedProtocol(HttpToolsProtocol):
         self._stop_lingering()
         super().connection_lost(exc)
 
-    def data_received(self, data: bytes) -> None:
+    def data_received(self, data: bytes | memoryview) -> None:
         """Parse incoming data, and respond with status 400 if the headers exceed their size limit."""
         super().data_received(data)
         if self.head_timer is None:

@@ -101,7 +101,7 @@ class PodGCController(Reconciler):
             raise response
 
     def _failed(self, pod: Obj) -> Obj:
-        status = (pod.get("status") or {}) | {"phase": "Failed"}
+        status: Obj = (pod.get("status") or {}) | {"phase": "Failed"}
         if node_of(pod) and self.nodes.get("", node_of(pod)) is None:
             target = disruption(timestamp(self.now), "DeletionByPodGC", ORPHANED)
             status["conditions"] = with_condition(status.get("conditions"), target)

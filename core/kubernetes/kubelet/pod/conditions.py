@@ -82,7 +82,7 @@ def conditions_of(
     if gates := pod["spec"].get("readinessGates"):
         facts = replace(facts, gates=_unsatisfied_gates(gates, known, facts))
     result = [condition for kind, condition in known.items() if kind not in CONDITIONS and kind != UNKNOWN_IMAGE]
-    written = {"observedGeneration": pod["metadata"].get("generation", 1), "lastProbeTime": None}
+    written: Obj = {"observedGeneration": pod["metadata"].get("generation", 1), "lastProbeTime": None}
     for kind, generate in CONDITIONS.items():
         holds, explanation = generate(facts)
         entry = new_condition(kind, "True" if holds else "False", stamp, *(explanation or ()), **written)

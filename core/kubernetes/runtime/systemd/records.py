@@ -158,7 +158,7 @@ class UnitStates:
     def from_row(cls, row: dict[str, Any]) -> Self:
         """Return the value that was stored as `row`."""
         units = {
-            name: UnitState(**_with_tuples(unit) | {"definition": Definition(**_with_tuples(unit["definition"]))})
+            name: UnitState(**{**_with_tuples(unit), "definition": Definition(**_with_tuples(unit["definition"]))})
             for name, unit in ((name, row["units"][name]) for name in UNITS)
         }
         return cls(row["boot"], units)

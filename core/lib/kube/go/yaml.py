@@ -38,7 +38,7 @@ class _Dumper(yaml.CSafeDumper):
 
     def represent_text(self, text: str) -> yaml.ScalarNode:
         """Use a literal block for several lines, and double quotes for a string that looks like another type."""
-        tag = self.resolve(yaml.ScalarNode, text, (True, False))  # type: ignore[no-untyped-call]
+        tag = self.resolve(yaml.ScalarNode, text, (True, False))
         if "\n" in text and not OTHER_BREAKS.search(text):
             return self.represent_scalar(TEXT_TAG, text, "|")
         is_plain = tag in PLAIN_TAGS and not OTHER_BREAKS.search(text) and isinstance(resolve(text), str)

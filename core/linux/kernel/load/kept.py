@@ -170,7 +170,7 @@ def _unpooled(call: Call) -> Call:
 
 def _part(call: Call, kept: KeptConnections, share: float, opening: float) -> Part:
     """`opening` is the share of the requests that are the first of their client."""
-    fields = asdict(call) | {"address": call.address or kept.address, "name_server": "", "question": ""}
+    fields = {**asdict(call), "address": call.address or kept.address, "name_server": "", "question": ""}
     reopening = pools.closed_by_request(kept, call, is_answered=True)
     return Part(PinnedCall(**fields, route=pools.route_of(kept)), share, kept.handshake * max(opening, reopening))
 

@@ -81,7 +81,9 @@ def upgrade_event(kind: str, actor: str, data: Data) -> Data:
         return data | {"target": LOOP_COMPONENTS.get(actor, "controller-manager")}
     if kind == "schedule" and "filters" in data:
         totals = data["totals"]
-        nodes = [[name, totals.get(name), "" if why == "fits" else why] for name, why in data["filters"].items()]
+        nodes: list[list[Any]] = [
+            [name, totals.get(name), "" if why == "fits" else why] for name, why in data["filters"].items()
+        ]
         nodes.sort(key=lambda node: (node[0] != data["winner"], bool(node[2]), -(node[1] or 0)))
         return {name: value for name, value in data.items() if name not in ("filters", "totals")} | {"nodes": nodes}
     return data

@@ -75,7 +75,7 @@ def _move_weeks(course: Course, topics: Sequence[Topic], plan: dict[Item, Schedu
     """Move the week that has most of each topic, to the dates that the plan has for most of its exercises."""
     planned = {item.name: schedule for item, schedule in plan.items()}
     members = list(course.assignments.filter(lab__in=planned).exclude(week=None).order_by("pk"))
-    weeks_by_topic = [[each.week_id for each in members if each.lab in topic.core] for topic in topics]
+    weeks_by_topic = [[each.week_id for each in members if each.week_id and each.lab in topic.core] for topic in topics]
     for week in course.weeks.filter(pk__in=[mode(ids) for ids in weeks_by_topic if ids]):
         schedule = mode(planned[each.lab] for each in members if each.week_id == week.pk)
         weeks.reschedule(week, replace(schedule, title=week.title, closes=week.closes), reason)

@@ -17,7 +17,6 @@ def measure_application(
     is_wanted: Callable[[], bool] = lambda: True,
 ) -> ApplicationResult:
     """Wait for the result while it is wanted. The game day started with `first`. Raises JobFailed."""
-    result: ApplicationResult
     client = JobClient("game-day-report", requester, is_wanted)
-    (result,) = client.results(lambda: (state, first, lab.beginning, lab.experiment))
-    return result
+    results: list[ApplicationResult] = list(client.results(lambda: (state, first, lab.beginning, lab.experiment)))
+    return results[0]

@@ -60,10 +60,8 @@ def _writes(period: Period) -> Iterator[Marker]:
     rows = Revision.objects.filter(cluster=period.cluster, revision__isnull=False, time__gte=period.start)
     rows = rows.exclude(resource__in=CHATTER).exclude(OF_NO_PERSON).order_by("-revision")
     marked = rows.annotate(ends=Q(value__contains='"deletionTimestamp"'))
-    for time, *write in reversed(
-        marked.values_list("time", "actor", "resource", "key", "version", "ends")[:WRITES_MAX]
-    ):
-        yield Marker(period.seconds(time), sentence(written(*write)))
+    for row in reversed(marked.values_list("time", "actor", "resource", "key", "version", "ends")[:WRITES_MAX]):
+        yield Marker(period.seconds(row[0]), sentence(written(*row[1:])))
 
 
 def incidents_of(markers: Sequence[Marker]) -> list[Incident]:

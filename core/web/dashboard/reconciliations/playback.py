@@ -75,7 +75,8 @@ def in_trace(view: ClusterView, chain: Sequence[Reconciliation], index: int, *, 
     shown |= {"at": chain[index].time - present.started, "spans": chain[index].spans}
     if not has_snapshot or then is None:
         return shown
-    snapshot = snapshot_at(present, then._replace(revision=objects.revision), objects) | {"journal": [], "traffic": []}
+    snapshot = snapshot_at(present, then._replace(revision=objects.revision), objects)
+    snapshot = {**snapshot, "journal": [], "traffic": []}
     return shown | {"snapshot": view.secret_filter.feed_message(snapshot) if view.secret_filter else snapshot}
 
 

@@ -98,7 +98,9 @@ class Store:
     def snapshot(self) -> list[Record]:
         """Return the records that replace any data with this server's."""
         self.system.work(self.state["used"] // 256)
-        entries = ((int(number), *each) for number, keys in self.state["data"].items() for each in keys.items())
+        entries = (
+            (int(number), key, entry) for number, keys in self.state["data"].items() for key, entry in keys.items()
+        )
         return [
             [0, 0, ["flushall"]],
             *([n, 0, words] for n, key, entry in entries for words in commands_for(key, entry)),

@@ -44,7 +44,7 @@ def new_live_drill(request: HtmxHttpRequest) -> HttpResponse:
         return render(request, "classroom/live/console/exercises.html", {"exercises": further})
     values = request.POST or request.GET
     chosen = values.get("exercise")
-    context = form_context(request) | {"values": values, "problem": problem}
+    context = {**form_context(request), "values": values, "problem": problem}
     context["previous_team_size"] = _previous_team_size(context["open_classes"], values.get("course"))
     if "all" in values or (chosen and chosen not in outage_names()):
         context["further_exercises"] = exercises.further_exercises(hidden_from(request))

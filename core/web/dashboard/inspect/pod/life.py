@@ -224,7 +224,7 @@ def _line(found: Sequence[Happened]) -> Iterator[Lived]:
 def _pieces(states: Sequence[State]) -> list[Piece]:
     """Its STATUS as kubectl has it, and whether Services send to it; seconds before now, as negative numbers."""
     said = [(-version.age, *_word(obj)) for version, obj in states]
-    runs = [(next(run)[0], *word) for word, run in groupby(said, key=lambda one: one[1:])]
+    runs = [(next(run)[0], word, tone) for (word, tone), run in groupby(said, key=lambda one: one[1:])]
     ends = [start for start, *_ in runs[1:]] + [0.0]
     pieces = []
     for (start, word, tone), end in zip(runs, ends, strict=True):
