@@ -28,10 +28,11 @@ def keep_values(cluster_id: int) -> None:
         return
     if not known.values:
         return
-    for submission in submissions.iterator(chunk_size=1):
+    for pk in submissions.values_list("pk", flat=True):
+        submission = submissions.get(pk=pk)  # one at a time, because each has a whole cluster
         found = _found_in(submission, known)
         values = sorted(value for value in known.values if value.text in found)
-        submissions.filter(pk=submission.pk).update(packed_values=json.dumps(values).encode())
+        submissions.filter(pk=pk).update(packed_values=json.dumps(values).encode())
 
 
 def kept_values(submission: FrozenSubmission) -> frozenset[Value]:
