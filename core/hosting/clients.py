@@ -14,7 +14,7 @@ from core.hosting.python_packages import ensure_importable
 from core.lib.instance.outputs import OutputKind, check_replaceable
 from core.lib.kube.definitions import RELEASE
 
-RATTLER = "py-rattler==0.30.0"  # the conda client; too large to be a run-time dependency
+RATTLER = "py-rattler==0.30.2"  # the conda client; too large to be a run-time dependency
 DOWNLOAD_SECONDS = 900
 START_SECONDS = 60
 DIGESTS = ".installed"  # the file that lists the SHA-256 digest of each program that was installed into its folder

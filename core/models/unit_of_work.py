@@ -132,7 +132,7 @@ class UnitOfWork:
                 check()
             execute(writes)
             if self._open_writes is not None:
-                self._savepoint = transaction.savepoint()
+                self._savepoint = transaction.savepoint_create()
                 execute(self._open_writes)
         except Exception as error:
             self._error = error

@@ -92,12 +92,13 @@ def test_tokens_are_the_same_with_a_key_from_either_side(rsa_key):
     pure.register_algorithm("RS256", rsa_keys.RS256())
     pems = [rsa_key, native_keys.new_rsa_key(2048)]
     for pem, other in (pems, pems[::-1]):
-        token = real.encode(b"claims", native_keys.jwt_keys(pem)[0], "RS256")
-        assert pure.encode(b"claims", pem, "RS256") == token
-        assert pure.decode(token, pem, ["RS256"]) == b"claims"
+        token = real.encode(b"claims", jwt.Key.load(pem, "RS256"))
+        key = jwt.Key.load(pem, "RS256", jws=pure)
+        assert pure.encode(b"claims", key) == token
+        assert pure.decode(token, key) == b"claims"
         in_both(lambda pem: (keys.public_half(pem), *keys.rsa_numbers(pem)), pem)
         with pytest.raises(jwt.InvalidSignatureError):
-            pure.decode(token, other, ["RS256"])
+            pure.decode(token, jwt.Key.load(other, "RS256", jws=pure))
 
 
 @pytest.mark.parametrize("size", [0, 1, 16, 17, 700])

@@ -3,7 +3,7 @@
 import hashlib
 import math
 import secrets
-from typing import Any
+from typing import Any, NoReturn
 
 import jwt
 from asn1crypto import algos, keys, pem
@@ -34,8 +34,10 @@ def numbers(text: str) -> list[int]:
     return [key[index].native for index in range(1, 9)]
 
 
-class RS256(jwt.algorithms.NoneAlgorithm):
+class RS256(jwt.algorithms.Algorithm):
     """Signs and verifies tokens with a private key in PEM."""
+
+    is_asymmetric = True
 
     def prepare_key(self, key: Any) -> Any:
         """Parse the key."""
@@ -52,6 +54,16 @@ class RS256(jwt.algorithms.NoneAlgorithm):
         """Return whether a signature is valid."""
         n, e, *_ = key
         return bool(pow(int.from_bytes(sig), e, n) == _padded(n, msg, digest))
+
+    @staticmethod
+    def to_jwk(key_obj: Any, as_dict: bool = False) -> NoReturn:
+        """`tokens.jwks` writes the key set from the key's numbers instead."""
+        raise NotImplementedError
+
+    @staticmethod
+    def from_jwk(jwk: Any) -> NoReturn:
+        """The browser verifies only its own tokens."""
+        raise NotImplementedError
 
 
 def _padded(n: int, message: bytes, digest: str) -> int:

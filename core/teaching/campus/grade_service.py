@@ -45,10 +45,11 @@ def access_token(platform: IdentityProvider, now: float) -> str:
     audience = platform.options["token_audience"] or platform.token_url
     claims = {"iss": platform.client_id, "sub": platform.client_id, "aud": audience, "jti": secrets.token_hex()}
     claims |= {"iat": int(now) - CLOCK_SKEW, "exp": int(now) + ASSERTION_SECONDS}
+    key = jwt.Key.load(platform.secret, "RS256")
     form = {
         "grant_type": "client_credentials",
         "client_assertion_type": "urn:ietf:params:oauth:client-assertion-type:jwt-bearer",
-        "client_assertion": jwt.encode(claims, platform.secret, "RS256", {"kid": public_key(platform.secret)["kid"]}),
+        "client_assertion": jwt.encode(claims, key, headers={"kid": public_key(platform.secret)["kid"]}),
         "scope": SCORE_SCOPE,
     }
     token = fetch_json(platform.token_url, urlencode(form).encode()).get("access_token")

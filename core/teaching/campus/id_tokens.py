@@ -84,10 +84,13 @@ def _decode_with_current_keys(provider: IdentityProvider, token: str) -> Claims:
 
 
 def _decode(provider: IdentityProvider, token: str) -> Claims:
+    key = _signing_key(provider, token)
+    algorithm = jwt.get_unverified_header(token).get("alg")
+    if algorithm not in ALGORITHMS:
+        raise jwt.InvalidAlgorithmError("The specified alg value is not allowed")
     return jwt.decode(
         token,
-        _signing_key(provider, token),
-        algorithms=ALGORITHMS,
+        jwt.Key.load(key, algorithm),
         audience=provider.client_id,
         issuer=[provider.issuer],
         leeway=LEEWAY,

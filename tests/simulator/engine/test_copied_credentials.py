@@ -147,7 +147,7 @@ def test_a_token_works_after_a_reset(world):
 @pytest.mark.parametrize("has_older_fork", [False, True])
 def test_a_token_that_names_no_cluster_works_unless_an_older_fork_has_it(world, has_older_fork):
     claims = jwt.decode(secret_token(world.cluster), options={"verify_signature": False}) | {"jti": "old"}
-    token = jwt.encode(claims, Cluster.objects.get().signing_key, "RS256").encode()
+    token = jwt.encode(claims, jwt.Key.load(Cluster.objects.get().signing_key, "RS256")).encode()
     if has_older_fork:
         put(take(world.cluster), "older-fork")
     import_module("core.migrations.0044_leniencies").keep_legacy_tokens(apps, connection.schema_editor())

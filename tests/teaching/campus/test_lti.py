@@ -23,7 +23,12 @@ def test_a_wrong_token_is_refused(platform, exam):
         assert browser.post(LAUNCH, form).status_code == 400, claim
     browser, form = begin(platform, exam)
     claims = jwt.decode(form["id_token"], options={"verify_signature": False})
-    for forged in ("", jwt.encode(claims, None, "none"), jwt.encode(claims, "k" * 32), form["id_token"][:-8] + "A" * 8):
+    for forged in (
+        "",
+        jwt.encode(claims, None, "none"),
+        jwt.encode(claims, jwt.Key.from_secret("k" * 32)),
+        form["id_token"][:-8] + "A" * 8,
+    ):
         assert browser.post(LAUNCH, form | {"id_token": forged}).status_code == 400
     assert Client().post(LAUNCH, form).status_code == 400
     assert not Enrollment.objects.exists()

@@ -64,7 +64,7 @@ def test_wrong_tokens_do_not_each_fetch_the_keys(platform, exam):
     keys, fetches = platform.lti.get_public_keyset(), []
     platform.lti.get_public_keyset = lambda: fetches.append(1) or keys
     browser, form = begin(platform, exam)
-    form["id_token"] = jwt.encode({}, "k" * 32, headers={"kid": "unknown"})
+    form["id_token"] = jwt.encode({}, jwt.Key.from_secret("k" * 32), headers={"kid": "unknown"})
     for _ in range(20):
         assert browser.post(LAUNCH, form).status_code == 400
     assert len(fetches) < 15

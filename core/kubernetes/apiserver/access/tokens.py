@@ -86,7 +86,8 @@ def sign(cluster: Cluster, claims: Obj) -> str:
     pem = signing_key(cluster)
     claims = claims | {"jti": str(claims.get("jti")).rpartition("-")[0] + _id_suffix(cluster)}
     headers = {"kid": key_id(pem), "typ": ""}  # no `typ`, as in Kubernetes
-    return jwt.encode(claims, keys.jwt_keys(pem)[0], algorithm=ALGORITHM, headers=headers)
+    key = jwt.Key.load(keys.jwt_keys(pem)[0], ALGORITHM)
+    return jwt.encode(claims, key, headers=headers)
 
 
 def verify(cluster: Cluster, token: str, audiences: Sequence[str], now: float) -> dict[str, Any]:
@@ -96,8 +97,7 @@ def verify(cluster: Cluster, token: str, audiences: Sequence[str], now: float) -
     try:
         claims: dict[str, Any] = jwt.decode(
             token,
-            keys.jwt_keys(cluster.signing_key)[1],
-            algorithms=[ALGORITHM],
+            jwt.Key.load(keys.jwt_keys(cluster.signing_key)[1], ALGORITHM),
             issuer=ISSUER,
             # The times are virtual, so they are not for the library to compare with the wall clock.
             options={

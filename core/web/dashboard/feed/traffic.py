@@ -38,7 +38,8 @@ def call_ids(cluster: Cluster, entries: Iterable[RawEntry], *, hides_causes: boo
     events = (entry.typed().event for entry in entries if entry.kind is FailuresCounted)
     calls = {call._replace(calls=0, pod="") for event in events for call in event.failures}
     shown = (call for call in calls if not hides_causes or call.cause == Cause.NO_RULE)
-    return sorted(salted_hmac(f"failed-call/{cluster.pk}", repr(call)).hexdigest()[:8] for call in shown)
+    salt = f"failed-call/{cluster.pk}"
+    return sorted(salted_hmac(salt, repr(call), algorithm="sha256").hexdigest()[:8] for call in shown)
 
 
 def series_on_wire(services: Series) -> dict[str, Series]:

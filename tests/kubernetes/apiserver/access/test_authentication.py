@@ -114,7 +114,7 @@ def test_token_for_another_audience_is_unknown_here(world, known):
 
 def test_unsigned_token_is_unknown(world, known):
     claims = jwt.decode(issued(world), options={"verify_signature": False})
-    for forged in (jwt.encode(claims, None, algorithm="none"), jwt.encode(claims, "k" * 32, algorithm="HS256")):
+    for forged in (jwt.encode(claims, None, algorithm="none"), jwt.encode(claims, jwt.Key.from_secret("k" * 32))):
         with pytest.raises(Unauthorized):
             known(bearer(forged))
 

@@ -79,6 +79,6 @@ def test_cluster_info_is_signed_for_who_knows_a_token(world):
     signed = world.get("configmaps", "kube-public", "cluster-info")["data"]["jws-kubeconfig-abcdef"]
     whole = signed.replace("..", f".{base64.urlsafe_b64encode(b'a: b').decode().rstrip('=')}.")
     with pytest.warns(InsecureKeyLengthWarning):  # a token's secret is as long as it is
-        assert jwt.PyJWS().decode(whole, b"0123456789abcdef", algorithms=["HS256"]) == b"a: b"
+        assert jwt.PyJWS().decode(whole, jwt.Key.from_secret("0123456789abcdef")) == b"a: b"
     world.run(70)
     assert world.get("configmaps", "kube-public", "cluster-info")["data"] == {"kubeconfig": "a: b"}

@@ -21,12 +21,13 @@ def test_yq_prints_what_the_real_one_does(case):
     ("text", "expression", "message"),
     [
         ("a: [", ".", "bad file"),
-        ("[" * 5000, ".", "more computation"),
+        ("[" * 990 + "]" * 990, ".", "more computation"),
+        ("[" * 5000, ".", "maximum nesting depth"),
         ("a: &x 1\nb: *x", ".", "anchor or tag in yq is not simulated"),
         ("a: 1", "explode(.)", "explode/1 in yq is not simulated"),
         ("a: 1", ".a[", "syntax error"),
     ],
-    ids=range(5),
+    ids=range(6),
 )
 def test_a_failure_leaves_the_file_unchanged(text, expression, message):
     box = container()

@@ -138,7 +138,7 @@ class Moodle(Mode):
     def issue_token(self, form):
         if self.settings["Public key type"] == "RSA key":
             try:
-                jwt.PyJWS().decode(form["client_assertion"], self.settings["Public key"], ["RS256"])
+                jwt.PyJWS().decode(form["client_assertion"], jwt.Key.load(self.settings["Public key"], "RS256"))
             except jwt.PyJWTError, ValueError:
                 raise Refused(400, {"error": "invalid_client"}) from None
         elif self.is_keyset_blocked():
