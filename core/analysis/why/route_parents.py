@@ -1,6 +1,5 @@
 """Why a Gateway does not admit an HTTPRoute: the listener that comes closest, and the field that excludes the route."""
 
-import json
 from functools import partial
 
 from core.analysis.references.model import Field, Reference
@@ -10,6 +9,7 @@ from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import field_text, with_correction, with_new_object, wrong_field
 from core.analysis.why.view import View
 from core.kubernetes.apiserver.tables.columns import selector_text
+from core.lib.kube import nesting
 from core.lib.kube.gateways import GATEWAYS, GROUP, HTTP_ROUTES, REFERENCE_GRANTS
 from core.lib.kube.gateways.listeners import attach, listeners_of, supported_kinds
 from core.lib.kube.gateways.references import Lookup, Problem, grant_problem, target_of
@@ -123,7 +123,7 @@ def _with_admission(view: View, clause: Clause, field: Field, namespace: str) ->
 def _may_have_chosen(gateway: Obj, field: Field) -> bool:
     """The API server fills in `Same`, so only the applied manifest shows whether someone wrote it."""
     try:
-        applied = json.loads(annotations_of(gateway)[LAST_APPLIED])
+        applied = nesting.loads(annotations_of(gateway)[LAST_APPLIED])
     except KeyError, ValueError:
         return True
     return value_at(applied, (*field.path, "namespaces", "from")) is not None

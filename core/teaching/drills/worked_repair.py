@@ -1,12 +1,12 @@
 """Turns a repair of `scripts.txt` into what a learner would type. The proofs run that form. Pure."""
 
-import json
 import re
 import shlex
 from dataclasses import replace
 
 import yaml
 
+from core.lib.kube import nesting
 from core.lib.language import tr
 from core.teaching.drills.script import DrillScripts, Script, is_action
 from core.teaching.scripts.scenario import Exchange
@@ -50,8 +50,8 @@ def _with_input(command: str, lines: list[str]) -> str:
 
 def _yaml_patch(found: re.Match[str]) -> str:
     try:
-        patch = json.loads(found[2])
-    except ValueError, RecursionError:
+        patch = nesting.loads(found[2])
+    except ValueError:
         return found[0]
     events = list(yaml.parse(yaml.safe_dump(patch, sort_keys=False), yaml.SafeLoader))
     for event in events:

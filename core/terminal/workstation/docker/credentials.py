@@ -7,6 +7,7 @@ from typing import Any
 
 from core.kubernetes.kubelet.pod.pull_secrets import MALFORMED
 from core.kubernetes.runtime.references import DOCKER_HUB, OLD_DOCKER_HUB
+from core.lib.kube import nesting
 from core.terminal.workstation.image import HOME
 from core.terminal.workstation.process import ClientProcess
 
@@ -38,6 +39,6 @@ async def set_login(process: ClientProcess, server: str, login: str | None) -> N
 
 async def _read(process: ClientProcess) -> dict[str, Any]:
     with suppress(OSError, *MALFORMED):
-        config = json.loads(await process.read_file(CONFIG))
+        config = nesting.loads(await process.read_file(CONFIG))
         return {**config, "auths": {**config.get("auths", {})}}
     return {"auths": {}}

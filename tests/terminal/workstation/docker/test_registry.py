@@ -79,6 +79,13 @@ def test_a_private_repository_needs_a_login(shell):
     assert shell.status_of("with")["ready"]
 
 
+def test_a_login_replaces_a_configuration_that_is_nested_too_deeply(shell):
+    shell.write("config.json", '{"x": ' + "[" * 1500 + "]" * 1500 + "}")
+    shell.ok("mkdir -p ~/.docker && mv $(find ~ -name config.json) ~/.docker/")
+    shell.ok("echo word | docker login -u me --password-stdin example.com")
+    assert shell.ok("jq -c keys ~/.docker/config.json").strip() == '["auths"]'
+
+
 def test_forks_and_cluster_files_keep_images_and_the_cache(shell):
     world = shell.world
     publish(shell, "one")

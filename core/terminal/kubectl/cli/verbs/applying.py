@@ -4,12 +4,12 @@ Without `--server-side`, apply works as in kubectl: it keeps the manifest in an 
 the difference between that annotation, the new manifest and the stored object.
 """
 
-import json
 from collections.abc import Callable, Generator
 from contextlib import suppress
 from typing import Any
 
 from core.lib.apimachinery.templates.govalues import go_json
+from core.lib.kube import nesting
 from core.lib.kube.errors import ApiError, Conflict, Invalid, NotFound
 from core.lib.kube.objects import Obj, annotations_of, is_deleting
 from core.lib.kube.requests import PatchType
@@ -125,8 +125,8 @@ def apply_on_client(call: Invocation, path: str, target: Target, obj: Obj, curre
     if current is None:
         return send_new(call, path, target, obj, options), "created"
     try:
-        original = json.loads(annotations_of(current).get(LAST_APPLIED, "{}"))
-    except ValueError, RecursionError:
+        original = nesting.loads(annotations_of(current).get(LAST_APPLIED, "{}"))
+    except ValueError:
         original = {}
     patch = create_patch(target.row, original, obj, current)
     if not patch or dry_run(call) == "client":
