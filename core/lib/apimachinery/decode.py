@@ -61,7 +61,8 @@ FINITE = "a number is not finite"
 GO_TEXTS = (
     ("Expecting value", "looking for beginning of value"),
     ("Expecting property name", "looking for beginning of object key string"),
-    ("Illegal trailing comma", "looking for beginning of object key string"),
+    ("Illegal trailing comma before end of object", "looking for beginning of object key string"),
+    ("Illegal trailing comma before end of array", "looking for beginning of value"),
     ("Expecting ':'", "after object key"),
     ("Expecting ','", "after object key:value pair"),
     ("Extra data", "after top-level value"),
@@ -232,7 +233,9 @@ def _why_not_json(raw: bytes, error: orjson.JSONDecodeError) -> str:
         if found.pos >= len(text.rstrip()) or found.msg.startswith("Unterminated string"):
             return JSON_ENDS
         where = next((go for python, go in GO_TEXTS if found.msg.startswith(python)), "in JSON")
-        return f"invalid character '{text[found.pos]}' {where}"
+        is_comma = found.msg.startswith("Illegal trailing comma")  # Go names the bracket that follows it
+        character = text[found.pos + 1 :].lstrip()[0] if is_comma else text[found.pos]
+        return f"invalid character '{character}' {where}"
     except ValueError, RecursionError:
         return RANGE
     return error.msg.partition(":")[0]  # read by Python, refused by orjson: NaN, lone surrogates, 1e999

@@ -138,9 +138,15 @@ def test_unknown_types_are_refused() -> None:
         (b'{"data":', MERGE, "error decoding patch: unexpected end of JSON input"),
         (b'{"a" 1}', MERGE, "error decoding patch: invalid character '1' after object key"),
         (b'{"a": x}', MERGE, "error decoding patch: invalid character 'x' looking for beginning of value"),
+        (
+            b'{"a": 1, }',
+            MERGE,
+            "error decoding patch: invalid character '}' looking for beginning of object key string",
+        ),
+        (b'{"a": [1,]}', MERGE, "error decoding patch: invalid character ']' looking for beginning of value"),
         (b"{} {}", MERGE, "error decoding patch: invalid character '{' after top-level value"),
     ],
-    ids=["truncated", "empty", "patch", "no colon", "no value", "two values"],
+    ids=["truncated", "empty", "patch", "no colon", "no value", "comma in object", "comma in list", "two values"],
 )
 def test_unreadable_text_is_told_as_the_real_server_tells_it(raw: bytes, content_type: str, message: str) -> None:
     with pytest.raises(BadRequest) as caught:
