@@ -10,6 +10,7 @@ import sys
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 ENVIRONMENT = os.path.join(HERE, ".venv")
+PYTHON = (3, 14)
 UNPREPARED = "cluster-viz: its dependencies are not installed; run `make setup-run` in " + HERE
 
 
@@ -19,6 +20,8 @@ def use_own_environment() -> None:
     Any Python can come by here, an old one too: nothing newer than 3.6 before this is over.
     """
     is_own = os.path.isdir(ENVIRONMENT) and os.path.samefile(sys.prefix, ENVIRONMENT)
+    if is_own and sys.version_info < PYTHON:
+        sys.exit(UNPREPARED)
     if not is_own and not has_what_is_pinned():
         python = os.path.join(ENVIRONMENT, "bin", "python")
         try:
@@ -32,7 +35,7 @@ def has_what_is_pinned() -> bool:
 
     A requirement with an environment marker may not apply here, so its version is not compared.
     """
-    if sys.version_info < (3, 14):
+    if sys.version_info < PYTHON:
         return False
     from importlib.metadata import PackageNotFoundError, version
 

@@ -59,3 +59,16 @@ def test_unprepared_project_is_one_sentence(tmp_path: Path):
     )
     assert done.returncode == 1
     assert done.stderr == f"cluster-viz: its dependencies are not installed; run `make setup-run` in {tmp_path}\n"
+
+
+def test_an_environment_with_an_older_python_is_one_sentence(tmp_path: Path):
+    script = tmp_path / "manage.py"
+    script.write_text((ROOT / "manage.py").read_text())
+    (tmp_path / ".venv").mkdir()
+    (tmp_path / "cluster_viz.py").write_text("newer syntax")
+    pretend = "import runpy, sys; sys.path.append('.'); sys.prefix = '.venv'; sys.version_info = (3, 11)\n"
+    pretend += "runpy.run_path('manage.py', run_name='__main__')"
+    done = subprocess.run(
+        [*NAKED, "-c", pretend], cwd=tmp_path, capture_output=True, text=True, timeout=60, check=False
+    )
+    assert done.stderr == f"cluster-viz: its dependencies are not installed; run `make setup-run` in {tmp_path}\n"
