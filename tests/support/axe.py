@@ -3,8 +3,6 @@
 from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import Page
 
-from tests.support.machine import ROOT
-
 RUN = """async ([within, more]) => {
   await document.fonts.ready;
   for (const animation of document.getAnimations()) {
@@ -16,14 +14,11 @@ RUN = """async ([within, more]) => {
   return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target}: ${node.failureSummary}`));
 }"""
 LABEL_IN_NAME = ("label-content-name-mismatch",)
-NEWER_SCRIPT = ROOT / "tests/lint/node_modules/axe-core/axe.min.js"
-"""The Python package has axe-core 4.12, whose rule for the label in the name joins SVG texts without a space."""
 
 
 def violations(page: Page, within: str = "", more_rules: tuple[str, ...] = ()) -> list[str]:
     """Of the page with its frames, or of what the selector `within` names."""
-    script = NEWER_SCRIPT.read_text() if more_rules else AXE_SCRIPT
     for frame in page.frames:
         if not frame.evaluate("'axe' in window"):
-            frame.evaluate(script)
+            frame.evaluate(AXE_SCRIPT)
     return [" ".join(found.split()) for found in page.evaluate(RUN, [within, list(more_rules)])]
