@@ -18,7 +18,6 @@ from core.teaching.exercise_format.code.values import KEYS
 LETTERS_MAX = 8_000
 BRACKETS_MAX = 12  # within each other
 TOKENS_MAX = 600  # of one statement
-PATTERN_MAX = 300  # letters of a text with { }, whose inside older Pythons tell nobody as tokens
 HEIGHT_MAX = 45  # of the tree
 
 TOO_LONG = phrase("the program is longer than {thousands},000 characters", thousands=LETTERS_MAX // 1000)
@@ -105,10 +104,9 @@ def _count(text: str) -> None:
         for token in tokenize.generate_tokens(io.StringIO(text).readline):
             depth += (token.string in "([{") - (token.string in ")]}") if token.type == tokenize.OP else 0
             length = 0 if token.type == tokenize.NEWLINE else length + 1
-            is_pattern = token.type == tokenize.STRING and "f" in token.string.lower().partition(token.string[-1])[0]
             if depth > BRACKETS_MAX:
                 raise Stopped(TOO_DEEP, token.start[0])
-            if length > TOKENS_MAX or (is_pattern and len(token.string) > PATTERN_MAX):
+            if length > TOKENS_MAX:
                 raise Stopped(TOO_MUCH, token.start[0])
     except tokenize.TokenError, SyntaxError:
         return
