@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, BrowserContext, expect
+from playwright.sync_api import Browser, BrowserContext, Locator, expect
 
 from tests.support.browser.host import Host, hosting
 from tests.support.machine import eventually
@@ -27,7 +27,10 @@ class Tab:
     def __init__(self, context: BrowserContext) -> None:
         self.page = context.new_page()
         self.frame = self.page.frame_locator("iframe")
-        self.screen = self.frame.locator("#shell .xterm-accessibility-tree")
+
+    @property
+    def screen(self) -> Locator:
+        return self.frame.locator("#shell .xterm-accessibility-tree")
 
     def press(self, label: str) -> None:
         self.page.get_by_role("button", name=label, exact=True).click()
