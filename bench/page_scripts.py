@@ -26,7 +26,8 @@ def read_scripts(url: str, folder: str) -> PageScripts:
         def source(name: str) -> str:
             return connection.request("GET", f"{folder}/{name}").body.decode()
 
-        options = tuple(re.findall(r"&(\w+)=1", source("socket.js")))
+        # A student's page is not projected.
+        options = tuple(re.findall(r"&(?!projected)(\w+)=1", source("socket.js")))
         ages = _constant(source("notices/freshness.js"), "MAX_AGE") if "notices" in options else ""
         return PageScripts(
             feed_options=options,
