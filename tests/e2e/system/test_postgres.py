@@ -21,7 +21,7 @@ from tests.support.system.postgres import ONLY_ON_POSTGRESQL
 pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
 
 # The command and the page wake a cluster first, and would wait for the writer there.
-DELETE = "from core.simulator.engine import clusters; clusters.delete(Cluster.objects.get())"
+DELETE = "from core.simulator.engine.creation import clusters; clusters.delete(Cluster.objects.get())"
 
 
 def test_any_text_can_be_stored_and_slices_commit_once():
