@@ -168,6 +168,7 @@ def test_data_that_only_an_extra_run_loses_misses_its_fault(extra, fault):
     assert "data loss" in page._side(read_lab(FOLDER), 1, result)["cells"][fault].text
 
 
+@pytest.mark.django_db(transaction=True)
 def test_stores_that_a_report_does_not_judge_keep_their_verdict():
     copy = VirtualCluster.restore(empty())
     for name, kind, replicas, volume in (
