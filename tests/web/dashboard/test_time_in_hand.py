@@ -159,7 +159,7 @@ def test_leader_is_killed_after_a_look_ahead_and_fact_stands_beside_prediction(p
     guess.click()
     expect(guess).to_have_attribute("aria-pressed", "true")
     panel.get_by_role("button", name="Show estimate").click()
-    expect(panel.locator(".foretold").first).to_contain_text("by etcd-", timeout=60_000)
+    expect(panel.locator(".predicted").first).to_contain_text("by etcd-", timeout=60_000)
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 running"))
     panel.get_by_role("button", name="Inject fault").click()
     expect(panel.locator(".kick")).to_have_text("impact report")

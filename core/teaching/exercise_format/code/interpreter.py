@@ -24,7 +24,7 @@ from core.teaching.exercise_format.code.functions import (
     entries,
     whole,
 )
-from core.teaching.exercise_format.code.operators import COMPARE, RECKON, add
+from core.teaching.exercise_format.code.operators import COMPARE, COMPUTE, add
 
 DEPTH_MAX = 160  # nodes below one another in all functions that are being called; Python has three frames for each
 
@@ -198,7 +198,7 @@ class Interpreter:
         if isinstance(before, list) and isinstance(node.op, ast.Add):
             METHODS[list]["extend"].run(self, before, more)
             return before
-        after = RECKON[type(node.op)](before, more, self.budget)
+        after = COMPUTE[type(node.op)](before, more, self.budget)
         if isinstance(before, values.Set):
             before.entries.clear()
             before.entries.update(after.entries)
@@ -293,7 +293,7 @@ class Interpreter:
 
     def _turn(self, node: ast.UnaryOp, scope: Scope) -> Any:
         value = self.evaluate(node.operand, scope)
-        return not value if isinstance(node.op, ast.Not) else RECKON[ast.Sub](0, value, self.budget)
+        return not value if isinstance(node.op, ast.Not) else COMPUTE[ast.Sub](0, value, self.budget)
 
     def _compare(self, node: ast.Compare, scope: Scope) -> bool:
         left = self.evaluate(node.left, scope)
@@ -408,7 +408,7 @@ EXPRESSIONS: dict[type[ast.expr], Run] = {
         values.key(interpreter.evaluate(name, scope)): interpreter.evaluate(value, scope)
         for name, value in zip(node.keys, node.values, strict=True)
     },
-    ast.BinOp: lambda interpreter, node, scope: RECKON[type(node.op)](
+    ast.BinOp: lambda interpreter, node, scope: COMPUTE[type(node.op)](
         interpreter.evaluate(node.left, scope), interpreter.evaluate(node.right, scope), interpreter.budget
     ),
     ast.UnaryOp: Interpreter._turn,
@@ -431,7 +431,7 @@ EXPRESSIONS: dict[type[ast.expr], Run] = {
     ast.DictComp: Interpreter._collect_dict,
 }
 
-KNOWN = frozenset([*STATEMENTS, *EXPRESSIONS, *RECKON, *COMPARE, ast.Not, ast.USub])
+KNOWN = frozenset([*STATEMENTS, *EXPRESSIONS, *COMPUTE, *COMPARE, ast.Not, ast.USub])
 
 
 def read(text: str) -> grammar.Program:

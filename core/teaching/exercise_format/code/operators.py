@@ -1,4 +1,4 @@
-"""Reckoning and comparing. Each operator is a row of a table; one that has no row is not known."""
+"""Computing and comparing. Each operator is a row of a table; one that has no row is not known."""
 
 import ast
 import math
@@ -26,12 +26,12 @@ def number(value: Any) -> Any:
     return value
 
 
-def _reckoned(sign: str, reckon: Callable[[Any, Any], Any]) -> Reckon:
+def _computed(sign: str, compute: Callable[[Any, Any], Any]) -> Compute:
     def of_numbers(one: Any, other: Any, budget: Budget) -> Any:
         if type(one) not in NUMBERS or type(other) not in NUMBERS:
             raise Stopped(NOT_TOGETHER.format(one=word(one), sign=sign, other=word(other)))
         try:
-            return number(reckon(one, other))
+            return number(compute(one, other))
         except ZeroDivisionError:
             raise Stopped(BY_ZERO) from None
         except OverflowError:
@@ -58,15 +58,15 @@ def _multiply(one: Any, other: Any, budget: Budget) -> Any:
     return _MULTIPLY(one, other, budget)
 
 
-def _of_sets(sign: str, operation: sets.Operation, otherwise: Reckon | None = None) -> Reckon:
-    def reckon(one: Any, other: Any, budget: Budget) -> Any:
+def _of_sets(sign: str, operation: sets.Operation, otherwise: Compute | None = None) -> Compute:
+    def compute(one: Any, other: Any, budget: Budget) -> Any:
         if isinstance(one, Set) and isinstance(other, Set):
             return operation(one, other, budget)
         if otherwise is None:
             raise Stopped(NOT_TOGETHER.format(one=word(one), sign=sign, other=word(other)))
         return otherwise(one, other, budget)
 
-    return reckon
+    return compute
 
 
 def _is_at_most(one: Any, other: Any, budget: Budget) -> bool:
@@ -96,18 +96,18 @@ def _is(one: Any, other: Any, budget: Budget) -> bool:
     return one is other
 
 
-_ADD, _MULTIPLY = _reckoned("+", operator.add), _reckoned("*", operator.mul)
+_ADD, _MULTIPLY = _computed("+", operator.add), _computed("*", operator.mul)
 
-Reckon = Callable[[Any, Any, Budget], Any]
-RECKON: dict[type[ast.operator], Reckon] = {
+Compute = Callable[[Any, Any, Budget], Any]
+COMPUTE: dict[type[ast.operator], Compute] = {
     ast.Add: add,
-    ast.Sub: _of_sets("-", sets.difference, _reckoned("-", operator.sub)),
+    ast.Sub: _of_sets("-", sets.difference, _computed("-", operator.sub)),
     ast.BitOr: _of_sets("|", sets.union),
     ast.BitAnd: _of_sets("&", sets.intersection),
     ast.Mult: _multiply,
-    ast.Div: _reckoned("/", operator.truediv),
-    ast.FloorDiv: _reckoned("//", operator.floordiv),
-    ast.Mod: _reckoned("%", operator.mod),
+    ast.Div: _computed("/", operator.truediv),
+    ast.FloorDiv: _computed("//", operator.floordiv),
+    ast.Mod: _computed("%", operator.mod),
 }
 COMPARE: dict[type[ast.cmpop], Callable[[Any, Any, Budget], bool]] = {
     ast.Eq: values.is_same,

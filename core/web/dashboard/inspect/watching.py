@@ -29,7 +29,7 @@ from core.web.dashboard.templatetags.formatting import span
 
 SHOWN = 16  # watchers in the list of all
 NAMED = 3  # resources in one line
-TOLD = 200  # events in which is looked for what woke somebody last
+TOLD = 200  # events that are searched for what last woke a control loop
 
 
 @dataclass(frozen=True, slots=True)

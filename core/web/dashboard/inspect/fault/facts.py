@@ -1,4 +1,4 @@
-"""A fault that somebody thinks of, or that happened: what was guessed, predicted, and what it came to."""
+"""A planned or past fault, with the user's guess, the prediction and the result."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -19,7 +19,7 @@ LOOKED_THROUGH = 20  # newest faults on one target
 class Case:
     """
     happened     its impact report so far; None if it has not been injected
-    predicted    that of a copy that ran ahead, if somebody asked
+    predicted    that of a copy that ran ahead, if a user asked
     problem      why there is none, if somebody did
     is_looking   one runs ahead now
     guess        aspect → answer

@@ -14,7 +14,7 @@ from core.web.dashboard.inspect.follow.facts import Followed
 from core.web.dashboard.inspect.panel import Panel, well
 from core.web.dashboard.templatetags.formatting import lasting
 
-OVER = 60.0  # virtual seconds after the last action: from then on the panel is not asked for anew
+OVER = 60.0  # virtual seconds after the last action: from then on the page does not request the panel again
 LEAST = 0.5  # percent of the axis that even the shortest action gets
 REAL = marked(
     "A real cluster does not record causes. Its API server can export each request as a trace span "
