@@ -7,7 +7,6 @@ from core.lib.apimachinery import gotypes
 from core.lib.kube.resources import REGISTRY
 from core.linux.programs import registry
 from core.terminal.kubectl.cli import allowlist
-from core.terminal.workstation import programs
 
 CONTEXT_MAX = 200  # characters before a word that decide its role
 BEFORE_FLAG = re.compile(r"(?<!\S)--?(?:[a-z0-9]+-)*\Z")
@@ -41,6 +40,8 @@ def _kinds() -> set[str]:
 
 @cache
 def _programs() -> set[str]:
+    from core.terminal.workstation import programs  # slow to import
+
     return {*registry.PROGRAMS, *programs.PROGRAMS}
 
 
