@@ -15,6 +15,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from bench.resilience import ROW
+from core.analysis.resilience.baseline.model import Baseline
 from core.analysis.resilience.cli.files import read_report
 from core.analysis.resilience.cli.text import HEADER, comparison, report_lines, table_row
 from core.analysis.resilience.results import Assumption, Figures, Impact, Incident, Report, Row, StartFix, Verdict
@@ -248,7 +249,7 @@ def test_incidents_are_printed_on_request(run, capsys, line):
 def test_a_row_is_progress_as_soon_as_it_is_known(monkeypatch, capsys, verbosity, count):
     def analyze(manifests, options, workers):
         assert workers == 3
-        yield from (NODE, NODE)
+        yield from (Baseline(checkpoint=None), NODE, NODE)
         output, errors = capsys.readouterr()
         assert (output, errors.count("45 s")) == ("", count)
         yield Report(options)
