@@ -141,6 +141,8 @@ def _vacuum_into(source: Path, path: Path, progress: Progress) -> None:
 def _opened(path: Path, alias: str) -> Iterator[BaseDatabaseWrapper]:
     options = {"init_command": "PRAGMA synchronous=OFF"}  # a temporary file until it is complete
     file = DatabaseWrapper({**connection.settings_dict, **settings.SQLITE, "NAME": path, "OPTIONS": options}, alias)
+    with file.wrap_database_errors, closing(sqlite3.connect(path)) as probe:
+        probe.execute("SELECT count(*) FROM sqlite_master")  # Django would leave its connection to a damaged file open
     connections[alias] = file
     try:
         yield file
