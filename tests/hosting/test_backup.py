@@ -16,10 +16,10 @@ from django.db import connection
 
 from core.hosting.backup import archive, operations
 from core.hosting.backup.database import as_default
-from core.hosting.backup.progress import Progress
 from core.lib.confidential import Value
 from core.lib.instance import restarts
 from core.lib.instance.environment import DATABASE
+from core.lib.instance.progress import Progress
 from core.lib.releases import CURRENT_RELEASE
 from core.management.commands import up
 from core.models import Cluster, Course, FrozenSubmission

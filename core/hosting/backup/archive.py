@@ -10,9 +10,9 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import IO
 
-from core.hosting.backup.progress import Progress
 from core.lib import releases
 from core.lib.instance.environment import DATABASE
+from core.lib.instance.progress import Progress
 
 MANIFEST, FORMAT, VERSION = "backup.json", "cluster-viz backup", 1
 MANIFEST_MAX = 64 * 1024  # bytes

@@ -21,7 +21,7 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.db.models import AutoField, Field, JSONField, Model
 
 from core.hosting.backup.archive import BackupError
-from core.hosting.backup.progress import Progress
+from core.lib.instance.progress import Progress
 from core.models import AttemptedValue
 from core.models.fields import RowIdField
 from core.models.paging import paged

@@ -19,11 +19,11 @@ from django.db import DatabaseError
 
 from core.hosting.backup import archive, database
 from core.hosting.backup.archive import FOLDERS, SECRET_KEY, BackupError
-from core.hosting.backup.progress import Progress
 from core.kubernetes.apiserver.http.certificates import authority_pem
 from core.lib.instance import instances, restarts
 from core.lib.instance.environment import DATABASE
 from core.lib.instance.outputs import OutputKind, check_replaceable
+from core.lib.instance.progress import Progress
 from core.models import Assignment, Cluster, Course, IdentityProvider, Week
 from core.models.schema import newer_migrations
 from core.simulator.engine.clock import WallClock

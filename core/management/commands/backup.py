@@ -8,8 +8,8 @@ from django.core.management.base import CommandError
 
 from core.hosting.backup.archive import BackupError
 from core.hosting.backup.operations import back_up
-from core.hosting.backup.progress import Progress
 from core.lib.instance.outputs import ForeignFile
+from core.lib.instance.progress import Progress
 from core.management.commands._command import ClusterCommand
 
 

@@ -9,8 +9,8 @@ from django.core.management.base import CommandError
 
 from core.hosting.backup.archive import BackupError
 from core.hosting.backup.operations import held_scores_warning, restore, wait_until_serving
-from core.hosting.backup.progress import Progress
 from core.hosting.logins import login_notice
+from core.lib.instance.progress import Progress
 from core.management.commands._command import ClusterCommand
 
 

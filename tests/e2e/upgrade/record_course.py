@@ -92,7 +92,7 @@ def main(prefix):
         from django.core.management import call_command
 
         from core.hosting.backup import archive
-        from core.hosting.backup.progress import Progress
+        from core.lib.instance.progress import Progress
         from core.models.schema import update_schema
 
         update_schema()

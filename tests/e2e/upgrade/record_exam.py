@@ -95,7 +95,7 @@ def main(prefix):
         os.environ |= {"DJANGO_SETTINGS_MODULE": "cluster_viz.settings", "CLUSTER_VIZ_DATA": folder}
         django.setup()
         from core.hosting.backup import archive
-        from core.hosting.backup.progress import Progress
+        from core.lib.instance.progress import Progress
         from core.models.schema import update_schema
 
         update_schema()
