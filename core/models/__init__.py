@@ -19,6 +19,7 @@
 - `LiveDrill`, `Team` and `TeamMember` are a drill that a class handles in teams.
 - `WatchedCommand` is a command that a student's teammates and the staff can read. `Projection` shows them to the room.
 - `AttemptedValue` is a value that a user has tried to write to a Secret.
+- `UpgradeStep` is a conversion of stored data that a migration has requested.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
 `limits.py` sets the resource limits of one cluster. `cluster_ownership.py` finds its class, student or team.
@@ -81,6 +82,7 @@ from core.models.staff import Upload
 from core.models.states import ProxyMode, State
 from core.models.submissions import FrozenSubmission, latest_submission
 from core.models.trials import ChaosExperiment, Prediction, TimedFault
+from core.models.upgrades import UpgradeStep
 from core.models.watched_commands import Projection, WatchedCommand
 from core.models.webhooks import WebhookCall
 
@@ -165,6 +167,7 @@ __all__ = [
     "Team",
     "TeamMember",
     "TimedFault",
+    "UpgradeStep",
     "Upload",
     "UserCommand",
     "VerifiedLogin",

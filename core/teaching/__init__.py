@@ -4,6 +4,7 @@ An exercise is a folder of text files (docs/reference/labs.md). Its goals and co
 cluster's state and history, so one text works for every run. Each kind of exercise registers itself in `kinds.py`.
 A package imports only those below it:
 
+    upgrade/                 converting what an earlier release stored, once
     campus/                  logins through OpenID Connect and LTI, and the scores that a learning platform gets
     classes/                 assignments, the roster, grades, the console and live drills
     links/                   links that open an exercise, or build a cluster, in another browser

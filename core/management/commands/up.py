@@ -24,6 +24,7 @@ from core.hosting.local_work import adopt_local_work
 from core.hosting.logins import login_notice
 from core.lib.instance import instances, paths, programs, public
 from core.lib.instance.environment import count, port, unusable, without_passwords
+from core.lib.instance.progress import Progress
 from core.lib.releases import VERSION_LINE
 from core.management import checks
 from core.management.commands.demo import create_if_missing
@@ -44,6 +45,7 @@ from core.teaching.classes.expiry.retention import forget_the_old
 from core.teaching.classes.grading.scores import record_missing
 from core.teaching.exercise_format.loading.private_uploads import restrict_unowned_runs
 from core.teaching.runs.earlier_runs import select_missing_leniencies
+from core.teaching.upgrade.steps import run_pending_steps
 from core.web.dashboard.preloading import preload
 
 ROLES = (*SUPERVISED_ROLES, *WORKER_ALIASES)
@@ -374,8 +376,9 @@ def prepare_database() -> None:
     """Make or migrate it. CommandError if it is newer than this program."""
     with database_errors():
         refuse_newer_database()
-        compact_at_start(lambda text: print(f"{'up':>13} | {text}", flush=True))
+        compact_at_start(_log)
         update_schema()
+        run_pending_steps(Progress(_log))
         forget_the_old()
         call_command("clearsessions")
         record_missing()
@@ -385,6 +388,10 @@ def prepare_database() -> None:
         adopt_local_work()
         keep_all()
         resume_clocks()
+
+
+def _log(text: str) -> None:
+    print(f"{'up':>13} | {text}", flush=True)
 
 
 def refuse_newer_database() -> None:

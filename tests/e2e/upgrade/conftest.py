@@ -8,7 +8,9 @@ from contextlib import closing
 import pytest
 from django.core.management import call_command
 
+from core.lib.instance.progress import Progress
 from core.simulator.engine.lifecycle import servers
+from core.teaching.upgrade.steps import run_pending_steps
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.upgrade.databases import default_database
 
@@ -33,11 +35,17 @@ def migrated(tmp_path_factory, django_db_blocker):
 
 
 @pytest.fixture
-def database(release, migrated, tmp_path, django_db_blocker, monkeypatch):
-    """A private copy of the migrated database of `release`."""
+def migrated_database(release, migrated, tmp_path, django_db_blocker, monkeypatch):
+    """A private copy of the migrated database of `release`, before its upgrade steps."""
     path = shutil.copy(migrated(release), tmp_path / "copy.sqlite3")
     monkeypatch.setattr(
         servers, "_servers", {}
     )  # cached by cluster number, and these numbers belong to another database
     with django_db_blocker.unblock(), default_database(path):
         yield
+
+
+@pytest.fixture
+def database(migrated_database):
+    """A private copy of the database of `release`, after the whole upgrade."""
+    run_pending_steps(Progress(print))

@@ -71,6 +71,7 @@ from core.models import (
     Team,
     TeamMember,
     TimedFault,
+    UpgradeStep,
     Upload,
     UserCommand,
     VerifiedLogin,
@@ -207,6 +208,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         - CAMPUS
         - {Projection, Review, TeamMember, WatchedCommand}  # personal data without a page
         - {AttemptedValue}  # only the filter reads them
+        - {UpgradeStep}  # a running instance has none
         - {OtherCluster}  # a join table
         - {ArchivedRun, FrozenSubmission, GradeChange, Week}  # the pages of a class show them, and nobody may edit them
         - {Edition, Home, HomeFile, ResilienceRun, StoredKit, StudentCommand, StudentHome, Upload, UserCommand, Vote}
