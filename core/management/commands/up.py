@@ -42,9 +42,7 @@ from core.simulator.processes.lifetime import HAS_DEATH_SIGNAL
 from core.simulator.processes.limits import allow_open_files
 from core.simulator.processes.supervisor import REDIS_ENVIRONMENT, STOP_SIGNALS, SUPERVISED_ROLES, WORKER_ALIASES
 from core.teaching.classes.expiry.retention import forget_the_old
-from core.teaching.classes.grading.scores import record_missing
 from core.teaching.exercise_format.loading.private_uploads import restrict_unowned_runs
-from core.teaching.runs.earlier_runs import select_missing_leniencies
 from core.teaching.upgrade.steps import run_pending_steps
 from core.web.dashboard.preloading import preload
 
@@ -254,11 +252,9 @@ def run_role(role: str) -> None:
 
         from core.simulator.jobs import launcher
         from core.simulator.processes import web
-        from core.teaching.classes.assigning.pinning import pin_missing
         from core.teaching.exams.timing import credit_restart
 
         launcher.fork_standby()
-        pin_missing()
         credit_restart()
         connections.close_all()
         web.run_web()
@@ -381,8 +377,6 @@ def prepare_database() -> None:
         run_pending_steps(Progress(_log))
         forget_the_old()
         call_command("clearsessions")
-        record_missing()
-        select_missing_leniencies()
         restrict_older_forks()
         restrict_unowned_runs()
         adopt_local_work()
