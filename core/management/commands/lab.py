@@ -1,7 +1,6 @@
 """`manage.py lab check|messages|grade|compare`: validate and translate labs, and grade submissions."""
 
 from argparse import ArgumentParser
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -9,8 +8,6 @@ from django.core.management.base import CommandError
 from django.template.defaultfilters import pluralize
 
 from core.lib.instance.outputs import OutputKind
-from core.lib.kube.leniencies import leniencies_named
-from core.lib.releases import CURRENT_RELEASE
 from core.management.commands._command import ClusterCommand, command_errors, save
 from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.jobs.client import JobClient
@@ -117,15 +114,13 @@ class Command(ClusterCommand):
 
     def _plays(self, folder: Path, lab: Lab) -> bool:
         """Play a valid lab, and print its problems. Progress and remarks go to standard error."""
-        is_passed, check = True, check_of(lab)
-        for note in check.play(folder):
+        is_passed = True
+        for note in check_of(lab).play(folder):
             if note.is_problem:
                 self.stdout.write(f"{folder.name}/{note.text}")
                 is_passed = False
             else:
                 self.stderr.write(f"{folder.name}: {note.text}", style_func=str)
-        for line in _leniency_lines(lab, check.leniencies):
-            self.stderr.write(f"{folder.name}: {line}", style_func=str)
         return is_passed
 
     def update_messages(self, options: Any) -> None:
@@ -166,13 +161,6 @@ class Command(ClusterCommand):
             except (BadFile, OSError) as error:
                 self.stderr.write(f"{path.name}: {error.strerror if isinstance(error, OSError) else error}")
         return grades
-
-
-def _leniency_lines(lab: Lab, names: frozenset[str]) -> Iterator[str]:
-    for each in leniencies_named(names):
-        yield f"keeps the leniency {each.name} of {each.release}: {each.description}"
-    if not lab.release:
-        yield f"{CARD} names no release; for today's behavior, add `release: {CURRENT_RELEASE}`"
 
 
 def _contents(path: Path) -> list[Path]:

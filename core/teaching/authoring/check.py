@@ -27,7 +27,6 @@ class Check:
 
     def __init__(self, lab: Lab) -> None:
         self.lab = lab
-        self.leniencies = lab.beginning.leniencies  # a trial can find that the exercise needs others
 
     def try_out(self) -> str:
         """Return why an uploaded lab cannot start, or an empty string. No worker or page sees the trial cluster."""

@@ -6,7 +6,6 @@ from pathlib import Path
 
 from core.lib.kube.cluster_options import BadCluster
 from core.lib.kube.errors import ApiError
-from core.lib.kube.leniencies import UPLOAD_CHECKS
 from core.lib.kube.node_pools import addon_objects, is_pool
 from core.lib.kube.objects import clone
 from core.simulator.engine.creation.node_pools import first_pools
@@ -16,7 +15,6 @@ from core.teaching.exercise_format.loading.loader import CARD, read_leniently
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.model.requirements import needs_server
 from core.teaching.exercise_format.worlds.server import Server
-from core.teaching.expressions.compiling import TOO_COSTLY
 from core.teaching.parsing.fields import text_of
 from core.teaching.parsing.problems import BadLab, Problems
 from core.teaching.parsing.sections import split_card
@@ -24,7 +22,7 @@ from core.terminal.kubectl.manifest.documents import InvalidManifest, read
 from core.terminal.kubectl.manifest.resources import requests_for
 
 
-def check_lab(folder: Path, *, is_trusted: bool = False, is_upload: bool = False) -> tuple[Lab | None, list[BadLab]]:
+def check_lab(folder: Path, *, is_trusted: bool = False) -> tuple[Lab | None, list[BadLab]]:
     """Return the lab, as far as it can be read, and its errors. A trusted lab skips the checks that run something."""
     problems = Problems()
     lab = read_leniently(folder, problems)
@@ -34,22 +32,16 @@ def check_lab(folder: Path, *, is_trusted: bool = False, is_upload: bool = False
         with problems.collecting():
             _check_solution(folder, lab)
     if lab is not None and not is_trusted:
-        is_lenient = is_upload and UPLOAD_CHECKS.name in lab.beginning.leniencies
-        problems += (each for each in static_problems(lab) if not is_lenient or str(each).endswith(TOO_COSTLY))
+        problems += static_problems(lab)
         if not check_of(lab).has_own_trial:
             problems += _rejections(folder, lab)
     return lab, problems.in_order()
 
 
-def upload_warnings(lab: Lab) -> list[BadLab]:
-    """Return the problems that do not stop the upload of an earlier release's exercise."""
-    return static_problems(lab) if UPLOAD_CHECKS.name in lab.beginning.leniencies else []
-
-
 def _check_solution(folder: Path, lab: Lab) -> None:
     from core.teaching.authoring.solutions import proofs  # it imports the shell, which would delay the start
 
-    if not proofs.has_solution(folder) or needs_server(proofs.read_solution(folder, lab.release), lab.requires):
+    if not proofs.has_solution(folder) or needs_server(proofs.read_solution(folder), lab.requires):
         raise BadLab(CARD, 1, f"'prepare' needs a {proofs.SOLUTION} that runs no program from 'requires'")
 
 
@@ -60,7 +52,7 @@ def _rejections(folder: Path, lab: Lab) -> Iterator[BadLab]:
         documents = read(manifest)
     except InvalidManifest:  # the loader has reported it
         return
-    server = Server(lambda change: None, lambda leniency: leniency.name in lab.beginning.leniencies)
+    server = Server(lambda change: None)
     if lab.beginning.options.autoscale:
         server.execute(*requests_for([clone(addon_objects()[0])]))
     for document in documents:

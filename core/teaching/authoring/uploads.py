@@ -10,7 +10,6 @@ import tempfile
 import unicodedata
 import zipfile
 from collections.abc import Callable, Mapping
-from contextlib import suppress
 from pathlib import Path
 from typing import IO
 
@@ -19,12 +18,10 @@ from core.teaching.authoring.check import check_of
 from core.teaching.authoring.checking import check_lab
 from core.teaching.authoring.unzipping import FILES_MAX, LABS_MAX, PACKED_MAX, UNPACKED_MAX, BadPack, lab_files
 from core.teaching.exercise_format.loading.demo_files import script_name, scripts_in
-from core.teaching.exercise_format.loading.loader import CARD, PLACE, folder_slug, lab_name, read_lab
+from core.teaching.exercise_format.loading.loader import CARD, PLACE, folder_slug
 from core.teaching.exercise_format.loading.registry import TWICE, drill_catalog, lab_catalog, uploads_folder
-from core.teaching.exercise_format.loading.release_guess import Guess
-from core.teaching.exercise_format.loading.stored_guess import code_digest, store_guess
 from core.teaching.exercise_format.model.lab import Lab
-from core.teaching.parsing.fields import BYTES_MAX, BadLab
+from core.teaching.parsing.fields import BYTES_MAX
 
 __all__ = [
     "BYTES_MAX",
@@ -70,7 +67,7 @@ def install(file: IO[bytes], name: str, *, add_demos: AddDemos = None) -> list[L
     with tempfile.TemporaryDirectory(prefix=".new-", dir=uploads_folder()) as folder:
         fresh = Path(folder) / name
         default_name = folder_slug(stem)[:NAME_MAX].strip("-")
-        labs = unpack(file, fresh, default_name, replaces=uploads_folder() / name, add_demos=add_demos)
+        labs = unpack(file, fresh, default_name, add_demos=add_demos)
         before = {PLACE.sub("", path.parent.name) for path in (uploads_folder() / name).glob(f"*/{CARD}")}
         lost = before - {lab.name for lab in labs}
         lost |= set(map(script_name, scripts_in(uploads_folder() / name))) - set(map(script_name, scripts_in(fresh)))
@@ -121,21 +118,14 @@ def zipped(files: Mapping[str, bytes]) -> bytes:
     return packed.getvalue()
 
 
-def unpack(
-    file: IO[bytes], folder: Path, default_name: str = "", *, replaces: Path | None = None, add_demos: AddDemos = None
-) -> list[Lab]:
+def unpack(file: IO[bytes], folder: Path, default_name: str = "", *, add_demos: AddDemos = None) -> list[Lab]:
     """Write the labs of a zip into `folder` and read them. `default_name` names a lab without a folder. Raises BadPack."""
     problems: list[str] = []
     folder.mkdir(parents=True, exist_ok=True)
     for path, content in lab_files(file, default_name or folder.name, problems).items():
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_bytes(content)
-    earlier = {lab_name(path): path for path in replaces.glob("*")} if replaces else {}
-    labs = sorted(folder.iterdir())
-    for fresh in labs:
-        if lab_name(fresh) in earlier:
-            _keep_leniencies(earlier[lab_name(fresh)], fresh)
-    checked = {path.name: check_lab(path, is_upload=True) for path in labs}
+    checked = {path.name: check_lab(path) for path in sorted(folder.iterdir())}
     problems += (f"{name}/{problem}" for name, (_, found) in checked.items() for problem in found)
     if problems:
         raise BadPack(*problems)
@@ -144,17 +134,6 @@ def unpack(
     if not any(folder.iterdir()):
         raise BadPack(NOTHING)
     return [lab for lab, _ in checked.values() if lab]
-
-
-def _keep_leniencies(earlier: Path, fresh: Path) -> None:
-    """Store the earlier guess if only a rewording has changed it."""
-    with suppress(BadLab):  # the check reports the errors of the new files
-        if code_digest(earlier) != code_digest(fresh):
-            return
-        beginnings = (read_lab(folder, is_strict=False).beginning for folder in (earlier, fresh))
-        before, after = (Guess(each.leniencies, each.alternatives) for each in beginnings)
-        if before != after:
-            store_guess(fresh, before)
 
 
 def try_out(lab: Lab) -> None:

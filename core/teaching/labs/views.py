@@ -313,7 +313,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "record": record,
         "shows_setup": _shows_setup(session, record),
         "game_day": state.panel,
-        "question": question and shuffled(question, session.lab, session.run),
+        "question": question and shuffled(question, session.run),
         "is_untried_question": bool(question) and record.given is None and not (record.hints or session.step.setup),
         "locked": state.locked,
         "answer_attempts": _answer_attempts(session),

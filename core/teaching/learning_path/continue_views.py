@@ -90,7 +90,7 @@ def _question_context(request: HtmxHttpRequest, offer: Offer) -> dict[str, objec
     given = request.POST.get("answer") if request.POST.get("review") == offer.key else None
     return {
         "text": html_without_dashboard(lesson_text(offer.mistake.lab, step.text)),
-        "question": shuffled(step.question, offer.mistake.lab, offer.mistake.run),
+        "question": shuffled(step.question, offer.mistake.run),
         "fact": Fact(step.question, given, Truth(correct)) if given in choices else None,
     }
 

@@ -1,11 +1,10 @@
-"""Gives a student's cluster the image descriptions and the kit of the class, and the leniencies of the assignment."""
+"""Gives a student's cluster the image descriptions and the kit of the class."""
 
 from dataclasses import replace
 
 from core.kubernetes.runtime.descriptions.configmaps import CLASS, shared_configmaps
 from core.lib.kube.objects import Obj
 from core.models import AssignmentWork, Course
-from core.teaching.exercise_format.loading.releases import as_assigned
 from core.teaching.exercise_format.model.lab import Lab
 from core.terminal.kits.attachment import kit_configmaps
 
@@ -17,10 +16,10 @@ def class_configmaps(course: Course, *, is_exercise: bool = False) -> list[Obj]:
 
 
 def with_class_images(lab: Lab, work: AssignmentWork | None) -> Lab:
-    """Return the exercise with the class's ConfigMaps as its first objects, and the assignment's leniencies."""
+    """Return the exercise with the class's ConfigMaps as its first objects, if it is a student's work."""
     if work is None:
         return lab
-    return with_class_configmaps(as_assigned(lab, work.classroom.release), work.classroom.course)
+    return with_class_configmaps(lab, work.classroom.course)
 
 
 def with_class_configmaps(lab: Lab, course: Course) -> Lab:

@@ -16,7 +16,6 @@ from django.db.models import QuerySet
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube import unreadable
 from core.lib.language import marked, phrase, tr
-from core.lib.releases import is_at_least
 from core.linux.kernel.encoding import from_text
 from core.linux.kernel.inodes import Tree
 from core.models import Assignment, Cluster, LabRun, SavedCheckpoint
@@ -50,7 +49,6 @@ from core.terminal.workstation.task_files import home_revision, learner_files, l
 
 __all__ = ["CheckpointGone", "Fact", "LabSession", "Record", "is_revealed", "record_of"]
 
-TRACKS_WORK = "0.5.0"  # the release from which a restore can undo the step that `after` names
 ANSWERS_MAX = 20  # that a step keeps for a regrade
 LASTING_FIELDS = (  # of a record, which *Start over* keeps
     *("tries", "hints", "kept", "first", "setup", "earlier_setups", "gains", "answers"),
@@ -231,9 +229,8 @@ class LabSession:
         return bool(needs_cluster and tasks and tasks[-1] and not tasks[-1].has_work())
 
     def with_work(self, record: Record) -> Record:
-        """Note that the cluster has the step's work. In a lab of an earlier release, a pass outlasts any restore."""
-        is_tracked = self.lab.prepares or is_at_least(self.lab.release, TRACKS_WORK)
-        return with_work(self.run, record, True) if is_tracked and not self.is_read_only else record
+        """Note that the cluster has the step's work."""
+        return record if self.is_read_only else with_work(self.run, record, True)
 
     @property
     def can_check(self) -> bool:

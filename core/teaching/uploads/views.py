@@ -4,7 +4,6 @@ import io
 import shutil
 from functools import partial
 from http import HTTPStatus
-from itertools import islice
 from pathlib import Path
 from typing import IO
 
@@ -14,10 +13,8 @@ from django.shortcuts import redirect, render
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_http_methods
 
-from core.lib.kube.leniencies import Leniency, leniencies_named
 from core.lib.language import phrase, retold, tr
 from core.simulator.jobs.protocol import JobFailed
-from core.teaching.authoring.checking import upload_warnings
 from core.teaching.authoring.ownership import install_as, remove_as, role_of
 from core.teaching.authoring.unread_files import unread_in_zip
 from core.teaching.authoring.unzipping import demo_files
@@ -28,7 +25,7 @@ from core.teaching.demos.script_registry import NAME_TAKEN, added_files, script_
 from core.teaching.exercise_format.loading.demo_files import script_name, script_stem, scripts_in
 from core.teaching.exercise_format.loading.loader import lab_name
 from core.teaching.exercise_format.loading.private_uploads import visible
-from core.teaching.exercise_format.loading.registry import added_labs, drill_catalog, lab_catalog, uploads_folder
+from core.teaching.exercise_format.loading.registry import drill_catalog, lab_catalog, uploads_folder
 from core.teaching.labs.forms import UploadForm
 from core.teaching.parsing.translations import FILES
 from core.web.common.access import staff
@@ -75,17 +72,14 @@ def labs(request: HttpRequest) -> HttpResponse:
         own_drills = [drills[name] for name in map(lab_name, folders) if name in drills]
         packs.append((pack.name, [folder.name for folder in folders], own_drills, role >= staff.StaffRole.CO_TEACHER))
     context = {"packs": packs, "problems": problems, "broken": visible(request, lab_catalog().problems)}
-    return render(request, "labs/own.html", context | {"lenient": _leniencies(request)}, status=status)
+    return render(request, "labs/own.html", context, status=status)
 
 
 def _install(request: HttpRequest, file: IO[bytes], path: Path) -> None:
     if path.suffix.lower() == ".txt":
         file = io.BytesIO(zipped({f"{script_stem(path)}.txt": file.read()}))
         path = Path(f"demo-{script_stem(path)}.zip")  # so that week-1.txt does not replace week-1.zip
-    installed = install_as(visitor_of(request).user, file, path.name, partial(_add_demos, request, file))
-    problems = (f"{lab.name}/{problem}" for lab in installed for problem in upload_warnings(lab))
-    for problem in islice(problems, WARNINGS_MAX):
-        messages.warning(request, tr("Uploaded with a problem: {problem}", problem=problem))
+    install_as(visitor_of(request).user, file, path.name, partial(_add_demos, request, file))
     for warning in unread_in_zip(file):
         messages.warning(request, warning)
 
@@ -133,10 +127,6 @@ def _check_demo(request: HttpRequest, path: Path) -> str:
     except JobFailed as error:
         return retold(str(error))
     return ""
-
-
-def _leniencies(request: HttpRequest) -> dict[str, list[Leniency]]:
-    return visible(request, {lab.name: leniencies_named(lab.beginning.leniencies) for lab in added_labs().values()})
 
 
 @require_GET

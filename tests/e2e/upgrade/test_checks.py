@@ -8,7 +8,6 @@ from django.urls import reverse
 from core.lib.releases import CURRENT_RELEASE
 from core.models import Cluster, LabRun
 from core.teaching.exercise_format.loading.releases import as_assigned, grading_leniencies
-from core.teaching.runs.earlier_runs import select_missing_leniencies
 from tests.support.access.workarounds import OPEN_POLICY, OWN_ADMIN_ROLE
 from tests.support.teaching.labs.drills.tampering import COLLISIONS, FORGE, create
 from tests.support.teaching.labs.drills.verdicts import drill_in, verdicts
@@ -53,5 +52,4 @@ def test_a_built_in_drill_that_runs_during_the_upgrade_keeps_its_guard_rails(cli
     client.post(reverse("begin-lab", args=["basics-pods"]))
     LabRun.objects.update(lab="deployments-are-denied")
     Cluster.objects.update(leniencies=None)
-    select_missing_leniencies()
     assert LabRun.objects.get().cluster.leniencies == "access-guard-rails,workarounds"

@@ -16,7 +16,6 @@ from core.teaching.classes.enrollment import roster
 from core.teaching.classes.student_work import runs
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.game_days.session import GameDaySession
-from core.teaching.runs.earlier_runs import select_missing_leniencies
 from core.teaching.runs.lab_run import LabSession
 from core.terminal.workstation.home import files_of_student
 from tests.support.upgrade.backups import migrated
@@ -68,7 +67,6 @@ def test_a_student_signs_in_and_has_the_home_directory():
 
 
 def test_the_kubeconfig_in_the_data_folder_still_earns_points():
-    select_missing_leniencies()
     assert f"token: {INSTRUCTOR_PREFIX}" not in kubeconfigs.keep(AssignmentWork.objects.get().cluster).read_text()
     later = roster.open_class(lab_named("basics-pods"), Course.objects.get())
     student = runs.open_run(later, Enrollment.objects.get(name="Student 2"))

@@ -8,16 +8,13 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from core.lib.kube.leniencies import CLOSED_PROBE_PORTS, leniencies_named
 from core.models import Assignment, Course, Exam, ExamTask, FrozenSubmission, LabRun
 from core.simulator.engine.history import forks
-from core.teaching.classes.assigning.pinning import leniencies_of
 from core.teaching.classes.enrollment import roster
 from core.teaching.classes.student_work import runs
 from core.teaching.drills.session import DrillSession
 from core.teaching.drills.verdict import Check
 from core.teaching.exams import grading
-from core.teaching.runs.earlier_runs import select_missing_leniencies
 from core.teaching.runs.result import lab_of
 from core.teaching.scripts.virtual_cluster import VirtualCluster, state_of
 from core.terminal.kits.attachment import current_kit
@@ -42,7 +39,6 @@ def started(database, commit, settings, tmp_path):
     settings.DATA_DIR = tmp_path / "data"
     with zipfile.ZipFile(FIXTURES / f"{commit}-backup.zip") as backup:
         backup.extractall(settings.DATA_DIR, [name for name in backup.namelist() if name.startswith("editions/")])
-    select_missing_leniencies()
 
 
 @each_release
@@ -56,18 +52,6 @@ def test_the_exam_and_the_gradebook_are_unchanged(commit):
     exam = Exam.objects.get()
     assert exam.ended
     assert Client().get(reverse("exam", args=[exam.pk])).status_code == 200
-
-
-@pytest.mark.parametrize("release", RELEASE_0_2)
-def test_an_assignment_keeps_its_guard_rails_and_a_running_drill_its_closed_ports():
-    later_rails = {"workarounds", "access-guard-rails"}
-    assert {each.name for each in leniencies_of(Assignment.objects.get(kind="exam")) if each.is_grading} == later_rails
-    listed = leniencies_of(Assignment.objects.get(lab="own-webhook"))
-    running = leniencies_named(LabRun.objects.get(lab="own-webhook").cluster.leniency_names)
-    assert {each.name for each in (*listed, *running) if each.is_grading} == later_rails
-    assert {"gnu-options", "evicted-status", "unused-volumes", "hey-connections"} <= {each.name for each in running}
-    assert set(running) - set(listed) == {CLOSED_PROBE_PORTS}
-    assert set(Assignment.objects.exclude(kind="cluster").values_list("release", flat=True)) == {"0.2.0"}
 
 
 @each_release

@@ -19,7 +19,6 @@ from core.teaching.demos.script_registry import script_named
 from core.teaching.demos.virtual import DemoCluster
 from core.teaching.drills.session import DrillSession
 from core.teaching.drills.verdict import Check
-from core.teaching.runs.earlier_runs import select_missing_leniencies
 from core.teaching.runs.result import lab_of
 from core.teaching.scripts.virtual_cluster import VirtualCluster, state_of
 from tests.support.upgrade.clusters import FIXTURES
@@ -41,7 +40,6 @@ def term(release):
 def started(database, term, settings, tmp_path):
     settings.DATA_DIR = tmp_path / "data"
     stop_wall_clock().time = term["grades"][0]["time"]
-    select_missing_leniencies()
 
 
 def rows_of(text, query):

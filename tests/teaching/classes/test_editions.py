@@ -125,24 +125,21 @@ def test_an_edition_lasts_as_long_as_a_frozen_submission_reads_it(home, monkeypa
 
 
 @pytest.mark.parametrize(
-    ("release", "opened", "started", "commit", "changed"),
+    ("release", "opened", "started", "commit"),
     [
-        ("0.1.0", 5, 5, "6d0b96d3", []),
-        ("0.1.0", 15, 15, "aea12f78", []),
-        ("0.2.0", 5, 25, "a43662dc", []),
-        ("0.1.0", 15, 35, "2f1a4656", ["five-wanted"]),
-        ("", 5, 35, "2f1a4656", []),
+        ("0.1.0", 5, 5, "6d0b96d3"),
+        ("0.1.0", 15, 15, "aea12f78"),
+        ("0.2.0", 5, 25, "a43662dc"),
+        ("0.1.0", 15, 35, "2f1a4656"),
+        ("", 5, 35, "2f1a4656"),
     ],
 )
-def test_an_upgrade_restores_the_edition_or_lists_the_changed_exercises(release, opened, started, commit, changed):
+def test_an_upgrade_restores_the_edition(release, opened, started, commit):
     work = Assigned("lab/five-wanted")
     url = work.open()
     Course.objects.update(opened=at_hour(opened).timestamp())
     Cluster.objects.update(created_at=at_hour(started))
     assert upgrade(release).edition == LabRun.objects.get().edition == commit
-    page = page_of(work)
-    assert page.context["changed_by_upgrade"] == changed
-    assert ("An earlier upgrade changed" in page.text) == bool(changed)
     assert work.browser.get(url).status_code == 200
 
 

@@ -101,14 +101,11 @@ def test_a_field_that_would_not_work_is_rejected(fields, error):
         read_steps(f"---\n{fields}\n---\nText.")
 
 
-@pytest.mark.parametrize(
-    ("release", "field", "count"),
-    [("0.5.0", "", 5), ("0.5.0", "shuffle: false\n", 1), ("0.4.0", "", 1), ("", "", 1), ("", "shuffle: true\n", 5)],
-)
-def test_each_practice_run_has_its_own_order(add_lab, release, field, count):
-    lab = replace(add_lab(QUESTION.replace("ask:", f"{field}ask:")), release=release)
+@pytest.mark.parametrize(("field", "count"), [("", 5), ("shuffle: false\n", 1), ("shuffle: true\n", 5)])
+def test_each_practice_run_has_its_own_order(add_lab, field, count):
+    lab = add_lab(QUESTION.replace("ask:", f"{field}ask:"))
     runs = [LabRun(pk=number, cluster_id=number) for number in range(1, 6)]
-    orders = {tuple(shuffled(lab.steps[0].question, lab, run).answer.choices) for run in runs * 2}
+    orders = {tuple(shuffled(lab.steps[0].question, run).answer.choices) for run in runs * 2}
     assert len(orders) == count
     assert (tuple(KEYS) in orders) == (count == 1)
 

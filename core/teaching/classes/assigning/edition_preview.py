@@ -5,17 +5,14 @@ from difflib import unified_diff
 from pathlib import Path
 from typing import NamedTuple
 
-from core.lib.releases import COMMITS
 from core.models import Assignment, AssignmentWork, LabRun
-from core.teaching.catalog import RELEASED
 from core.teaching.classes.assigning import assignments, pinning
 from core.teaching.classes.submissions import answer_regrading, drill_regrading
 from core.teaching.exams import regrading
 from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.loader import CARD, LESSON
-from core.teaching.exercise_format.loading.registry import lab_named, pinned_folders
+from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.exercise_format.model.lab import Lab
-from core.teaching.runs.activities import activities
 from core.teaching.runs.points import maximum_of, points_of
 
 DIFFED_FILES = (LESSON, CARD, "scripts.txt")
@@ -50,16 +47,6 @@ def preview_of(assignment: Assignment) -> Preview | None:
         return Preview(edition, changes, maximum, maximum, grades)
     lab = lab_named(assignment.lab)
     return Preview(edition, changes, maximum, maximum_of(lab), list(_changed_grades(assignment, lab)))
-
-
-def changed_by_upgrade(assignment: Assignment) -> list[str]:
-    """Return the exercises whose lesson an upgrade changed before the assignment had an edition."""
-    assigned, kept = COMMITS.get(assignment.release), assignment.edition.rpartition("+")[2]
-    if assigned not in RELEASED or kept not in RELEASED[RELEASED.index(assigned) + 1 :]:
-        return []
-    before, after = pinned_folders(assigned), pinned_folders(kept)
-    names = activities()[assignment.kind].exercise_names(assignment, kept).intersection(before, after)
-    return sorted(name for name in names if LESSON in _changed_files(before[name], after[name]))
 
 
 def _changed_files(pinned: Path | None, current: Path) -> dict[str, list[str]]:

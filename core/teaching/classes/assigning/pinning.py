@@ -8,7 +8,7 @@ from pathlib import Path
 from django.db import transaction
 from django.db.models import Q
 
-from core.lib.kube.leniencies import FIRST_RELEASE, Leniency, leniencies_named
+from core.lib.kube.leniencies import FIRST_RELEASE
 from core.lib.language import tr
 from core.models import ArchivedRun, Assignment, FrozenSubmission, LabRun, LiveDrill
 from core.models.turns import turn
@@ -23,7 +23,6 @@ from core.teaching.exercise_format.loading.registry import (
     lab_named,
     pinned_folders,
 )
-from core.teaching.exercise_format.loading.releases import as_assigned, grading_leniencies
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.runs.activities import activities
 from core.teaching.runs.points import scale_of
@@ -86,16 +85,6 @@ def _outline(lab: Lab) -> object:
 def newest_edition(assignment: Assignment) -> str:
     """Return the name of the edition to which `update` would move the assignment."""
     return editions.name_of(activities()[assignment.kind].assigned_sources(assignment) or ())
-
-
-def leniencies_of(assignment: Assignment) -> list[Leniency]:
-    """Return the behavior of earlier releases that the assignment and its pinned exercises keep."""
-    names = grading_leniencies(FIRST_RELEASE) if assignment.release == FIRST_RELEASE else frozenset[str]()
-    exercises = assignment.exam_tasks if assignment.kind == "exam" else [assignment.lab]
-    for name in exercises if assignment.edition or assignment.release else ():
-        with suppress(UnknownLab):
-            names |= as_assigned(lab_named(name, edition=assignment.edition), assignment.release).beginning.leniencies
-    return leniencies_named(names)
 
 
 def update(assignment: Assignment, kept: Collection[str] = ()) -> None:

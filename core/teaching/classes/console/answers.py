@@ -81,7 +81,7 @@ def polls(assignment: Assignment, lab: Lab | None, seats: list[Seat], say: Say =
         return []
     records = [seat.records for seat in seats]
     found = (
-        poll_of(step, shuffled(step.question, lab, assignment), records, Reveal(assignment.told.get(step.id, "")), say)
+        poll_of(step, shuffled(step.question, assignment), records, Reveal(assignment.told.get(step.id, "")), say)
         for step in lab.steps
         if hasattr(step, "question")
     )

@@ -82,7 +82,7 @@ def _projected_chart(assignment: Assignment, lab: Lab) -> Chart | None:
     if step is None or not hasattr(step, "question"):
         return None
     records = [seat.records.get(step.id, {}) for seat in seats_of(assignment)]
-    question = shuffled(step.question, lab, assignment)
+    question = shuffled(step.question, assignment)
     return lab_chart(lab, step, question, records, Reveal(assignment.told.get(step.id, "")))
 
 
