@@ -20,7 +20,6 @@ from core.lib.apimachinery.pasting import yaml_mistake
 from core.lib.apimachinery.yamlstream import pieces
 from core.lib.kube.cluster_options import OPTION_HELP, BadCluster, parse_options
 from core.lib.kube.errors import ApiError
-from core.lib.kube.leniencies import LENIENCIES
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
 from core.simulator.engine.creation.beginning import Beginning
@@ -42,14 +41,13 @@ DEFAULTS: dict[str, Any] = {
     "layout": "managed",
     "seed": 1,
     "without": [],
-    "leniencies": [],
     "view": "",
     "placement": {},
     "script": "",
 }
 """Each setting has the type of its default."""
 
-UNKNOWN_SETTING = noted("unknown setting {name!r}; the link may need a newer version. Choose from: {names}")
+UNKNOWN_SETTING = noted("unknown setting {name!r}; remove it, or use a version that has it. Choose from: {names}")
 WRONG_TYPE = {
     int: noted("the setting {name!r} must be an integer, without quotation marks"),
     str: noted("the setting {name!r} must be a string"),
@@ -57,7 +55,6 @@ WRONG_TYPE = {
     dict: noted("the setting {name!r} must map names to lists of strings"),
 }
 UNKNOWN_VIEW = noted("unknown view {name!r}; choose from: {names}")
-UNKNOWN_LENIENCY = noted("unknown leniency {name!r}; the link may need a newer version")
 TOO_MANY_COMMANDS = noted("the script has too many commands: the limit is {most}", most=COMMANDS_MAX)
 NO_METADATA = noted("each object needs metadata with a name")
 
@@ -89,7 +86,6 @@ def parse_description(text: str) -> Description:
         profile=values["profile"],
         objects=_read_objects(manifests) if has_manifests else (),
         layout=values["layout"],
-        leniencies=frozenset(values["leniencies"]),
         options=options,
         without=tuple(values["without"]),
     )
@@ -117,14 +113,13 @@ def _check_settings(given: dict[str, Any], positions: Position) -> None:
         if name in OPTION_HELP:
             continue
         if name not in DEFAULTS:
-            raise BadCluster(UNKNOWN_SETTING.format(name=name[:40], names=", ".join([*DEFAULTS, *OPTION_HELP])))
+            names = ", ".join([*DEFAULTS, *OPTION_HELP])
+            raise _error_at(positions.line_of(name), UNKNOWN_SETTING.format(name=name[:40], names=names))
         lists = value.values() if isinstance(value, dict) else [value] if isinstance(value, list) else []
         if type(value) is not type(DEFAULTS[name]) or not all(map(_is_list_of_text, lists)):
             raise _error_at(positions.line_of(name), WRONG_TYPE[type(DEFAULTS[name])].format(name=name))
     if (view := given.get("view")) and view not in VIEWS:
         raise BadCluster(UNKNOWN_VIEW.format(name=view[:40], names=", ".join(VIEWS)))
-    if unknown := set(given.get("leniencies", ())) - {each.name for each in LENIENCIES}:
-        raise BadCluster(UNKNOWN_LENIENCY.format(name=min(unknown)[:40]))
 
 
 def _is_list_of_text(value: object) -> bool:

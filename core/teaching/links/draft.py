@@ -156,7 +156,6 @@ def _settings(cluster: VirtualCluster, found: capture.Capture, view: str, placeh
         "profile": found.profile,
         "layout": found.layout,
         "without": list(cluster.cluster.missing_addons),
-        "leniencies": sorted(cluster.cluster.leniency_names),
         "view": view,
         "placement": _placement(cluster, placeholders) if found.workers > 1 else {},
     }
