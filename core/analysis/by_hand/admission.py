@@ -89,8 +89,7 @@ class Admission:
     def _check(self, pod: Obj) -> Rejection | None:
         if rejection := refuse_by_node_state(pod, self._disk, self._view.now):
             return rejection
-        demand, allows = pod_requests(pod), self._disk.allows
-        return admit(pod, demand, self._node, self._machine, self.admitted, allows)
+        return admit(pod, pod_requests(pod), self._node, self._machine, self.admitted)
 
 
 def _has_started(pod: Obj) -> bool:

@@ -9,7 +9,6 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from core.kubernetes.kubelet.pod.sizes import size_of
-from core.lib.kube.leniencies import KUBELET_ADMISSION, Allows, allows_nothing
 from core.lib.kube.nodeselectors import is_wanted_node
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import ANY_ADDRESS, BEST_EFFORT, host_ports, is_extended, qos_class
@@ -109,21 +108,16 @@ def refuse_under_pressure(pod: Obj, pressures: Sequence[str]) -> Rejection | Non
 
 
 def admit(
-    pod: Obj,
-    demand: PodRequests,
-    node: Obj | None,
-    machine: Mapping[str, str],
-    held: AdmittedPods,
-    allows: Allows = allows_nothing,
+    pod: Obj, demand: PodRequests, node: Obj | None, machine: Mapping[str, str], held: AdmittedPods
 ) -> Rejection | None:
     """Check a Pod's OS, requests, host ports, node affinity and tolerations. Return its rejection, or None.
 
     `machine` has the node's own allocatable resources, which those in the Node's status supplement. An extended
     resource that the Node does not advertise is ignored.
     """
-    if labels_of(pod).get(OS, "linux") != "linux" and not allows(KUBELET_ADMISSION):
+    if labels_of(pod).get(OS, "linux") != "linux":
         return Rejection("PodOSSelectorNodeLabelDoesNotMatch", WRONG_OS_LABEL)
-    if (pod["spec"].get("os") or {}).get("name", "linux") != "linux" and not allows(KUBELET_ADMISSION):
+    if (pod["spec"].get("os") or {}).get("name", "linux") != "linux":
         return Rejection("PodOSNotSupported", WRONG_OS_FIELD)
     allocatable = {**(((node or {}).get("status") or {}).get("allocatable") or {}), **machine}
     limits, requests = counts(allocatable), demand.requests
@@ -137,9 +131,7 @@ def admit(
         return Rejection("NodePorts", NODE_PORTS)
     if node is not None:
         if not is_wanted_node(pod["spec"], node):
-            is_selected = is_wanted_node(pod["spec"] | {"affinity": {}}, node)
-            if not (is_selected and allows(KUBELET_ADMISSION)):
-                return Rejection("NodeAffinity", NODE_AFFINITY)
+            return Rejection("NodeAffinity", NODE_AFFINITY)
         tolerations = pod["spec"].get("tolerations") or ()
         if first_untolerated(node["spec"].get("taints") or (), tolerations, (NO_EXECUTE,)) is not None:
             return Rejection("TaintToleration", TAINTED)

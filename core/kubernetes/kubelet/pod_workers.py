@@ -11,7 +11,6 @@ Ours uses one work queue instead of a goroutine for each Pod.
 """
 
 from collections.abc import Mapping
-from functools import partial
 from typing import ClassVar
 
 from core.journal.events import Reconciled, RuntimeCalled
@@ -61,7 +60,6 @@ from core.kubernetes.runtime.systemd.records import KUBELET
 from core.kubernetes.runtime.volumes import Content
 from core.lib.kube import unreadable
 from core.lib.kube.errors import ApiError, Conflict, NotFound
-from core.lib.kube.leniencies import Leniency
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, is_mirror, is_updated, runtime_uid
 from core.lib.kube.requests import node_user
@@ -113,7 +111,7 @@ class PodWorkers(Reconciler):
         self.sources: set[tuple[str, str]] = set()
         self.files = NodeFiles(context.volumes, self.node)
         journal = UnitJournal(self.disk, KUBELET)
-        self.static = StaticPods(self.files, self.disk.settings.static_pod_path, journal, self.disk.allows)
+        self.static = StaticPods(self.files, self.disk.settings.static_pod_path, journal)
         self.mirrors = MirrorPods(self.client, journal, lambda: self.now)
         self.has_api = not self.disk.settings.api_error
         if not self.has_api:
@@ -381,14 +379,9 @@ class PodWorkers(Reconciler):
         return unreadable.select(lambda pod: not is_finished(pod), (*bound, *self.static.running.values()))
 
     def _check_admission(self, pod: Obj, demand: PodRequests) -> Rejection | None:
-        node, allows = self.nodes.get("", self.node), partial(self._apply_leniency, pod)
+        node = self.nodes.get("", self.node)
         rejection = refuse_by_node_state(pod, self.disk, self.now)
-        return rejection or admit(pod, demand, node, self.allocatable, self.occupancy, allows)
-
-    def _apply_leniency(self, pod: Obj, leniency: Leniency) -> bool:
-        if is_allowed := self.disk.allows(leniency):
-            self.events.warning(pod, "NotSimulated", leniency.notice)
-        return is_allowed
+        return rejection or admit(pod, demand, node, self.allocatable, self.occupancy)
 
     async def _reject(self, pod: Obj, rejection: Rejection) -> Result | None:
         age = self.now - parse_timestamp(pod["metadata"]["creationTimestamp"])

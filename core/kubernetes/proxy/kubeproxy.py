@@ -15,7 +15,6 @@ from core.kubernetes.proxy.rule_cache import RuleCache, Table
 from core.kubernetes.runtime import NodeContext
 from core.kubernetes.runtime.latencies import PROFILES
 from core.kubernetes.runtime.records import Portals, Rules
-from core.lib.kube.leniencies import PROXY_LATENCY
 from core.lib.kube.nodes import address_of
 from core.lib.kube.requests import component
 from core.lib.language import noted, noted_n
@@ -39,7 +38,6 @@ class KubeProxy(Reconciler):
         super().__init__(context)
         self.node, self.disk, self.in_userspace = context.node, context.disk, context.in_userspace
         self.latency = PROFILES[context.profile].proxy
-        self.has_reported_leniency = False
 
     def start(self) -> None:
         """Subscribe to the rule cache that all nodes share, and enqueue the first sync."""
@@ -64,7 +62,6 @@ class KubeProxy(Reconciler):
         if known is not None and known.boot == disk.boot and known.text == table.text:
             return DONE
         disk.notes.put(Rules(table.text, table.rules, table.services, disk.boot, self.now))
-        self._report_leniency()
         return Result(
             note=noted_n(
                 "wrote {rules} rules for {count} Service",
@@ -90,16 +87,5 @@ class KubeProxy(Reconciler):
         node = self.informers("nodes").get("", self.node)
         return address_of(node) if node is not None else ""
 
-    def _skips_latency(self) -> bool:
-        return self.latency > 0 and self.disk.allows(PROXY_LATENCY)
-
-    def _report_leniency(self) -> None:
-        if self.has_reported_leniency or not self._skips_latency():
-            return
-        if node := self.informers("nodes").get("", self.node):
-            self.events.normal(node, "NotSimulated", PROXY_LATENCY.notice)
-            self.has_reported_leniency = True
-
     def _wake(self, revision: int) -> None:
-        latency = 0.0 if self._skips_latency() else self.latency
-        self.queue.add_after(self.node, max(self.next_sync - self.now, latency), revision)
+        self.queue.add_after(self.node, max(self.next_sync - self.now, self.latency), revision)

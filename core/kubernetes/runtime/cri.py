@@ -14,13 +14,12 @@ from core.kubernetes.runtime.base_layers import base_of_size
 from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.cpu_totals import keep_cpu_time
 from core.kubernetes.runtime.disk import Disk
-from core.kubernetes.runtime.images import Image, is_refused_by_name, resolve
+from core.kubernetes.runtime.images import Image
 from core.kubernetes.runtime.latencies import PROFILES
 from core.kubernetes.runtime.processor import counted_rate, with_rate
 from core.kubernetes.runtime.records import Config, Container, Row, Sandbox, State, StoredImage, StoredLayer
 from core.kubernetes.runtime.tasks import ERROR, SIGKILLED, Tasks
 from core.kubernetes.runtime.volumes import Content, Volumes, volumes_of
-from core.lib.kube.leniencies import IMAGE_NAMES
 from core.lib.language import noted, noted_n
 from core.linux.kernel.inodes import Tree
 
@@ -195,10 +194,6 @@ class Runtime:
 
         Only layers that no image on the node has are fetched, one after the other.
         """
-        logins = list(logins)
-        is_assumed = not description and is_refused_by_name(image, logins)
-        if is_assumed and self.disk.allows(IMAGE_NAMES) and not self.disk.registry.is_own(image):
-            return self.store_image(resolve(image), now)
         return self.store_image(self.disk.registry.pull(image, description, logins), now)
 
     def store_image(self, wanted: Image, now: float) -> StoredImage:

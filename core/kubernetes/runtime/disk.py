@@ -13,7 +13,6 @@ from core.kubernetes.runtime.machine import counts_of
 from core.kubernetes.runtime.records import Container, LogChunk, Note, Sandbox, Starvation, StoredImage
 from core.kubernetes.runtime.systemd.records import DEFAULT_SETTINGS, Settings
 from core.lib.kube.cluster_options import ClusterOptions
-from core.lib.kube.leniencies import Allows, allows_nothing
 from core.lib.kube.wellknown import NODE_RESOLV_CONF
 
 
@@ -125,8 +124,7 @@ class Disk:
     read_log_chunks   returns a container's saved chunks by key; logs are not kept in memory
     read_component_log   returns the lines that a control plane container's work has logged since a time, with their times
     registry  has the cluster's built images, and the files of their layers
-    allows    returns whether the cluster has a leniency
-    options   returns its optional settings
+    options   returns the cluster's optional settings
     filter_log   returns what the reader of this disk may see of a log's text
     """
 
@@ -139,7 +137,6 @@ class Disk:
     read_log_chunks: Callable[[str], dict[str, LogChunk]] = lambda container_id: {}
     read_component_log: Callable[[Container, float], list[tuple[float, str]]] = lambda container, since: []
     registry: Registry = EMPTY_REGISTRY
-    allows: Allows = allows_nothing
     options: Callable[[], ClusterOptions] = ClusterOptions
     filter_log: Callable[[Container, str], str] = lambda container, text: text
     sandboxes: PodShelf[Sandbox] = field(init=False)

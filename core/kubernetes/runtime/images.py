@@ -222,22 +222,6 @@ def pull(reference: str, description: str = "", logins: Iterable[str] = ()) -> I
     return image_of(reference, description)
 
 
-def is_refused_by_name(reference: str, logins: Iterable[str]) -> bool:
-    """Return whether only an assumption about its name keeps an unknown image from being pulled. Raises PullError."""
-    if resolve(reference).known:
-        return False
-    parsed = _parse(reference)
-    try:
-        _refuse_what_is_not_official(parsed)
-    except PullError:
-        return False
-    try:
-        _refuse_what_cannot_exist(parsed, logins)
-    except PullError:
-        return True
-    return False
-
-
 def is_misspelled_official(reference: Reference) -> bool:
     """Return whether a short name looks like a typo in that of an official image."""
     name = reference.repository.partition("/")[2]

@@ -6,7 +6,6 @@ from functools import lru_cache
 from core.kubernetes.runtime.images import Image, is_stand_in
 from core.kubernetes.runtime.layers import Description, base_layer, build, description_of, tool_path
 from core.kubernetes.runtime.unknown_images import UNKNOWN_ENTRYPOINT, may_have_command
-from core.lib.kube.leniencies import IMAGE_CONTENTS, Allows, allows_nothing
 from core.linux.kernel.inodes import Layer
 from core.linux.kernel.processes import DEFAULT_PATH
 from core.linux.kernel.spec import BUSYBOX
@@ -43,9 +42,7 @@ def file_of(image: Image, path: str) -> str:
     return next((layer.tree[path].data for layer in reversed(layers_of(image)) if path in layer.tree), "")
 
 
-def fallback_program(
-    image: Image, command: str, complete: Sequence[str] = (), allows: Allows = allows_nothing
-) -> str | None:
+def fallback_program(image: Image, command: str, complete: Sequence[str] = ()) -> str | None:
     """Return the program for a command that is not among the image's files, or None if the image lacks it.
 
     `complete` are the directories whose files are all known, such as the mount of a ConfigMap.
@@ -66,7 +63,7 @@ def fallback_program(
         return None
     if known := name if name in PROGRAMS and name not in WITH_OWN_FILES else _interpreter(name):
         return known
-    if not may_have_command(command, image.program) and not allows(IMAGE_CONTENTS):
+    if not may_have_command(command, image.program):
         return None
     return OWN_TOOL if image.application.get("is_base") else OWN_BINARY
 

@@ -81,11 +81,10 @@ def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) 
         any_port_except=config.any_port_except,
         completes=config.completes,
         is_batch=config.is_batch,
-        fallback=partial(fallback_program, image, complete=projected, allows=disk.allows),
+        fallback=partial(fallback_program, image, complete=projected),
         application=with_variables(image.application, env),
         reserve=volumes.quota.reserve,
         settings=config.settings,
-        allows=disk.allows,
         options=disk.options,
         published_layers=published_layers(image),
     )

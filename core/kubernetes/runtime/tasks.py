@@ -23,7 +23,6 @@ from core.kubernetes.runtime.specs import command_line, spec_of
 from core.kubernetes.runtime.trees import real_path
 from core.kubernetes.runtime.volumes import Volumes
 from core.lib.kube.failed_calls import Cause, FailedCall
-from core.lib.kube.leniencies import CONTAINER_SETUP
 from core.lib.kube.stops import DETAIL_MAX, Stop
 from core.linux.kernel import outside, usage
 from core.linux.kernel.capacity import IDLE_MILLIS, NEGLIGIBLE_MILLIS
@@ -326,11 +325,7 @@ class Tasks:
         """Return why runc fails before it looks for the command, or an empty string."""
         if why := mount_error(container, task.spec) or start_error(task.spec.blocked_calls):
             return CANNOT_START.format(why=why)
-        message = _setup_error(container, task)
-        if message and task.spec.allows(CONTAINER_SETUP):
-            task.state.notices.append(CONTAINER_SETUP.notice)
-            return ""
-        return message
+        return _setup_error(container, task)
 
     def _report_exit(self, disk: Disk, task: Task, code: int, seconds: float) -> None:
         """Ctrl-C is no failure, and neither is leaving a shell, which exits with the status of its last command."""
@@ -385,7 +380,7 @@ def observe(
     disk: Disk, volumes: Volumes, pod: str, now: float, *, keep_lines: int = LOG_LINES, keep_from: float = 0.0
 ) -> tuple[Tasks, Disk]:
     """Return a copy of a Pod's containers with their lazy processes run up to `now`, for a reader that saves nothing."""
-    copy = Disk(disk.node, read_log_chunks=disk.log_chunks, allows=disk.allows, options=disk.options)
+    copy = Disk(disk.node, read_log_chunks=disk.log_chunks, options=disk.options)
     copy.sandboxes.fill(disk.sandboxes.of_pod(pod))
     copy.containers.fill(_copied(disk.containers.of_pod(pod)))
     copy.boot = max((container.boot for container in copy.containers), default=disk.boot)

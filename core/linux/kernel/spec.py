@@ -5,7 +5,6 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from core.lib.kube.cluster_options import ClusterOptions
-from core.lib.kube.leniencies import Allows, allows_nothing
 from core.linux.kernel.inodes import Layer, Tree
 from core.linux.kernel.limits import INODES_MAX
 
@@ -102,6 +101,5 @@ class Spec:
     unreadable: Sequence[str] = ()
     unwritable: Sequence[str] = ()
     unprivileged_port_start: Callable[[], int] = lambda: 0
-    allows: Allows = allows_nothing
     published_layers: Sequence[Layer] = ()
     options: Callable[[], ClusterOptions] = ClusterOptions

@@ -2,10 +2,8 @@
 
 from typing import NoReturn
 
-from core.lib.kube.leniencies import GNU_OPTIONS
 from core.linux.kernel.calls import System
 from core.linux.kernel.spec import BUSYBOX
-from core.linux.programs.assumptions import apply_leniency
 from core.linux.programs.manual import applet, help_text
 from core.linux.programs.packages.database import APK, packages_of
 from core.linux.programs.tool import BUSYBOX_BANNER
@@ -25,7 +23,7 @@ def lacks_option(system: System, option: str) -> bool:
 
 def check_option(system: System, option: str) -> None:
     """End with BusyBox's error if the applet does not have an option."""
-    if lacks_option(system, option) and not apply_leniency(system, GNU_OPTIONS):
+    if lacks_option(system, option):
         reject_as_applet(system, option)
 
 

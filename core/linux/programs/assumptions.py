@@ -7,7 +7,6 @@ import re
 from collections.abc import Iterable
 from posixpath import commonprefix, join, normpath
 
-from core.lib.kube.leniencies import Leniency
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.processes import EXEC
 from core.linux.kernel.spec import Spec
@@ -68,14 +67,6 @@ def assume_in_image(system: System, path: str) -> bool:
         return False
     report(system, f"the files of the image {system.spec.image} are unknown; assuming that it has {absolute}")
     return True
-
-
-def apply_leniency(system: System, leniency: Leniency) -> bool:
-    """Return whether the cluster has a leniency, and if so, have the kubelet record its notice as an Event."""
-    if is_allowed := system.spec.allows(leniency):
-        # A recorded call would restart a process whose results an earlier release has stored.
-        system.kernel.warn(system.task, leniency.notice)
-    return is_allowed
 
 
 def report(system: System, message: str) -> None:

@@ -93,8 +93,7 @@ def parse(
 
 def reject(system: System, option: str) -> NoReturn:
     """End with the real program's error if it is known to lack the option too, and otherwise with a refusal."""
-    if lacks_option(system, option):
-        reject_as_applet(system, option)
+    check_option(system, option)
     real, is_long = real_program(system.name), option.startswith("--")
     name = option[2:] if is_long else option[1:]
     if system.name == "nc" and not is_long and name not in NC_LETTERS:

@@ -9,7 +9,6 @@ from core.kubernetes.apiserver.admission.base import CONNECT, Attempt
 from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.apimachinery.conversion import spoken_row, stored_row
 from core.lib.kube.customresources import CustomResource
-from core.lib.kube.leniencies import CONNECT_ADMISSION
 from core.lib.kube.objects import Obj, labels_of
 from core.lib.kube.resources import TABLE, Resource
 from core.lib.kube.selectors import matches
@@ -29,8 +28,6 @@ def match(criteria: Obj, rules: Sequence[Obj], attempt: Attempt, batch: Batch) -
     if selector and attempt.verb == CONNECT:  # its object has no labels, and the Pod's do not count
         return None
     if selector and not any(obj and matches(selector, labels_of(obj)) for obj in (attempt.obj, attempt.old)):
-        return None
-    if attempt.verb == CONNECT and batch.apply_leniency(CONNECT_ADMISSION):
         return None
     return row
 

@@ -5,7 +5,6 @@ Reference: plugin/pkg/admission/priority/admission.go.
 
 from core.kubernetes.apiserver.admission.base import PODS, Attempt, Plugin
 from core.kubernetes.apiserver.processing.batch import Batch
-from core.lib.kube.leniencies import FIELD_CHECKS
 from core.lib.language import noted
 
 CLASSES = "priorityclasses.scheduling.k8s.io"
@@ -45,6 +44,6 @@ class Priority(Plugin):
             raise attempt.forbidden(NOT_YOURS.format(given=spec["priority"], computed=value))
         spec["priority"] = value
         given = spec.setdefault("preemptionPolicy", policy)
-        if given != policy and not batch.apply_leniency(FIELD_CHECKS):
+        if given != policy:
             raise attempt.forbidden(OTHER_POLICY.format(given=given, computed=policy))
         return noted("priority {value}", value=value)

@@ -28,7 +28,6 @@ from core.kubernetes.etcd.space import Quota
 from core.lib.apimachinery.customversions import convert, with_default_status
 from core.lib.kube.customresources import CustomResource
 from core.lib.kube.errors import Forbidden, StoreFull
-from core.lib.kube.leniencies import Leniency
 from core.lib.kube.names import uid
 from core.lib.kube.objects import Key, Obj
 from core.lib.kube.packing import packed
@@ -159,13 +158,6 @@ class Batch:
     def ordered(self, row: Resource, namespace: str) -> list[Obj]:
         """Return the objects of a resource in `namespace`, sorted as in a list response."""
         return in_order(row, self.all(row.name, namespace))
-
-    def apply_leniency(self, leniency: Leniency) -> bool:
-        """Return whether the cluster is set to relax this Kubernetes rule. If so, add a warning to the response."""
-        is_allowed = self.transaction.cluster.allows(leniency)
-        if is_allowed and leniency.notice not in self.trace.request.warnings:
-            self.trace.request.warnings.append(leniency.notice)
-        return is_allowed
 
     def new_uid(self) -> str:
         """Return a new object UID, derived from the cluster's seed so that runs are reproducible."""

@@ -5,7 +5,6 @@ Reference: kubernetes `pkg/registry/batch/job/strategy.go` (generateSelector).
 
 from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.strategies.base import Strategy
-from core.lib.kube.leniencies import JOB_SELECTORS
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import JOB_NAME, JOB_UID
 
@@ -33,6 +32,4 @@ class JobStrategy(Strategy):
         if has_default_labels:
             meta["labels"] = dict(template_meta["labels"])
         selector = spec.get("selector") or {}  # validation refuses one that selects other Pods
-        if selector and batch.apply_leniency(JOB_SELECTORS):
-            selector = {}
         spec["selector"] = selector | {"matchLabels": {JOB_UID[0]: uid} | (selector.get("matchLabels") or {})}

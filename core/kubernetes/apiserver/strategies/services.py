@@ -12,7 +12,6 @@ from core.kubernetes.apiserver.strategies.base import Strategy
 from core.kubernetes.apiserver.strategies.ipfamilies import family_errors
 from core.lib.apimachinery.causes import invalid, invalid_value
 from core.lib.kube.errors import ApiError, Invalid
-from core.lib.kube.leniencies import FIELD_CHECKS
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request
 from core.lib.kube.services import HEADLESS
@@ -59,7 +58,7 @@ def _allocate_ip(new: Obj, spec: Obj, before: Obj, batch: Batch) -> None:
     """Allocate a cluster IP, or check the requested one. A changed address is left for validation to reject."""
     _normalize_ips(spec, before)
     causes = family_errors(spec, before)
-    if causes and not batch.apply_leniency(FIELD_CHECKS):
+    if causes:
         raise invalid("Service", new["metadata"].get("name", ""), causes)
     if not spec["clusterIP"]:
         spec["clusterIP"] = clusterips.free(batch)

@@ -36,14 +36,12 @@ from core.lib.apimachinery.defaults import apply_defaults
 from core.lib.apimachinery.patches import apply_patch
 from core.lib.apimachinery.structs import completed
 from core.lib.apimachinery.validation import Cause, can_be_slow, invalid, validate_create, validate_update
-from core.lib.apimachinery.validation.pods import was_unchecked
 from core.lib.apimachinery.warnings import warnings_for
 from core.lib.kube.aliases import aliases_of
 from core.lib.kube.customresources import CustomResource
 from core.lib.kube.errors import BadRequest, UnsupportedMediaType, already_exists, conflict
 from core.lib.kube.gateways.classes import gateway_warnings
 from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES, controller_warnings
-from core.lib.kube.leniencies import FIELD_CHECKS, WEBHOOK_CERTIFICATES
 from core.lib.kube.names import generated
 from core.lib.kube.objects import Obj, clone, take_over
 from core.lib.kube.requests import CREATED, PatchType, Request
@@ -51,7 +49,6 @@ from core.lib.kube.resources import LEASES, RBAC, Resource
 from core.lib.kube.timerecord import without_record
 from core.lib.kube.times import timestamp
 from core.lib.kube.users import users_warnings
-from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
 from core.lib.language import noted
 
 GENERATE_TRIES = 8
@@ -319,8 +316,6 @@ def _warn(row: Resource, request: Request, batch: Batch, new: Obj, old: Obj | No
     """Warn an external client of fields that have no effect, and of more pods than the cluster may have."""
     if not request.is_component:
         request.warnings += effectless.said(row.name, new, old)
-        if row.name in WEBHOOK_CONFIGURATIONS and batch.transaction.cluster.allows(WEBHOOK_CERTIFICATES):
-            request.warnings.append(WEBHOOK_CERTIFICATES.notice)
         request.warnings += podlimit.warnings(row.name, new, batch.transaction.cluster.limits.pods)
 
 
@@ -352,8 +347,6 @@ def _validate(batch: Batch, check: Callable[..., list[Cause]], row: Resource, ob
     if causes:
         batch.trace.request.warnings += [str(cause) for cause in causes if cause.reason == WARNING]
         causes = [cause for cause in causes if cause.reason != WARNING]
-        if not isinstance(row, CustomResource):
-            causes = [cause for cause in causes if not (was_unchecked(cause) and batch.apply_leniency(FIELD_CHECKS))]
     if causes:
         error = invalid(row, obj["metadata"].get("name", ""), causes)
         batch.trace.refuse(Stage.VALIDATION, error.message)

@@ -32,7 +32,6 @@ from core.kubernetes.runtime.oci import pid_of
 from core.kubernetes.runtime.records import Eviction, Pressures, Said, State
 from core.kubernetes.runtime.specs import process_of
 from core.lib.kube import unreadable
-from core.lib.kube.leniencies import EVICTED_STATUS
 from core.lib.kube.objects import Obj, key_of
 from core.linux.kernel.processes import OOM_KILLED
 
@@ -182,8 +181,6 @@ class EvictionManager:
     def _evict(self, pod: Obj, eviction: Eviction, now: float) -> None:
         """Record an Evicted Event and mark the Pod's sandbox, so that the Pod's worker terminates it."""
         self.events.warning(pod, EVICTED, eviction.message)
-        if self.disk.allows(EVICTED_STATUS):
-            self.events.warning(pod, "NotSimulated", EVICTED_STATUS.notice)
         sandbox = self.disk.sandboxes.of_pod(str(key_of(pod)))[-1]
         self.disk.sandboxes.put(replace(sandbox, evicted=eviction, said={**sandbox.said, EVICTED: Said(now)}))
 

@@ -6,7 +6,6 @@ from contextlib import suppress
 from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext
 from core.kubernetes.kubelet.prober import probed_ports
 from core.kubernetes.runtime.images import Image, PullError, find_description, image_of
-from core.lib.kube.leniencies import CLOSED_PROBE_PORTS
 from core.lib.kube.objects import Obj, labels_of
 from core.lib.kube.pods import serving_containers
 from core.linux.programs.servers.lifecycle import port_of
@@ -24,7 +23,7 @@ def assumed_ports(
     declared = list(_declared(info.spec))
     probed = list(probed_ports(info.spec))
     doubtful = [] if _has_unread_settings(sync.pod, info.spec) else undeclared_probe_ports(info.spec, env)
-    if doubtful and (image is None or "ports" in image.application or sync.allows(CLOSED_PROBE_PORTS)):
+    if doubtful and (image is None or "ports" in image.application):
         probed = [port for port in probed if port not in doubtful]
     if guessed := [port for port in (port_of(env.get("PORT", "")), *probed) if port and port not in declared]:
         taken = set(_ports_of_others(sync, info))

@@ -23,7 +23,6 @@ from core.kubernetes.runtime.images import Image, PullError, find_description, f
 from core.kubernetes.runtime.machine import counts_of
 from core.kubernetes.runtime.records import ROOT, TERMINATION_LOG, Config
 from core.kubernetes.runtime.service_links import links_of
-from core.lib.kube.leniencies import CONTAINER_SETUP
 from core.lib.kube.objects import Obj, annotations_of, controller_of
 from core.linux.network.pod_files import hostname_of, hosts_file, resolv_conf
 
@@ -62,7 +61,7 @@ def container_config(sync: SyncContext, info: ContainerInfo) -> Config:
         env=env,
         services=links,
         hostname=host,
-        cwd=_working_directory(sync, spec["workingDir"]) if spec.get("workingDir") else "",
+        cwd=_working_directory(spec["workingDir"]) if spec.get("workingDir") else "",
         read_only=bool(context.get("readOnlyRootFilesystem")),
         user=user_of(image, context) or ROOT,
         security=security_for(sync, spec),
@@ -86,9 +85,7 @@ def container_config(sync: SyncContext, info: ContainerInfo) -> Config:
     )
 
 
-def _working_directory(sync: SyncContext, path: str) -> str:
-    if not path.startswith("/") and sync.allows(CONTAINER_SETUP):
-        path = f"/{path}"
+def _working_directory(path: str) -> str:
     return normpath(path).replace("//", "/")
 
 

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 
 from core.kubernetes.kubelet.pod.actions import Action, Wait
 from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext
-from core.kubernetes.kubelet.pod.crash_loop import has_lenient_backoff
 from core.kubernetes.kubelet.pod.rules.hooks import awaits_post_start
 from core.kubernetes.kubelet.pod.rules.images import latest_pull
 from core.kubernetes.kubelet.pod.rules.probes import health
@@ -44,16 +43,16 @@ def container_facts(sync: SyncContext, waits: Iterable[Action]) -> list[Containe
         if held := _held_status(sync, info, state):
             found.append(ContainerFacts(info, state, held.get("started", False), held["ready"], held=held))
         else:
-            reason = None if _stays_completed(sync, info, state) else waiting.get(info.name)
+            reason = None if _stays_completed(info, state) else waiting.get(info.name)
             found.append(ContainerFacts(info, state, of_probes.started, of_probes.ready, reason))
     return found
 
 
-def _stays_completed(sync: SyncContext, info: ContainerInfo, state: State | None) -> bool:
+def _stays_completed(info: ContainerInfo, state: State | None) -> bool:
     """A real kubelet gives no waiting reason to a sidecar that has exited with 0, as if it were an init container."""
     if info.kind is not Kind.SIDECAR or state is not State.EXITED or info.record is None:
         return False
-    return info.record.code == 0 and not has_lenient_backoff(sync, info)
+    return info.record.code == 0
 
 
 def _held_status(sync: SyncContext, info: ContainerInfo, state: State | None) -> Obj | None:

@@ -10,7 +10,6 @@ from core.kubernetes.runtime.disk import Disk
 from core.kubernetes.runtime.records import Container, Said, Sandbox, State, StoredImage
 from core.kubernetes.runtime.systemd.records import DEFAULT_SETTINGS, Settings
 from core.kubernetes.runtime.volumes import Content
-from core.lib.kube.leniencies import Allows, allows_nothing
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import grace_period, is_sidecar, runtime_uid
 from core.lib.kube.wellknown import NODE_RESOLV_CONF
@@ -87,7 +86,6 @@ class SyncContext:
     registry: Registry = EMPTY_REGISTRY
     find_shared: Find = nothing_found
     resolv_conf: str = NODE_RESOLV_CONF
-    allows: Allows = allows_nothing
     address_error: Callable[[], str] = lambda: ""  # why the node has no IP address for a new sandbox
 
     @property
@@ -173,7 +171,6 @@ def sync_context(
         registry=disk.registry,
         find_shared=find_shared,
         resolv_conf=disk.resolv_conf or "",
-        allows=disk.allows,
         address_error=address_error,
     )
 

@@ -9,7 +9,6 @@ from core.kubernetes.kubelet.backoff import next_backoff, restart_delay
 from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext, restart_policy
 from core.kubernetes.kubelet.prober import has_failed_probe
 from core.kubernetes.runtime.records import Container
-from core.lib.kube.leniencies import PROBE_BACKOFF
 
 
 def is_killed_for_restart(sync: SyncContext, info: ContainerInfo) -> bool:
@@ -19,12 +18,7 @@ def is_killed_for_restart(sync: SyncContext, info: ContainerInfo) -> bool:
         return False
     if record.replaced:
         return True
-    return has_failed_probe(record) and restart_policy(sync, info) != "Never" and not sync.allows(PROBE_BACKOFF)
-
-
-def has_lenient_backoff(sync: SyncContext, info: ContainerInfo) -> bool:
-    """Return whether a kill after a failed probe counts as a crash, for an exercise of an earlier release."""
-    return info.record is not None and has_failed_probe(info.record) and sync.allows(PROBE_BACKOFF)
+    return has_failed_probe(record) and restart_policy(sync, info) != "Never"
 
 
 def delay_after_exit(sync: SyncContext, info: ContainerInfo) -> float:

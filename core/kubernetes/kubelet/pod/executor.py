@@ -36,7 +36,6 @@ from core.kubernetes.runtime.images import INVALID_IMAGE_NAME, PullError, find_d
 from core.kubernetes.runtime.records import Container, Pull, Said, Sandbox, State
 from core.kubernetes.runtime.signals import signal_named
 from core.kubernetes.runtime.tasks import START_ERROR
-from core.lib.kube.leniencies import PROBE_BACKOFF
 
 
 class Executor:
@@ -175,9 +174,8 @@ class Executor:
 
     def _start_probes(self, sync: SyncContext, action: StartProbes) -> None:
         container, info = self._container(sync, action.container), sync.container(action.container)
-        previous = info.previous if info.previous is not None and not sync.allows(PROBE_BACKOFF) else None
         for kind in action.kinds:
-            prober.start_prober(self.runtime.tasks, container, info.spec, kind, sync.now, previous=previous)
+            prober.start_prober(self.runtime.tasks, container, info.spec, kind, sync.now, previous=info.previous)
 
     def _stop_container(self, sync: SyncContext, action: StopContainer) -> None:
         container, spec = self._container(sync, action.container), sync.container(action.container).spec

@@ -15,7 +15,6 @@ from core.kubernetes.runtime.node_files import FileTree
 from core.kubernetes.runtime.records import DEFAULT_SECURITY, Security
 from core.kubernetes.runtime.volume_mounts import NODE
 from core.lib.kube import apparmor
-from core.lib.kube.leniencies import APPARMOR_ANNOTATIONS
 from core.lib.kube.objects import Obj, annotations_of
 from core.lib.kube.pods import serving_containers
 
@@ -92,8 +91,6 @@ def _apparmor_profile(sync: SyncContext, container: Obj, context: Obj) -> apparm
     try:
         return apparmor.parse(files.read(f"{apparmor.LOADED}/{name}") or "")
     except ValueError:
-        if asked.get("type") != "Localhost" and sync.allows(APPARMOR_ANNOTATIONS):
-            return apparmor.Profile("", (), ())
         raise Refused(NO_APPARMOR.format(name=name), CREATE_ERROR) from None
 
 

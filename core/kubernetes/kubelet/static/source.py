@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from core.kubernetes.kubelet.static.manifest import BadManifest, read_manifest
 from core.kubernetes.runtime.node_files import NodeFiles
 from core.kubernetes.runtime.systemd.journal import UnitJournal, klog
-from core.lib.kube.leniencies import STATIC_POD_ORDER, Allows, allows_nothing
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import grace_period
 from core.lib.kube.times import micro_timestamp, timestamp
@@ -25,9 +24,8 @@ TOO_MANY = f"cluster-viz: a node reads {MANIFESTS_MAX} manifests in the simulato
 class StaticPods:
     """Tracks a node's static Pods by key: `wanted` has those in the manifests, and `running` those being run."""
 
-    def __init__(self, files: NodeFiles, path: str, journal: UnitJournal, allows: Allows = allows_nothing) -> None:
+    def __init__(self, files: NodeFiles, path: str, journal: UnitJournal) -> None:
         self.files, self.path, self.journal = files, path, journal
-        self.allows = allows
         self.wanted: dict[str, Obj] = {}
         self.running: dict[str, Obj] = {}
         self._read: list[tuple[str, Inode]] | None = None
@@ -86,8 +84,6 @@ class StaticPods:
             return _unprocessed(path, str(error))
         key = str(key_of(pod))
         replaced = self.wanted.get(key)
-        if replaced is not None and self.allows(STATIC_POD_ORDER):
-            return klog("W", "file.go:133", STATIC_POD_ORDER.notice, path=path, pod=key)
         self.wanted[key] = pod
         if replaced is not None:
             message = "cluster-viz: this file replaces an earlier manifest of the same Pod"

@@ -8,7 +8,6 @@ from dataclasses import dataclass, field
 from math import isclose
 from typing import NamedTuple
 
-from core.lib.kube.leniencies import CAPACITY
 from core.lib.kube.rates import RATE_MAX
 from core.linux.kernel.capacity import queue_limit, time_for
 from core.linux.kernel.interfaces import Cost, Route
@@ -98,8 +97,6 @@ class Server:
     def queue_after(self, arrivals: float) -> tuple[float, float]:
         """Return the length of the queue after a second of `arrivals`, and the share of them that it refuses."""
         excess = max(self.waiting + arrivals - self.capacity, 0.0)
-        if excess and self.task.spec.allows(CAPACITY):
-            return 0.0, 0.0
         overflow = min(max(excess - self.waiting_max, 0.0), arrivals) if excess else 0.0
         return excess - overflow, overflow / arrivals if overflow else 0.0
 

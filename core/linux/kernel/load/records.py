@@ -4,7 +4,6 @@ from dataclasses import fields
 from math import ceil, isclose
 from operator import attrgetter
 
-from core.lib.kube.leniencies import CAPACITY
 from core.linux.kernel import capacity, usage
 from core.linux.kernel.calls.descriptors import STDERR
 from core.linux.kernel.calls.replay import UPDATED
@@ -35,8 +34,6 @@ def store_load(kernel: KernelTables, server: Server) -> bool:
         return False
     kernel.catch_up(task.pod)
     task.state.load = load
-    if server.arrivals > server.capacity and task.spec.allows(CAPACITY):
-        kernel.warn(task, CAPACITY.notice)
     kernel.dirty[task.id] = task
     if load is None or USAGE(load) != USAGE(server.before):
         kernel.supervisor.usage_changed(task)
@@ -87,14 +84,13 @@ def _load_of(server: Server, now: int) -> Load | None:
 def _memory_mib(server: Server, busy: float, waiting: float) -> float:
     if (system := system_server(server.task)) is None:
         return float(busy * server.task.spec.application.get("request_memory", 0.0))
-    return 0.0 if server.task.spec.allows(CAPACITY) else system.memory_mib(waiting, server.served)
+    return system.memory_mib(waiting, server.served)
 
 
 def _cpu_millis(server: Server) -> float:
     """A server with a queue at its limit would use at least a whole core, so its control group counts throttling."""
     used, limit = server.served * server.cpu * usage.ONE_CORE, server.task.spec.cpu_limit
-    is_full = server.wait or (server.arrivals > server.capacity and server.task.spec.allows(CAPACITY))
-    if limit is None or not is_full or used < 0.99 * limit:
+    if limit is None or not server.wait or used < 0.99 * limit:
         return used
     return float((limit // usage.ONE_CORE + 1) * usage.ONE_CORE)
 

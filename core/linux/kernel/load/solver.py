@@ -9,7 +9,6 @@ from collections import defaultdict
 from collections.abc import Mapping
 from math import inf, isclose, sqrt
 
-from core.lib.kube.leniencies import CAPACITY
 from core.lib.kube.rates import RATE_MAX, rate_at
 from core.linux.kernel.capacity import queue_limit
 from core.linux.kernel.clock import SECOND
@@ -145,8 +144,6 @@ def _rate_for(open_requests: float, rate: float, seconds: float, waits_for: Mapp
 
 def _random_wait(server: Server) -> float:
     """Return the mean wait for independent arrivals and a fixed service time, by Sakasegawa's approximation."""
-    if server.task.spec.allows(CAPACITY):
-        return 0.0
     utilization = min(server.arrivals / server.capacity, UTILIZATION_MAX)
     parallel = max(server.cores if server.is_cpu_bound else server.workers, 1.0)
     return float(utilization ** (sqrt(2 * (parallel + 1)) - 1) / (2 * (1 - utilization) * server.capacity))

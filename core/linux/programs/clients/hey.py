@@ -5,11 +5,9 @@ from collections.abc import Iterator
 
 from core.lib.kube.errors import CLIENT_TIMEOUT
 from core.lib.kube.go.duration import parse_duration
-from core.lib.kube.leniencies import HEY_CONNECTIONS
 from core.linux.kernel.calls import System
 from core.linux.kernel.interfaces import ANSWERED, CLOSED, REFUSED, TIMED_OUT, UNREACHABLE
 from core.linux.kernel.load_state import NO_TIMEOUT, Call
-from core.linux.programs.assumptions import apply_leniency
 from core.linux.programs.clients import load_test
 from core.linux.programs.clients.connecting import go_lookup_error, look_up, number_option
 from core.linux.programs.clients.urls import PORTS, Url, merge_headers
@@ -42,10 +40,7 @@ def main(system: System) -> int:
     call, rate = _call(system, options, url), number_option(system, options, "q", 0) * clients
     asks_to_close = any(each.lower().replace(" ", "") == "connection:close" for each in options.all("H"))
     keepalive = system.has_pools and not ("disable-keepalive" in options or asks_to_close)
-    if apply_leniency(system, HEY_CONNECTIONS):
-        keepalive = False
-    else:
-        call = system.with_lookup(call)
+    call = system.with_lookup(call)
     total = 0 if seconds else total - total % clients
     summary = load_test.run(system, call, clients, total, seconds, rate=rate, keepalive=keepalive)
     errors = _errors(summary, f'{options.get("m", "GET").capitalize()} "{written}"', f"{call.address}:{call.port}")

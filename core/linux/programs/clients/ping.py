@@ -3,12 +3,10 @@
 from collections.abc import Mapping
 from typing import Any
 
-from core.lib.kube.leniencies import PING
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import Errno, Signal, SystemCallError
 from core.linux.kernel.interfaces import ICMP
 from core.linux.kernel.state import CATCH
-from core.linux.programs.assumptions import apply_leniency
 from core.linux.programs.clients.connecting import has_network_tools, look_up, number_option, strerror
 from core.linux.programs.options import fail, parse
 from core.linux.programs.tool import NOT_ROOT
@@ -34,9 +32,7 @@ def main(system: System) -> int:
     system.print(
         f"PING {host} ({address})" + (f" {size}({size + 28}) bytes of data." if is_iputils else f": {size} data bytes")
     )
-    if not (
-        is_iputils or system.has_capability("CAP_NET_RAW") or _has_ping_sockets(system) or apply_leniency(system, PING)
-    ):
+    if not (is_iputils or system.has_capability("CAP_NET_RAW") or _has_ping_sockets(system)):
         fail(system, NOT_ROOT)
     system.signal(Signal.INT, CATCH)
     for state in system.loop(sent=0, received=0, duplicates=0, least=1e9, most=0.0, total=0.0):

@@ -5,14 +5,12 @@ from contextlib import suppress
 from hashlib import sha256
 
 from core.lib.kube.failed_calls import Cause
-from core.lib.kube.leniencies import DATABASE_LOGINS
 from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.lib.kube.typed_requests import TypedRequest
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.network import SYN_RETRIES
 from core.linux.kernel.encoding import to_bytes
 from core.linux.kernel.errors import SystemCallError
-from core.linux.programs.assumptions import apply_leniency
 from core.linux.programs.servers import web
 from core.linux.programs.servers.lifecycle import publish, published
 
@@ -94,7 +92,7 @@ def status_of_login(system: System, body: str) -> int:
         return DENIED
     databases = [line.removeprefix(DATABASE_MARK) for line in lines if line.startswith(DATABASE_MARK)]
     is_refused = database and databases and not (is_accepted and database in (*databases, "mysql"))
-    if not is_refused or apply_leniency(system, DATABASE_LOGINS):
+    if not is_refused:
         return VERIFIED if is_accepted else 200
     return NO_DATABASE if is_accepted else DENIED if is_known else NO_USER
 

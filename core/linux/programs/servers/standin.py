@@ -5,12 +5,11 @@ from functools import partial
 from itertools import pairwise
 
 from core.lib.kube.aliases import CONTROLLERS
-from core.lib.kube.leniencies import ENDLESS_JOBS, IMAGE_CONTENTS
 from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.processes import CONTAINER, KUBELET
 from core.linux.kernel.errors import Errno, SystemCallError
-from core.linux.programs.assumptions import apply_leniency, is_deliberately_wrong, is_unknown_image, report
+from core.linux.programs.assumptions import is_deliberately_wrong, is_unknown_image, report
 from core.linux.programs.http import HttpError, Response
 from core.linux.programs.servers import INTERPRETERS, OWN_BINARY, STAND_IN, described, listening, logins, web
 from core.linux.programs.servers.entrypoints import refuse
@@ -58,8 +57,7 @@ def entrypoint(system: System) -> None:
         report(system, f"the image {system.spec.image} is unknown; a shell runs in place of its command")
         system.exec(["/bin/sh"])
     if not arguments:
-        ends = system.spec.is_batch and not apply_leniency(system, ENDLESS_JOBS)
-        system.exec([name], program=OWN_BINARY if ends else STAND_IN)
+        system.exec([name], program=OWN_BINARY if system.spec.is_batch else STAND_IN)
     if arguments[0].startswith(("/", "./")) or arguments[0].rstrip("0123456789.") in COMMANDS:
         try:
             system.exec(arguments)
@@ -127,7 +125,7 @@ def connection(system: System) -> None:
             logins.assume_statements_ran(system)
         is_grpc = request.target == web.GRPC_HEALTH
         body = web.SERVING if is_grpc else f"{_notice(system)}\nPod: {system.spec.hostname}\n"
-        status = 404 if is_deliberately_wrong(request.path) and not apply_leniency(system, IMAGE_CONTENTS) else 200
+        status = 404 if is_deliberately_wrong(request.path) else 200
         database = system.spec.application.get("database")
         cause = ServerReason(ReasonKind.STAND_IN, request.path)
         if database and request.path.endswith(("/", ".php")) and (failure := logins.database_failure(system, database)):

@@ -15,7 +15,6 @@ from django.db.models.functions import Cast
 
 from core.kubernetes.runtime import Disk, records
 from core.kubernetes.runtime.disk import LOGS
-from core.lib.kube.leniencies import Allows
 from core.models import Component, Container, Image, KernelTable, LogChunk, Sandbox, write_buffer
 from core.models.fields import dump_json, load_json
 from core.models.prepared import prepared, prepared_cursor
@@ -176,15 +175,8 @@ def _empty_disk(cluster_id: int, node: str) -> Disk:
         read_log_chunks=chunks,
         read_component_log=lines,
         registry=ImageStore(cluster_id),
-        allows=_lazy_leniencies(cluster_id),
         options=cache(lambda: store.cluster(cluster_id).options),
     )
-
-
-def _lazy_leniencies(cluster_id: int) -> Allows:
-    """Most nodes never ask for a leniency, so the first question reads them."""
-    names = cache(lambda: store.cluster(cluster_id).leniency_names)
-    return lambda leniency: leniency.name in names()
 
 
 def _load_log_chunks(cluster_id: int, node: str, container_id: str) -> dict[str, records.LogChunk]:

@@ -14,7 +14,6 @@ from core.kubernetes.apiserver.processing.trace import Stage
 from core.lib.apimachinery import cel
 from core.lib.chaos_mesh.kinds import is_replaced_webhook
 from core.lib.kube.errors import ApiError, Forbidden, internal_error
-from core.lib.kube.leniencies import WEBHOOK_CERTIFICATES
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import APISERVER
 from core.lib.kube.resources import Resource
@@ -64,12 +63,9 @@ class Invocation:
         request = admission_request(self.attempt, batch, self.row)
         uid = review.uid_of(batch.now, self.verdicts.plugin, self.configuration, self.name, round_number, request)
         post = review.post_for(self.webhook, request, uid)
-        if batch.transaction.cluster.allows(WEBHOOK_CERTIFICATES):
-            self.verdicts.note(self.name, WEBHOOK_CERTIFICATES.description)
-        elif self.verifies_certificate:
+        if self.verifies_certificate:
             return post, uid
-        else:
-            self.verdicts.note(self.name, NOT_VERIFIED)
+        self.verdicts.note(self.name, NOT_VERIFIED)
         return post._replace(ca_bundle=None), uid
 
     def accept(self, post: Post, uid: str, outcome: Outcome) -> review.Response | None:

@@ -8,17 +8,11 @@ from collections.abc import Iterator
 from core.kubernetes.kubelet.backoff import go_duration, times
 from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, Wait
 from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext, restart_policy
-from core.kubernetes.kubelet.pod.crash_loop import (
-    delay_after_exit,
-    has_lenient_backoff,
-    is_changed,
-    is_killed_for_restart,
-)
+from core.kubernetes.kubelet.pod.crash_loop import delay_after_exit, is_changed, is_killed_for_restart
 from core.kubernetes.kubelet.pod.rules.images import SHOW_ERROR_FOR
 from core.kubernetes.kubelet.pod.rules.start import create
 from core.kubernetes.kubelet.prober import POST_START, hook_result
 from core.kubernetes.runtime.tasks import START_ERROR
-from core.lib.kube.leniencies import PROBE_BACKOFF
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
 
@@ -56,8 +50,6 @@ def restart(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
     words, topic = {"name": info.name, "pod": _format_pod(sync.pod)}, f"{info.name} back-off"
     if not sync.has_event(topic, record.exits_at):
         yield EmitEvent("Warning", "BackOff", BACK_OFF.format(**words), info.name, topic, record.exits_at)
-        if has_lenient_backoff(sync, info):
-            yield EmitEvent("Warning", "NotSimulated", PROBE_BACKOFF.notice, info.name)
     if (hook_error or record.reason == START_ERROR) and now < record.exits_at + SHOW_ERROR_FOR:
         why = noted("container {container} could not be started", container=info.name)
         reason, message = (HOOK_ERROR, hook_error) if hook_error else (RUN_ERROR, record.message)
@@ -82,7 +74,7 @@ def should_restart(sync: SyncContext, info: ContainerInfo) -> bool:
         if (info.record.code in codes.get("values", ())) == (codes["operator"] == "In"):
             return True
     policy = restart_policy(sync, info)
-    if policy == "Always" or (policy == "OnFailure" and (info.record.code != 0 or has_lenient_backoff(sync, info))):
+    if policy == "Always" or (policy == "OnFailure" and info.record.code != 0):
         return True
     # Only the sync that killed the container knows why it exited. After a back-off, the exit code alone decides.
     has_exited = info.record.exits_at is not None

@@ -14,7 +14,6 @@ from core.kubernetes.kubelet.pod.sizes import size_of
 from core.kubernetes.kubelet.sysctls import value_error
 from core.kubernetes.runtime.cgroups import is_too_small_to_start
 from core.kubernetes.runtime.tasks import CANNOT_START, INIT_OUT_OF_MEMORY
-from core.lib.kube.leniencies import CONTAINER_SETUP, RUNTIME_HANDLERS, SYSCTLS
 from core.lib.kube.pods import HOSTNAME_MAX
 from core.lib.language import noted
 from core.linux.network.pod_files import hostname_of
@@ -52,14 +51,14 @@ def sandbox_error(sync: SyncContext) -> str:
             return LONG_FQDN.format(name=name, most=HOSTNAME_MAX, length=len(name))
     if (handler := runtime_handler(sync)) is None:
         return f'runtimeclass.node.k8s.io "{sync.pod["spec"]["runtimeClassName"]}" not found'
-    if lacks_runtime_handler(sync) and not sync.allows(RUNTIME_HANDLERS):
+    if lacks_runtime_handler(sync):
         return f'{RPC_ERROR}failed to get sandbox runtime: no runtime for "{handler}" is configured'
     if not sync.pod["spec"].get("hostNetwork") and (error := sync.address_error()):
         return f'{RPC_ERROR}failed to setup network for sandbox "{sha256(sync.uid.encode()).hexdigest()}": {error}'
-    if is_too_small_to_start(size_of(sync.pod["spec"]).memory_limit) and not sync.allows(CONTAINER_SETUP):
+    if is_too_small_to_start(size_of(sync.pod["spec"]).memory_limit):
         return RPC_ERROR + INIT_OUT_OF_MEMORY
     why = value_error(sync.pod)
-    return RPC_ERROR + CANNOT_START.format(why=why) if why and not sync.allows(SYSCTLS) else ""
+    return RPC_ERROR + CANNOT_START.format(why=why) if why else ""
 
 
 def _report(sync: SyncContext, message: str) -> Action:

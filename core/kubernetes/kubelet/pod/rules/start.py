@@ -37,7 +37,7 @@ def create(sync: SyncContext, info: ContainerInfo, why: str = WANTED) -> Iterato
     yield EmitEvent("Normal", "Pulled", pulled_text(sync, info), info.name)
     yield CreateContainer(info.name, config, attempt, successor_backoff(sync, info), why)
     yield EmitEvent("Normal", "Created", CREATED, info.name)
-    yield from (EmitEvent("Warning", "NotSimulated", text, info.name) for text in assumptions(sync, info, config))
+    yield from (EmitEvent("Warning", "NotSimulated", text, info.name) for text in assumptions(info, config))
     yield StartContainer(info.name, noted("the container has been created"))
 
 

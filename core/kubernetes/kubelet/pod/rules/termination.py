@@ -8,7 +8,6 @@ from dataclasses import dataclass
 from core.kubernetes.kubelet.pod.context import Kind, SyncContext
 from core.kubernetes.kubelet.pod.rules.restart import should_restart
 from core.kubernetes.runtime.records import State
-from core.lib.kube.leniencies import EVICTED_STATUS
 from core.lib.kube.objects import is_deleting
 from core.lib.kube.pods import is_finished
 from core.lib.kube.times import parse_timestamp
@@ -45,7 +44,7 @@ def termination_of(sync: SyncContext) -> Termination | None:
 
 def loses_containers(sync: SyncContext) -> bool:
     """Return whether the kubelet removes the Pod's containers as they exit, which it does in an eviction."""
-    return sync.sandbox is not None and sync.sandbox.evicted is not None and not sync.allows(EVICTED_STATUS)
+    return sync.sandbox is not None and sync.sandbox.evicted is not None
 
 
 def expires_at(sync: SyncContext) -> float | None:

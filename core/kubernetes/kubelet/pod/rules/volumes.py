@@ -7,7 +7,7 @@ Upstream: `pkg/volume/{configmap,secret,projected}`, `nestedpendingoperations` a
 """
 
 import zlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from math import ceil
 from typing import Any
 
@@ -40,7 +40,6 @@ from core.kubernetes.runtime.quota import size_of
 from core.kubernetes.runtime.records import State
 from core.kubernetes.runtime.volume_mounts import PROJECTIONS, VolumeMount, directory_of
 from core.lib.kube.backoff import backoff
-from core.lib.kube.leniencies import CONTAINER_SETUP, UNUSED_VOLUMES, VOLUME_NODE_AFFINITY
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
 from core.linux.kernel.encoding import to_text
@@ -61,12 +60,9 @@ SYNC, JITTER = 60.0, 0.5  # seconds, and how much more of them at most; syncFreq
 def check_mounts(sync: SyncContext) -> Iterator[Action]:
     """Yield FailedMount Events or a wait if a Pod that needs a sandbox has a volume that cannot be mounted."""
     if sync.sandbox is None or sync.sandbox.stopped_at is not None:
-        errors = list(_missing_volumes(sync.pod, sync.find, sync.pod["spec"].get("volumes") or ()))
-        if errors and (needed := list(_missing_volumes(sync.pod, sync.find, _used_by(sync.pod)))) != errors:
-            errors = [*errors, UNUSED_VOLUMES.notice] if sync.allows(UNUSED_VOLUMES) else needed
+        errors = list(_missing_volumes(sync.pod, sync.find))
         errors += [*_unmountable(sync), *_over_memory_limit(sync)]
-        if (elsewhere := unreachable_volumes(sync)) and not sync.allows(VOLUME_NODE_AFFINITY):
-            errors += [WRONG_NODE.format(volume=name) for name in elsewhere]
+        errors += [WRONG_NODE.format(volume=name) for name in unreachable_volumes(sync)]
         if errors:
             yield from _report(sync, *errors)
 
@@ -127,11 +123,11 @@ def _is_restarting(sync: SyncContext) -> bool:
 
 def missing_volume(pod: Obj, find: Find) -> str:
     """Return the FailedMount message for the Pod's first volume with a missing source, or an empty string."""
-    return next(_missing_volumes(pod, find, _used_by(pod)), "")
+    return next(_missing_volumes(pod, find), "")
 
 
-def _missing_volumes(pod: Obj, find: Find, volumes: Iterable[Obj]) -> Iterator[str]:
-    for volume in volumes:
+def _missing_volumes(pod: Obj, find: Find) -> Iterator[str]:
+    for volume in _used_by(pod):
         why = [*_missing_in(volume, find, is_projected=False), *_missing_containers(pod, volume)]
         for source in (volume.get("projected") or {}).get("sources") or ():
             why += [*_missing_in(source, find, is_projected=True), *_missing_containers(pod, source)]
@@ -146,7 +142,7 @@ def _used_by(pod: Obj) -> list[Obj]:
 def _over_memory_limit(sync: SyncContext) -> Iterator[str]:
     """Yield a FailedMount message for each tmpfs volume whose files, in whole pages, exceed the Pod's memory limit."""
     limit = sizes.size_of(sync.pod["spec"]).memory_limit
-    if not is_too_small_to_start(limit) or sync.allows(CONTAINER_SETUP):
+    if not is_too_small_to_start(limit):
         return
     for volume in _used_by(sync.pod):
         if (kind := kind_of(volume)) in ("", *ON_DISK):

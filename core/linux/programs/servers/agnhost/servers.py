@@ -5,7 +5,6 @@ import re
 import orjson
 
 from core.lib.kube.go.flags import Syntax
-from core.lib.kube.leniencies import WEBHOOK_CERTIFICATES
 from core.linux.kernel.calls import System
 from core.linux.kernel.encoding import to_bytes
 from core.linux.kernel.errors import Signal
@@ -97,9 +96,7 @@ def _start(system: System, name: str, flags: golang.Flags) -> None:
 
 
 def _listen_with_tls(system: System, flags: golang.Flags) -> None:
-    if system.spec.allows(WEBHOOK_CERTIFICATES):
-        golang.say(system, WEBHOOK_CERTIFICATES.notice)
-    elif not flags["tls-cert-file"]:
+    if not flags["tls-cert-file"]:
         golang.say(system, "cluster-viz: without --tls-cert-file, this server matches every valid caBundle")
     elif error := certificates.load_key_pair(system, flags["tls-cert-file"], flags["tls-private-key-file"]):
         golang.fatal(system, error)
