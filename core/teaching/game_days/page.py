@@ -36,7 +36,6 @@ def panel_of(session: LabSession) -> dict[str, Any] | None:
     plotted = shown or Result([], objective.budget, objective.requests)
     return {
         "objective": objective,
-        "is_earlier_objective": objective != session.step.objective,
         "length": clock(objective.seconds),
         "number": current and current.number,
         "is_live": live is not None,

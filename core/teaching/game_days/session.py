@@ -32,7 +32,6 @@ from core.teaching.game_days import guard_rails
 from core.teaching.game_days.application_result import ApplicationResult
 from core.teaching.game_days.budget import Result
 from core.teaching.game_days.design import design_of
-from core.teaching.game_days.earlier_objectives import experiment_of
 from core.teaching.game_days.measuring import chaos_experiment, faults_of, measure
 from core.teaching.game_days.replicas import average_cpu, ready_replicas, versions_of
 from core.teaching.game_days.step import Experiment
@@ -127,7 +126,7 @@ class GameDaySession:
         if not isinstance(session.step, Experiment):
             raise BadAnswer(NO_EXPERIMENT)
         self.session, self.cluster = session, session.run.cluster
-        self.step = experiment_of(session.run, session.step)
+        self.step = session.step
 
     @cached_property
     def runs(self) -> list[ExperimentRun]:

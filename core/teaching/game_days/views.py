@@ -17,7 +17,6 @@ from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.game_days.application_result import ApplicationResult
 from core.teaching.game_days.chart import clock
 from core.teaching.game_days.design import differences
-from core.teaching.game_days.earlier_objectives import experiment_of
 from core.teaching.game_days.history import run_history
 from core.teaching.game_days.own_application.page import table_of
 from core.teaching.game_days.own_application.step import Resilience
@@ -71,7 +70,7 @@ def compare(request: HttpRequest, name: str) -> HttpResponse:
     if isinstance(lab.experiment, Resilience):
         context["table"] = table_of(lab, lab.experiment.max_outage, list(dict.fromkeys(runs)))
         return render(request, "game_days/own_application/compare.html", context)
-    objective = experiment_of(lab_run, lab.experiment).objective
+    objective = lab.experiment.objective
     context |= {
         "objective": objective,
         "length": clock(objective.seconds),
