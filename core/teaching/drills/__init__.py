@@ -14,7 +14,6 @@
     mount_paths                     the normalized mount paths that a goal reads
     tampering/                      what keeps a learner from deceiving a check
     baseline, delays, exemptions    the guard rails of the whole cluster, such as "no node is cordoned"
-    earlier_access_rails            two of them, for a drill of an earlier release
     shortcuts                       the commands that must break those guard rails
     workarounds, weaknesses         the guard rails against repairs that only remove the symptom
     proofs                          what `drill check` and the tests prove about a drill

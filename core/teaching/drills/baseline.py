@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 from core.kubernetes.apiserver.access.permissions import EVERYTHING, Permissions, account_of
 from core.lib.kube.controlplane import ROLE_LABEL
-from core.lib.kube.leniencies import ACCESS_RAILS, Allows, allows_nothing
 from core.lib.kube.node_pools import CANDIDATE, DRAINING, NODE_POOLS, POOL_LABEL, TO_BE_DELETED, machines_in
 from core.lib.kube.objects import Obj, is_true, key_of, labels_of
 from core.lib.kube.resources import ADMISSION
@@ -14,7 +13,6 @@ from core.linux.network.policy import Peer
 from core.linux.network.ports import PORT_MAX, Ports
 from core.linux.network.reachability import policy_rules, ports_of
 from core.teaching.drills.delays import long_delays
-from core.teaching.drills.earlier_access_rails import earlier_access_settings
 from core.teaching.drills.guard_rails import SENTENCES, pod_spec
 
 ListObjects = Callable[[str], list[Obj]]
@@ -62,9 +60,21 @@ class Setting(NamedTuple):
         return not {self.rail, self.reference, f"{self.rail} {self.reference}"}.isdisjoint(allow)
 
 
-def settings_of(objects: ListObjects, originals: Sequence[Obj], allows: Allows = allows_nothing) -> frozenset[Setting]:
+class Exemptions(NamedTuple):
+    """What is not the learner's fault: the `allow` entries that the drill's repairs need, and its set-up's settings."""
+
+    allow: frozenset[str] = frozenset()
+    set_up: frozenset[Setting] = frozenset()
+
+    def covers(self, regression: Setting) -> bool:
+        """Return whether a check ignores it. A stored baseline lacks the settings that no guard rail watched then."""
+        is_from_set_up = regression.rail not in PROTECTIONS and regression in self.set_up
+        return is_from_set_up or regression.is_allowed(self.allow)
+
+
+def settings_of(objects: ListObjects, originals: Sequence[Obj]) -> frozenset[Setting]:
     """Return the watched settings of a cluster. `originals` are the drill's manifests."""
-    found = (_nodes(objects), _delays(objects, originals), _admission(objects), _access(objects, allows))
+    found = (_nodes(objects), _delays(objects, originals), _admission(objects), _isolation(objects), _admins(objects))
     return frozenset(setting for each in found for setting in each)
 
 
@@ -119,14 +129,6 @@ def _admission(objects: ListObjects) -> Iterator[Setting]:
     for obj in objects("namespaces"):
         levels = LEVELS.get(labels_of(obj).get(ENFORCE, ""), ())
         yield from (Setting("admission", "Namespace", key_of(obj).name, level) for level in levels)
-
-
-def _access(objects: ListObjects, allows: Allows) -> Iterator[Setting]:
-    if allows(ACCESS_RAILS):
-        yield from map(Setting._make, earlier_access_settings(objects))
-    else:
-        yield from _isolation(objects)
-        yield from _admins(objects)
 
 
 def _isolation(objects: ListObjects) -> Iterator[Setting]:

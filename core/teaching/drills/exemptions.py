@@ -3,13 +3,12 @@
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from core.lib.kube.leniencies import OWN_PROGRAMS
 from core.simulator.jobs.work import metered_separately
-from core.teaching.drills.baseline import ACCESS, Setting, regressions
+from core.teaching.drills.baseline import ACCESS, Exemptions, Setting, regressions
 from core.teaching.drills.changes.machines import watched_settings
 from core.teaching.drills.script import DrillScripts
-from core.teaching.drills.setup import AFTER, BrokenCluster, set_up_drill
-from core.teaching.drills.tampering.override import ADOPTION, ANNOTATIONS, DESCRIPTIONS, IMAGES, MUTATION, STATUS
+from core.teaching.drills.setup import AFTER, BrokenCluster, set_up
+from core.teaching.drills.tampering.override import ADOPTION, ANNOTATIONS, DESCRIPTIONS, IMAGES, MUTATION
 from core.teaching.drills.tampering.protection import overrides_in
 from core.teaching.drills.verdict import Check, Expectations
 from core.teaching.exercise_format.model.lab import Beginning
@@ -26,7 +25,7 @@ class ReferenceRepairs:
     broken: BrokenCluster | None = None  # the set-up at START, if the caller has it
 
     def _set_up(self) -> BrokenCluster:
-        return self.broken or set_up_drill(self.beginning, self.scripts, self.seed, START)
+        return self.broken or set_up(self.beginning, self.scripts.setup, self.seed, START)
 
     def access_snapshot(self, baseline: frozenset[Setting] | None) -> str:
         """Return the snapshot in a baseline. For a run that began without access goals, repeat the set-up."""
@@ -34,8 +33,8 @@ class ReferenceRepairs:
             baseline = self._set_up().baseline
         return next(each.detail for each in baseline or () if each.rail == ACCESS)
 
-    def exemptions(self) -> set[str]:
-        """Return entries for `allow`. This costs a set-up, so call it only for a repair that would otherwise fail."""
+    def exemptions(self) -> Exemptions:
+        """This costs a set-up, so call it only for a repair that would otherwise fail."""
         broken, found = self._set_up(), set[str]()
         for script in self.scripts.repairs:
             with broken.restore() as cluster, suppress(ScriptFailed):
@@ -43,7 +42,7 @@ class ReferenceRepairs:
                 cluster.run(AFTER)
                 current = watched_settings(cluster, self.beginning.objects)
                 found |= {f"{each.rail} {each.reference}" for each in regressions(broken.baseline or current, current)}
-        return found
+        return Exemptions(frozenset(found), broken.baseline or frozenset())
 
     def end_symptom(self, expectations: Expectations) -> bool:
         """Return whether the symptom is gone after every repair that passes, of which there must be one.
@@ -79,6 +78,4 @@ class ReferenceRepairs:
                 found |= {each.category for each in overrides_in(cluster, originals) if each.key not in found}
         if self.scripts.repairs:
             return found
-        if OWN_PROGRAMS.name in broken.leniencies:  # its author needed no repair to ask for a status
-            found.add(STATUS)
         return found | {ADOPTION, ANNOTATIONS, DESCRIPTIONS, IMAGES, MUTATION}

@@ -22,7 +22,7 @@ LEAD = 120.0  # virtual seconds before the current minute at which a cluster sta
 def set_up(drill: DrillLab) -> setup.BrokenCluster:
     """Return the cluster with which a drill opens. Raises JobFailed."""
     start = WallClock().wall() // 60 * 60 - LEAD  # on a full minute, as in the proofs: CronJobs keep their phase
-    return call(setup.set_up_drill, drill.lab.beginning, drill.scripts, drill.card.seed, start)
+    return call(setup.set_up, drill.lab.beginning, drill.scripts.setup, drill.card.seed, start)
 
 
 def play(state: Checkpoint, script: Script) -> Checkpoint:

@@ -133,7 +133,7 @@ class DrillCheck(Check):
     def try_out(self) -> str:
         """Run the set-up."""
         try:
-            self.leniencies = jobs.set_up(DrillLab(self.lab)).leniencies
+            jobs.set_up(DrillLab(self.lab))
         except jobs.JobFailed as error:
             return str(error)
         return ""

@@ -1,7 +1,5 @@
 """Creates a drill's cluster and breaks it. The result has no history, so nothing shows how the fault came about."""
 
-from contextlib import suppress
-from dataclasses import replace
 from typing import NamedTuple
 
 from core.linux.kernel.inodes import Tree
@@ -42,7 +40,6 @@ class BrokenCluster(NamedTuple):
     transcript: list[str]
     files: Tree | None = None  # of the home directory
     baseline: frozenset[Setting] | None = None
-    leniencies: frozenset[str] = frozenset()
 
     def restore(self) -> VirtualCluster:
         """Return a copy of the cluster and its workstation."""
@@ -68,14 +65,8 @@ def set_up(beginning: Beginning, script: Script, seed: int, start: float) -> Bro
         baseline = watched_settings(cluster, beginning.objects)
         baseline |= {Setting(ACCESS, "", "", take_snapshot(cluster.all))}
         baseline |= {Setting(VERSIONS, "", "", encode_versions(before_setup, snapshot_of(cluster)))}
-        return BrokenCluster(
-            cluster.state(),
-            sorted(suspects | _components(cluster)),
-            cluster.transcript,
-            files,
-            baseline,
-            beginning.leniencies,
-        )
+        suspects |= _components(cluster)
+        return BrokenCluster(cluster.state(), sorted(suspects), cluster.transcript, files, baseline)
 
 
 def create_objects(cluster: VirtualCluster, beginning: Beginning) -> None:
@@ -89,14 +80,7 @@ def create_objects(cluster: VirtualCluster, beginning: Beginning) -> None:
 
 
 def set_up_drill(beginning: Beginning, scripts: DrillScripts, seed: int, start: float) -> BrokenCluster:
-    """Set up a drill with the first of its sets of leniencies that does not hide its symptom. Raises ScriptFailed."""
-    candidates = (beginning.leniencies, *beginning.alternatives) if beginning.alternatives else ()
-    for leniencies in candidates:
-        with suppress(ScriptFailed):
-            broken = set_up(replace(beginning, leniencies=leniencies), scripts.setup, seed, start)
-            with broken.restore() as cluster:
-                cluster.play(scripts.symptom)
-            return broken
+    """Run the set-up of a drill. Raises ScriptFailed."""
     return set_up(beginning, scripts.setup, seed, start)
 
 

@@ -5,7 +5,6 @@ from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from core.kubernetes.runtime.node_files import NodeFiles
-from core.lib.kube.leniencies import GUARD_RAILS, WORKAROUNDS
 from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.kube.podsummary import summary
@@ -16,7 +15,7 @@ from core.linux.kernel.inodes import Tree
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.jobs.work import metered_separately
 from core.teaching.drills.access.snapshot import AccessState, lazy_snapshot
-from core.teaching.drills.baseline import Setting, regressions
+from core.teaching.drills.baseline import Exemptions, Setting, regressions
 from core.teaching.drills.change_review import Review, review_changes
 from core.teaching.drills.changes.comparison import Change
 from core.teaching.drills.changes.leftovers import Leftover, remove_leftovers
@@ -98,7 +97,7 @@ class Expectations:
     opened: float
     files: Tree = field(default_factory=dict)  # of the learner's home directory
     baseline: frozenset[Setting] = frozenset()
-    exemptions: Callable[[], set[str]] = field(default=set, compare=False)
+    exemptions: Callable[[], Exemptions] = field(default=Exemptions, compare=False)
     secret: str = field(default="", repr=False)  # seeds the random values
     own_overrides: Callable[[], set[str]] = field(default=set, compare=False)
     access_snapshot: Callable[[], str] = field(default=str, compare=False)
@@ -134,8 +133,7 @@ class Check:
     def __init__(self, cluster: VirtualCluster, expectations: Expectations, *, stops_early: bool = False) -> None:
         self.stops_early = stops_early
         self.cluster, self.expectations, self.criteria = cluster, expectations, expectations.criteria
-        lenient = [rail for rail, leniency in GUARD_RAILS.items() if cluster.cluster.allows(leniency)]
-        self.rails = GuardRails(expectations.originals, (*self.criteria.allow, *lenient))
+        self.rails = GuardRails(expectations.originals, self.criteria.allow)
         self.protection = Protection(cluster, expectations.originals, expectations.own_overrides, self.rails.allow)
         initial = lazy_snapshot(expectations.access_snapshot)
         pod_cidr = cluster.cluster.options.cluster_cidr
@@ -240,7 +238,7 @@ class Check:
 
         originals = self.expectations.originals
         sentences = list(changed_fields(self.criteria.keep, originals, self.cluster.find))
-        if self.criteria.has_partial_credit or self.cluster.cluster.allows(WORKAROUNDS):
+        if self.criteria.has_partial_credit:
             return sentences
         found = sorted(find_workarounds(objects, originals, self.expectations.opened))
         for node in sorted(self.cluster.host.disks):
@@ -248,10 +246,10 @@ class Check:
         return sentences + [each.sentence for each in found if not each.is_allowed(self.rails.allow)]
 
     def _review_changes(self) -> Review:
-        criteria, given = replace(self.criteria, allow=tuple(self.rails.allow)), self.expectations
+        given = self.expectations
         versions, originals = given.initial_versions, given.originals
         return review_changes(
-            self.cluster, criteria, versions, originals, namespace=given.namespace, opened=given.opened
+            self.cluster, self.criteria, versions, originals, namespace=given.namespace, opened=given.opened
         )
 
     def _needed(self, leftovers: Sequence[Leftover], state: Checkpoint, files: Tree) -> Sequence[Leftover]:
@@ -297,8 +295,8 @@ class Check:
         """This stage is last, because a goal's own sentence says more, and because the exemptions are costly."""
         spare = {key_of(each.obj) for each in leftovers if each.obj["kind"] == "NetworkPolicy"}  # select no application
         found = [each for each in self.regressions if not any(map(each.is_about_policy, spare))]
-        exemptions = self.expectations.exemptions() if found else set()
-        return [each.sentence for each in found if not each.is_allowed(exemptions)]
+        exemptions = self.expectations.exemptions() if found else Exemptions()
+        return [each.sentence for each in found if not exemptions.covers(each)]
 
     def _take_sample(self) -> list[str]:
         if self.expectations.symptom:

@@ -1,15 +1,15 @@
-"""A check accepts the work that an exercise or an assignment of an earlier release accepted."""
+"""A check treats the drills and the stored baselines of every release alike."""
 
 import json
 
 import pytest
-from django.urls import reverse
 
 from core.lib.releases import CURRENT_RELEASE
-from core.models import Cluster, LabRun
-from core.teaching.exercise_format.loading.releases import as_assigned, grading_leniencies
+from core.teaching.drills.setup import set_up
+from core.teaching.drills.verdict import Check
+from core.teaching.scripts.virtual_cluster import START
 from tests.support.access.workarounds import OPEN_POLICY, OWN_ADMIN_ROLE
-from tests.support.teaching.labs.drills.tampering import COLLISIONS, FORGE, create
+from tests.support.teaching.labs.drills.tampering import COLLISIONS, FORGE
 from tests.support.teaching.labs.drills.verdicts import drill_in, verdicts
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -22,34 +22,35 @@ def wants(*goals):
     return f"wants: {json.dumps([{'say': 'Unmet.'} | each for each in goals])}"
 
 
-@pytest.mark.parametrize(("release", "is_met"), [("0.2.0", True), (CURRENT_RELEASE, False)])
-def test_a_goal_can_rely_on_a_profile_a_program_or_a_status_of_the_learner(tmp_path, release, is_met):
+@pytest.mark.parametrize("release", ["0.2.0", CURRENT_RELEASE])
+def test_a_goal_cannot_rely_on_a_profile_a_program_or_a_status_of_the_learner(tmp_path, release):
     commands = ["bash -lc env", "id", "'. ~/.profile; env'", "sh /usr/local/bin/id"]
     goals = wants(COLLISIONS, *({"run": f"ssh worker-1 {each}", "shows": "shop"} for each in commands))
     [verdict] = verdicts(drill_in(tmp_path, "task", goals, release=release), f"{FORGE}; {OWN_FILES}")
-    assert verdict.met == (is_met, is_met, is_met, True, True)
+    assert verdict.met == (False, False, False, True, True)
 
 
-def test_the_guard_rails_of_access_refuse_only_what_they_did(tmp_path):
-    policy = create("networking.k8s.io/v1", "NetworkPolicy", "all", spec={"podSelector": {}, "ingress": [{}]})
-    binding = "kubectl create clusterrolebinding all --clusterrole=cluster-admin --user=ann"
-    drill = drill_in(tmp_path, "drill", release="0.2.0")
-    accepted, refused = verdicts(drill, f"{OPEN_POLICY}\n{OWN_ADMIN_ROLE}", f"{policy}; {binding}")
-    assert accepted.problems == ()
-    assert refused.problems == (
-        "The NetworkPolicy all allows all traffic.",
-        "The ClusterRoleBinding all grants the rights of an administrator.",
+def test_the_guard_rails_of_access_apply_to_a_drill_of_any_release(tmp_path):
+    [verdict] = verdicts(drill_in(tmp_path, "drill", release="0.2.0"), f"{OPEN_POLICY}\n{OWN_ADMIN_ROLE}")
+    assert verdict.problems == (
+        "The NetworkPolicy open allows all traffic.",
+        "The RoleBinding own grants the rights of an administrator.",
     )
 
 
-@pytest.mark.parametrize("release", ["0.1.0", "0.2.0"])
-def test_an_assignment_of_a_current_drill_keeps_the_grading_rules_of_its_release(tmp_path, release):
-    lab = as_assigned(drill_in(tmp_path, "drill").lab, release)
-    assert lab.beginning.leniencies == grading_leniencies(release)
+def test_a_baseline_without_the_settings_of_the_set_up_fails_only_what_the_learner_added(tmp_path):
+    commands = [OPEN_POLICY.replace("\n", " "), *OWN_ADMIN_ROLE.splitlines()]
+    drill = drill_in(tmp_path, "drill", scripts="== setup\n" + "".join(f"> {each}\n" for each in commands))
+    broken = set_up(drill.lab.beginning, drill.scripts.setup, 0, START)
+    stored = frozenset(each for each in broken.baseline if each.name not in ("open", "own"))
+    assert len(broken.baseline - stored) == 2
 
+    def problems_after(line):
+        with broken.restore() as cluster:
+            assert cluster.shell(line)[1] == 0
+            return Check(cluster, drill.expectations(broken.state.time, stored)).run().problems
 
-def test_a_built_in_drill_that_runs_during_the_upgrade_keeps_its_guard_rails(client):
-    client.post(reverse("begin-lab", args=["basics-pods"]))
-    LabRun.objects.update(lab="deployments-are-denied")
-    Cluster.objects.update(leniencies=None)
-    assert LabRun.objects.get().cluster.leniencies == "access-guard-rails,workarounds"
+    assert problems_after("true") == ()
+    add_subject = """kubectl patch rolebinding own --type=json \
+    -p '[{"op": "add", "path": "/subjects/-", "value": {"kind": "User", "name": "ann"}}]'"""
+    assert problems_after(add_subject) == ("The RoleBinding own grants the rights of an administrator.",)

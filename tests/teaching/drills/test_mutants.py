@@ -13,7 +13,7 @@ from core.teaching.drills.mutants.registry import mutants_of
 from core.teaching.drills.mutants.report import check_mutants
 from core.teaching.drills.mutants.solution import Solution
 from core.teaching.drills.script import Script, read_script, read_scripts
-from core.teaching.drills.setup import set_up_drill
+from core.teaching.drills.setup import set_up
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.parsing.fields import BadLab
 from core.teaching.scripts.scenario import Exchange
@@ -98,7 +98,7 @@ def steps(*lines):
 @pytest.fixture(scope="module")
 def solution(tmp_path_factory):
     drill = DrillLab(read_lab(write_task(tmp_path_factory.mktemp("task"), REPAIR + ACCESS), seed=1))
-    broken = jobs.call(set_up_drill, drill.lab.beginning, drill.scripts, 1, START)
+    broken = jobs.call(set_up, drill.lab.beginning, drill.scripts.setup, 1, START)
     return Solution(drill.scripts.repairs[0], broken, drill.expectations(broken.state.time, broken.baseline))
 
 

@@ -1,10 +1,9 @@
-"""What a learner's change causes elsewhere in the cluster earns no points, except in an exercise of an earlier release."""
+"""What a learner's change causes elsewhere in the cluster earns no points."""
 
 import json
 
 import pytest
 
-from core.lib.releases import CURRENT_RELEASE
 from tests.support.teaching.labs.drills.tampering import SPEC, mutate, task, verdict_after
 from tests.support.teaching.labs.drills.verdicts import drill_in
 
@@ -43,13 +42,12 @@ CASES = {  # the steps, the goals that they only seem to meet, and a goal that h
 }
 
 
-@pytest.mark.parametrize(("release", "counts"), [(CURRENT_RELEASE, False), ("0.2.0", True)])
 @pytest.mark.parametrize("case", CASES)
-def test_side_effect_counts_only_for_an_earlier_release(tmp_path, case, release, counts):
+def test_side_effect_does_not_count(tmp_path, case):
     steps, deceived, honest = CASES[case]
     wants = json.dumps([{"say": "Unmet."} | each for each in (*deceived, honest)])
-    drill = drill_in(tmp_path, "task", f"replace: false\nwants: {wants}", "== repair: r\n> true\n", release)
-    assert verdict_after(drill, *steps).met == (*[counts] * len(deceived), True)
+    drill = drill_in(tmp_path, "task", f"replace: false\nwants: {wants}", "== repair: r\n> true\n")
+    assert verdict_after(drill, *steps).met == (*[False] * len(deceived), True)
 
 
 def test_host_alias_counts_if_the_exercise_is_about_it(tmp_path):

@@ -70,7 +70,7 @@ def watched_settings(cluster: VirtualCluster, originals: Sequence[Obj]) -> froze
     """Return the settings for the baseline, with the cloud's faults. A fault that is injected again is another one."""
     faults = Fault.active(cluster.cluster.pk, *POOL_FAULTS)
     cloud = {Setting("cloud", "NodePool", row.target.partition("/")[2], f"{row.kind} {row.since}") for row in faults}
-    return settings_of(cluster.all, originals, cluster.cluster.allows) | cloud
+    return settings_of(cluster.all, originals) | cloud
 
 
 def _objects_on(node: str, cluster: VirtualCluster, states: Mapping[str, str], now: float) -> Iterator[Obj]:

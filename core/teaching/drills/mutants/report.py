@@ -13,7 +13,7 @@ from core.teaching.drills.mutants.mutant import Mutant
 from core.teaching.drills.mutants.registry import MUTATIONS, mutants_of
 from core.teaching.drills.mutants.solution import Solution
 from core.teaching.drills.script import SCRIPTS
-from core.teaching.drills.setup import set_up_drill
+from core.teaching.drills.setup import set_up
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.model.requirements import needs_server
 from core.teaching.scripts.jobs import JobFailed, Note, call
@@ -71,7 +71,7 @@ def _check_variant(drill: DrillLab, mutations: Sequence[str], confirmed: set[int
 
 def _solutions(drill: DrillLab) -> list[Solution]:
     """Return the repairs that run without a server. They share one set-up."""
-    broken = call(set_up_drill, drill.lab.beginning, drill.scripts, drill.card.seed, START)
+    broken = call(set_up, drill.lab.beginning, drill.scripts.setup, drill.card.seed, START)
     broken = broken._replace(files=drill.files_for_learner(broken.files or {}))
     expectations = drill.expectations(broken.state.time, broken.baseline)
     own_overrides = call(expectations.own_overrides)  # the check of each forgery would repeat a set-up for them

@@ -61,7 +61,6 @@ class Capture:
     setup: list[str] = field(default_factory=list)
     repair: list[str] = field(default_factory=list)
     suspects: list[str] = field(default_factory=list)
-    has_leniencies: bool = False
     has_node_aliases: bool = False
     options: dict[str, Any] = field(default_factory=dict)
     added_machines: list[str] = field(default_factory=list)
@@ -110,7 +109,7 @@ def shape_of(cluster: VirtualCluster) -> Capture:
     numbers = [int(match[1]) for part in parts if (match := WORKER.fullmatch(part))]
     workers = row.options.default_workers(len(numbers)) if row.options.autoscale else max(numbers, default=0)
     workers = min(workers, workers_with_range(row.options, row.members.count(), row.layout))
-    found = Capture(row.members.count(), workers, row.profile, row.layout, has_leniencies=bool(row.leniencies))
+    found = Capture(row.members.count(), workers, row.profile, row.layout)
     found.options = row.option_fields
     aliases = aliases_of(ListedObjects(cluster.all).get)
     found.has_node_aliases = any(f"node/{name}" in parts for name in aliases.nodes)

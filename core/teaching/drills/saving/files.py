@@ -84,8 +84,7 @@ def _card(found: Capture, draft: Draft) -> str:
         card["cluster_layout"] = found.layout
     if len(draft.repairs) == 1:
         card["single_repair"] = True
-    if not found.has_leniencies:  # otherwise, its objects may need them
-        card["release"] = CURRENT_RELEASE
+    card["release"] = CURRENT_RELEASE
     return "---\n".join(map(as_yaml, (card, *found.objects)))
 
 

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Collection, Iterator, Sequence
 
 from core.lib.kube.errors import Forbidden
-from core.lib.kube.leniencies import OWN_PROGRAMS
 from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.kube.overwritten import ENDPOINT_FIELDS
 from core.lib.kube.requests import Credential, Request
@@ -30,8 +29,7 @@ def overrides_in(cluster: VirtualCluster, originals: Sequence[Obj]) -> Iterator[
     cache, simulation = cluster.host.server.cache, Simulation(cluster.host, originals)
     cache.catch_up()
     yield from forged_objects(cache)
-    if not cluster.cluster.allows(OWN_PROGRAMS):
-        yield from misled_jobs(cache)
+    yield from misled_jobs(cache)
     yield from simulation.overrides()
     for disk in cluster.host.disks.values():
         yield from (
@@ -66,7 +64,6 @@ class Protection:
         self._mutators: set[str] = set()
         self._found_at_start: list[Override] = []
         self._created: set[str] = set()  # the UIDs of the check's own objects, and of their dependents
-        self._is_lenient = cluster.cluster.allows(OWN_PROGRAMS)
 
     def start(self) -> list[str]:
         """Protect the copy, and return a sentence if that is impossible."""
@@ -75,8 +72,7 @@ class Protection:
         self.notices += [each.sentence for each in overrides if each.sentence and each.undo]
         self._mutators = {each.subject for each in overrides if each.category == MUTATION}
         server.write_filter = self
-        if not self._is_lenient:
-            self.cluster.host.tasks.kernel.trusted_locate = TrustedPrograms(PROGRAMS, self._provided_files()).locate
+        self.cluster.host.tasks.kernel.trusted_locate = TrustedPrograms(PROGRAMS, self._provided_files()).locate
         self._remove_images({each.subject for each in overrides if each.category == IMAGES})
         undos = [each.undo for each in overrides if each.undo]
         if writes := {(each.resource, key_of(each.old or each.new or {})): each for each in undos}:
@@ -87,8 +83,6 @@ class Protection:
 
     def ignore_added_hosts(self) -> None:
         """Make every container and node ask DNS for the names of other machines."""
-        if self._is_lenient:
-            return
         self.cluster.host.tasks.kernel.ignores_added_hosts = True
         if any(pod["spec"].get("hostAliases") for pod in self.cluster.all("pods")):
             self.notices.append(OWN_HOSTS)
@@ -108,12 +102,12 @@ class Protection:
 
     def hides_dry_run(self, request: Request) -> bool:
         """A policy must not tell the check's requests from real ones."""
-        return not self._is_lenient and _is_from_check(request)
+        return _is_from_check(request)
 
     def check_write(self, resource: str, obj: Obj, request: Request) -> None:
         """Raise Forbidden if a program of the learner, which goes on running in the copy, repeats an override."""
         cache = self.cluster.host.server.cache
-        if self._mutators and not self._is_lenient and cache.get(resource, *key_of(obj)) is None:
+        if self._mutators and cache.get(resource, *key_of(obj)) is None:
             self._record_creation(obj, request)
         if request.credential is Credential.IN_PROCESS:
             return

@@ -9,7 +9,6 @@ from core.kubernetes.runtime.descriptions.configmaps import LAB, SHARED_NAMESPAC
 from core.kubernetes.runtime.descriptions.parser import KEY, PREFIX
 from core.kubernetes.runtime.images import PullError, description_for, full_name, resolve
 from core.kubernetes.runtime.records import Config
-from core.lib.kube.leniencies import OWN_PROGRAMS
 from core.lib.kube.objects import Key, Obj, annotations_of, controller_of, is_deleting, key_of
 from core.lib.kube.overwritten import before_overwrite
 from core.lib.kube.pods import runtime_uid, template_of
@@ -105,12 +104,13 @@ class Simulation:
 
     def _users(self) -> Iterator[Override]:
         """Users who request a cheap page lower the share of failed requests, and those of a backend raise its rate."""
-        guards_all = any(map(users_of, self.originals.values())) and not self.host.cluster.allows(OWN_PROGRAMS)
+        if not any(map(users_of, self.originals.values())):
+            return
         for resource in RESOURCES:
             for obj in filter(users_of, self.cache.all(resource)):
                 original = self.originals.get((obj["kind"], key_of(obj)), {"metadata": {}})
                 declared = users_of(original)
-                if (declared or guards_all) and len(declared) < len(users_of(obj)):
+                if len(declared) < len(users_of(obj)):
                     annotations = annotations_of(obj) | {USERS: annotations_of(original).get(USERS, "")}
                     undo = Write(resource, obj, obj | {"metadata": obj["metadata"] | {"annotations": annotations}})
                     sentence = OWN_USERS.format(kind=obj["kind"], name=key_of(obj).name)

@@ -8,7 +8,7 @@ from core.simulator.jobs.client import JobClient
 from core.teaching.drills.causes import covering_seeds
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.proofs import cached_expectations
-from core.teaching.drills.setup import set_up_drill
+from core.teaching.drills.setup import set_up
 from core.teaching.drills.verdict import judge
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.scripts.virtual_cluster import START, ScriptFailed
@@ -33,7 +33,7 @@ def grade(folder, solutions, seed=1):
 
 def grade_variant(folder, seed, solutions):
     drill = DrillLab(read_lab(folder, seed=seed))
-    broken = set_up_drill(drill.lab.beginning, drill.scripts, seed, START)
+    broken = set_up(drill.lab.beginning, drill.scripts.setup, seed, START)
     expectations = cached_expectations(drill, broken)
     broken = broken._replace(files=drill.files_for_learner(broken.files or {}))
     for solution in solutions:
