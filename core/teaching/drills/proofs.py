@@ -17,9 +17,11 @@ from core.teaching.drills.changes.snapshot import decode_versions
 from core.teaching.drills.changes.validation import entry_errors
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.guard_rails import POLICIES, PROBES, SCALED, WORKLOADS, GuardRails, pod_spec, reference
+from core.teaching.drills.path_output import contains
 from core.teaching.drills.script import SCRIPTS, Script
 from core.teaching.drills.setup import BrokenCluster, set_up_drill
 from core.teaching.drills.shortcuts import weakening_shortcuts
+from core.teaching.drills.steps import Clue
 from core.teaching.drills.untouched_run import CHAIN_SECONDS, open_outage
 from core.teaching.drills.verdict import STAGES, Check, Expectations
 from core.teaching.drills.worked_repair import as_typed
@@ -27,6 +29,7 @@ from core.teaching.exercise_format.loading.loader import CARD, LESSON, read_lab
 from core.teaching.exercise_format.model.requirements import needs_server
 from core.teaching.expressions.compiling import BadExpression
 from core.teaching.parsing.fields import BadLab
+from core.teaching.scripts.actions import SHOWN_MAX
 from core.teaching.scripts.jobs import Note
 from core.teaching.scripts.scenario import Exchange
 from core.teaching.scripts.virtual_cluster import POLL, START, ScriptFailed, VirtualCluster
@@ -137,13 +140,12 @@ def _trials(drill: DrillLab, broken: BrokenCluster, expectations: Expectations) 
     for name in drill.faulty_objects:
         if sum(name in (each, each.partition(" -n ")[0]) for each in broken.suspects) != 1:
             yield Note(f"{LESSON}: 'object' names {name}; it must match exactly one of: {', '.join(broken.suspects)}")
-    path = tuple(Exchange(clue.line, clue.run, [], [clue.shows]) for clue in drill.debrief.path)
-    for script in (drill.scripts.symptom, Script(LESSON, 1, path, "path")):
-        if not script.commands:
-            continue
+    if drill.scripts.symptom.commands:
         with broken.restore() as cluster:
-            problems = [problem for part in _parts(script) for problem in _play(cluster, part)]
-            yield from (_transcript(script, cluster), *problems)
+            problems = _play(cluster, drill.scripts.symptom)
+            yield from (_transcript(drill.scripts.symptom, cluster), *problems)
+    if drill.debrief.path:
+        yield from _prove_path(drill.debrief.path, broken)
     attempt = partial(_attempt, drill, broken, expectations)
     yield from attempt(Script(SCRIPTS, name=UNTOUCHED), must_pass=False)
     for script in drill.scripts.repairs:
@@ -184,9 +186,15 @@ def _accepts_writes(broken: BrokenCluster) -> bool:
         return not _play(cluster, Script(CARD, 1, (write,), "write"))
 
 
-def _parts(script: Script) -> list[Script]:
-    """The commands of a diagnostic path are independent, so one failure need not hide the next."""
-    return [replace(script, commands=(each,)) for each in script.commands] if script.place == LESSON else [script]
+def _prove_path(path: tuple[Clue, ...], broken: BrokenCluster) -> Iterator[Note]:
+    """Run the diagnostic path as the debrief does. Its commands are independent, so one failure hides no other."""
+    with broken.restore() as cluster:
+        outputs = [(clue, cluster.shell(clue.run).output) for clue in path]
+    yield Note("\n".join(["== path", *(f"> {clue.run}\n{output}".rstrip() for clue, output in outputs)]), False)
+    for clue, output in outputs:
+        if not contains(output, clue.shows):
+            problem = f"{LESSON}:{clue.line}: `{clue.run}` did not print {' '.join(clue.shows.split())!r}:"
+            yield Note("\n    ".join([problem, *output[-SHOWN_MAX:].splitlines()]))
 
 
 def _play(cluster: VirtualCluster, script: Script) -> list[Note]:

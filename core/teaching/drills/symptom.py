@@ -22,7 +22,6 @@ from core.teaching.drills.tampering.override import REPLACED
 from core.teaching.expressions.cel_context import mark
 from core.teaching.goals.home_files import mentioned_files
 from core.teaching.scripts.actions import WORDS, ActionContext, unexpected
-from core.teaching.scripts.comparison import ABSENT, has_words
 from core.teaching.scripts.scenario import Exchange
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 
@@ -91,12 +90,7 @@ class Symptom:
 
 
 def _has_expected_result(cluster: VirtualCluster, exchange: Exchange, context: ActionContext) -> bool:
-    """In the scripts of every release, a line must match whole words here: `10/10` is not the symptom `0/1`."""
-    result = cluster.perform(exchange, context)
-    if unexpected(exchange, result, context.known, WORDS):
-        return False
-    required = (line for line in exchange.expected if not line.startswith(ABSENT))
-    return exchange.is_current or all(has_words(result.output, line) for line in required)
+    return not unexpected(exchange, cluster.perform(exchange, context), context.known, WORDS)
 
 
 def _records_failure(pod: Obj) -> bool:

@@ -28,7 +28,7 @@ class Question:
     when    must be true before `truth` counts; without it, `truth` counts as soon as it can be evaluated
     shown   the cluster time at which the answer became visible, in seconds
     misled  wrong choice → the explanation that a student gets for it
-    shuffle whether the choices are shuffled; None leaves it to the lab's release
+    shuffle whether the choices are shuffled; None means that they are
     instead what the student may have done while `when` is not true
     """
 

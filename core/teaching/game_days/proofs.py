@@ -21,7 +21,7 @@ from core.teaching.game_days.step import Experiment
 from core.teaching.parsing.fields import BadLab, text_of
 from core.teaching.scripts.jobs import Note
 from core.teaching.scripts.manual_roles import read_script_without_roles
-from core.teaching.scripts.script import Script, read_script, written_for
+from core.teaching.scripts.script import Script, read_script
 from core.teaching.scripts.virtual_cluster import START
 
 DESIGNS = "designs.txt"
@@ -79,8 +79,7 @@ def prove(folder: Path, seed: int, most: int | None = None, others: Sequence[Cla
         yield from (Note(str(problem)) for problem in lab.translations.problems)
         if lab.experiment is None or sum(isinstance(step, Experiment | Resilience) for step in lab.steps) > 1:
             raise BadLab(LESSON, 1, "a game day must have exactly one experiment step or resilience step")
-        with written_for(lab.release):
-            claims = read_claims(text_of(folder / DESIGNS))
+        claims = read_claims(text_of(folder / DESIGNS))
         state = first_state(lab, lab.experiment, seed, START)
     except (BadLab, jobs.JobFailed) as error:
         yield Note(str(error))

@@ -374,7 +374,7 @@ def _shows_setup(session: LabSession, record: Record) -> bool:
     step = session.step
     if step.setup is None or step.setup.is_hidden or record.setup is None:
         return False
-    return not step.hides_cause or session.lab.has_legacy_lesson or record.passed is not None
+    return not step.hides_cause or record.passed is not None
 
 
 def _hidden_controls(session: LabSession) -> list[str]:

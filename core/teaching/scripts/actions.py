@@ -55,7 +55,7 @@ class ActionFailed(Exception):
 
 
 class NotEnded(ActionFailed):
-    """A shell line has reached a limit. A released script can expect the `result` up to then."""
+    """A shell line has reached a limit."""
 
     def __init__(self, limit: str, result: ShellResult) -> None:
         super().__init__(f"the command did not end within the limit of {limit}")
@@ -87,14 +87,12 @@ class ActionContext:
         return self.driver.workstation()
 
     def run_line(self, line: str, stdin: str) -> ShellResult:
-        """Run a line of bash. In a released script, each line has its own bash."""
-        shell = self.workstation()
-        return shell.interact(line, stdin, self.status) if self.is_current else shell.run(line, stdin)
+        """Run a line in the bash of the line before."""
+        return self.workstation().interact(line, stdin, self.status)
 
     def substitute(self, line: str) -> str:
         """Replace each {name}, and placeholders such as LEADER. Raises ValueError."""
-        line = filled(line, self.known)
-        return with_names(line, self.driver.look) if self.is_current else line
+        return with_names(filled(line, self.known), self.driver.look)
 
     def expand(self, targets: str) -> str:
         """Like `substitute`, but also replace the shell's variables."""
@@ -146,10 +144,6 @@ class ScriptAction:
         """Return the result, which can be a failure that the script expects. Raises ActionPending or ActionFailed."""
         try:
             result = self.do(context)
-        except NotEnded as error:
-            if context.is_current or not self.said:
-                raise
-            return error.result
         except Declined as error:
             return ShellResult(str(error), 1)
         except (ApiError, ValueError) as error:
@@ -172,7 +166,7 @@ def read_action(exchange: Exchange, words: Words | None = None) -> ScriptAction:
 
 def with_continuation(exchange: Exchange) -> Exchange:
     """As in a terminal, the input continues a shell line that is incomplete, such as a loop or a here-document."""
-    if not (exchange.is_current and exchange.given):
+    if not exchange.given:
         return exchange
     line = exchange.command.removeprefix("$ ") + "\n"
     try:
@@ -186,14 +180,14 @@ def with_continuation(exchange: Exchange) -> Exchange:
 def unexpected(exchange: Exchange, result: ShellResult, known: dict[str, Any], words: Words) -> str:
     """Describe a result that the script does not expect, with its output. Otherwise, return an empty string."""
     word, expected = exchange.command.partition(" ")[0], [filled(line, known) for line in exchange.expected]
-    is_own_word = word in words and word not in WORDS  # such as `next`, whose failure has no error message
-    problem = mismatch(result, expected, is_current=exchange.is_current and not is_own_word)
+    is_own_word = word in words and word not in WORDS
+    problem = mismatch(result, expected, is_shell_output=not is_own_word)
     if not problem:
         return ""
     lines = [f"`{filled(exchange.command, known)}` {problem}", *result.output[-SHOWN_MAX:].splitlines()]
     if result.status == NOT_FOUND:
         lines += [f"Did you mean `{each}`?" for each in get_close_matches(word, {*words, "kubectl"} - {word}, 1, 0.7)]
-    elif exchange.is_current and not is_own_word and problem.startswith("exited") and word not in ("within", "let"):
+    elif not is_own_word and problem.startswith("exited") and word not in ("within", "let"):
         lines.append(f"If you expect this failure, write `exit status {result.status}` below the command.")
     return "\n    ".join(lines)
 

@@ -17,18 +17,21 @@ OUTSIDE_WORD = r"(?!(?<=\w)\w)"
 TABLE_ROW = re.compile(r"[^\s:]  +\S")
 
 
-def mismatch(result: ShellResult, expected: list[str], *, is_current: bool) -> str:
-    """Return how a result differs from what the script expects, or an empty string. Runs of spaces count as one."""
-    contains = has_words if is_current else _contains
+def mismatch(result: ShellResult, expected: list[str], *, is_shell_output: bool) -> str:
+    """Return how a result differs from what the script expects, or an empty string. Runs of spaces count as one.
+
+    Other output, such as that of `next`, has no generated names and no error message, so any line of it states a failure.
+    """
+    contains = has_words if is_shell_output else _contains
     status = STATUS.format(result.status)
     for line in expected:
         text = " ".join(line.split())
         if not text.startswith(ABSENT):
-            if not (contains(result.output, line) or (is_current and text == status)):
+            if not (contains(result.output, line) or (is_shell_output and text == status)):
                 return f"did not print {text!r}:"
         elif _contains(result.output, text.removeprefix(ABSENT)):
             return f"printed {text.removeprefix(ABSENT)!r}:"
-    may_fail = any(_is_failure(line, result) for line in expected) if is_current else bool(expected)
+    may_fail = any(_is_failure(line, result) for line in expected) if is_shell_output else bool(expected)
     return f"exited with status {result.status}:" if result.status and not may_fail else ""
 
 

@@ -5,7 +5,6 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
 
-from core.lib.releases import is_at_least
 from core.teaching.parsing.problems import BadLab, Problems
 from core.teaching.scripts.actions import PATH, WORDS, file_command, read_action, with_continuation
 from core.teaching.scripts.scenario import Exchange, parse, with_marked_input, with_whole_output
@@ -43,13 +42,12 @@ def written_for(release: str) -> Iterator[None]:
 def read_script(place: str, text: str, line: int = 1) -> Script:
     """Parse commands that start at `line` of the file `place`. Raises BadLab."""
     commands, problems = [], Problems()
-    is_current = is_at_least(_release.get(), ONE_LANGUAGE)
-    for exchange in with_whole_output(parse(with_marked_input(text))) if is_current else parse(text):
+    for exchange in with_whole_output(parse(with_marked_input(text))):
         exchange.line += line - 1
         if exchange.command:
-            commands.append(replace(exchange, is_current=is_current))
+            commands.append(exchange)
             with problems.collecting():
-                _check_action(place, commands[-1])
+                _check_action(place, exchange)
         elif exchange.given or any(each.strip() and not each.startswith("#") for each in exchange.expected):
             problems.append(BadLab(place, exchange.line, NO_COMMAND))
     problems.raise_any()
@@ -73,7 +71,6 @@ def as_shell_line(exchange: Exchange) -> Exchange:
 
 def _check_action(place: str, exchange: Exchange) -> None:
     try:
-        if exchange.is_current or is_action(exchange.command):
-            read_action(exchange)
+        read_action(exchange)
     except ValueError as error:
         raise BadLab(place, exchange.line, str(error)) from None

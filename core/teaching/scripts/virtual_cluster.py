@@ -22,7 +22,6 @@ from core.teaching.scripts.actions import (
     ActionContext,
     ActionFailed,
     ActionPending,
-    NotEnded,
     Words,
     filled,
     read_action,
@@ -30,7 +29,7 @@ from core.teaching.scripts.actions import (
 )
 from core.teaching.scripts.cluster_driver import ClusterDriver
 from core.teaching.scripts.scenario import Exchange
-from core.teaching.scripts.script import Script, is_action
+from core.teaching.scripts.script import Script
 from core.terminal.kubectl.manifest.resources import row_of
 from core.terminal.workstation.script_shell import ScriptShell
 from core.terminal.workstation.shell_result import ShellResult
@@ -119,7 +118,7 @@ class VirtualCluster(Runner, ClusterDriver):
 
     def perform(self, exchange: Exchange, context: ActionContext, words: Words = WORDS) -> ShellResult:
         """Run a command to its end."""
-        context.waited, context.is_current, began = 0.0, exchange.is_current, self.now()
+        context.waited, began = 0.0, self.now()
         try:
             action = read_action(exchange, words)
         except ValueError as error:
@@ -133,12 +132,9 @@ class VirtualCluster(Runner, ClusterDriver):
                 self.run(float(action.argument[:-1]) if action.word == "run" else POLL)
                 context.waited = round(self.now() - began, 3)
             except ActionFailed as error:
-                if isinstance(error, NotEnded) and not exchange.is_current:
-                    return error.result
                 return ShellResult(str(error), 1)
             else:
-                if exchange.is_current or words is WORDS or is_action(exchange.command):
-                    self.run(0)  # in a released solution, this would change the generated names
+                self.run(0)
                 return result
 
 

@@ -56,7 +56,7 @@ def test_a_learner_reads_at_most_1200_words(client):
     """It counts each passage once: the steps, goals, results and ending, the card, and the line below the diagram."""
     read = set()
     with played(FOLDER) as player:
-        for exchange in read_solution(FOLDER, player.lab.release).commands:
+        for exchange in read_solution(FOLDER).commands:
             word, _, pattern = exchange.command.partition(" ")
             if word == "by-hand":
                 view = player.cluster.look()

@@ -21,7 +21,7 @@ FOLDERS = sorted(card.parent for card in CATALOGUE.glob("*/lab.yaml") if "\nprep
 def play(client, monkeypatch, folder, seed, choose_detours):
     lab, random = read_lab(folder), Random(f"{folder.name} {seed}")
     learner = VirtualLearner(client, monkeypatch, lab, seed + 3)  # `lab check` plays the seeds 1 and 2
-    run = DetourRun(learner, read_solution(folder, lab.release), random)
+    run = DetourRun(learner, read_solution(folder), random)
     try:
         run.play(choose_detours(random))
     except Exception as error:

@@ -131,7 +131,7 @@ def test_the_failed_lookup_is_gone_when_the_requests_succeed_again(monkeypatch, 
         player.cluster.count_every(interval)
         player.cluster.run(delay)
         assert "No DNS server responds." in broken_lines()
-        commands = read_solution(CATALOGUE / "apps-network-policies", player.session.lab.release).commands
+        commands = read_solution(CATALOGUE / "apps-network-policies").commands
         player.execute(next(each for each in commands if "web-to-dns" in "".join(each.given)))
         for _ in range(80):
             player.cluster.run(0.5)

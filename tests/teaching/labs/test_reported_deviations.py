@@ -106,7 +106,7 @@ def test_another_action_gets_a_report_and_no_verdict(case):
     name, number, expected, *commands = case
     with played(FOLDERS[name]) as player:
         lab = player.lab
-        solution = commands_by_step(lab, read_solution(FOLDERS[name], lab.release))
+        solution = commands_by_step(lab, read_solution(FOLDERS[name]))
         for exchanges in solution[: experiment_of(lab, number - 1)]:
             for exchange in exchanges:
                 player.execute(exchange)

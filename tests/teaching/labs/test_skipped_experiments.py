@@ -29,7 +29,7 @@ def commands_without_experiments(folder, lab):
     """Return the solution's commands for each step. Only time passes in an experiment."""
     skipped = {experiment_of(lab, place) for place, step in enumerate(lab.steps) if isinstance(step, Predict)}
     needs_server = folder / "solution.txt" in SERVER_SCRIPTS
-    for place, commands in enumerate(commands_by_step(lab, read_solution(folder, lab.release))):
+    for place, commands in enumerate(commands_by_step(lab, read_solution(folder))):
         if place in skipped:
             yield [Exchange(1, "run 20s", [], [])]
         else:

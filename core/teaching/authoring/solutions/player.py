@@ -1,7 +1,6 @@
 """Performs the commands of a solution as a student would, on a cluster in virtual time."""
 
 from collections.abc import Callable
-from dataclasses import replace
 from functools import partial
 
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -19,7 +18,6 @@ from core.teaching.runs.records import Record
 from core.teaching.runs.setup_runner import SETTLE
 from core.teaching.scripts import actions
 from core.teaching.scripts.actions import ActionContext, Do, Words, filled
-from core.teaching.scripts.placeholders import with_names
 from core.teaching.scripts.scenario import Exchange
 from core.teaching.scripts.script import is_action
 from core.teaching.scripts.virtual_cluster import START, ScriptFailed, VirtualCluster
@@ -115,18 +113,8 @@ class Player(ActionContext):
         """Return the student's workstation, which is not that of the set-ups."""
         return self._shell
 
-    def run_line(self, line: str, stdin: str) -> ShellResult:
-        """Run a line in the student's bash."""
-        return super().run_line(line, stdin) if self.is_current else self._shell.enter(line, stdin)
-
-    def substitute(self, line: str) -> str:
-        """A released solution has placeholders too."""
-        return with_names(filled(line, self.known), self.cluster.look)
-
     def execute(self, exchange: Exchange) -> ShellResult:
         """Run a command. Raises ScriptFailed if the set-up of a step fails."""
-        if exchange.command.startswith("$ ") and not exchange.is_current:  # its input continues the line
-            exchange = replace(exchange, command="\n".join([exchange.command, *exchange.given]), given=[])
         if is_action(exchange.command):
             session = self.session
             record = session.record(session.step)

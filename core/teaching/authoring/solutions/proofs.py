@@ -6,7 +6,6 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
-from core.lib.kube.leniencies import SOLUTION_OUTPUT
 from core.teaching.authoring.solutions.incident_log import IncidentLog
 from core.teaching.authoring.solutions.player import WORDS, Player, create_cluster
 from core.teaching.authoring.solutions.reasons import reasons
@@ -18,7 +17,7 @@ from core.teaching.parsing.fields import find_file, text_of
 from core.teaching.parsing.problems import BadLab, Problems
 from core.teaching.runs.records import has_passed
 from core.teaching.scripts.jobs import Note
-from core.teaching.scripts.script import Script, read_script, written_for
+from core.teaching.scripts.script import Script, read_script
 from core.teaching.scripts.virtual_cluster import ScriptFailed, expect
 
 SOLUTION = "solution.txt"
@@ -35,11 +34,10 @@ def has_solution(folder: Path) -> bool:
     return find_file(folder, SOLUTION).exists()
 
 
-def read_solution(folder: Path, release: str = "") -> Script:
+def read_solution(folder: Path) -> Script:
     """Parse the solution of a lab. Raises BadLab."""
     text = "\n".join(line.rstrip() for line in text_of(folder / SOLUTION).splitlines())
-    with written_for(release):
-        script, problems = read_script(SOLUTION, text), Problems()
+    script, problems = read_script(SOLUTION, text), Problems()
     for number, line in enumerate(text.splitlines(), 1):
         if re.match(r">\S", line):
             problems.append(BadLab(SOLUTION, number, "a command must start with `>` and a space"))
@@ -53,7 +51,7 @@ def prove(folder: Path) -> Iterator[Note]:
         lab = read_lab(folder)
         if not has_solution(folder):
             yield from _run_setups(lab)
-        elif needs_server(solution := read_solution(folder, lab.release), lab.requires):
+        elif needs_server(solution := read_solution(folder), lab.requires):
             yield Note(NEEDS_SERVER, False)
             yield from _run_setups(lab)
         else:
@@ -70,7 +68,7 @@ def prove_preparation(folder: Path) -> Iterator[Note]:
     yield Note(f"playing it again with the seed {OTHER_SEED}, because the lab sets 'prepare'", False)
     try:
         with create_cluster(lab, OTHER_NAME, OTHER_SEED) as cluster, closing(Player(lab, cluster)) as player:
-            for _ in completed_steps(player, read_solution(folder, lab.release)):
+            for _ in completed_steps(player, read_solution(folder)):
                 player.workstation().end_bash()
     except ScriptFailed as error:
         yield Note(f"{error}\n    {PORTABLE}")
@@ -123,9 +121,6 @@ def _play(lab: Lab, script: Script) -> Iterator[Note]:
             try:
                 expect(SOLUTION, exchange, result, player.known, WORDS)
             except ScriptFailed as error:
-                if exchange.expected and SOLUTION_OUTPUT.name in lab.beginning.leniencies:
-                    yield Note(str(error), False)
-                    continue
                 is_judged = result.status and exchange.command.split()[0] in ("next", "answer")
                 yield Note("\n    ".join([str(error), *(reasons(player.session, place) if is_judged else ())]))
                 return

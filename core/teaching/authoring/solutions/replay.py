@@ -36,7 +36,7 @@ def replay(
         if count := place + completes:
             with closing(Player(lab, cluster)) as player:
                 player.workstation().seed(original.pk)  # the clusters of a class can share their seed and time
-                answers = list(islice(completed_steps(player, read_solution(folder, lab.release)), count))
+                answers = list(islice(completed_steps(player, read_solution(folder)), count))
                 records = {key: record_of(record) for key, record in player.session.run.steps.items()}
                 files = player.workstation().home.files()
                 del files["/"]

@@ -17,7 +17,7 @@ from django.utils.text import slugify
 from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configmaps
 from core.lib.kube.cluster_options import OPTION_FLAGS, ClusterOptions, parse_options
 from core.lib.kube.objects import Obj
-from core.lib.releases import is_at_least, is_newer
+from core.lib.releases import is_newer
 from core.models.limits import GUEST
 from core.simulator.engine.creation.clusters import BadCluster, check_shape
 from core.simulator.engine.lifecycle.shape import check_options
@@ -31,7 +31,7 @@ from core.teaching.exercise_format.loading.lab_only_fields import (
     misplaced_roles,
 )
 from core.teaching.exercise_format.loading.lesson import LESSON, STEPS_MAX, LessonReader
-from core.teaching.exercise_format.loading.releases import read_release, with_leniencies, without_release
+from core.teaching.exercise_format.loading.releases import read_release, without_release
 from core.teaching.exercise_format.loading.translatable import texts_of
 from core.teaching.exercise_format.model import hidden_parts
 from core.teaching.exercise_format.model.lab import Beginning, Lab, Misconception, find_step
@@ -45,7 +45,6 @@ from core.teaching.parsing.presentation import Presentation
 from core.teaching.parsing.problems import BadLab, Problems
 from core.teaching.parsing.sections import split_card
 from core.teaching.parsing.translations import Text, read_translations
-from core.teaching.scripts.script import written_for
 from core.terminal.kubectl.manifest.checking import check
 from core.terminal.kubectl.manifest.documents import read
 
@@ -98,13 +97,6 @@ def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, 
     release = read_release(card) if card else ""
     if is_newer(release):  # its other errors would only be features that this release lacks
         return None
-    with written_for(release):
-        return _read_files(folder, problems, card, card_text, release, is_strict=is_strict, seed=seed)
-
-
-def _read_files(
-    folder: Path, problems: Problems, card: Fields | None, card_text: str, release: str, *, is_strict: bool, seed: int
-) -> Lab | None:
     format_class, files = _format_of(card, card_text), None
     with problems.collecting():
         files = None if card is None and format_class.marker else format_class(folder, card, seed)
@@ -125,7 +117,7 @@ def _read_files(
         return None
     defaults = Presentation.read(card)
     steps = tuple(replace(step, presentation=step.presentation.with_defaults(defaults)) for step in steps)
-    steps = with_goal_scopes(steps, card, release, problems)
+    steps = with_goal_scopes(steps, card, problems)
     lab = Lab(
         name=lab_name(folder),
         title=card.take("title", str),
@@ -154,8 +146,7 @@ def _read_files(
     card.end()
     if not problems:
         problems += files.check_references(LESSON, lab)
-    lab = files.complete(replace(lab, translations=read_translations(folder, texts_of(lab), files.translation)))
-    return with_leniencies(lab, folder, card_text, lesson)
+    return files.complete(replace(lab, translations=read_translations(folder, texts_of(lab), files.translation)))
 
 
 def _format_of(card: Fields | None, card_text: str) -> type[Format]:
@@ -238,7 +229,7 @@ def _unknown_parts(card: Fields, lab: Lab) -> Iterator[BadLab]:
     """Yield an error for each component in `names` or `targets` that the lab's cluster does not have."""
     start = lab.beginning
     there = hidden_parts.first_parts(start)
-    # Released labs can name a numbered worker that their node pools do not start with.
+    # Hiding a numbered worker that the node pools do not start with does no harm.
     hideable = there | hidden_parts.parts_of(start.workers, start.members, start.layout, start.options)
     hidden = [
         (CARD, card.lines.get("fog", 1), lab.fog),
@@ -247,9 +238,8 @@ def _unknown_parts(card: Fields, lab: Lab) -> Iterator[BadLab]:
     for place, line, names in hidden:
         for part in (each for each in names if not hidden_parts.covered([each], hideable)):
             yield BadLab(place, line, f"'fog' names {part!r}, which is not a component of this cluster")
-    targets = there if is_at_least(lab.release, "0.6.0") else hideable
     for step in lab.steps:
-        for target in sorted(set(step.targets) - targets) if isinstance(step, Diagnose) else ():
+        for target in sorted(set(step.targets) - there) if isinstance(step, Diagnose) else ():
             yield BadLab(
                 LESSON, step.line_of("targets"), f"the target {target!r} of “{step.title}” is not in this cluster"
             )

@@ -6,7 +6,6 @@ from typing import Any
 from unicodedata import normalize
 
 from core.lib.kube.users import users_of
-from core.lib.releases import is_at_least
 from core.simulator.engine.creation.beginning import Beginning
 from core.teaching.exercise_format.model.requirements import installation_advice
 from core.teaching.exercise_format.model.step import Step
@@ -68,11 +67,6 @@ class Lab:
     prepares: bool = False
     expected_failures: tuple[str, ...] = ()
     outcomes: tuple[str, ...] = ()
-
-    @property
-    def has_legacy_lesson(self) -> bool:
-        """Whether its text can rely on ordered choices, printed manifests and goals that keep their values secret."""
-        return not is_at_least(self.release, "0.5.0")
 
     @property
     def has_terminal(self) -> bool:

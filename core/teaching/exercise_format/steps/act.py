@@ -27,7 +27,7 @@ class ActStep(Step):
            they do not count until it is passed
     instead  likely mistakes. They replace the feedback below the goals, and never change the result
 
-    The loader sets `checks_references` from the lab's release and `broken_references`, and resolves `namespace`.
+    The loader resolves `namespace`.
     """
 
     kind: ClassVar[str] = "act"
@@ -37,7 +37,6 @@ class ActStep(Step):
     after: str = ""
     namespace: str = ""
     broken_references: bool = False
-    checks_references: bool = False
     instead: tuple[Deviation, ...] = ()
 
     @classmethod
@@ -70,7 +69,7 @@ class ActStep(Step):
 
     def broken_reference(self, context: CelContext, subject: str = "") -> Reference | None:
         """Return the reference that keeps the step open, if any. `subject` replaces the step's subjects."""
-        if not self.checks_references or context.is_passed or context.teacher.has_last_change:
+        if self.broken_references or context.is_passed or context.teacher.has_last_change:
             return None
         return broken_reference(context.view, [subject] if subject else self.subjects, self.namespace)
 

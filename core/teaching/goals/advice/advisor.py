@@ -13,7 +13,7 @@ from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import noted, phrase
 from core.models import LabRun
-from core.teaching.attribution.authors import changed_by_student, has_acted
+from core.teaching.attribution.authors import changed_by_student
 from core.teaching.exercise_format.clauses import OLD_FILE, CheckedGoal, Clause, FileGoal, Must, Never
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.model.step import Finding, StepStatus
@@ -45,7 +45,7 @@ from core.teaching.goals.advice.statuses import reported_status, wrong_replicas
 from core.teaching.goals.advice.targets import Target, is_about_settings, mentions, subject_targets, targets_of
 from core.teaching.goals.advice.violations import violation
 from core.teaching.goals.advice.wrong_fields import describe, unselected_pod
-from core.teaching.goals.observations import is_about_status, observation, pending_deletion
+from core.teaching.goals.observations import is_about_status, pending_deletion
 from core.web.dashboard.application.objects import path_of
 
 DELETED = noted("The {kind} {name} was deleted. Create it again, or select Start over.")
@@ -63,7 +63,6 @@ class Advisor:
         self.opened, self.is_visitor = run.moved or 0, is_visitor
         self.context = replace(context, namespace=getattr(self.step, "namespace", ""))
         self.is_fogged, self.is_puzzle = bool(run.fog), bool(run.fog) or self.step.is_puzzle
-        self.hides_goals = self.is_puzzle or lab.has_legacy_lesson
         self.targets, self.has_mistake = _targets(self.step), False
         self.said: set[str] = set()
         self.commands: Commands | None = None
@@ -82,7 +81,7 @@ class Advisor:
     def behavior(self) -> Behavior:
         """What the cluster did with them."""
         own = [each for each in self.changed if not each[2].startswith(HELM_RECORD)]
-        return Behavior(self.context, own, self.hides_goals, self.is_visitor, has_release=own != self.changed)
+        return Behavior(self.context, own, self.is_puzzle, self.is_visitor, has_release=own != self.changed)
 
     @cached_property
     def strays(self) -> list[Address]:
@@ -109,7 +108,7 @@ class Advisor:
         result = list(findings)
         if isinstance(self.step, Observe):
             advice = self._missing(self.targets, []) or self.missing_subject
-            if advice is None or (advice.reveals and self.hides_goals):
+            if advice is None or (advice.reveals and self.is_puzzle):
                 return result
             shown = "" if advice.reveals else advice.text
             return [Finding(UNOBSERVABLE, StepStatus.OPEN, reason=advice.text, public_reason=shown)]
@@ -159,12 +158,8 @@ class Advisor:
         else:
             since = None if is_last and self.changed else self.opened
             advice = file_advice(goal, self.context.home_files(), self.lesson, since=since, is_visitor=self.is_visitor)
-        if advice and self.hides_goals and not advice.is_stated_in(goal.say):
-            if self.is_puzzle:
-                return None
-            advice = self._observation(goal.that) if isinstance(goal, Must) else advice
-        elif not advice and self.hides_goals and not self.is_puzzle and isinstance(goal, Must):
-            advice = self._observation(goal.that)
+        if advice and self.is_puzzle and not advice.is_stated_in(goal.say):
+            return None
         return advice and advice.limited_to(self.lesson)
 
     def _own_references(self, goal: Expression) -> list[Finding]:
@@ -191,14 +186,6 @@ class Advisor:
         advice = advice or self.behavior.misplaced_change(goal)
         advice = advice or (self.behavior.unrelated_change(goal, self.unasked) if is_astray else None)
         return advice and (None if self.is_puzzle and advice.expected else advice.limited_to(self.lesson))
-
-    def _observation(self, goal: Expression) -> Advice | None:
-        """Describe the object without the value that the goal expects."""
-        since = self.context.since
-        has_begun = self.changed or has_acted(self.context.view.cluster, since.revision, since.seq)
-        found = self.context.explain(goal) if has_begun and "traffic" not in goal.names else None
-        text = observation(found, self.context.list_objects) if found and not found.is_absent else ""
-        return Advice(text, () if is_about_status(text) else (text,)) if text else None
 
     def _references(self, subject: str = "") -> list[Finding]:
         if self.is_puzzle or self.has_mistake or not self.changed or not isinstance(self.step, ActStep):
@@ -330,7 +317,7 @@ class Advisor:
         return find(self.context, Target("deployments.apps", key_of(obj).namespace, owner["name"].rpartition("-")[0]))
 
     def _describe(self, found: differences.Difference, obj: Obj) -> Advice:
-        advice = describe(found, obj, self.lesson, is_visitor=self.is_visitor, hides_goals=self.hides_goals)
+        advice = describe(found, obj, self.lesson, is_visitor=self.is_visitor, hides_goals=self.is_puzzle)
         return advice._replace(subject=self._address_of(obj))
 
 

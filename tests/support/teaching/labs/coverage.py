@@ -102,7 +102,7 @@ def _is_optional(where: str) -> bool:
 def _solution(name: str) -> dict[str, list[str]]:
     """Return the lines of a lab's solution by step id."""
     lab, position, lines = lab_named(name), 0, defaultdict(list)
-    for exchange in read_solution(current_folders([name])[name], lab.release).commands:
+    for exchange in read_solution(current_folders([name])[name]).commands:
         word, _, argument = exchange.command.partition(" ")
         if word == "next":
             position = min(position + 1, len(lab.steps) - 1)

@@ -76,7 +76,7 @@ def player_at(lab_name: str, step_name: str) -> Iterator[DetourPlayer]:
     if step is None:
         raise ScriptFailed(f"the steps are: {', '.join(each.id for each in lab.steps)}")
     with create_cluster(lab) as cluster, closing(DetourPlayer(lab, cluster)) as player:
-        for exchange in read_solution(folder, lab.release).commands:
+        for exchange in read_solution(folder).commands:
             if player.session.step is step:
                 break
             player.execute(exchange)
