@@ -3,6 +3,8 @@
 Start with: `labs/02-why-three/lesson.md`.
 """
 
+import json
+from functools import cache
 from pathlib import Path
 
 from core.lib.releases import COMMITS
@@ -16,4 +18,13 @@ ARCHIVED = tuple(COMMITS.values())[1:]
 """The commits of all releases that have exercises, oldest first. Each also names an edition."""
 
 RELEASED_ARCHIVE = CATALOG / "released.tar.xz"
-"""Their exercises, as `COMMIT/FOLDER/FILE`. `tests/support/upgrade/released_catalogs.py` builds it."""
+"""Their exercises in today's language, as `COMMIT/FOLDER/FILE`. `tests/support/upgrade/released_catalogs.py` builds it."""
+
+RELEASED_DIGESTS = CATALOG / "released.json"
+
+
+@cache
+def released_digests() -> dict[str, dict[str, str]]:
+    """Return commit → exercise → the `Lab.edition` that the release computed, which its submissions name."""
+    digests: dict[str, dict[str, str]] = json.loads(RELEASED_DIGESTS.read_text())
+    return digests

@@ -14,7 +14,6 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import django
-from django.core.management import call_command
 
 from core.lib import releases
 from core.lib.instance.paths import ROOT
@@ -103,7 +102,9 @@ def temporary_data_folder() -> Iterator[None]:
     with tempfile.TemporaryDirectory() as data:
         os.environ |= {"DJANGO_SETTINGS_MODULE": "cluster_viz.settings", "CLUSTER_VIZ_DATA": data, "DATABASE_URL": ""}
         django.setup()
-        call_command("migrate", verbosity=0)
+        from core.models.schema import update_schema
+
+        update_schema()
         yield
 
 
