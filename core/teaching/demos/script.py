@@ -191,8 +191,7 @@ def read_script(path: Path, *, is_strict: bool = False) -> Script:
         with suppress(BadLab):  # normalizing can change the scenes of a valid script
             if not (script := parse_script(path, text, is_strict)).is_current:
                 return script
-    text = "\n".join(map(_normalized, text.splitlines()))
-    return parse_script(path, BLANK_LINE.sub("", text), is_strict)
+    return parse_script(path, normalized(text), is_strict)
 
 
 def parse_script(path: Path, text: str, is_strict: bool = False) -> Script:
@@ -254,8 +253,12 @@ def _with_settling(script: Script) -> Iterator[DemoScene]:
         yield replace(scene, actions=tuple(actions))
 
 
-def _normalized(line: str) -> str:
-    """Undo what copying from a web page or a terminal does to a line."""
+def normalized(text: str) -> str:
+    """Undo what copying from a web page or a terminal does to a script."""
+    return BLANK_LINE.sub("", "\n".join(map(_normalized_line, text.splitlines())))
+
+
+def _normalized_line(line: str) -> str:
     if line.startswith(("| ", "#")):
         return line
     return COLOR_CODE.sub("", line).replace("\xa0", " ")
