@@ -207,9 +207,8 @@ DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 WEB_PROCESSES = environment.count_of("CLUSTER_VIZ_WEB_PROCESSES")
 WORKER_PROCESSES = environment.count_of("CLUSTER_VIZ_WORKER_PROCESSES")
 
-# Names a worker among those of its role; several of one role on one machine need names of their own.
+# Several workers on one machine need names of their own.
 WORKER_NAME = os.environ.get("CLUSTER_VIZ_WORKER") or socket.gethostname()
-WORKER_ROLE = "worker"  # `up --role` sets it, so that `control-plane` and `nodes` on one machine have separate queues
 
 # The parts that need threads, Redis or other processes (docs/internals/seams.md).
 BACKGROUND = {

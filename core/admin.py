@@ -145,15 +145,6 @@ class ByResource(Choice):
         return sorted({row.name for row in TABLE})
 
 
-class ByRole(Choice):
-    title = parameter_name = "role"
-
-    def known(self) -> Iterable[str]:
-        from core.simulator.engine.roles import ROLES
-
-        return ROLES
-
-
 class ByComponent(Choice):
     title = parameter_name = "kind"
 
@@ -322,8 +313,8 @@ class JournalEntries(LookOnly):
 @admin.register(RoleState)
 class RoleStates(LookOnly):
     written_by = "the Celery worker that runs the cluster"
-    list_display = ("role", "cluster", "owner", "epoch", "seen_revision", time_column("driven_at", "driven"))
-    list_filter = ("cluster", ByRole)
+    list_display = ("cluster", "owner", "epoch", "seen_revision", time_column("driven_at", "driven"))
+    list_filter = ("cluster",)
     search_fields = ("owner",)
 
 

@@ -1,4 +1,4 @@
-"""A simulated cluster, its virtual clock, and who drives which part of it."""
+"""A simulated cluster, its virtual clock, and the process that drives it."""
 
 from collections.abc import Collection
 from math import exp, inf
@@ -14,10 +14,9 @@ from core.models import limits
 from core.models.fields import JSONField
 from core.models.prepared import prepared
 
-CLOCK_FIELDS = ("clock_base", "clock_anchor", "control_plane_until", "nodes_until", "lag", "lag_at")
+CLOCK_FIELDS = ("clock_base", "clock_anchor", "worker_until", "lag", "lag_at")
 """The fields to save after `anchor` or `extend_clock`."""
 
-UNTIL_FIELDS = {"control-plane": "control_plane_until", "nodes": "nodes_until"}
 REPORT_EVERY = 10.0  # virtual seconds between two progress reports of a worker; Leases are renewed at the same times
 REPORT_SLACK = 5.0  # virtual seconds that a report may be late before the clock stops
 LAG_WINDOW = 3.0  # wall seconds; the time constant of the average that `lag` is
@@ -86,13 +85,8 @@ class Cluster(models.Model):
     started = models.FloatField(default=0, help_text="virtual time at which the cluster started")
     clock_base = models.FloatField(help_text="virtual seconds at the anchor")
     clock_anchor = models.FloatField(help_text="wall-clock time at which the clock read clock_base")
-    control_plane_until = models.FloatField(
-        null=True,
-        blank=True,
-        help_text="virtual seconds at which the clock waits for the control plane; null: no limit",
-    )
-    nodes_until = models.FloatField(
-        null=True, blank=True, help_text="virtual seconds at which the clock waits for the nodes; null: no limit"
+    worker_until = models.FloatField(
+        null=True, blank=True, help_text="virtual seconds at which the clock waits for the worker; null: no limit"
     )
     clock_stop = models.FloatField(
         null=True, blank=True, help_text="virtual seconds that the clock cannot pass; null: no stop"
@@ -243,14 +237,7 @@ class Cluster(models.Model):
 
     @property
     def _worker_limit(self) -> float:
-        if self.control_plane_until is None or self.nodes_until is None:
-            return inf
-        return max(self.clock_base, min(self.control_plane_until, self.nodes_until))
-
-    def until(self, role: str) -> float | None:
-        """The virtual time at which the clock waits for `role`; None while it has no limit."""
-        until: float | None = getattr(self, UNTIL_FIELDS[role])
-        return until
+        return inf if self.worker_until is None else max(self.clock_base, self.worker_until)
 
     def virtual_time(self, wall: float) -> float:
         """The cluster's time at the wall time `wall`, both in seconds since the Unix epoch."""
@@ -292,10 +279,15 @@ class Cluster(models.Model):
         self.clock_anchor = wall
         self.lag = 0.0
         if now is not None and self._worker_limit < inf:
-            self.extend_clock(wall, UNTIL_FIELDS, now)
+            self.extend_clock(wall, now)
 
-    def extend_clock(self, wall: float, roles: Collection[str], progress: float) -> None:
-        """Let the clock run on, because `roles` have done all that was due before the virtual time `progress`.
+    def limit_clock(self, wall: float) -> None:
+        """Make a clock that has no limit wait for the first report of a worker."""
+        if self.worker_until is None:
+            self.worker_until = self.virtual_time(wall) + REPORT_EVERY + REPORT_SLACK
+
+    def extend_clock(self, wall: float, progress: float) -> None:
+        """Let the clock run on, because the worker has done all that was due before the virtual time `progress`.
 
         A held clock continues where it stopped. `clock_anchor` stays, because it also tells when a user last set the clock.
         """
@@ -303,10 +295,8 @@ class Cluster(models.Model):
         if held := self.held_for(wall):
             self.lag, self.lag_at = self.lag_share(wall), wall
             self.clock_base -= held * self.speed
-        for role, name in UNTIL_FIELDS.items():
-            until = self.until(role)
-            until = now + REPORT_EVERY + REPORT_SLACK if until is None else max(until, now)
-            setattr(self, name, max(until, limit_after(progress)) if role in roles else until)
+        until = now + REPORT_EVERY + REPORT_SLACK if self.worker_until is None else max(self.worker_until, now)
+        self.worker_until = max(until, limit_after(progress))
 
 
 @prepared
@@ -325,24 +315,19 @@ def _named(name: str) -> QuerySet[Cluster]:
 
 
 class RoleState(models.Model):
-    """The process that drives a cluster, and when the cluster is due next. It writes two equal rows, one for each
-    `role`.
+    """The process that drives a cluster, and when the cluster is due next.
 
     `epoch` fences: a driver that finds another owner's epoch drops its in-memory caches and starts from the database.
     """
 
-    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE)
-    role = models.CharField(max_length=32)
-    owner = models.CharField(max_length=64, blank=True, help_text="HOST:PID:START of the worker that runs the role")
+    cluster = models.OneToOneField(Cluster, on_delete=models.CASCADE)
+    owner = models.CharField(max_length=64, blank=True, help_text="HOST:PID:START of the worker that runs the cluster")
     epoch = models.BigIntegerField(default=0)
-    claimed_at = models.FloatField(default=0, help_text="wall-clock time at which the owner claimed the role")
+    claimed_at = models.FloatField(default=0, help_text="wall-clock time at which the owner claimed the cluster")
     due_at = models.FloatField(null=True, help_text="virtual seconds; null: only an event wakes it")
-    seen_revision = models.BigIntegerField(default=0, help_text="revision up to which this role has acted")
+    seen_revision = models.BigIntegerField(default=0, help_text="revision up to which the worker has acted")
     watched_from = models.BigIntegerField(default=0, help_text="revision at which its API server had read everything")
     driven_at = models.FloatField(default=0, help_text="wall-clock time of the last time slice")
 
-    class Meta:
-        constraints = [models.UniqueConstraint(fields=["cluster", "role"], name="one_state_per_role")]
-
     def __str__(self) -> str:
-        return f"{self.cluster}/{self.role}"
+        return str(self.cluster)

@@ -9,12 +9,11 @@ class Failure(models.Model):
     """A control loop or a whole cluster that fails because of an error in the simulator. Deleted when it recovers.
 
     The rows are for display: a worker keeps its own backoff, and a new worker retries at once. If the whole cluster
-    fails, there are two rows without a `loop`, whose `component` is `control-plane` and `nodes`. `key` is the object
-    that a running loop fails on, and is empty if the loop does not run.
+    fails, its row has no `loop`, and the `component` `worker`. `key` is the object that a running loop fails on, and is
+    empty if the loop does not run.
     """
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="failures")
-    role = models.CharField(max_length=32)
     component = models.CharField(max_length=32)
     node = models.CharField(max_length=63, blank=True)
     loop = models.CharField(max_length=63, blank=True)

@@ -38,5 +38,5 @@ def test_a_join_and_the_first_claim_of_its_cluster_write_only_in_their_turn(clie
     monkeypatch.setattr("core.db.sqlite.base.DatabaseWrapper.turn", lambda _: line.turn())
     with connection.execute_wrapper(line):
         assert client.post("/join/", {"code": room.code, "name": "Student 1"}).status_code == 302
-        assert Fence(Cluster.objects.get().pk, "worker", 0.0).epochs
+        assert Fence(Cluster.objects.get().pk, "worker", 0.0).epoch
     assert line.unqueued == []

@@ -16,7 +16,7 @@ from tests.support.ports import free_port
 from tests.support.tools.database import CACHE, cache_lock, schema_digest
 from tests.support.tools.table import system_path
 
-ROLES = {"web": "web", "control-plane": "control-plane", "nodes": "nodes", "worker": "worker", "beat": "beat"}
+ROLES = {"web": "web", "worker": "worker", "worker-b": "worker", "worker-c": "worker", "beat": "beat"}
 NOT_AS_ROOT = ["unshare", "--map-user=1000", "--map-group=1000"] if os.geteuid() == 0 else []
 PGBOUNCER = """\
 [databases]

@@ -147,7 +147,7 @@ class WatchState:
 
     changes       all changes after the revision `start`, oldest first
     clients       the client watches that are open in this process
-    seen          role → the last revision that its worker recorded as processed
+    seen          the last revision that the worker recorded as processed
     revision_at   the newest revision at a cluster time
     written       resource, key, actor, time and value of the write at a revision; None if it is no longer stored
     """
@@ -155,7 +155,7 @@ class WatchState:
     changes: Sequence[Event] = ()
     start: int = 0
     clients: Sequence[Watch] = ()
-    seen: Mapping[str, int] = field(default_factory=dict)
+    seen: int = 0
     revision_at: Callable[[float], int] = int
     written: Callable[[int], Written | None] = lambda revision: None
 
@@ -471,12 +471,12 @@ class _LazyStatus(UserDict[str, Any]):
 
 
 def _watching(cluster: Cluster, server: ApiServer) -> WatchState:
-    seen = RoleState.objects.filter(cluster=cluster).values_list("role", "seen_revision")
+    seen = RoleState.objects.filter(cluster=cluster).values_list("seen_revision", flat=True)
     rows = Revision.objects.filter(cluster=cluster).values_list("resource", "key", "actor", "time", "value")
     return WatchState(
         *server.cache.remembered(),
         tuple(server.watches),
-        dict(seen),
+        seen.first() or 0,
         cache(partial(revision_at, cluster)),
         lambda revision: rows.filter(revision=revision).first(),
     )

@@ -74,7 +74,7 @@ class QueuesChanged(JournalEvent):
 @dataclass(frozen=True, slots=True)
 class LoopChanged(JournalEvent):
     """A control loop failed (`fails`) or recovered. `key` is the object that it failed on. If the worker cannot run
-    the cluster at all, there are two entries without a `loop`, whose `target` is `control-plane` and `nodes`.
+    the cluster at all, the entry has no `loop`, and its `target` is `worker`.
     """
 
     kind = "loop"

@@ -36,17 +36,15 @@ from core.simulator.engine.history.forks import restrict_older_forks
 from core.simulator.engine.lifecycle.addresses import web_url
 from core.simulator.engine.lifecycle.kubeconfigs import keep_all
 from core.simulator.engine.lifecycle.shape import BadCluster
-from core.simulator.engine.lifecycle.suspension import resume_clocks
 from core.simulator.processes import redis_server, sizing
 from core.simulator.processes.lifetime import HAS_DEATH_SIGNAL
 from core.simulator.processes.limits import allow_open_files
-from core.simulator.processes.supervisor import REDIS_ENVIRONMENT, STOP_SIGNALS, SUPERVISED_ROLES, WORKER_ALIASES
+from core.simulator.processes.supervisor import REDIS_ENVIRONMENT, STOP_SIGNALS, SUPERVISED_ROLES
 from core.teaching.classes.expiry.retention import forget_the_old
 from core.teaching.exercise_format.loading.private_uploads import restrict_unowned_runs
 from core.teaching.upgrade.steps import run_pending_steps
 from core.web.dashboard.preloading import preload
 
-ROLES = (*SUPERVISED_ROLES, *WORKER_ALIASES)
 MAKE_VARIABLES = {"--data": "DATA", "--port": "PORT", "--api-port": "API_PORT"}
 DATA_IN_HELP = ".data" if paths.IS_CHECKOUT else str(paths.DEFAULT_DATA).replace("%", "%%")
 NO_LOGIN = f"other machines can reach {{host}}, so create a login first: {paths.COMMAND} instructor NAME"
@@ -91,10 +89,9 @@ class Command(BaseCommand):
         parser.add_argument("--images", metavar="FOLDER", help="folder with image descriptions for every new cluster")
         parser.add_argument(
             "--role",
-            choices=ROLES,
+            choices=SUPERVISED_ROLES,
             metavar="ROLE",
-            help=f"run only one role, to spread an instance over several machines: {', '.join(SUPERVISED_ROLES)}; "
-            f"{' and '.join(WORKER_ALIASES)} also start a worker",
+            help=f"run only one role, to spread an instance over several machines: {', '.join(SUPERVISED_ROLES)}",
         )
         parser.add_argument(
             "--web-processes", type=count, metavar="N", help="number of web processes (default: depends on the cores)"
@@ -264,7 +261,7 @@ def run_role(role: str) -> None:
     if role == "beat":
         worker.run_beat()
     else:
-        worker.run_worker(role)
+        worker.run_worker()
 
 
 def run_forked_beat() -> None:
@@ -381,7 +378,6 @@ def prepare_database() -> None:
         restrict_unowned_runs()
         adopt_local_work()
         keep_all()
-        resume_clocks()
 
 
 def _log(text: str) -> None:

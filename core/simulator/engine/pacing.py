@@ -13,7 +13,6 @@ from core.models import Cluster
 from core.models.cluster import CLOCK_FIELDS, limit_after
 from core.models.store import store
 from core.models.write_buffer import Table
-from core.simulator.engine.roles import ROLES
 
 SLOW_FROM = 0.1  # the share of time that the clock has to lose before users are told
 WAITING_FROM = 1.0  # wall seconds that the clock has to be held before it counts as stopped
@@ -24,13 +23,12 @@ CLOCKS = Table("core_cluster", UPDATE, key=itemgetter(-1))
 
 def is_report_due(cluster: Cluster, progress: float) -> bool:
     """Whether reporting `progress` would let the clock run further."""
-    limit = limit_after(progress)
-    return any(until is None or until < limit for until in map(cluster.until, ROLES))
+    return cluster.worker_until is None or cluster.worker_until < limit_after(progress)
 
 
 def report(cluster: Cluster, wall: float, progress: float) -> None:
     """Store that the worker has done all that was due before the virtual time `progress`. `cluster` is the locked row."""
-    cluster.extend_clock(wall, ROLES, progress)
+    cluster.extend_clock(wall, progress)
     _save(cluster)
 
 
@@ -40,18 +38,13 @@ def _save(cluster: Cluster) -> None:
 
 def begin(cluster: Cluster, wall: float) -> None:
     """Limit the clock of a new or restored cluster, so that it waits for its first worker too."""
-    cluster.extend_clock(wall, (), cluster.virtual_time(wall))
+    cluster.limit_clock(wall)
     _save(cluster)
 
 
 def is_waiting(cluster: Cluster, wall: float) -> bool:
     """Return whether the clock has stopped to wait for the worker, rather than only being slow."""
     return cluster.held_for(wall) >= WAITING_FROM
-
-
-def waiting_for(cluster: Cluster, wall: float) -> list[str]:
-    """Return `is_waiting` as the status field `clock.waiting_for`: both roles, or none."""
-    return list(ROLES) if is_waiting(cluster, wall) else []
 
 
 def actual_speed(cluster: Cluster, wall: float) -> float:

@@ -2,7 +2,7 @@
 
 `core.simulator.engine.loop.units` contains the failure of a single control loop. An error that still ends a drive comes
 from the driver or the database, and stops all loops. Wake-ups are then ignored until the back-off ends. Each attempt
-logs one line, and `Failure` rows show the error to users.
+logs one line, and a `Failure` row shows the error to users.
 """
 
 import logging
@@ -16,10 +16,11 @@ from core.lib.kube.backoff import backoff
 from core.lib.kube.unreadable import format_error
 from core.models import Cluster, Failure
 from core.simulator.engine.clock import WallClock
-from core.simulator.engine.loop.failures import INITIAL_BACKOFF, MAX_BACKOFF, Failing, record
-from core.simulator.engine.roles import ROLES
+from core.simulator.engine.loop.failures import INITIAL_BACKOFF, MAX_BACKOFF, SHOWN, Failing, record
 
 logger = logging.getLogger(__name__)
+
+WORKER = "worker"  # the component of the `Failure` row
 
 
 class Backoff(NamedTuple):
@@ -73,7 +74,7 @@ class ClusterBackoffs:
         """Clear the cluster's failure after a successful drive, even if another process recorded it."""
         if self._backoffs.pop(cluster_id, None) is not None:
             logger.warning("cluster %s has recovered", cluster_id)
-        if Failure.objects.filter(cluster_id=cluster_id, component__in=ROLES, loop="").exists():
+        if Failure.objects.filter(cluster_id=cluster_id, loop="").exists():
             _store(cluster_id, None)
 
 
@@ -82,21 +83,15 @@ def _wall_seconds_left(cluster: Cluster, current: Backoff) -> float:
 
 
 def _store(cluster_id: int, failing: Failing | None) -> None:
-    """Write or delete the cluster's `Failure` rows, and journal it if the cluster began or stopped failing."""
+    """Write or delete the cluster's `Failure` row, and journal it if the cluster began or stopped failing."""
+    key: dict[str, Any] = {"cluster_id": cluster_id, "component": WORKER, "node": "", "loop": ""}
     with Group(cluster_id, WallClock().now).transaction() as transaction:
-        for role in ROLES:
-            key: dict[str, Any] = {"cluster_id": cluster_id, "component": role, "node": "", "loop": ""}
-            rows = Failure.objects.filter(**key)
-            if rows.exists() != (failing is not None):
-                record(transaction, LoopId(role, "", ""), failing)
-            if failing is None:
-                rows.delete()
-                continue
-            shown = {
-                "error": failing.error,
-                "since": failing.since,
-                "tries": failing.tries,
-                "next_try": failing.next_try,
-            }
-            Failure.objects.update_or_create(defaults={"role": role, **shown}, **key)
+        rows = Failure.objects.filter(**key)
+        if rows.exists() != (failing is not None):
+            record(transaction, LoopId(WORKER, "", ""), failing)
+        if failing is None:
+            rows.delete()
+        else:
+            shown = {name: getattr(failing, name) for name in SHOWN}
+            Failure.objects.update_or_create(defaults=shown, **key)
     announce(transaction)

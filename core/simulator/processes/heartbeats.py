@@ -18,7 +18,7 @@ from core.simulator.processes.supervisor import COMMANDS
 RETRY_AFTER = 0.5  # wall seconds after a failed heartbeat
 
 
-def send_heartbeats(role: str, death_signal: int, stopping: threading.Event) -> None:
+def send_heartbeats(death_signal: int, stopping: threading.Event) -> None:
     """Send heartbeats until the worker stops, but none while it cannot reach its database. Run it in a thread.
 
     After a restart of the broker, a Celery consumer sometimes stays connected and never gets a task again. A worker can
@@ -34,7 +34,7 @@ def send_heartbeats(role: str, death_signal: int, stopping: threading.Event) -> 
                 run, pause = placement.send_heartbeat(), HEARTBEAT_EVERY
         if known and run != known:
             set_death_signal(death_signal)
-            os.execv(sys.executable, [sys.executable, *COMMANDS[role]])
+            os.execv(sys.executable, [sys.executable, *COMMANDS["worker"]])
         known = run
         stopping.wait(pause)
     database.close()

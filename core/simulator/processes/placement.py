@@ -166,4 +166,4 @@ def home(cluster_id: int) -> str:
 
 def own_queue() -> str:
     """Return the queue that only this worker consumes. A restarted worker has the same one, and keeps its clusters."""
-    return f"{settings.WORKER_ROLE}.{settings.WORKER_NAME}"
+    return f"worker.{settings.WORKER_NAME}"

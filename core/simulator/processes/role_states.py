@@ -24,7 +24,7 @@ UPDATE_ROLE = (  # in SQL, because the ORM would build one query for each cluste
 
 
 class Note(NamedTuple):
-    """What a cluster's rows are to say: `due` in virtual seconds, two revisions, and when it was driven."""
+    """What a cluster's row is to say: `due` in virtual seconds, two revisions, and when it was driven."""
 
     due: float | None
     seen: int

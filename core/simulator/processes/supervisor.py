@@ -29,10 +29,9 @@ RESTART_PAUSE = (0.2, 5.0)  # seconds before a restart: first, at most
 STEADY = 20.0  # a child that lived this long starts over with the first pause
 
 SUPERVISED_ROLES = ("web", "worker", "beat")
-WORKER_ALIASES = ("control-plane", "nodes")  # released roles, each of which starts a worker
 COMMANDS = {
     # role → what Python runs
-    **{role: [*PYTHON_ARGUMENTS, "up", "--role", role] for role in (*SUPERVISED_ROLES, *WORKER_ALIASES)},
+    **{role: [*PYTHON_ARGUMENTS, "up", "--role", role] for role in SUPERVISED_ROLES},
     "demo": [*PYTHON_ARGUMENTS, "demo"],
 }
 # Redis exits at once if the locale in its environment is not installed.

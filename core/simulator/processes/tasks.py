@@ -25,7 +25,6 @@ from core.simulator.engine.clock import wall_time
 from core.simulator.engine.lifecycle import suspension
 from core.simulator.engine.loop.drive import Driven, Driver
 from core.simulator.engine.loop.fence import Fenced
-from core.simulator.engine.roles import ROLES
 from core.simulator.processes.cluster_backoff import ClusterBackoffs
 from core.simulator.processes.driver_cache import driver_of, drivers, let_go, relays, shares, unfinished
 from core.simulator.processes.role_states import note, notes
@@ -200,11 +199,11 @@ def sweep() -> None:
     wall = wall_time()
     line().note_sweep(wall)
     running = [cluster for cluster in suspension.suspend_idle() if not cluster.stands]
-    states = {(state.cluster_id, state.role): state for state in _states_of_awake_clusters()} if running else {}
+    states = {state.cluster_id: state for state in _states_of_awake_clusters()} if running else {}
     overdue = []
     for cluster in running:
         now = cluster.virtual_time(wall)
-        if any(is_overdue(states.get((cluster.pk, role)), cluster.revision, now, wall) for role in ROLES):
+        if is_overdue(states.get(cluster.pk), cluster.revision, now, wall):
             overdue.append(cluster.pk)
     line().wake_all(overdue)
     if any(due <= wall for (due,) in _score_deliveries()):
@@ -219,7 +218,7 @@ def _score_deliveries() -> QuerySet[IdentityProvider, Any]:
 @prepared
 def _states_of_awake_clusters() -> QuerySet[RoleState]:
     states = RoleState.objects.filter(cluster__asleep=None)
-    return states.only("cluster", "role", "due_at", "seen_revision", "driven_at")
+    return states.only("cluster", "due_at", "seen_revision", "driven_at")
 
 
 def is_overdue(state: RoleState | None, revision: int, horizon: float, wall: float) -> bool:

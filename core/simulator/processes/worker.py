@@ -9,7 +9,6 @@ import warnings
 from celery.apps.worker import Worker
 from celery.exceptions import SecurityWarning
 from celery.signals import worker_init, worker_shutting_down
-from django.conf import settings
 from django.db import connection
 
 from core.lib.instance.broker import SHARED_QUEUE, SWEEP
@@ -45,15 +44,12 @@ class RoleWorker(Worker):
         """Leave the title unchanged."""
 
 
-def run_worker(role: str) -> None:
+def run_worker() -> None:
     """A Celery worker of one process (`--pool solo`): a cluster's caches live in one place."""
-    settings.WORKER_ROLE = role
     if connection.vendor == "postgresql":  # with SQLite, every writer would wait for a preempted worker
         lower_priority(POSTGRESQL_NICE)  # a client's request makes many round trips, and each would wait for a core
     stopping = threading.Event()
-    heartbeats = threading.Thread(
-        target=send_heartbeats, args=(role, death_signal(), stopping), name="broker", daemon=True
-    )
+    heartbeats = threading.Thread(target=send_heartbeats, args=(death_signal(), stopping), name="broker", daemon=True)
     heartbeats.start()
     worker_shutting_down.connect(lambda **_: stopping.set(), weak=False)
     memory.configure()
@@ -63,7 +59,7 @@ def run_worker(role: str) -> None:
     # Made as the `celery` command makes it, without importing that command: 10 MiB, mostly of an interactive shell.
     worker = RoleWorker(
         app=app,
-        hostname=f"{role}@{socket.gethostname()}:{os.getpid()}",
+        hostname=f"worker@{socket.gethostname()}:{os.getpid()}",
         pool_cls="solo",
         concurrency=1,
         queues=[SHARED_QUEUE, own_queue()],

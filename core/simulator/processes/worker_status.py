@@ -13,14 +13,13 @@ from django.conf import settings
 from django.utils.module_loading import import_string
 
 from core.models import Cluster, RoleState
-from core.simulator.engine.roles import CONTROL_PLANE
 from core.simulator.processes.listing import children_of, command_of, host_name
 
 SUPERVISOR = "core.simulator.processes.supervisor"
 COMMAND_PATTERNS = {
     # process → a pattern in its command line
     "web": "--role web",
-    "worker": "--role (worker|control-plane|nodes)",
+    "worker": "--role worker",
     "beat": "--role beat",
     "redis": "(redis|valkey)-server",
 }
@@ -66,7 +65,7 @@ class Broker:
 
 def assignments(cluster: Cluster, wall: float) -> list[Assignment]:
     """Return the assignment of `cluster`, and then those of up to ASSIGNMENTS_MAX other clusters."""
-    states = RoleState.objects.filter(role=CONTROL_PLANE).select_related("cluster").order_by("cluster__name")
+    states = RoleState.objects.select_related("cluster").order_by("cluster__name")
     stored = states.filter(cluster=cluster).first()
     own = assignment_of(stored, wall) if stored else Assignment(cluster.name, "", None, 0, 0, 0, None)
     return [own, *(assignment_of(state, wall) for state in states.exclude(cluster=cluster)[:ASSIGNMENTS_MAX])]

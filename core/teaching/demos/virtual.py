@@ -55,7 +55,7 @@ class DemoCluster(VirtualCluster):
         """Afterward, stop the stored clock at the new time, because views read it."""
         super().run(seconds)
         now = self.now()
-        Cluster.objects.filter(pk=self.cluster.pk).update(clock_base=now, control_plane_until=now, nodes_until=now)
+        Cluster.objects.filter(pk=self.cluster.pk).update(clock_base=now, worker_until=now)
         self.cluster.reread()
 
     def client(self) -> Client:

@@ -54,11 +54,10 @@ export function cutFrom(state, target) {
   return ends.map((fault) => (fault.target === target ? fault.peer : fault.target));
 }
 
-/** What fails of a process (or of one loop of it): a control loop of ours, or the whole role that the process is driven by. */
+/** What fails of a process (or of one loop of it): a control loop of ours, or the worker that runs the cluster. */
 export function failureOf(state, component, node = '', loop = '') {
-  return state.failures.find((row) => (row.loop
-    ? row.component === component && row.node === node && (!loop || row.loop === loop)
-    : row.component === (node ? 'nodes' : 'control-plane')));
+  return state.failures.find((row) => !row.loop
+    || (row.component === component && row.node === node && (!loop || row.loop === loop)));
 }
 
 /** The leader Lease as a timer, while a standby waits for it. It has a tone if its holder has stopped renewing it. */

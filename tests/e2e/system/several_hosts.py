@@ -135,9 +135,9 @@ def is_serving(host: Host) -> bool:
     return False
 
 
-def owners(database: psycopg.Connection) -> set[tuple[str, str]]:
-    """The roles that each host drives."""
-    return set(database.execute("SELECT split_part(owner, ':', 1), role FROM core_rolestate"))
+def owners(database: psycopg.Connection) -> set[str]:
+    """The hosts that drive a cluster."""
+    return {host for (host,) in database.execute("SELECT split_part(owner, ':', 1) FROM core_rolestate")}
 
 
 def start(stack: ExitStack, folder: Path, east: Host, west: Host) -> tuple[Browser, Path]:
@@ -178,7 +178,7 @@ def run_class(stack: ExitStack, folder: Path, east: Host, west: Host) -> None:
         assert teacher.post(f"/api/clusters/{student.cluster}/clock/speed", json={"speed": SPEED}).ok
         student.deploy("POST", "nginx:1.27")
     eventually(lambda: all(student.is_rolled_out() for student in students), WAIT, 0.3)
-    eventually(lambda: len(owners(database)) == 4, WAIT)
+    eventually(lambda: len(owners(database)) == 2, WAIT)
     for number in range(2):  # once through each host
         students[0].check_exec()
         students[0].check_consistency(f"fresh-{number}")
@@ -198,7 +198,7 @@ def run_class(stack: ExitStack, folder: Path, east: Host, west: Host) -> None:
     written = [len(student.acknowledged) for student in students]
     step("east has failed while it held the lock of a cluster")
 
-    eventually(lambda: {host for host, _ in owners(database)} == {"west"}, WAIT)
+    eventually(lambda: owners(database) == {"west"}, WAIT)
     step("its clusters have moved")
     eventually(lambda: all(len(one.acknowledged) > had + 2 for one, had in zip(students, written, strict=True)), WAIT)
     stop.set()

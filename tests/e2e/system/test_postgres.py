@@ -45,8 +45,8 @@ def run_on_postgresql(*files):
     assert result.returncode == 0, result.stdout
 
 
-def test_one_worker_of_each_released_role_divide_the_clusters():
-    with scaled_out({role: role for role in ("web", "control-plane", "nodes", "beat")}) as machine:
+def test_two_workers_divide_the_clusters():
+    with scaled_out({"web": "web", "first": "worker", "second": "worker", "beat": "beat"}) as machine:
         with redis.Redis.from_url(machine.environment["REDIS_URL"]) as broker:
             eventually(lambda: len(broker.keys("alive:*")) == 2, 120)
         clusters = [machine.create_cluster(name, workers=1, profile="instant") for name in ("one", "two")]

@@ -12,7 +12,6 @@ from pathlib import Path
 
 import pytest
 
-from core.simulator.processes.supervisor import WORKER_ALIASES
 from tests.support.machine import ONE_OF_EACH, ROOT, eventually
 from tests.support.ports import free_port, take
 from tests.support.scaleout import ROLES
@@ -123,7 +122,7 @@ def test_sections_are_those_that_are_run():
 def test_roles_of_several_machines_are_those_of_the_test_over_postgresql():
     lines = commands("Run on several machines", blocks=blocks_of("docs/reference/deployment.md"))
     said = re.findall(r"^\./manage\.py up --role ([a-z-]+)$", "\n".join(lines), re.MULTILINE)
-    assert set(said) == set(ROLES.values()) - set(WORKER_ALIASES)
+    assert set(said) == set(ROLES.values())
 
 
 @pytest.mark.parametrize("is_default", [True, False], ids=["as written", "other ports and folder"])

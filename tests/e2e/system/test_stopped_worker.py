@@ -27,7 +27,7 @@ def test_a_stopped_worker_holds_the_clock_and_no_node_becomes_not_ready(machine:
     worker = machine.children()["worker"]
     os.kill(worker, signal.SIGSTOP)
     try:
-        eventually(lambda: "nodes" in clock()["waiting_for"])  # after one second: twice the grace period at this speed
+        eventually(lambda: clock()["actual_speed"] == 0)  # after one second: twice the grace period at this speed
         held = times[-1]
         assert "clock: stopped, waiting for the worker" in machine.manage("status", "stopped")
         assert clock()["now"] == held

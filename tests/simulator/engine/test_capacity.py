@@ -5,7 +5,6 @@ import pytest
 from core.models import Cluster
 from core.simulator.engine import capacity
 from core.simulator.engine.capacity import Episode, Sample
-from core.simulator.engine.roles import ROLES
 
 START = 1_000_000.0
 CALM, STRAINED = Sample(40, 0), Sample(40, 40)
@@ -25,12 +24,12 @@ def overloaded_at(*phases: tuple[Sample, int]) -> list[int]:
 def served(speed: float, wait: float) -> list[bool]:
     """Return whether a cluster is slow in each of 90 seconds, if every wake-up waits for `wait` wall seconds."""
     cluster, slow = Cluster(speed=speed, clock_base=START, clock_anchor=START), []
-    cluster.extend_clock(START, ROLES, START)
+    cluster.extend_clock(START, START)
     due = START + 10 / speed + wait
     for wall in (START + second for second in range(90)):
         while due <= wall:
             now = cluster.virtual_time(due)
-            cluster.extend_clock(due, ROLES, now)
+            cluster.extend_clock(due, now)
             due += (10 - now % 10) / speed + wait
         slow.append(capacity.is_slow(cluster, False, wall))
     return slow
@@ -80,7 +79,7 @@ def test_wake_ups_that_wait_for_long_are_an_overload_even_if_all_clocks_stop_tog
 
 def test_a_worker_that_runs_no_cluster_is_absent_and_slows_nothing():
     cluster, wall = Cluster(clock_base=START, clock_anchor=START), START + 60
-    cluster.extend_clock(START, ROLES, START)
+    cluster.extend_clock(START, START)
     assert not capacity.is_worker_absent([cluster], wall - 19, wall)
     assert capacity.is_worker_absent([cluster], START, wall)
     assert not capacity.is_worker_absent([cluster], 0.0, START + 10)  # no clock waits yet

@@ -129,4 +129,4 @@ def test_a_workers_note_waits_unless_the_sweep_needs_it(workers, monkeypatch, du
     if is_behind:
         change(workers, "first")
     tasks.note(driver, due, 1000.0 + seconds)
-    assert [state.due_at for state in RoleState.objects.filter(cluster_id=workers.pk)] == [stored, stored]
+    assert [state.due_at for state in RoleState.objects.filter(cluster_id=workers.pk)] == [stored]

@@ -13,7 +13,6 @@ from core.simulator.engine.components import CONTROL_LOOPS
 from core.simulator.engine.lifecycle.status import as_text, cluster_status
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import CONTROL_PLANE
 from core.simulator.faults import act
 from core.simulator.processes import tasks
 from core.simulator.processes.cluster_backoff import ClusterBackoffs
@@ -252,14 +251,14 @@ class TestCluster:
         assert [round(delay) for delay in delays] == [1, 2, 4, 8]
         assert 7 < backoffs.left(cluster.pk) <= 8
         failures = [(each["component"], each["loop"], each["tries"]) for each in cluster_status(cluster)["failures"]]
-        assert failures == [(CONTROL_PLANE, "", 4), ("nodes", "", 4)]
-        assert "control-plane has not been running" in as_text(cluster_status(cluster))
+        assert failures == [("worker", "", 4)]
+        assert "worker has not been running" in as_text(cluster_status(cluster))
 
     def test_a_cluster_that_is_driven_again_is_no_longer_shown(self, world):
         ClusterBackoffs().begin(world.cluster.pk, LookupError("no way"))
         ClusterBackoffs().end(world.cluster.pk)  # by another process
         assert not Failure.objects.exists()
-        assert JournalEntry.objects.filter(cluster=world.cluster, kind="loop").count() == 4
+        assert JournalEntry.objects.filter(cluster=world.cluster, kind="loop").count() == 2
 
     def test_a_drive_that_raises_is_put_off_and_made_good(self, world, monkeypatch, caplog):
         backoffs = ClusterBackoffs()
@@ -269,7 +268,7 @@ class TestCluster:
             broken.setattr(Host, "refresh", lambda self: 1 / 0)
             tasks.drive_all({world.cluster.pk: []})
             tasks.drive_all({world.cluster.pk: []})  # it rests: nothing is tried
-        assert "ZeroDivisionError" in Failure.objects.get(role=CONTROL_PLANE).error
+        assert "ZeroDivisionError" in Failure.objects.get().error
         assert len([record for record in caplog.records if record.levelno == logging.ERROR]) == 1
         backoffs._backoffs.clear()
         tasks.drive_all({world.cluster.pk: []})

@@ -6,7 +6,6 @@ from core.models import Cluster, RoleState
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.loop.fence import Fence, Fenced
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import CONTROL_PLANE
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -27,9 +26,9 @@ def test_who_claims_a_cluster_shuts_its_former_owner_out(world):
 
 
 def test_a_claim_of_what_one_has_changes_no_epoch(world):
-    before = Fence(world.cluster.pk, "me", 0.0).epochs
-    assert Fence(world.cluster.pk, "me", 9.0).epochs == before
-    assert RoleState.objects.get(cluster=world.cluster, role=CONTROL_PLANE).claimed_at == 0
+    before = Fence(world.cluster.pk, "me", 0.0).epoch
+    assert Fence(world.cluster.pk, "me", 9.0).epoch == before
+    assert RoleState.objects.get(cluster=world.cluster).claimed_at == 0
 
 
 def test_a_driver_that_was_shut_out_writes_nothing(world):

@@ -12,7 +12,6 @@ from core.simulator.engine.history import forks
 from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.engine.lifecycle.status import as_text, cluster_status
 from core.simulator.engine.loop import control
-from core.simulator.engine.roles import ROLES
 from core.simulator.processes.cluster_backoff import ClusterBackoffs
 from core.web.dashboard.feed.clock import clock_of
 from tests.support.simulator.engine.workers import Workers
@@ -39,7 +38,7 @@ def test_the_clock_waits_for_a_stopped_worker_and_goes_on_without_a_jump():
     workers.wall.advance(3600)
     assert workers.elapsed == 15
     status = cluster_status(workers.row)
-    assert (status["clock"]["actual_speed"], status["clock"]["waiting_for"]) == (0, ["control-plane", "nodes"])
+    assert (status["clock"]["actual_speed"], status["clock"]["paused"]) == (0, False)
     assert "clock: stopped, waiting for the worker process" in as_text(status)
     assert clock_of(workers.row) == {"speed": 20, "paused": False, "asleep": False, "until": START + 15, "actual": 0}
     assert workers.row.wall_delay(START + 15.001, workers.wall.time) == 1  # a waiting worker does not spin
@@ -104,7 +103,7 @@ def test_new_forked_and_reset_clusters_wait_for_their_first_workers():
     forks.reset(made[-1], early)
     for cluster in made:
         assert cluster.virtual_time(workers.wall.time + 3600) - workers.now(cluster) == pytest.approx(15)
-        assert pacing.waiting_for(cluster, workers.wall.time + 3600) == list(ROLES)
+        assert pacing.is_waiting(cluster, workers.wall.time + 3600)
 
 
 def test_the_api_does_not_answer_from_a_row_whose_limit_has_passed(monkeypatch):

@@ -11,7 +11,7 @@ from django.test.utils import CaptureQueriesContext
 from core.journal.events import ClockSet
 from core.journal.reading import newest
 from core.lib.instance.environment import seconds_of
-from core.models import ChaosExperiment, Cluster, RoleState
+from core.models import ChaosExperiment, Cluster
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.injection import chaos
@@ -136,17 +136,6 @@ def test_chaos_programme_waits_with_its_cluster(cluster):
 def test_copy_of_a_sleeping_cluster_is_awake(cluster):
     suspension.suspend(cluster)
     assert checkpoint.put(checkpoint.take(cluster), "copy").asleep is None
-
-
-def test_time_in_which_the_machine_was_off_passes_for_no_cluster_of_an_earlier_release(cluster):
-    Cluster.objects.filter(pk=cluster.pk).update(control_plane_until=None, nodes_until=None)
-    then = now(cluster)
-    off_since = time.time() - HOUR
-    Cluster.objects.filter(pk=cluster.pk).update(clock_anchor=off_since - 1, clock_base=then - 1)
-    RoleState.objects.create(cluster=cluster, role="nodes", driven_at=off_since)
-    suspension.resume_clocks()
-    cluster.refresh_from_db()
-    assert now(cluster) == pytest.approx(then, abs=5)
 
 
 def test_a_closed_lid_costs_a_cluster_fifteen_seconds_at_most(cluster):

@@ -50,7 +50,7 @@ def test_a_worker_that_is_cut_off_from_postgresql_stops_its_heartbeats_until_it_
         database = database_url(url) | {"USER": "worker"}
         monkeypatch.setattr(heartbeats, "connections", ConnectionHandler({"default": database}))
         stack.enter_context(django_db_blocker.unblock())
-        stack.enter_context(ThreadPoolExecutor(1)).submit(heartbeats.send_heartbeats, "nodes", 0, steps)
+        stack.enter_context(ThreadPoolExecutor(1)).submit(heartbeats.send_heartbeats, 0, steps)
         stack.callback(steps.barrier.abort)
         steps.barrier.wait()
         assert line.redis.delete(key) == 1

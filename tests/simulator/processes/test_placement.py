@@ -73,13 +73,6 @@ def test_new_clusters_spread_evenly_and_stay(workers: Workers) -> None:
     assert workers.drive_all() == homes
 
 
-def test_the_released_roles_on_one_machine_divide_the_clusters(workers: Workers) -> None:
-    for role in ("control-plane", "nodes"):
-        with override_settings(WORKER_ROLE=role):
-            workers.start("a")
-    assert Counter(map(workers.wake, CLUSTERS)) == {"control-plane.a": 15, "nodes.a": 15}
-
-
 def test_an_added_worker_gets_its_share_and_then_nothing_moves(workers: Workers) -> None:
     workers.start("a", "b")
     before = workers.drive_all()

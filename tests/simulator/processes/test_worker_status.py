@@ -44,14 +44,12 @@ def test_a_worker_names_itself_so_that_it_is_found() -> None:
 )
 def test_due_is_told_in_wall_seconds(clock: dict, due_at: float | None, due: float | None) -> None:
     cluster = Cluster(name="lab", clock_base=100.0, clock_anchor=1000.0, **clock)
-    state = RoleState(
-        cluster=cluster, role="nodes", owner="h:7:1", epoch=3, due_at=due_at, driven_at=1009, claimed_at=5
-    )
+    state = RoleState(cluster=cluster, owner="h:7:1", epoch=3, due_at=due_at, driven_at=1009, claimed_at=5)
     assert assignment_of(state, 1010.0) == Assignment("lab", "h", 7, 3, 5, 1009, due)
     assert assignment_of(state, 1010.0).worker == "worker@h:7"
 
 
-COMMAND = b"/venv/bin/python\0manage.py\0up\0--role\0nodes\0"
+COMMAND = b"/venv/bin/python\0manage.py\0up\0--role\0worker\0"
 
 
 @pytest.fixture

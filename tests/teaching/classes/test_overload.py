@@ -11,7 +11,6 @@ from core.models import AssignmentWork, Cluster, Enrollment, Exam, GradeChange, 
 from core.simulator.engine import capacity
 from core.simulator.engine.capacity import Sample
 from core.simulator.engine.lifecycle import suspension
-from core.simulator.engine.roles import ROLES
 from core.simulator.processes import load_monitor, sizing
 from core.teaching.classes.class_settings import courses
 from core.teaching.classes.enrollment import roster
@@ -43,11 +42,9 @@ class Lecture:
         monkeypatch.setattr(LabActivity, "start", start_with_a_bare_row)
         self.room = roster.open_class(lab_named("why-three"))
         self.path = f"/me/assignments/{self.room.pk}/wait"
-        clock = dict.fromkeys(("clock_base", "control_plane_until", "nodes_until"), 0) | {
-            "clock_anchor": self.wall.time - 9
-        }
+        clock = dict.fromkeys(("clock_base", "worker_until"), 0) | {"clock_anchor": self.wall.time - 9}
         clusters = Cluster.objects.bulk_create(Cluster(name=f"other-{number}", **clock) for number in range(10))
-        RoleState.objects.bulk_create(RoleState(cluster=clusters[0], role=role) for role in ROLES)
+        RoleState.objects.create(cluster=clusters[0])
 
     def run(self, seconds, has_worker=True):
         for _ in range(seconds // 8):
@@ -98,7 +95,7 @@ def test_the_console_warns_while_clocks_are_slow(lecture):
 
 @pytest.mark.parametrize("waits", ["page_waits", "lock_waits", "loop_waits"])
 def test_waits_in_a_web_process_are_an_overload_too(lecture, waits):
-    Cluster.objects.update(nodes_until=None)
+    Cluster.objects.update(worker_until=None)
     lecture.run(16)
     assert not ServerLoad.objects.exists()
     for _ in range(7):
@@ -328,7 +325,7 @@ def test_a_fast_server_admits_no_more_clusters_than_its_workers_can_keep(lecture
     browser = lecture.join("Student 1")
     lecture.wall.time += 60
     assert lecture.place(browser) == 1
-    RoleState.objects.create(cluster=Cluster.objects.get(name="other-1"), role=next(iter(ROLES)), owner="second")
+    RoleState.objects.create(cluster=Cluster.objects.get(name="other-1"), owner="second")
     assert lecture.place(browser) == 0
 
 

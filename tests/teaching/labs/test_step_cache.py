@@ -146,7 +146,7 @@ def test_a_journal_entry_of_its_kind_has_a_step_judged(open_page):
 def test_a_step_that_reads_the_time_is_always_judged(open_page):
     page = open_page(ACT.format(that="now > began + 10.0"))
     assert 'data-triggers="*"' in page.text
-    Cluster.objects.update(clock_base=F("clock_base") + 11, nodes_until=None)
+    Cluster.objects.update(clock_base=F("clock_base") + 11, worker_until=None)
     page.poll()
     assert 'data-standing="passed"' in page.text
 

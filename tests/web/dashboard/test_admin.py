@@ -114,7 +114,7 @@ ROWS: dict[type[Model], dict[str, Any]] = {
         "runs": [[1, 1, HUGE]],
         "memory": {"role": HTML},
     },
-    Failure: {"role": HTML, "component": "", "error": HTML, "since": 1e300, "tries": 0, "next_try": -1.0},
+    Failure: {"component": "", "error": HTML, "since": 1e300, "tries": 0, "next_try": -1.0},
     Fault: {"kind": HTML, "target": "", "since": -1e18},
     LabRun: {"lab": HTML, "step": 0, "steps": {HTML: None}},
     Image: {"node": "", "reference": HTML, "data": []},
@@ -129,7 +129,7 @@ ROWS: dict[type[Model], dict[str, Any]] = {
     SavedCheckpoint: {"time": 0.0, "revision": HUGE, "seq": 0, "why": "", "about": HTML, "size": 0, "packed": b"\0"},
     ChallengeRun: {"challenge": HTML, "seed": 1, "began": 1e300, "experiment": HTML},
     DemoRun: {"script": HTML, "act": 9, "problem": HTML, "acts": {HTML: None}, "known": [HTML]},
-    RoleState: {"role": HTML, "owner": "no:pid", "due_at": None, "driven_at": 0.0},
+    RoleState: {"owner": "no:pid", "due_at": None, "driven_at": 0.0},
     AuditBatch: {"lines": "{", "from_client": True},
     WebhookCall: {"time": 1e18, "post": b"\0", "outcome": None},
     Sandbox: {"node": HTML, "sandbox_id": "", "pod_uid": "", "data": None or {}},
@@ -156,7 +156,7 @@ CAMPUS = {
     VerifiedLogin,
 }  # credentials; `campus list` and the Campus page show the rest
 SEARCHES = ["", "?q=odd", f"?q={HTML}", "?q=%00", "?p=2", "?p=99999", "?o=1.-2"]
-FILTERS = ["?cluster__id__exact=1", "?kind=raft.vote", "?resource=pods", "?role=nodes", "?nonsense=1"]
+FILTERS = ["?cluster__id__exact=1", "?kind=raft.vote", "?resource=pods", "?nonsense=1"]
 
 
 @pytest.fixture
@@ -228,7 +228,7 @@ def test_list_search_and_filters_open(staff: Client, rows: dict[type[Model], Mod
         "?o=1.-2",
         "?kind=raft.vote",
     ]
-    for query in [*queries, "?resource=pods", "?role=nodes", "?nonsense=1"]:
+    for query in [*queries, "?resource=pods", "?nonsense=1"]:
         answer = staff.get(path(model, query), follow=True)
         assert answer.status_code == 200, query
         assert HTML not in answer.content.decode()

@@ -13,7 +13,6 @@ BUSY_WAIT = 30.0  # wall seconds for which a request waits at most because the s
 TOLERANCE = 1.0  # seconds that the clock may lose before an error blames the server
 TIMEOUT_TOLERANCE = 0.04  # seconds by which etcd may time out early; the dashboard shows tenths
 SERVER_BUSY = "cluster-viz: the server is too busy to run the cluster on time; the cluster may not be at fault"
-CONTROL_PLANE = "control-plane"
 
 
 class HostDelay:
@@ -37,7 +36,7 @@ class HostDelay:
         """Return whether the error may be due to the simulation falling behind during the request's `timeout` seconds."""
         if isinstance(error, StoreTimeout):
             return self.has_lost_time(timeout, TIMEOUT_TOLERANCE)
-        state = _control_plane(Cluster.read(self._cluster_id))
+        state = _worker_state(Cluster.read(self._cluster_id))
         if state is None:
             return False
         return state.seen_revision < self._revision or (state.due_at is not None and state.due_at <= self._began)
@@ -45,7 +44,7 @@ class HostDelay:
 
 def has_workers(cluster: Cluster) -> bool:
     """Return whether background worker processes are running the cluster, and it is not paused."""
-    return _control_plane(cluster) is not None
+    return _worker_state(cluster) is not None
 
 
 def blame_server(error: ApiError) -> ApiError:
@@ -54,6 +53,6 @@ def blame_server(error: ApiError) -> ApiError:
     return error
 
 
-def _control_plane(cluster: Cluster) -> RoleState | None:
-    states = RoleState.objects.filter(cluster=cluster, role=CONTROL_PLANE, driven_at__gt=0)
+def _worker_state(cluster: Cluster) -> RoleState | None:
+    states = RoleState.objects.filter(cluster=cluster, driven_at__gt=0)
     return None if cluster.stands else states.first()

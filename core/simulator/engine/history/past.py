@@ -147,10 +147,11 @@ def faults_then(cluster: Cluster, then: Then) -> QuerySet[Fault]:
 def rows_then[M: (Component, Failure)](model: type[M], cluster: Cluster, then: Then) -> list[M]:
     """The rows of a small table, which are noted under the names they go by."""
     rows = {str(row): row for row in model._default_manager.filter(cluster=cluster)}
+    columns = {field.attname for field in model._meta.concrete_fields}  # the journal can have dropped ones too
     for name, was in rows_as_of(cluster.pk, then.seq, model._meta.model_name or "").items():
         current = rows.pop(name, None)
         if was is not None:
-            rows[name] = model(**was)
+            rows[name] = model(**{column: was[column] for column in columns & was.keys()})
             if current is not None:  # in a copy of a cluster, the journal has the IDs of the original
                 rows[name].pk = current.pk
     return sorted(rows.values(), key=attrgetter("pk"))

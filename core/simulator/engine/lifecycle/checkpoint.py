@@ -53,14 +53,13 @@ RESTORED_COLUMNS = (
 """What a cluster's own row says of it as it was, besides its numbers and its clock."""
 
 NO_LIMIT = {
-    "control_plane_until": None,
-    "nodes_until": None,
+    "worker_until": None,
     "clock_stop": None,
     "pauses_at_stop": False,
     "lag": 0.0,
     "lag_at": 0.0,
 }
-"""A checkpoint has neither the progress of the workers (`core.simulator.engine.pacing`) nor the stop of a demo."""
+"""A checkpoint has neither the progress of the worker (`core.simulator.engine.pacing`) nor the stop of a demo."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -37,6 +37,6 @@ class Reader:
 def readers_of(cluster: Cluster) -> tuple[Reader, ...]:
     """Return the watch of this process, and that of the cluster's worker as it last stored it."""
     cache = server_of(cluster.pk).cache
-    states = RoleState.objects.filter(cluster=cluster).order_by("role")[:1]  # both rows have the same values
+    states = RoleState.objects.filter(cluster=cluster)
     others = (Reader(WORKER, RANGE, row.watched_from, row.seen_revision) for row in states)
     return Reader(HERE, RANGE, cache.loaded_at, cache.revision), *others

@@ -36,10 +36,7 @@ def cluster_status(cluster: Cluster, *, nodes: bool = True) -> Status:
     components, faults, failures = _components(cluster.pk), _faults(cluster.pk), _failures(cluster.pk)
     wall = wall_time()
     status = described(cluster, cluster.virtual_time(wall), group_status(cluster.pk), components, faults, failures)
-    status["clock"] |= {
-        "actual_speed": pacing.actual_speed(cluster, wall),
-        "waiting_for": pacing.waiting_for(cluster, wall),
-    }
+    status["clock"]["actual_speed"] = pacing.actual_speed(cluster, wall)
     return status | {"nodes": _nodes(cluster, components)} if nodes else status
 
 
@@ -155,11 +152,12 @@ def _but(etcd: Status) -> str:
 
 def _slow_clock(clock: Status) -> list[str]:
     """A line about a clock that runs below the chosen speed."""
-    if clock.get("waiting_for"):
+    actual_speed = clock.get("actual_speed", clock["speed"])
+    if clock["paused"] or actual_speed >= clock["speed"]:
+        return []
+    if actual_speed == 0:
         return ["clock: stopped, waiting for the worker process"]
-    if not clock["paused"] and clock.get("actual_speed", clock["speed"]) < clock["speed"]:
-        return [f"clock: running at {clock['actual_speed']:g}× because the server cannot keep up"]
-    return []
+    return [f"clock: running at {actual_speed:g}× because the server cannot keep up"]
 
 
 def as_text(status: Status) -> str:

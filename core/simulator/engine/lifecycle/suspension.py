@@ -13,23 +13,21 @@ from contextlib import suppress
 from math import inf
 
 from django.conf import settings
-from django.db.models import Max, QuerySet
+from django.db.models import QuerySet
 
 from core.journal import announce
 from core.journal.events import ClockSet
 from core.kubernetes.etcd import Group
 from core.lib.instance.peers import peers
-from core.models import Cluster, JournalEntry, Revision, RoleState
+from core.models import Cluster
 from core.models.cluster import CLOCK_FIELDS
 from core.models.prepared import prepared
 from core.models.refusals import NotWritable
-from core.models.store import store
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 
 GUESTS_SLEEP = 600.0  # wall seconds without anybody; other clusters sleep only if a setting says after how long
 NOTED_EVERY = 10.0  # wall seconds between two notes that somebody is here
-OFF = 30.0  # wall seconds without any drive after which the machine was off: the sweep wakes what is due every three
 
 _active: set[int] = set()  # the clusters that wait for `store_activity`
 
@@ -114,30 +112,3 @@ def _turn(cluster: Cluster, is_wanted: Callable[[Cluster], bool], *, falls: bool
     if is_turned:
         announce(transaction, topology=True)
     cluster.refresh_from_db()
-
-
-# -- When the machine was away ----------------------------------------------------------------------------------------------
-
-
-def resume_clocks() -> None:
-    """At startup, let the clocks continue from the last time that any cluster was driven."""
-    last = RoleState.objects.aggregate(last=Max("driven_at"))["last"]
-    if last and WallClock().wall() - last > OFF:
-        skip_downtime(last)
-
-
-def skip_downtime(since: float) -> None:
-    """Drop the time since the wall time `since` from clocks that have no limit yet, as in data of an earlier release."""
-    unlimited = Cluster.objects.filter(asleep=None, nodes_until=None, clock_anchor__lt=since)
-    for pk in unlimited.values_list("pk", flat=True):
-        with suppress(Cluster.DoesNotExist), store.transaction(pk) as row:
-            if row.clock_anchor < since:
-                row.anchor(WallClock().wall(), now=max(row.virtual_time(since), _newest(row)))
-                row.save(update_fields=["clock_base", "clock_anchor"])
-
-
-def _newest(cluster: Cluster) -> float:
-    """When something was written last: nothing may come to be older than what was before it."""
-    revisions = Revision.objects.filter(cluster=cluster).order_by("-index")
-    entries = JournalEntry.objects.filter(cluster=cluster).order_by("-seq")
-    return max(rows.values_list("time", flat=True).first() or 0.0 for rows in (revisions, entries))

@@ -22,7 +22,8 @@ from core.simulator.engine.loop.node_host import NodeHost
 from core.simulator.engine.loop.queues import Queues
 from core.simulator.engine.loop.slow_writes import SlowWrites
 from core.simulator.engine.loop.units import Units
-from core.simulator.engine.roles import ROLES
+
+RELISTED_BY = ("control-plane", "nodes")  # the journal has an entry for the components of each
 
 
 class ComponentHost(NodeHost):
@@ -49,7 +50,7 @@ class ComponentHost(NodeHost):
         self.server.cache.reread()
         self.server.group.clear_caches()
         found = self.informers.relist() + self.lapses.relist()
-        for role in ROLES:
+        for role in RELISTED_BY:
             self.notes.record(Relisted(role, self.informers.revision, found))
         self.resync()
 

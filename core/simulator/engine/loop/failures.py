@@ -16,7 +16,6 @@ from core.lib.kube.backoff import backoff
 from core.lib.kube.unreadable import format_error
 from core.models import Failure
 from core.models.store import store
-from core.simulator.engine.roles import role_of
 
 logger = logging.getLogger(__name__)
 
@@ -136,14 +135,12 @@ class Failures:
             if failing is not None:
                 of_loop = dict(zip(ID, loop_id, strict=True))
                 shown = {name: getattr(failing, name) for name in SHOWN}
-                rows.append(Failure(cluster_id=self.cluster_id, role=role_of(loop_id.node), **of_loop, **shown))
+                rows.append(Failure(cluster_id=self.cluster_id, **of_loop, **shown))
             elif loop_id in self._stored:
                 Failure.objects.filter(cluster_id=self.cluster_id, **dict(zip(ID, loop_id, strict=True))).delete()
             if (failing is not None) != (loop_id in self._stored):
                 self._stored ^= {loop_id}
-        Failure.objects.bulk_create(
-            rows, update_conflicts=True, unique_fields=["cluster", *ID], update_fields=["role", *SHOWN]
-        )
+        Failure.objects.bulk_create(rows, update_conflicts=True, unique_fields=["cluster", *ID], update_fields=SHOWN)
         self.changed.clear()
 
 

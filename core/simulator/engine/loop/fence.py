@@ -11,7 +11,6 @@ from core.lib.kube.errors import StaleState
 from core.models import RoleState
 from core.models.prepared import prepared_cursor
 from core.models.store import store
-from core.simulator.engine.roles import ROLES
 
 
 class Fenced(StaleState):
@@ -26,29 +25,26 @@ class Fence:
 
     def __init__(self, cluster_id: int, owner: str, wall: float) -> None:
         self.cluster_id = cluster_id
-        self.epochs = self._claim(owner, wall)
+        self.epoch = self._claim(owner, wall)
 
     def check(self) -> None:
         """Let the open transaction commit only if no other process has taken over. This or the commit raises Fenced."""
-        store.require(self._compare_epochs)
+        store.require(self._compare_epoch)
 
-    def _compare_epochs(self) -> None:
+    def _compare_epoch(self) -> None:
         with prepared_cursor() as cursor:
-            cursor.execute("SELECT role, epoch FROM core_rolestate WHERE cluster_id = %s", [self.cluster_id])
-            epochs = {role: epoch for role, epoch in cursor.fetchall() if role in ROLES}
-        if epochs != self.epochs:
-            raise Fenced(
-                f"another process took over cluster {self.cluster_id} (epochs {epochs}, expected {self.epochs})"
-            )
+            cursor.execute("SELECT epoch FROM core_rolestate WHERE cluster_id = %s", [self.cluster_id])
+            (epoch,) = cursor.fetchone() or (None,)
+        if epoch != self.epoch:
+            raise Fenced(f"another process took over cluster {self.cluster_id} (epoch {epoch}, expected {self.epoch})")
 
-    def _claim(self, owner: str, wall: float) -> dict[str, int]:
-        """Become the cluster's owner, and return the epoch of each `RoleState` row. A concurrent claim may win instead."""
-        states = RoleState.objects.filter(cluster_id=self.cluster_id, role__in=ROLES)
-        owners = dict(states.values_list("role", "owner"))
-        missing = [role for role in ROLES if role not in owners]
-        if missing or any(one != owner for one in owners.values()):
-            rows = [RoleState(cluster_id=self.cluster_id, role=role) for role in missing]
-            with store.transaction(self.cluster_id):  # the last owner may have a transaction open
-                RoleState.objects.bulk_create(rows, ignore_conflicts=True)
-                states.exclude(owner=owner).update(owner=owner, epoch=F("epoch") + 1, claimed_at=wall)
-        return dict(states.filter(owner=owner).values_list("role", "epoch"))
+    def _claim(self, owner: str, wall: float) -> int | None:
+        """Become the cluster's owner, and return the epoch. Return None if a concurrent claim has won instead."""
+        state = RoleState.objects.filter(cluster_id=self.cluster_id)
+        own_epoch = state.filter(owner=owner).values_list("epoch", flat=True)
+        if (epoch := own_epoch.first()) is not None:
+            return epoch
+        with store.transaction(self.cluster_id):  # the last owner may have a transaction open
+            RoleState.objects.bulk_create([RoleState(cluster_id=self.cluster_id)], ignore_conflicts=True)
+            state.exclude(owner=owner).update(owner=owner, epoch=F("epoch") + 1, claimed_at=wall)
+        return own_epoch.first()

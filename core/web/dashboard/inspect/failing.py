@@ -4,7 +4,6 @@ from dataclasses import dataclass
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import tr, trn
-from core.simulator.engine.roles import role_of
 from core.web.dashboard.inspect.panel import Why, wrong
 from core.web.dashboard.templatetags.formatting import span
 
@@ -43,7 +42,7 @@ def failures_of(view: ClusterView, component: str, node: str = "", loop: str = "
 def concerns(failure: Failure, component: str, node: str, loop: str) -> bool:
     """Whether it is a failure of that process, of that loop if one is named, or of the whole cluster."""
     if not failure.loop:
-        return failure.component == role_of(node)
+        return True
     return (failure.component, failure.node) == (component, node) and loop in ("", failure.loop)
 
 

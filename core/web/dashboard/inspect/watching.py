@@ -20,7 +20,6 @@ from core.models import State
 from core.simulator.engine.analysis.watches import watches_of
 from core.simulator.engine.components import CONTROL_LOOPS
 from core.simulator.engine.loop.maintenance import RELIST_EVERY
-from core.simulator.engine.roles import role_of
 from core.web.dashboard.inspect.drifting import Drift, drift_of
 from core.web.dashboard.inspect.panel import Act, Why, wrong
 from core.web.dashboard.inspect.replicas import ALONE, replicas
@@ -128,11 +127,10 @@ def of_components(view: ClusterView, parts: Sequence[Part]) -> Iterator[Watcher]
         for name in past.event.watchers:
             told.setdefault(name, past.event.revision)
     for part in parts:
-        role = role_of(part.node)
         informers = watches_of(part.kind, part.node)
         silence = unavailability_of(view, part.target)
         newest = told.get(part.target, 0)
-        heard, is_known = max(watching.seen.get(role, 0), newest), True
+        heard, is_known = max(watching.seen, newest), True
         if silence is not None and silence.age is not None:
             heard = watching.revision_at(view.now - silence.age)
             is_known = heard >= watching.start
@@ -140,7 +138,7 @@ def of_components(view: ClusterView, parts: Sequence[Part]) -> Iterator[Watcher]
             name=part.target,
             program="",
             watches=tuple(", ".join(filter(None, (name, *only))) for name, only in informers.watched().items()),
-            since=listed(view, part, role, silence),
+            since=listed(view, part, silence),
             heard=heard,
             behind=sum(map(informers.concerns, after(heard, watching.changes))) if is_known else None,
             woken=woken(view, newest),
@@ -150,10 +148,10 @@ def of_components(view: ClusterView, parts: Sequence[Part]) -> Iterator[Watcher]
         )
 
 
-def listed(view: ClusterView, part: Part, role: str, silence: Unavailability | None) -> int:
+def listed(view: ClusterView, part: Part, silence: Unavailability | None) -> int:
     """When it listed last: by the clock, or when it started; who hears of nothing has not listed since."""
     quiet = (silence.age if silence else 0.0) or 0.0
-    lists = (past.event.revision for past in view.journal(Relisted, most=TOLD, role=role) if past.age >= quiet)
+    lists = (past.event.revision for past in view.journal(Relisted, most=TOLD) if past.age >= quiet)
     started = view.watching().revision_at(view.now - part.age) if part.runs else 0
     return max(next(lists, 0), started)
 

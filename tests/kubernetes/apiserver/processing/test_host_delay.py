@@ -43,11 +43,10 @@ def submit(world, request, meanwhile=lambda second: None):
 
 
 def note_drive():
-    """Record, as a worker does, that the roles have done all that there is to do."""
+    """Record, as a worker does, that it has done all that there is to do."""
     revision = Cluster.objects.get().revision
     RoleState.objects.update_or_create(
         cluster=Cluster.objects.get(),
-        role="control-plane",
         defaults={"driven_at": 1, "seen_revision": revision, "due_at": None},
     )
 

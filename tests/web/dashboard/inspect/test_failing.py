@@ -23,9 +23,8 @@ CONCERNED = {
     "another process": (JOB, ("scheduler",), False),
     "the kubelet": (HEARTBEAT, ("kubelet", "worker-1"), True),
     "the same of another node": (HEARTBEAT, ("kubelet", "worker-2"), False),
-    "all on nodes": (row("nodes"), ("kube-proxy", "worker-2"), True),
-    "nobody of the control plane": (row("nodes"), ("scheduler",), False),
-    "all of the control plane": (row("control-plane"), ("scheduler",), True),
+    "all on nodes": (row("worker"), ("kube-proxy", "worker-2"), True),
+    "all of the control plane": (row("worker"), ("scheduler",), True),
 }
 
 
@@ -50,7 +49,7 @@ WHYS = {
             "KeyError: 'spec'."
         ),
     ),
-    "a role": ([row("control-plane")], "The Celery worker has not run any control loop for 1 min 35 s"),
+    "a role": ([row("worker")], "The Celery worker has not run any control loop for 1 min 35 s"),
     "and one besides": ([JOB, JOB], "Attempts so far: 7. The next retry is in 33 s. 1 other loop is also failing."),
     "and two besides": ([JOB] * 3, "2 other loops are also failing."),
     "due now": ([JOB | {"next_try": NOW - 1}], "The next retry is due now."),

@@ -137,7 +137,7 @@ def test_what_fails_of_the_simulator_itself_is_said(
 
 def fail(world: World, component: str, node: str, loop: str) -> None:
     now = WallClock().now(world.cluster)
-    about = {"role": "", "component": component, "node": node, "loop": loop, "error": "KeyError: 'spec' (job.py:7)"}
+    about = {"component": component, "node": node, "loop": loop, "error": "KeyError: 'spec' (job.py:7)"}
     Failure.objects.create(cluster=world.cluster, **about, since=now - 95, tries=7, next_try=now + 33)
 
 
