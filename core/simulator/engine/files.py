@@ -1,20 +1,15 @@
-"""Reads the text files that users bring, however their editor saved them, and writes files all at once."""
+"""Reads the text files that users bring, and writes files all at once."""
 
-import codecs
 import os
 import re
 import secrets
 import stat
 from pathlib import Path
 
+from yaml.reader import Reader, ReaderError
+
 from core.lib.language import noted
 
-ENCODINGS = (
-    (codecs.BOM_UTF32_LE, "utf-32"),  # begins like the mark of UTF-16, so it comes first
-    (codecs.BOM_UTF32_BE, "utf-32"),
-    (codecs.BOM_UTF16_LE, "utf-16"),
-    (codecs.BOM_UTF16_BE, "utf-16"),
-)
 LINE_END = re.compile(r"\r\n?")
 BYTE_ORDER_MARK = re.compile("^\ufeff+", re.MULTILINE)  # also after the first line, where files were concatenated
 
@@ -30,6 +25,11 @@ class BadText(ValueError):
         self.line = line
 
 
+class _YamlReader(Reader):
+    def check_printable(self, data: str) -> None:
+        """Leave control characters to the parser, whose errors have a line."""
+
+
 def normalize_text(text: str) -> str:
     """Remove byte order marks, and end every line with a line feed."""
     text = LINE_END.sub("\n", text)
@@ -37,7 +37,7 @@ def normalize_text(text: str) -> str:
 
 
 def read_text(path: Path, limit: int) -> str:
-    """Read at most `limit` bytes of UTF-8, or of UTF-16 or UTF-32 with a byte order mark. Raises BadText, OSError."""
+    """Read at most `limit` bytes as `decode_text` does. Raises BadText, OSError."""
     with path.open("rb") as file:
         data = file.read(limit + 1)
     if len(data) > limit:
@@ -51,14 +51,31 @@ def intended_name(name: str) -> str:
 
 
 def decode_text(data: bytes) -> str:
-    """Decode the content of a file as `read_text` does. Raises BadText."""
-    encoding = next((name for mark, name in ENCODINGS if data.startswith(mark)), "utf-8")
+    """Return the normalized text of a file in UTF-8, with or without a byte order mark. Raises BadText."""
     try:
-        text = normalize_text(data.decode(encoding))
+        text = data.decode("utf-8-sig")
     except UnicodeDecodeError as error:
-        readable = normalize_text(data[: error.start].decode(encoding, "replace"))
-        raise BadText(NOT_TEXT, readable.count("\n") + 1) from None
-    if "\0" in text:  # binary data, or UTF-16 without a byte order mark
+        raise BadText(NOT_TEXT, _line_after(error.object[: error.start])) from None
+    return _checked_text(text)
+
+
+def decode_yaml(data: bytes) -> str:
+    """Like `decode_text`, for a manifest. As with kubectl, it can also be UTF-16 with a byte order mark."""
+    try:
+        text = _YamlReader(data).prefix(len(data) + 1)
+    except ReaderError as error:
+        raise BadText(NOT_TEXT, _line_after(data[: error.position])) from None
+    return _checked_text(text.removesuffix("\0"))  # the reader marks the end of its input with a NUL
+
+
+def _line_after(start: bytes) -> int:
+    return max(start.count(b"\n"), start.count(b"\r")) + 1
+
+
+def _checked_text(text: str) -> str:
+    """Binary data, and UTF-16 without a byte order mark, can be valid UTF-8 with NUL characters."""
+    text = normalize_text(text)
+    if "\0" in text:
         raise BadText(NOT_TEXT, text.count("\n", 0, text.index("\0")) + 1)
     return text
 

@@ -7,7 +7,7 @@ from functools import cache, partial
 from django.conf import settings
 
 from core.lib.language import marked, retold, tr
-from core.simulator.engine.files import BadText, decode_text, normalize_text
+from core.simulator.engine.files import BadText, decode_text, decode_yaml, normalize_text
 from core.teaching.kit_check.builds import buildable_directories, check_dockerfile, may_build
 from core.teaching.kit_check.classes import missing_classes
 from core.teaching.kit_check.commands import check_command
@@ -121,7 +121,7 @@ def _notices(course: Course, texts: Mapping[str, str]) -> list[str]:
 
 
 def _read_texts(kit: Kit) -> tuple[dict[str, str], dict[str, list[Finding]]]:
-    """kubectl refuses a manifest in a legacy encoding, but only people read pages."""
+    """A file in another encoding gets a finding, and the check continues with the characters that it can read."""
     texts, findings = {}, {}
     left = BYTES_MAX
     for path in (path for path in kit.files if path.lower().endswith(READ)):
@@ -129,12 +129,12 @@ def _read_texts(kit: Kit) -> tuple[dict[str, str], dict[str, list[Finding]]]:
             findings[path] = [Finding(path, 1, Problem(FILE, path, tr(NOT_CHECKED, size=BYTES_MAX >> 20)))]
             continue
         left -= len(kit.files[path])
+        decode = decode_yaml if path.lower().endswith(MANIFESTS) else decode_text
         try:
-            texts[path] = decode_text(kit.files[path])
+            texts[path] = decode(kit.files[path])
         except BadText as error:
             texts[path] = normalize_text(kit.files[path].decode(errors="replace"))
-            if path.lower().endswith(MANIFESTS) or "\0" in texts[path]:
-                findings[path] = [Finding(path, error.line, Problem(FILE, path, retold(str(error))))]
+            findings[path] = [Finding(path, error.line, Problem(FILE, path, retold(str(error))))]
     return texts, findings
 
 

@@ -11,7 +11,7 @@ from weakref import WeakKeyDictionary
 import yaml
 
 from core.lib.language import marked, tr
-from core.simulator.engine.files import decode_text
+from core.simulator.engine.files import decode_yaml
 from core.simulator.engine.tar_archives import tar_members
 from core.terminal.kits.addresses import address_of
 from core.terminal.kits.folders import ARCHIVES, parents_of
@@ -77,7 +77,7 @@ def select(charts: Iterable[ChartVersion], name: str, constraint: str) -> ChartV
 def read_metadata(content: bytes) -> dict[str, Any]:
     """Return a YAML object, or an empty one if it is invalid. Scalars stay strings, so that 1.10 is not 1.1."""
     with suppress(yaml.YAMLError, ValueError, RecursionError):
-        text = decode_text(content) if len(content) <= METADATA_MAX else ""
+        text = decode_yaml(content) if len(content) <= METADATA_MAX else ""
         found = yaml.load(text, yaml.BaseLoader)
         if isinstance(found, dict) and not _has_alias(text):
             return found

@@ -15,10 +15,10 @@ from django.urls import reverse
 
 from core.management.commands import _command
 from core.models import ChaosExperiment
-from core.simulator.engine.files import BadText, read_text, write_file
+from core.simulator.engine.files import BadText, decode_yaml, read_text, write_file
 from core.simulator.engine.history.clusterfile import BadFile, container, read
 from core.simulator.engine.lifecycle import kubeconfigs
-from tests.support.simulator.engine.files import SAVED, full_disk
+from tests.support.simulator.engine.files import SAVED, UTF_16, full_disk
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.world import World
 
@@ -34,15 +34,41 @@ def test_text_is_read_alike(tmp_path, save):
     [
         ("a\r\nb\r\nGrüße".encode("cp1252"), "save it with the UTF-8 encoding", 3),
         ("ab".encode("utf-16-le"), "save it with the UTF-8 encoding", 1),
-        ("a\nb".encode("utf-16")[:-1], "save it with the UTF-8 encoding", 2),
+        ("a\nb".encode("utf-16"), "save it with the UTF-8 encoding", 1),
+        ("a\nb".encode("utf-32"), "save it with the UTF-8 encoding", 1),
+        ("a\rb\rGrüße".encode("mac_roman"), "save it with the UTF-8 encoding", 3),
+        ("a\nü".encode("utf-8-sig")[:-1], "save it with the UTF-8 encoding", 2),
         (b"a" * 1025, "larger than 1 KiB", 1),
     ],
-    ids=["Windows-1252", "UTF-16 without a mark", "truncated", "too large"],
+    ids=["Windows-1252", "UTF-16 without a mark", "UTF-16", "UTF-32", "Mac OS Roman", "truncated", "too large"],
 )
 def test_unreadable_text_is_refused_with_its_line(tmp_path, content, message, line):
     (tmp_path / "file").write_bytes(content)
     with pytest.raises(BadText, match=message) as error:
         read_text(tmp_path / "file", 1024)
+    assert error.value.line == line
+
+
+@pytest.mark.parametrize("save", (SAVED | UTF_16).values(), ids=SAVED | UTF_16)
+@pytest.mark.parametrize("text", ["", "a", "Grüße: \x7f\n😀\n"])
+def test_a_manifest_is_read_alike(save, text):
+    assert decode_yaml(save(text)) == text
+
+
+@pytest.mark.parametrize(
+    ("content", "line"),
+    [
+        ("a\r\nb\r\nGrüße".encode("cp1252"), 3),
+        ("ab".encode("utf-16-le"), 1),
+        ("a\r\nb".encode("utf-16")[:-1], 2),
+        ("ab".encode("utf-32"), 1),
+        (b"a\n\0", 2),
+    ],
+    ids=["Windows-1252", "UTF-16 without a mark", "truncated", "UTF-32", "a final NUL"],
+)
+def test_an_unreadable_manifest_is_refused_with_its_line(content, line):
+    with pytest.raises(BadText, match="save it with the UTF-8 encoding") as error:
+        decode_yaml(content)
     assert error.value.line == line
 
 

@@ -67,7 +67,7 @@ def test_commands_find_a_demo_by_name_and_by_folder(folder, capsys):
 
 
 def test_run_outlasts_its_script(client):
-    page = present(client, name="Größe (2).txt", encoding="utf-16").url
+    page = present(client, name="Größe (2).txt", encoding="utf-8-sig").url
     assert "My title" in client.get(page).text
     assert "grosse-2.txt:8: scene 2: " in present(client, FAILING, "Größe (2).txt").text
     assert "Start the new version" not in client.get(page).text

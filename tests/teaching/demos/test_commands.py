@@ -71,13 +71,15 @@ def test_check_plays_a_script(script, capsys):
 
 @pytest.mark.django_db
 def test_page_exports_an_upload(client):
-    def upload(text):
-        return client.post("/demos/export", {"file": SimpleUploadedFile("My Demo.txt", text.encode("utf-16"))})
+    def upload(text, encoding="utf-8-sig"):
+        return client.post("/demos/export", {"file": SimpleUploadedFile("My Demo.txt", text.encode(encoding))})
 
     assert client.get("/demos/").text.count('name="script"') == len(demo_scripts())
     response = upload(SCRIPT)
     assert response.headers["Content-Disposition"] == 'attachment; filename="my-demo.html"'
     assert "My title" in response.text
+    response = upload(SCRIPT, "utf-16")
+    assert (response.status_code, "save it with the UTF-8 encoding" in response.text) == (400, True)
     response = upload(BROKEN)
     assert (response.status_code, response.text[:23]) == (400, "my-demo.txt:8: scene 2:")
     assert client.post("/demos/export", {"script": "../none"}).status_code == 404

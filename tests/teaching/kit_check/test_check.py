@@ -110,9 +110,16 @@ def programs(settings):
     settings.HELM, settings.KUBECTL = "helm", ""
 
 
+@pytest.mark.parametrize("encoding", ["cp1252", "utf-16", "utf-16-le"])
+def test_a_page_in_another_encoding_has_a_finding(encoding):
+    ((path, line, problem),) = check_kit(kit_of({"README.md": "# Übung\n".encode(encoding)})).findings
+    assert (path, line, problem.kind) == ("README.md", 1, "file")
+
+
 @pytest.mark.parametrize(("newline", "encoding"), [("\n", "utf-8"), ("\r\n", "utf-8-sig"), ("\r\n", "utf-16")])
 def test_exactly_the_marked_lines_have_findings(newline, encoding):
-    files = {path: text.replace("\n", newline).encode(encoding) for path, text in MARKED.items()}
+    encodings = {path: encoding if path.endswith(".yaml") else encoding.replace("16", "8") for path in MARKED}
+    files = {path: text.replace("\n", newline).encode(encodings[path]) for path, text in MARKED.items()}
     expected = [
         (path, number, kind)
         for path, text in MARKED.items()

@@ -45,6 +45,15 @@ def test_encodings_and_line_ends_make_no_difference(tmp_path, clean, save):
     ]
 
 
+@pytest.mark.parametrize("encoding", ["utf-16", "utf-16-le", "utf-32"])
+@pytest.mark.parametrize("name", ["lab.yaml", "lesson.md"])
+def test_a_file_in_another_encoding_is_named(tmp_path, name, encoding):
+    folder = write_lab(tmp_path / "mine", FILES)
+    (folder / name).write_text(FILES[name], encoding)
+    with pytest.raises(BadLab, match=f"{name}:1: .*save it with the UTF-8 encoding"):
+        read_lab(folder)
+
+
 @pytest.mark.parametrize(
     "files",
     [

@@ -41,10 +41,9 @@ def test_a_mistake_is_reported_with_its_line(tmp_path, right, wrong, place, reas
     assert reason in found
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
-def test_a_solution_can_be_saved_on_windows(tmp_path, encoding):
+def test_a_solution_can_be_saved_on_windows(tmp_path):
     plain = read_solution(write_lab(tmp_path))
-    (tmp_path / "solution.txt").write_bytes(SOLUTION.replace("\n", " \r\n").encode(encoding))
+    (tmp_path / "solution.txt").write_bytes(SOLUTION.replace("\n", " \r\n").encode("utf-8-sig"))
     assert read_solution(tmp_path) == plain
 
 

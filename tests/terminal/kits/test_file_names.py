@@ -40,7 +40,7 @@ def test_a_description_that_the_configuration_lists_is_not_named():
 
 
 @pytest.mark.parametrize("spelling", SPELLINGS)
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig"])
 def test_the_server_reads_its_descriptions(tmp_path, spelling, encoding):
     (tmp_path / SPELLINGS[spelling]("image.shop.toml")).write_text(DESCRIPTION, encoding)
     assert read_descriptions(tmp_path) == {"shop": DESCRIPTION}

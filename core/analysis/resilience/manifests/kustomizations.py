@@ -16,7 +16,7 @@ from core.analysis.resilience.results import Assumption
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
-from core.simulator.engine.files import decode_text
+from core.simulator.engine.files import BadText, decode_yaml
 from core.terminal.kubectl.cli.files import Files
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.kustomize.building import build_objects
@@ -81,7 +81,7 @@ class Inputs:
             self.notes.append(self.secret_files[path])
             return f"{MISSING}{len(self.notes)}=x".encode()
         if is_kustomization(path):
-            self._read_fields(path, decode_text(content))
+            self._read_fields(path, content)
         return content
 
     async def list_directory(self, path: str) -> list[str]:
@@ -97,8 +97,12 @@ class Inputs:
         if not any(is_below(target, self.source.resolve(folder)) for folder in parents):
             raise Failed(OUTSIDE.format(path=target, directory=parents[0]))
 
-    def _read_fields(self, path: str, text: str) -> None:
+    def _read_fields(self, path: str, data: bytes) -> None:
         file = self.source.label(path)
+        try:
+            text = decode_yaml(data)
+        except BadText as error:
+            raise bad_input(str(error), file, error.line) from None
         content = parse_yaml(file, text) or {}
         line_of = positions_of(text).line_of
         try:
@@ -173,7 +177,7 @@ class Build:
         """Point to the list item whose path the message names, if there is one."""
         message = message.removeprefix("error: ")
         for path in reversed(list(filter(is_kustomization, self.files))):
-            for number, line in enumerate(self.files[path].decode(errors="replace").splitlines(), 1):
+            for number, line in enumerate(decode_yaml(self.files[path]).splitlines(), 1):
                 entry = line.strip().removeprefix("- ").removeprefix("path: ").strip("\"'").strip("./")
                 if entry and (f"/{entry}:" in message or f" {entry};" in message):
                     return bad_input(message, self._label(path), number)

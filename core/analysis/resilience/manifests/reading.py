@@ -19,7 +19,7 @@ from core.analysis.resilience.results import Assumption
 from core.kubernetes.runtime.descriptions.configmaps import check_description, name_in
 from core.lib.chaos_mesh import is_chaos_mesh, is_litmus
 from core.lib.language import noted
-from core.simulator.engine.files import BadText, decode_text, intended_name
+from core.simulator.engine.files import BadText, decode_text, decode_yaml, intended_name
 from core.terminal.kubectl.cli.files import BYTES_MAX, FILES_MAX, URL
 from core.terminal.kubectl.cli.kustomize.loading import FILE_NAMES
 
@@ -94,7 +94,7 @@ class Reader:
         """Add a manifest or an image description."""
         self._keep(file, content)
         try:
-            text = decode_text(content)
+            text = decode_text(content) if _image_of(file) else decode_yaml(content)
         except BadText as error:
             raise bad_input(str(error), file, error.line) from None
         if _image_of(file):

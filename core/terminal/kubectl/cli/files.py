@@ -8,7 +8,7 @@ from http import HTTPStatus
 from http.client import responses
 
 from core.lib.language import marked, retold, tr
-from core.simulator.engine.files import BadText, decode_text
+from core.simulator.engine.files import BadText, decode_yaml
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.line import Refused
 from core.terminal.kubectl.process import Process
@@ -124,7 +124,7 @@ class Files:
 def as_text(path: str, content: bytes) -> str:
     """Decode UTF-8 or UTF-16, without byte order marks and with line feeds. Raises Refused."""
     try:
-        return decode_text(content)
+        return decode_yaml(content)
     except BadText as error:
         raise Refused(f"{path}: {retold(str(error))}") from None
 

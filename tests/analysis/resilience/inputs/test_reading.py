@@ -90,6 +90,13 @@ def test_a_folder_skips_other_files_and_lists_templates_as_untested():
     assert [each.file for each in found.untested] == ["chart/Chart.yaml", "k8s/worker.yaml"]
 
 
+@pytest.mark.parametrize("path", ["base/kustomization.yaml", "prod/kustomization.yaml", "image.web.toml"])
+def test_a_file_in_another_encoding_is_named(path):
+    problem = problem_of({**OVERLAY, path: "\n# größer".encode("cp1252")})
+    assert (problem.file, problem.line) == (path, 2)
+    assert "save it with the UTF-8 encoding" in problem.text
+
+
 def test_a_broken_manifest_in_a_folder_is_an_error():
     assert problem_of({"a.yaml": web(), "b.yaml": web("ports: ]")}).file == "b.yaml"
 
