@@ -45,11 +45,6 @@ def read_text(path: Path, limit: int) -> str:
     return decode_text(data)
 
 
-def intended_name(name: str) -> str:
-    """Return a file name in lowercase, without what Notepad, a hidden extension or a second download has added."""
-    return re.sub(r"(?: ?\(\d+\))?(\.\w+)(?:\1|\.txt)?$", r"\1", name.lower())
-
-
 def decode_text(data: bytes) -> str:
     """Return the normalized text of a file in UTF-8, with or without a byte order mark. Raises BadText."""
     try:

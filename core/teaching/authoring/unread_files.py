@@ -1,5 +1,6 @@
 """Finds the files that look like a part of a lab, but that no lab reads because of their name or their place."""
 
+import re
 import zipfile
 from collections.abc import Iterable
 from pathlib import Path, PurePosixPath
@@ -9,13 +10,13 @@ from core.kubernetes.runtime.descriptions.configmaps import name_in
 from core.kubernetes.runtime.descriptions.parser import KEY
 from core.lib.language import marked, tr
 from core.simulator.engine.archives import user_files
-from core.simulator.engine.files import intended_name
 from core.teaching.exercise_format.loading.demo_files import has_script_name
 from core.teaching.exercise_format.loading.loader import CARD
 from core.teaching.exercise_format.loading.registry import PARTS
 from core.teaching.parsing.translations import FILES
 
 WARNINGS_MAX, SHOWN_MAX = 10, 200  # files, and characters of a path
+ADDITIONS = re.compile(r"(?: ?\(\d+\))?(\.\w+)(?:\1|\.txt)?$")  # of a second download, or a hidden extension
 UNREAD = marked("The file {path} is not read. To use it, save it as {name} in the lab’s folder.")
 
 
@@ -38,11 +39,15 @@ def _warnings(names: Iterable[str]) -> list[str]:
     demo_translations = {path.with_name(name) for path in scripts for name in FILES.values()}
     warnings = []
     for path in (each for each in paths if each not in demo_translations):
-        name = intended_name(path.name[:SHOWN_MAX])
-        name = "image.NAME.toml" if name == KEY else name
+        name = _suggested_name(path.name[:SHOWN_MAX])
         if _is_part(name) and not (path.parent in labs and _is_part(path.name)):
             warnings.append(tr(UNREAD, path=str(path)[:SHOWN_MAX], name=name))
     return warnings[:WARNINGS_MAX]
+
+
+def _suggested_name(name: str) -> str:
+    plain = ADDITIONS.sub(r"\1", name.lower())
+    return "image.NAME.toml" if plain == KEY else plain
 
 
 def _is_part(name: str) -> bool:

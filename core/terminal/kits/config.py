@@ -53,7 +53,7 @@ class Config:
 def read_config(files: Mapping[str, bytes], directories: Collection[str]) -> Config:
     """Also read the files `image.NAME.toml` in the kit's root. Raises BadFiles, which names the file and the line."""
     config, text = Config(), text_of(files, FILE_NAME)
-    for path in (path for path in files if "/" not in path and name_in(path)):
+    for path in filter(_is_root_description, files):
         description = text_of(files, path)
         try:
             _add_image(config, name_in(path), description)
@@ -103,6 +103,11 @@ def toml_value(value: Any) -> str:
         if isinstance(value, str | bool)
         else str(value)
     )
+
+
+def _is_root_description(path: str) -> bool:
+    """`image.shop.toml.toml` is a mistake, which a notice names, and does not describe an image `shop.toml`."""
+    return "/" not in path and bool(name_in(path)) and not path.endswith(".toml.toml")
 
 
 def _parse(text: str) -> dict[str, Any]:

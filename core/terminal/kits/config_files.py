@@ -1,12 +1,9 @@
-"""Finds the configuration of a new kit under the names and in the places that editors and archivers give it. Pure."""
+"""Finds the directory that has a new kit's configuration, and the files that only look like configuration. Pure."""
 
 import posixpath
 import re
 from contextlib import suppress
-from dataclasses import replace
 
-from core.kubernetes.runtime.descriptions.configmaps import name_in
-from core.simulator.engine.files import intended_name
 from core.terminal.kits.config import FILE_NAME, Config, text_of
 from core.terminal.kits.entries import BadFiles
 from core.terminal.kits.folders import Folder, check_paths
@@ -19,7 +16,7 @@ URL_TABLE = re.compile(rb"^\[(?:git|urls|helm)\]\s*+(?:#.*+\s*+){0,50}[\"']\w+:/
 
 def course_directory(folder: Folder) -> str:
     """Return the only directory of a zip, if it has the `kit.toml` and the files beside it can move into it."""
-    homes = [posixpath.dirname(path) for path in folder.files if _name_of(path) == FILE_NAME]
+    homes = [posixpath.dirname(path) for path in folder.files if posixpath.basename(path) == FILE_NAME]
     home = min(homes, key=len, default="")
     if not home or home.count("/") >= WRAPPERS_MAX:
         return ""
@@ -32,22 +29,9 @@ def course_directory(folder: Folder) -> str:
     return home
 
 
-def with_intended_names(folder: Folder) -> Folder:
-    """Rename `Kit.toml`, `image.shop.toml.txt` and the like in the root, unless a `kit.toml` refers to them."""
-    files = dict(folder.files)
-    taken = {path.partition("/")[0] for path in files}
-    for path in folder.files:
-        name = _name_of(path)
-        is_misnamed = "/" not in path and name not in taken and (name == FILE_NAME or name_in(name))
-        if is_misnamed and path not in text_of(folder.files, FILE_NAME):
-            files[name] = files.pop(path)
-            taken.add(name)
-    return replace(folder, files=files)
-
-
 def unread_files(folder: Folder, config: Config) -> list[str]:
     """Return the files that look like configuration, but have no effect."""
-    names = {path: _name_of(path) for path in folder.files if path != FILE_NAME}
+    names = {path: posixpath.basename(path).lower() for path in folder.files if path != FILE_NAME}
     similar = (path for path, name in names.items() if _is_similar(name, folder.files[path]))
     return [path for path in similar if not _is_description(folder, path, config)]
 
@@ -60,7 +44,3 @@ def _is_description(folder: Folder, path: str, config: Config) -> bool:
     with suppress(BadFiles):
         return text_of(folder.files, path) in config.images.values()
     return False
-
-
-def _name_of(path: str) -> str:
-    return intended_name(posixpath.basename(path))

@@ -11,7 +11,7 @@ from core.lib.language import marked, tr
 from core.terminal.kits import addresses
 from core.terminal.kits.addresses import DEFAULT_REFS, FORGES, address_of, remote_of
 from core.terminal.kits.config import read_config
-from core.terminal.kits.config_files import course_directory, with_intended_names
+from core.terminal.kits.config_files import course_directory
 from core.terminal.kits.entries import BadFiles, directory_entries
 from core.terminal.kits.folders import Folder, parents_of, read_entries, read_zip
 
@@ -116,7 +116,6 @@ def kit_from_zip(file_name: str, file: IO[bytes]) -> Kit:
 def _named(name: str, folder: Folder) -> Kit:
     if not folder.files:
         raise BadFiles(tr(EMPTY))
-    folder = with_intended_names(folder)
     origin = remote_of(folder.origin)  # without the password that a remote can contain
     name = posixpath.basename(origin) or re.sub(r"(-main|-master)?( \(\d+\))?$", "", name, count=1)
     return Kit(re.sub(r"[^\w.-]+", "-", name).strip(".-")[:NAME_MAX] or "course", replace(folder, origin=origin))

@@ -1,32 +1,47 @@
-"""A configuration file with a slightly wrong name or place is read, or a notice names it."""
+"""A configuration file is read only under its exact name. A message names one that is not read."""
+
+import re
 
 import pytest
 
 from core.simulator.engine.creation.server_images import read_descriptions
+from core.simulator.engine.lifecycle.shape import BadCluster
 from core.teaching.kit_check.report import check_kit
+from core.terminal.kits.entries import BadFiles
 from tests.support.terminal.kits.course import kit_of
 
 CONFIG, DESCRIPTION = '[urls]\n"https://example.com/a.yaml" = "a.yaml"\n', "ports = [80]\n"
 SPELLINGS = {
-    "exact": str,
     "capital": str.capitalize,
     "upper": str.upper,
     "Notepad": "{}.txt".format,
     "hidden extension": "{}.toml".format,
-    "second download": lambda name: name.replace(".toml", " (1).toml"),
 }
 
 
-@pytest.mark.parametrize("spelling", SPELLINGS)
 @pytest.mark.parametrize("prefix", ["", "course/", "download/course/"])
 @pytest.mark.parametrize("beside", [{}, {"notes.txt": "Hello"}])
-def test_a_kit_reads_its_configuration(spelling, prefix, beside):
-    spell = SPELLINGS[spelling]
-    files = {spell("kit.toml"): CONFIG, spell("image.shop.toml"): DESCRIPTION, "a.yaml": ""}
+def test_a_kit_reads_its_configuration(prefix, beside):
+    files = {"kit.toml": CONFIG, "image.shop.toml": DESCRIPTION, "a.yaml": ""}
     kit = kit_of({prefix + path: text for path, text in files.items()} | beside, prefix="")
     assert (kit.path_of("https://example.com/a.yaml"), kit.config.images.get("shop")) == ("a.yaml", DESCRIPTION)
     assert beside.keys() <= kit.files.keys()
     assert check_kit(kit).notices == []
+
+
+@pytest.mark.parametrize("spelling", SPELLINGS)
+@pytest.mark.parametrize(("name", "text"), [("kit.toml", CONFIG), ("image.shop.toml", DESCRIPTION)])
+def test_a_configuration_with_another_spelling_is_named(spelling, name, text):
+    path = SPELLINGS[spelling](name)
+    kit = kit_of({"a.yaml": "", path: text})
+    assert (kit.config.urls, kit.config.images) == ({}, {})
+    (notice,) = check_kit(kit).notices
+    assert path in notice
+
+
+def test_a_second_download_of_a_description_is_refused():
+    with pytest.raises(BadFiles, match=re.escape("image.shop (1).toml: the name must be")):
+        kit_of({"image.shop (1).toml": DESCRIPTION})
 
 
 @pytest.mark.parametrize("path", ["kit (1).toml", "week1/kit.toml", "images/image.shop.toml", "image.toml"])
@@ -39,11 +54,26 @@ def test_a_description_that_the_configuration_lists_is_not_named():
     assert check_kit(kit_of({"kit.toml": '[images]\nshop = "a/image.toml"', "a/image.toml": DESCRIPTION})).notices == []
 
 
-@pytest.mark.parametrize("spelling", SPELLINGS)
+@pytest.mark.parametrize("name", ["image.shop.toml", "IMAGE.SHOP.TOML", "shop.toml"])
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig"])
-def test_the_server_reads_its_descriptions(tmp_path, spelling, encoding):
-    (tmp_path / SPELLINGS[spelling]("image.shop.toml")).write_text(DESCRIPTION, encoding)
+def test_the_server_reads_its_descriptions(tmp_path, name, encoding):
+    (tmp_path / name).write_text(DESCRIPTION, encoding)
     assert read_descriptions(tmp_path) == {"shop": DESCRIPTION}
+
+
+@pytest.mark.parametrize(
+    ("name", "encoding", "message"),
+    [
+        ("image.shop.toml.txt", "utf-8", "rename the file to image.shop.toml$"),
+        ("image.shop.toml.toml", "utf-8", "rename the file to image.shop.toml$"),
+        ("image.shop (1).toml", "utf-8", "name"),
+        ("image.shop.toml", "utf-16", "save it with the UTF-8 encoding"),
+    ],
+)
+def test_the_server_names_a_description_that_it_cannot_use(tmp_path, name, encoding, message):
+    (tmp_path / name).write_text(DESCRIPTION, encoding)
+    with pytest.raises(BadCluster, match=f"{re.escape(name)}: .*{message}"):
+        read_descriptions(tmp_path)
 
 
 @pytest.mark.parametrize(

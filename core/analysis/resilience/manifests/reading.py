@@ -19,13 +19,14 @@ from core.analysis.resilience.results import Assumption
 from core.kubernetes.runtime.descriptions.configmaps import check_description, name_in
 from core.lib.chaos_mesh import is_chaos_mesh, is_litmus
 from core.lib.language import noted
-from core.simulator.engine.files import BadText, decode_text, decode_yaml, intended_name
+from core.simulator.engine.files import BadText, decode_text, decode_yaml
 from core.terminal.kubectl.cli.files import BYTES_MAX, FILES_MAX, URL
 from core.terminal.kubectl.cli.kustomize.loading import FILE_NAMES
 
 ENTRIES_MAX = 20_000  # files of any type in a folder
 KUSTOMIZATIONS_MAX = 50  # in a folder that has none at its top
 SUFFIXES = (".yaml", ".yml", ".json")
+SECOND_SUFFIX = re.compile(r"\.(ya?ml|json|toml)\.", re.IGNORECASE)
 MANIFEST_WORDS = (b"apiVersion", b"kind", b"metadata")
 LINE = re.compile(r"\bline (\d+)")
 
@@ -36,6 +37,7 @@ NO_URLS = noted("cluster-viz does not download manifests; save the file, and pas
 NOTHING = noted("the input has no Kubernetes objects")
 OVERLAYS = noted("this kustomization and {other} share a base; pass only one of them")
 SKIPPED = noted("The file has no Kubernetes objects to deploy, so it is skipped.")
+OTHER_SUFFIX = noted("The file has a second extension, so it is skipped. To use the file, remove that extension.")
 TEMPLATE = noted("This template is not deployed. Render it first, for example with helm template.")
 DUPLICATE = noted("{object} is also defined at {file}:{line}. As with kubectl apply, this later definition applies.")
 RELEASE_NAMESPACE = noted("The chart's objects without a namespace are deployed in {namespace}, like its others.")
@@ -155,7 +157,9 @@ class Reader:
 
     def _select(self, path: str) -> bool:
         """Keep a file of a folder if it may be a manifest. Other files are not parsed, so their errors do not matter."""
-        if not intended_name(path).endswith(SUFFIXES):
+        if not path.lower().endswith(SUFFIXES):
+            if SECOND_SUFFIX.search(posixpath.basename(path)):
+                self._notes.append(Assumption(OTHER_SUFFIX, self.source.label(path)))
             return False
         content = self.source.read(path)
         letters = content.replace(b"\0", b"")  # also of UTF-16
@@ -209,7 +213,8 @@ class Reader:
 
 
 def _image_of(path: str) -> str:
-    return name_in(intended_name(posixpath.basename(path)))
+    name = posixpath.basename(path).lower()
+    return "" if SECOND_SUFFIX.search(name) else name_in(name)
 
 
 def _is_chaos(document: Document) -> bool:

@@ -97,6 +97,13 @@ def test_a_file_in_another_encoding_is_named(path):
     assert "save it with the UTF-8 encoding" in problem.text
 
 
+@pytest.mark.parametrize("name", ["more.yaml.txt", "image.web.toml.txt", "image.web.toml.toml"])
+def test_a_file_with_a_second_extension_is_named(name):
+    found = read({"app.yaml": web(), name: web(name="more")})
+    assert ([each.obj for each in found.documents], found.images) == (OBJECTS, {})
+    assert [each.file for each in found.assumptions if "second extension" in each.text] == [name]
+
+
 def test_a_broken_manifest_in_a_folder_is_an_error():
     assert problem_of({"a.yaml": web(), "b.yaml": web("ports: ]")}).file == "b.yaml"
 
