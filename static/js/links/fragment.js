@@ -137,11 +137,21 @@ function slicesOf(bytes) {
 
 /** @type {(bytes: Uint8Array, isWhole: boolean) => string} */
 function wholeText(bytes, isWhole) {
-  if (!isWhole || !bytes.length) throw malformed(readable(bytes));
+  const text = isWhole && utf8Text(bytes);
+  if (!text) throw malformed(readable(bytes));
+  return text;
+}
+
+/**
+ * Return null for another encoding. UTF-16 without a byte order mark can be valid UTF-8, with NUL characters.
+ * @type {(bytes: ArrayBuffer | Uint8Array) => string | null}
+ */
+export function utf8Text(bytes) {
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return text.includes('\0') ? null : text;
   } catch {
-    throw malformed(readable(bytes));
+    return null;
   }
 }
 

@@ -2,7 +2,7 @@
 // The page that opens a link. It shows what the link contains, and posts it only when you select Open.
 import { html } from '../dom.js';
 import { tr } from '../language.js';
-import { LinkError, parseFragment } from './fragment.js';
+import { LinkError, parseFragment, utf8Text } from './fragment.js';
 
 const LINK = /^\s*(?:https?:\/\/[^\s#]*)?#((?:lab|drill|demo|start|manifests|cluster)=\S*)\s*$/;
 
@@ -33,13 +33,12 @@ function showProblem(message) {
 
 /** @param {File} chosen */
 async function showFile(chosen) {
-  const bytes = await chosen.arrayBuffer();
-  try {
-    area.value = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
+  const text = utf8Text(await chosen.arrayBuffer());
+  if (text === null) {
     showProblem(tr('The file “{name}” is not UTF-8 text. Save it with the UTF-8 encoding.', { name: chosen.name }));
     return;
   }
+  area.value = text;
   byId('link-problem').replaceChildren();
   showText(area.value);
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
-import { LinkError, parseFragment } from '../../../../static/js/links/fragment.js';
+import { LinkError, parseFragment, utf8Text } from '../../../../static/js/links/fragment.js';
 
 const packed = (text) => deflateSync(text).toString('base64url');
 const hashes = (count) => Array.from({ length: count }, (_, n) => createHash('md5').update(`${n}`).digest('hex'));
@@ -77,4 +77,11 @@ test('an oversized link keeps the start of its text', async () => {
     assert.match(error.message, /too large/);
     assert.ok(error.text.length > 1000 && error.text.length <= 256 * 1024 && text.startsWith(error.text));
   }
+});
+
+test('only UTF-8 is text', () => {
+  assert.equal(utf8Text(Buffer.from('\ufefftea: Grüner Tee')), 'tea: Grüner Tee');
+  assert.equal(utf8Text(Buffer.from('tea: Grüner Tee', 'latin1')), null);
+  assert.equal(utf8Text(Buffer.from('\ufeffworkers: 2', 'utf16le')), null);
+  assert.equal(utf8Text(Buffer.from('workers: 2', 'utf16le')), null);
 });
