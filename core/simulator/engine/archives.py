@@ -4,15 +4,31 @@ import unicodedata
 import zipfile
 import zlib
 from collections.abc import Iterator
-from contextlib import suppress
+from typing import IO
 
-UTF8_FLAG = 0x800
+from core.lib.language import Phrase, phrase
+
 METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
 """The compression methods that `zipfile` unpacks in bounded pieces."""
 SYSTEM_FILES = frozenset({"__macosx", "thumbs.db", "ehthumbs.db", "desktop.ini", "icon\r"})
 
 ZIP_ERRORS = (zipfile.BadZipFile, zlib.error, EOFError, OSError, RuntimeError, ValueError)
 """What `zipfile` raises for an archive that it cannot unpack."""
+SHOWN_MAX = 200  # bytes of a path in a message
+
+NAME_NOT_UTF8 = phrase(
+    "the name {name!r} is not UTF-8; use only ASCII in file names, or create the zip file with UTF-8 names"
+)
+
+
+def open_zip(file: IO[bytes]) -> zipfile.ZipFile:
+    """Read all names as UTF-8, which Finder writes without the flag for it. Raises UnicodeDecodeError, ZIP_ERRORS."""
+    return zipfile.ZipFile(file, metadata_encoding="utf-8")
+
+
+def name_problem(error: UnicodeDecodeError) -> Phrase:
+    """Return the message for a name that `open_zip` could not read."""
+    return NAME_NOT_UTF8.format(name=error.object[:SHOWN_MAX].decode(errors="replace"))
 
 
 def user_files(archive: zipfile.ZipFile) -> Iterator[tuple[str, zipfile.ZipInfo]]:
@@ -24,16 +40,8 @@ def user_files(archive: zipfile.ZipFile) -> Iterator[tuple[str, zipfile.ZipInfo]
 
 
 def member_path(info: zipfile.ZipInfo) -> str:
-    """Return the path of a member, with forward slashes."""
-    return _decode_name(info).replace("\\", "/")
-
-
-def _decode_name(info: zipfile.ZipInfo) -> str:
-    name = info.filename
-    if not info.flag_bits & UTF8_FLAG:  # Finder writes UTF-8 without setting the flag
-        with suppress(UnicodeError):
-            name = name.encode("cp437").decode()
-    return unicodedata.normalize("NFC", name)
+    """Return the path of a member, with forward slashes and composed accents."""
+    return unicodedata.normalize("NFC", info.filename).replace("\\", "/")
 
 
 def _is_ignored(name: str) -> bool:

@@ -1,7 +1,6 @@
 """Finds the files that look like a part of a lab, but that no lab reads because of their name or their place."""
 
 import re
-import zipfile
 from collections.abc import Iterable
 from pathlib import Path, PurePosixPath
 from typing import IO
@@ -9,7 +8,7 @@ from typing import IO
 from core.kubernetes.runtime.descriptions.configmaps import name_in
 from core.kubernetes.runtime.descriptions.parser import KEY
 from core.lib.language import marked, tr
-from core.simulator.engine.archives import user_files
+from core.simulator.engine.archives import open_zip, user_files
 from core.teaching.exercise_format.loading.demo_files import has_script_name
 from core.teaching.exercise_format.loading.loader import CARD
 from core.teaching.exercise_format.loading.registry import PARTS
@@ -22,7 +21,7 @@ UNREAD = marked("The file {path} is not read. To use it, save it as {name} in th
 
 def unread_in_zip(file: IO[bytes]) -> list[str]:
     """Return the warnings about a zip that was installed. Unpacking has changed its names to lowercase."""
-    with zipfile.ZipFile(file) as archive:
+    with open_zip(file) as archive:
         return _warnings(path.lower() for path, _ in user_files(archive))
 
 

@@ -15,7 +15,7 @@ from typing import IO
 
 from core.kubernetes.runtime.descriptions.configmaps import name_in
 from core.lib.language import phrase
-from core.simulator.engine.archives import METHODS, ZIP_ERRORS, user_files
+from core.simulator.engine.archives import METHODS, ZIP_ERRORS, name_problem, open_zip, user_files
 from core.teaching.exercise_format.loading.demo_files import has_script_name, looks_like_script, script_stem
 from core.teaching.exercise_format.loading.loader import CARD, LESSON, folder_slug
 from core.teaching.exercise_format.loading.registry import BAD_NAME, NAME, PARTS
@@ -81,10 +81,12 @@ def _opened(file: IO[bytes]) -> Iterator[zipfile.ZipFile]:
     if len(data) > PACKED_MAX:
         raise BadPack(PACKED_TOO_LARGE)
     try:
-        with zipfile.ZipFile(io.BytesIO(data)) as archive:
+        with open_zip(io.BytesIO(data)) as archive:
             yield archive
     except BadPack:
         raise
+    except UnicodeDecodeError as error:
+        raise BadPack(name_problem(error)) from None
     except ZIP_ERRORS:
         raise BadPack(NO_ZIP) from None
 

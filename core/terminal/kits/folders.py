@@ -5,14 +5,13 @@ import os
 import posixpath
 import re
 import stat
-import zipfile
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import islice
 from typing import IO
 
 from core.lib.language import marked, tr
-from core.simulator.engine.archives import ZIP_ERRORS
+from core.simulator.engine.archives import ZIP_ERRORS, name_problem, open_zip
 from core.terminal.kits.entries import GIT_CONFIG, BadFiles, Entry, is_ignored, zip_entries
 
 MIB = 1 << 20
@@ -75,10 +74,12 @@ def read_zip(file: IO[bytes]) -> Folder:
     records = sum(piece.count(DIRECTORY_RECORD) for piece in iter(lambda: file.read(MIB), b""))
     check_size(records // 2, 0, ENTRIES_MAX, ZIP_MAX)  # directories and nested archives have records too
     try:
-        with zipfile.ZipFile(file) as archive:
+        with open_zip(file) as archive:
             return read_entries(zip_entries(archive))
     except BadFiles:
         raise
+    except UnicodeDecodeError as error:
+        raise BadFiles(name_problem(error).said()) from None
     except ZIP_ERRORS:
         raise BadFiles(tr(NOT_A_ZIP)) from None
 

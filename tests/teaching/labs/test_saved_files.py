@@ -1,5 +1,6 @@
 """A lab gives the same result however its files were saved and zipped."""
 
+import io
 import unicodedata
 import zipfile
 from dataclasses import replace
@@ -151,6 +152,12 @@ def test_a_name_in_utf8_without_the_flag_is_decoded(tmp_path, form):
     file = packed(inside(f"{placeholder.decode()}/"))
     file = type(file)(file.getvalue().replace(placeholder, name))
     assert [lab.name for lab in unpack(file, tmp_path / "pack")] == ["ubung"]
+
+
+def test_a_name_in_another_encoding_is_named(tmp_path):
+    data = packed(inside("QQQQQ/")).getvalue().replace(b"QQQQQ", "Übung".encode("cp850"))
+    with pytest.raises(BadPack, match=r"the name '\ufffdbung/lab\.yaml' is not UTF-8"):
+        unpack(io.BytesIO(data), tmp_path / "pack")
 
 
 @pytest.mark.django_db

@@ -1,5 +1,6 @@
 """A configuration file is read only under its exact name. A message names one that is not read."""
 
+import io
 import re
 
 import pytest
@@ -8,7 +9,8 @@ from core.simulator.engine.creation.server_images import read_descriptions
 from core.simulator.engine.lifecycle.shape import BadCluster
 from core.teaching.kit_check.report import check_kit
 from core.terminal.kits.entries import BadFiles
-from tests.support.terminal.kits.course import kit_of
+from core.terminal.kits.kit import kit_from_zip
+from tests.support.terminal.kits.course import kit_of, zipped
 
 CONFIG, DESCRIPTION = '[urls]\n"https://example.com/a.yaml" = "a.yaml"\n', "ports = [80]\n"
 SPELLINGS = {
@@ -93,3 +95,14 @@ def test_a_description_under_another_name_is_named(path):
 def test_the_other_files_of_a_course_are_not_named():
     files = {"README.md": CONFIG, "kit.yaml": "a: b", "cliff.toml": "[git]\nsort = true\n", "image.png": ""}
     assert check_kit(kit_of(files)).notices == []
+
+
+def zip_without_flag(name):
+    placeholder = "Q" * len(name)
+    return io.BytesIO(zipped({placeholder: ""}).getvalue().replace(placeholder.encode(), name))
+
+
+def test_the_names_in_a_zip_are_utf8():
+    assert list(kit_from_zip("course.zip", zip_without_flag("U\u0308bung.md".encode())).files) == ["\xdcbung.md"]
+    with pytest.raises(BadFiles, match=re.escape("the name '\ufffdbung.md' is not UTF-8")):
+        kit_from_zip("course.zip", zip_without_flag("Übung.md".encode("cp850")))
