@@ -26,7 +26,7 @@ from core.simulator.engine.creation.beginning import Beginning
 from core.simulator.engine.files import normalize_text
 from core.simulator.engine.lifecycle.shape import check_shape
 from core.teaching.parsing.problems import BadLab
-from core.teaching.scripts.script import ONE_LANGUAGE, Script, read_script, written_for
+from core.teaching.scripts.script import Script, read_script
 from core.terminal.kubectl.manifest.documents import Document, InvalidManifest, decode_document, read, syntax_error
 from core.terminal.kubectl.manifest.positions import Position, positions_of
 
@@ -128,8 +128,7 @@ def _is_list_of_text(value: object) -> bool:
 
 def _read_script(text: str, line: int) -> Script:
     try:
-        with written_for(ONE_LANGUAGE):
-            script = read_script(FILE, text, line)
+        script = read_script(FILE, text, line)
     except BadLab as error:
         raise BadCluster(str(error)) from None
     if len(script.commands) > COMMANDS_MAX:

@@ -19,7 +19,7 @@ from core.teaching.links.fragments import cluster_fragment
 from core.teaching.links.setup import set_up
 from core.teaching.links.timeline import Step, with_waits
 from core.teaching.links.trial import copy_of, state_for_copy
-from core.teaching.scripts.script import ONE_LANGUAGE, read_script, written_for
+from core.teaching.scripts.script import read_script
 from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from tests.support.teaching.classroom.people import student_in
 from tests.support.world import World
@@ -112,8 +112,7 @@ FILE_EDITS = """\
 def cluster_after(script, seed=1, members=3, workers=3, layout="managed"):
     cluster = VirtualCluster.create(Beginning(members, workers, "classroom", (), layout), seed, START)
     cluster.run(15)
-    with written_for(ONE_LANGUAGE):
-        cluster.play(read_script("test", script))
+    cluster.play(read_script("test", script))
     return cluster
 
 
