@@ -149,7 +149,7 @@ _markdown.add_render_rule("image", _render_picture)
 _all_of_it = MarkdownIt("commonmark", {"html": True})
 _all_of_it.inline.ruler.before("link", "term", _term)
 _all_of_it.validateLink = lambda url: True  # type: ignore[method-assign]
-"""Takes for what they are meant what a page would show as text: so an author can be told."""
+"""Parses the HTML and the links that a page would show as plain text, so that a check can report them to the author."""
 
 SCHEMES = frozenset({"", "http", "https"})
 NO_HTML = "HTML is not supported and would be displayed as text; use Markdown, or put it in backticks"

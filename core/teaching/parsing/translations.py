@@ -38,7 +38,7 @@ register = template.Library()
 
 
 class Text(NamedTuple):
-    """Something that an author says, and `where`, for its translator. Of a program only the comments are said."""
+    """An author's text, and `where` it is, for its translator. Of a program, only the comments are translated."""
 
     where: str
     words: str
