@@ -180,8 +180,8 @@ def test_a_file_keeps_the_settings_and_the_import_validates_them(tmp_path: Path)
             forks.unpack(io.BytesIO(gzip.compress(text.replace(valid, invalid, 1))), "other", by="")
 
 
-def test_a_file_without_settings_has_no_field_that_earlier_releases_refuse(tmp_path: Path) -> None:
-    assert b"option_fields" not in exported(World(), tmp_path)
+def test_a_file_without_settings_has_the_field_too(tmp_path: Path) -> None:
+    assert b'"option_fields":{}' in exported(World(), tmp_path)
 
 
 @pytest.mark.parametrize(("bounds", "workers"), [("", 3), ("1:2", 2), ("5:8", 5)])

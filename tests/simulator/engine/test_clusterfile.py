@@ -82,7 +82,7 @@ def test_header_alone_agrees_with_the_whole_file(lines):
 @pytest.mark.consistency
 def test_every_part_of_a_cluster_is_in_the_file():
     assert set(PARTS.values()) == set(checkpoint.PARTS) - {ChaosExperiment, Prediction, TimedFault}
-    kept_by_reset = {"revision", "compacted", "journal_seq", "leniencies"}
+    kept_by_reset = {"revision", "compacted", "journal_seq"}
     assert set(OF_THE_CLUSTER) - kept_by_reset == set(checkpoint.RESTORED_COLUMNS) - {"signing_key"}
 
 
@@ -159,6 +159,20 @@ def test_files_of_earlier_versions_can_still_be_opened(version):
         examine(upgrade_nodes(read(file)[1]))
 
 
+def test_a_file_has_every_field(lines):
+    assert set(lines[0]["cluster"]) == set(OF_THE_CLUSTER)
+    fields = {line["part"]: line["fields"] for line in lines[1:] if isinstance(line, dict)}
+    assert fields == {name: list(fields_of(model)) for name, model in PARTS.items()}
+
+
+@pytest.mark.parametrize("leniencies", ["job-selector,no-such-name", None])
+def test_the_leniencies_of_an_earlier_file_are_discarded(lines, leniencies):
+    lines[0]["version"] = 4
+    lines[0]["cluster"]["leniencies"] = leniencies
+    assert read_header(packed(lines))[0].name == "test"
+    assert b"leniencies" not in gzip.decompress(pack(unpack(packed(lines), "other")))
+
+
 def test_what_opens_a_cluster_is_made_anew(world):
     Cluster.objects.filter(pk=world.cluster.pk).update(signing_key="PRIVATE KEY")
     file = pack(world.cluster)
@@ -214,6 +228,7 @@ DAMAGES = {
     "another format": (header(format="tar"), "this is not a cluster-viz cluster file"),
     "a newer version": (header(version=99), "the file has format version 99"),
     "an unknown field of the cluster": (lambda lines: lines[0]["cluster"].update(owner=1), "unknown field 'owner'"),
+    "a removed field": (lambda lines: lines[0]["cluster"].update(leniencies=""), "unknown field 'leniencies'"),
     "a clock that races": (lambda lines: lines[0]["cluster"].update(speed=1e9), "the clock speed 1e"),
     "an unknown part": (
         in_part("faults", lambda opening, row: opening.update(part="tokens")),

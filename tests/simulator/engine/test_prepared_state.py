@@ -10,7 +10,6 @@ from django.db import connection
 from core.kubernetes.apiserver.http.certificates import authority_pem
 from core.lib.kube.addons import ADDONS
 from core.lib.kube.errors import Unauthorized
-from core.lib.kube.leniencies import LENIENCIES
 from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster, JournalEntry, Revision
 from core.models.fields import load_json
@@ -70,7 +69,6 @@ def assert_same_rows(one, other):
         {"members": 1, "workers": 2, "seed": 5, "profile": "instant"},
         {"workers": 0},
         {"workers": 1, "without": tuple(ADDONS)},
-        {"workers": 1, "leniencies": [each.name for each in LENIENCIES]},
     ],
 )
 def test_a_prepared_and_an_unprepared_start_agree(shape):

@@ -143,9 +143,8 @@ def test_only_the_named_containers_are_killed(world):
     assert statuses(world, "restartCount") == [0, 1]
 
 
-def test_a_cluster_file_has_settings_only_if_it_needs_them_and_they_are_checked(world):
+def test_the_settings_in_a_cluster_file_are_checked(world):
     fault(world, "delay", "pod/default/web", "1s")
-    assert b'"amount","since"' in gzip.decompress(forks.pack(world.cluster))
     for settings in ([1], {"peers": "a"}, {"jitter": "1"}, {"unknown": 1}, {"patterns": [1]}):
         world.cluster.faults.update(settings=settings)
         with pytest.raises(BadFile, match="the settings of a fault are invalid"):

@@ -29,7 +29,7 @@ class Beginning:
 
     def arguments(self) -> dict[str, Any]:
         """Return the arguments of `clusters.create` for this cluster."""
-        fields = ("members", "workers", "profile", "layout", "leniencies", "options", "without")
+        fields = ("members", "workers", "profile", "layout", "options", "without")
         return {name: getattr(self, name) for name in fields} | {"manifests": self.objects}
 
     def worker_names(self) -> list[str]:

@@ -86,7 +86,6 @@ def create(
     known_images_only: bool = False,
     configmaps: Iterable[Obj] = (),
     manifests: Iterable[Obj] = (),
-    leniencies: Collection[str] = (),
     is_prepared: bool = False,
 ) -> Cluster:
     """A new cluster with its etcd members, components and first objects. Raises BadCluster.
@@ -96,7 +95,6 @@ def create(
     known_images_only  an image that is neither in the catalog nor described cannot be pulled
     configmaps  more ConfigMaps that it starts with
     manifests   the objects of its exercise, of which this function creates only the node pools
-    leniencies  the names of those that its exercise needs (`core.lib.kube.leniencies`)
     is_prepared  a `managed` cluster without `options` starts from the prepared state of its shape (`prepared.py`)
     """
     check(name, members, workers, profile, seed, layout)
@@ -104,7 +102,7 @@ def create(
     images = _extra_objects(configmaps, options, known_images_only=known_images_only)
     pools = first_pools(options, workers, manifests)
     workers = 0 if pools else workers  # those outside any pool
-    fields = {"profile": profile, "without": _missing_addons(without), "leniencies": ",".join(sorted(leniencies))}
+    fields = {"profile": profile, "without": _missing_addons(without)}
     state = None
     if is_prepared and layout == Cluster.Layout.MANAGED and options == NO_OPTIONS and not _aliases(images).nodes:
         with turn(), _preparing:  # in this order, because a caller can hold the turn

@@ -40,7 +40,6 @@ from core.lib.kube.addons import ADDONS
 from core.lib.kube.cluster_options import BadCluster, parse_options
 from core.lib.kube.controlplane import CONTROLLER_PREFIX, DISABLED_LOOPS, kind_of, node_of
 from core.lib.kube.errors import BadRequest
-from core.lib.kube.leniencies import LENIENCIES
 from core.lib.kube.manual_roles import role_at
 from core.lib.kube.node_addresses import ordinal
 from core.lib.kube.node_pools import NODE_POOLS, POOL_FAULTS
@@ -136,8 +135,6 @@ def examine(checkpoint: Checkpoint) -> None:
         raise BadFile(noted("line 1: the clock speed {speed:g}× is out of range", speed=cluster["speed"]))
     if not set(cluster["without"].split(",")) <= {"", *ADDONS}:
         raise BadFile(noted("line 1: the list of missing add-ons is invalid"))
-    if not set((cluster["leniencies"] or "").split(",")) <= {"", *(each.name for each in LENIENCIES)}:
-        raise BadFile(noted("line 1: the list of leniencies is invalid"))
     if not _are_options(orjson.loads(cluster["option_fields"]), cluster["without"]):
         raise BadFile(noted("line 1: the optional settings of the cluster are invalid"))
     switched = orjson.loads(cluster["admission"])

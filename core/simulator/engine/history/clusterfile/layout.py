@@ -22,7 +22,7 @@ from core.models import (
     VolumeContent,
 )
 
-FORMAT, VERSION, SUFFIX = "cluster-viz", 4, ".cvz"
+FORMAT, VERSION, SUFFIX = "cluster-viz", 5, ".cvz"
 
 PARTS: dict[str, type[Model]] = {
     "members": EtcdMember,
@@ -45,9 +45,12 @@ chaos experiment of a stranger's file would break things by itself."""
 ADDED_IN: dict[type[Model], int] = {LogChunk: 2, ImageRecord: 3}
 """The version that introduced a part. In an older file, it is empty."""
 
+REMOVED_IN = {"leniencies": 5}
+"""The version that removed a field of the cluster. In an older file, it is discarded."""
+
 OF_THE_CLUSTER = (
     *("profile", "layout", "without", "seed", "speed", "paused", "admission", "etcd", "started"),
-    *("revision", "compacted", "forgotten", "journal_seq", "leniencies", "option_fields"),
+    *("revision", "compacted", "forgotten", "journal_seq", "option_fields"),
 )
 """What the header says of the cluster's own row. The rest is its clock, or belongs to the machine it runs on."""
 

@@ -32,6 +32,7 @@ from core.simulator.engine.history.clusterfile.layout import (
     OBJECT,
     OF_THE_CLUSTER,
     PARTS,
+    REMOVED_IN,
     VERSION,
     Header,
     fields_of,
@@ -164,7 +165,9 @@ def _header(said: Any) -> tuple[Header, float, Mapping[str, Any]]:
     run = said.get("run")
     if not isinstance(run, dict | None):
         raise BadFile(noted("line 1: the lab run data must be an object"))
-    return Header(str(name), str(about), run), time, cluster
+    removed = {field for field, removal in REMOVED_IN.items() if version < removal}
+    kept = {field: value for field, value in cluster.items() if field not in removed}
+    return Header(str(name), str(about), run), time, kept
 
 
 def _cluster(lines: _Lines, said: Mapping[str, Any], time: float) -> Table:

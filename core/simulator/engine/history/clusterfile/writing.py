@@ -10,7 +10,7 @@ from isal import isal_zlib
 
 from core.journal import KINDS
 from core.journal.packing import PACKED, unpack
-from core.models import Fault, JournalEntry
+from core.models import JournalEntry
 from core.models.fields import load_json, unescape
 from core.simulator.engine.history.clusterfile.layout import (
     FORMAT,
@@ -45,10 +45,6 @@ def opening(checkpoint: Checkpoint, header: Header) -> bytes:
     """The first line."""
     (row,) = rows_of(checkpoint.cluster, fields_of_the_cluster())
     cluster = dict(zip(fields_of_the_cluster(), row, strict=True))
-    if not cluster["leniencies"]:  # 0.2.0 refuses a file with this field
-        del cluster["leniencies"]
-    if orjson.dumps(cluster["option_fields"]) == b"{}":  # and 0.4.0 one with this field
-        del cluster["option_fields"]
     said = {
         "format": FORMAT,
         "version": VERSION,
@@ -86,8 +82,6 @@ def _unpacked(journal: Table) -> Table:
 def part(name: str, model: type[Model], table: Table) -> Iterator[bytes]:
     """A line that says what follows, and a line a row."""
     fields = fields_of(model)
-    if model is Fault and not any(row.get("settings") for row in table):  # 0.2.0 refuses a file with this field
-        del fields["settings"]
     yield orjson.dumps({"part": name, "fields": list(fields), "rows": len(table.rows)}, option=NEWLINE)
     for row in rows_of(table, fields):
         yield orjson.dumps(row, option=NEWLINE)
