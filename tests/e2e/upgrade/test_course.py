@@ -66,11 +66,8 @@ def test_a_student_signs_in_and_has_the_home_directory():
     assert dict(HomeFile.objects.values_list("path", "mode")) == {"/hello.sh": 0o755, "/notes.txt": 0o600}
 
 
-def test_the_kubeconfig_in_the_data_folder_still_earns_points():
-    assert f"token: {INSTRUCTOR_PREFIX}" not in kubeconfigs.keep(AssignmentWork.objects.get().cluster).read_text()
-    later = roster.open_class(lab_named("basics-pods"), Course.objects.get())
-    student = runs.open_run(later, Enrollment.objects.get(name="Student 2"))
-    assert f"token: {INSTRUCTOR_PREFIX}" in kubeconfigs.keep(student.cluster).read_text()
+def test_the_kubeconfig_in_the_data_folder_is_an_instructors():
+    assert f"token: {INSTRUCTOR_PREFIX}" in kubeconfigs.keep(AssignmentWork.objects.get().cluster).read_text()
 
 
 def test_an_assignment_keeps_the_grading_rules_of_a_built_in_exercise():

@@ -9,8 +9,10 @@ from typing import Any
 import pytest
 import yaml
 
+from core.kubernetes.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX, issue_token
 from core.kubernetes.apiserver.http.certificates import FOLDER as PKI
 from core.models import ApiToken, Cluster
+from core.simulator.engine.clock import wall_time
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle import kubeconfigs
 
@@ -86,6 +88,15 @@ def test_token_that_ends_soon_is_replaced(cluster: Cluster):
     row.save()
     kubeconfigs.keep_all()
     assert token() != before
+
+
+def test_a_token_that_is_not_an_instructors_is_replaced_in_the_file_of_a_student_cluster(cluster: Cluster):
+    Cluster.objects.update(guest=True)
+    students = issue_token(cluster, "kubernetes-admin", ["system:masters"], wall_time(), kubeconfigs.LIFETIME)
+    path = kubeconfigs.path_of("lab")
+    path.write_text(path.read_text().replace(token(), students))
+    kubeconfigs.keep_all()
+    assert token().startswith(INSTRUCTOR_PREFIX)
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,6 @@ from django.conf import settings
 
 from core.kubernetes.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX, KNOWN_USERS, issue_token, kubeconfig_with
 from core.kubernetes.apiserver.http.authority import authority_pem
-from core.lib.kube.leniencies import SERVER_KUBECONFIGS
 from core.models import ApiToken, Cluster
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.files import write_file
@@ -51,10 +50,7 @@ def keep(cluster: Cluster) -> Path:
     token = _valid_token(cluster, found)
     if not token or (f"{url}/clusters/{cluster.name}", authority) not in _servers(found):
         username, groups = KNOWN_USERS[USER]
-        is_instructor = not cluster.allows(SERVER_KUBECONFIGS)
-        token = token or issue_token(
-            cluster, username, groups, WallClock().wall(), LIFETIME, is_instructor=is_instructor
-        )
+        token = token or issue_token(cluster, username, groups, WallClock().wall(), LIFETIME, is_instructor=True)
         path.parent.mkdir(mode=0o700, exist_ok=True)
         _merge_into(path, kubeconfig_with(cluster, USER, token, url, authority))
     return path
@@ -162,7 +158,7 @@ def _decoded(text: str) -> bytes:
 
 def _holds(cluster: Cluster, token: str) -> bool:
     is_students = not token.startswith(INSTRUCTOR_PREFIX)
-    if cluster.guest and is_students != cluster.allows(SERVER_KUBECONFIGS):
+    if cluster.guest and is_students:
         return False
     digest = hashlib.sha256(token.encode()).hexdigest()
     return ApiToken.objects.filter(cluster=cluster, digest=digest, expires__gt=WallClock().wall() + RENEW).exists()
