@@ -109,9 +109,6 @@ class Cluster(models.Model):
         help_text="shares the server, as a student's cluster does: has limits and is suspended when idle",
     )
     signing_key = models.TextField(blank=True, help_text="PEM of the RSA key that signs service account tokens")
-    accepts_legacy_tokens = models.BooleanField(
-        default=False, help_text="whether the API port accepts tokens of 0.1.0, which name no cluster"
-    )
     credentials_revoked = models.FloatField(
         null=True, blank=True, help_text="wall-clock time; the API port refuses credentials from before it"
     )

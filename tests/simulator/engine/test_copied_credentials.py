@@ -144,15 +144,10 @@ def test_a_token_works_after_a_reset(world):
     assert opens(world.cluster, secret_token(world.cluster))
 
 
-@pytest.mark.parametrize("has_older_fork", [False, True])
-def test_a_token_that_names_no_cluster_works_unless_an_older_fork_has_it(world, has_older_fork):
+def test_a_token_that_names_no_cluster_is_refused(world):
     claims = jwt.decode(secret_token(world.cluster), options={"verify_signature": False}) | {"jti": "old"}
     token = jwt.encode(claims, jwt.Key.load(Cluster.objects.get().signing_key, "RS256")).encode()
-    if has_older_fork:
-        put(take(world.cluster), "older-fork")
-    import_module("core.migrations.0044_leniencies").keep_legacy_tokens(apps, connection.schema_editor())
-    assert not opens(forks.fork(world.cluster, "newer-fork"), token)
-    assert opens(world.cluster, token) != has_older_fork
+    assert not opens(world.cluster, token)
 
 
 def test_a_shared_server_refuses_bootstrap_tokens_from_outside(world, settings):

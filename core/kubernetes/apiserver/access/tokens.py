@@ -128,15 +128,9 @@ def unverified_claims(token: str) -> Obj | None:
 
 
 def is_foreign(cluster: Cluster, token: str) -> bool:
-    """Return whether another cluster may have issued a token. A fork has its original's key, so `verify` accepts both.
-
-    A token of 0.1.0 names no cluster, so it counts only where no other cluster had the key at the upgrade.
-    """
-    if (claims := unverified_claims(token)) is None:
-        return False
-    if CLUSTER_MARK in (token_id := str(claims.get("jti"))):
-        return not token_id.endswith(_id_suffix(cluster))
-    return not cluster.accepts_legacy_tokens
+    """Return whether another cluster may have issued a token. A fork has its original's key, so `verify` accepts both."""
+    claims = unverified_claims(token)
+    return claims is not None and not str(claims.get("jti")).endswith(_id_suffix(cluster))
 
 
 def _id_suffix(cluster: Cluster) -> str:

@@ -171,7 +171,7 @@ def put(
     Nobody is told of it, and it has no kubeconfig: that is for whoever makes it (`core.simulator.engine.creation.clusters`).
     """
     with turn(), large_cache(), transaction.atomic():
-        own = {"name": name, "asleep": None, "accepts_legacy_tokens": False, "credentials_revoked": None}
+        own = {"name": name, "asleep": None, "credentials_revoked": None}
         _insert(Cluster, checkpoint.cluster, own | NO_LIMIT | ({"id": pk} if pk else {}))
         cluster = Cluster.objects.get(name=name)
         cluster.clock_base, cluster.clock_anchor = checkpoint.time, wall_time() if wall is None else wall
