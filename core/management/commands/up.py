@@ -32,7 +32,6 @@ from core.models import Cluster
 from core.models.schema import newer_migrations, update_schema
 from core.models.space import compact_at_start
 from core.simulator.engine.creation.server_images import read_descriptions
-from core.simulator.engine.history.forks import restrict_older_forks
 from core.simulator.engine.lifecycle.addresses import web_url
 from core.simulator.engine.lifecycle.kubeconfigs import keep_all
 from core.simulator.engine.lifecycle.shape import BadCluster
@@ -374,7 +373,6 @@ def prepare_database() -> None:
         run_pending_steps(Progress(_log))
         forget_the_old()
         call_command("clearsessions")
-        restrict_older_forks()
         restrict_unowned_runs()
         adopt_local_work()
         keep_all()

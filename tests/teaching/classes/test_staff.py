@@ -3,7 +3,11 @@
 import re
 from itertools import product
 
+from importlib import import_module
+
 import pytest
+from django.apps import apps
+from core.lib.instance.paths import ROOT
 from django.contrib import admin
 from django.contrib.auth.models import User
 from django.test import Client
@@ -173,7 +177,8 @@ def test_forks_of_an_earlier_release_join_their_class():
     forks.fork(forks.fork(Cluster.objects.get(), "first-copy"), "second-copy")
     Cluster.forked_in.through.objects.all().delete()
     assert outsider.get("/clusters/second-copy/").status_code == 200
-    forks.restrict_older_forks()
+    (path,) = (ROOT / "core/migrations").glob("*_classes_of_forks.py")
+    import_module(f"core.migrations.{path.stem}").restrict_forks(apps, None)
     assert [each.get("/clusters/second-copy/").status_code for each in (colleague, outsider)] == [200, 403]
 
 

@@ -114,15 +114,6 @@ def activate(cluster: Cluster, how: Continued, origin: Cluster | None = None) ->
         _announce(transaction)  # last, because the workers then compete for the write lock
 
 
-def restrict_older_forks() -> None:
-    """Give the forks of 0.1.0 the class of their original. The oldest go first, so that forks of forks get it too."""
-    unassigned = Cluster.objects.filter(forked_from__isnull=False, forked_in=None, student=None, team=None)
-    with turn():
-        for cluster in unassigned.select_related("forked_from").order_by("pk"):
-            assert cluster.forked_from is not None, "the query selects forks"
-            _keep_within_class(cluster, cluster.forked_from)
-
-
 def _restrict_like(cluster: Cluster, origin: Cluster) -> None:
     """A fork from the command line has no owner, so every instructor could open it. It gets that of its original."""
     if cluster.owner_id is None:
