@@ -130,7 +130,10 @@ class Keys(Mouse):
             self.page.keyboard.press("`")
 
     def leave_terminal(self) -> None:
+        """The shell exits on the server, so its tab shows the old prompt until the response arrives."""
+        screen = self.page.locator("#shell .xterm:visible").element_handle()
         self.page.keyboard.press("Control+d")
+        self.page.wait_for_function("(screen) => !screen.isConnected", arg=screen)
 
     def close_panel(self) -> None:
         self.page.keyboard.press("Escape")
