@@ -7,6 +7,7 @@ line of a set-up had its own shell, and no placeholders. The result keeps its li
 import re
 import shlex
 from collections.abc import Callable, Collection
+from typing import NamedTuple
 
 from core.teaching.scripts.actions import OR_TRUE, PATH, with_continuation
 from core.teaching.scripts.comparison import ABSENT, ANY_TEXT
@@ -24,9 +25,19 @@ TAKES_NO_SUFFIX = re.compile(r"(?:^|\s)#|<<(?!<)|[;&\\]$")
 """A comment, a here-document or a final operator."""
 NEVER_ENDS = re.compile(r"\bkubectl [^|;&]*\s(?:-w|--watch|--watch-only|--follow)(?!\S)|\bkubectl logs[^|;&]* -f(?!\S)")
 PLACEHOLDER = re.compile(rf"(?<![^ ])(?:{'|'.join(NAMES)})(?![^ ])")
-WORD_EDGE = re.compile(r"[\w{}]")  # braces belong to a variable
-LETTER = re.compile(r"[^\W\d]")
 HEADING = re.compile(r"^(==.*\n?)", re.MULTILINE)
+
+
+class Edges(NamedTuple):
+    """The first and the last characters with which an expected line can start and end inside a word."""
+
+    first: re.Pattern[str]
+    last: re.Pattern[str]
+
+
+WORD_EDGES = Edges(re.compile(r"[\w{]"), re.compile(r"[\w}]"))  # braces belong to a variable
+SYMPTOM_EDGES = Edges(re.compile(r"[A-Z]"), re.compile(r"[^\W\d]"))
+"""A check fails while the symptom remains. So `BackOff` can end a word, but `10/10` is not the symptom `0/1`."""
 
 
 def convert_script(text: str) -> str:
@@ -34,23 +45,23 @@ def convert_script(text: str) -> str:
     parts = HEADING.split(text)
     for index in range(0, len(parts), 2):
         is_symptom = index > 0 and parts[index - 1].strip("= \n") == "symptom"
-        edge = LETTER if is_symptom else WORD_EDGE  # in a check, `10/10` must not count as the symptom `0/1`
-        parts[index] = _rewrite(parts[index], _setup_command, edge, own_words=("fails",))
+        edges = SYMPTOM_EDGES if is_symptom else WORD_EDGES
+        parts[index] = _rewrite(parts[index], _setup_command, edges, own_words=("fails",))
     return "".join(parts)
 
 
 def convert_solution(text: str, own_words: Collection[str]) -> str:
     """Convert the solution of a lab. Its `own_words`, such as `next`, have not changed."""
-    return _rewrite(text, _solution_command, WORD_EDGE, own_words)
+    return _rewrite(text, _solution_command, WORD_EDGES, own_words)
 
 
-def convert_expected(line: str, edge: re.Pattern[str] = WORD_EDGE) -> str:
+def convert_expected(line: str, edges: Edges = WORD_EDGES) -> str:
     """Let an expected line start and end inside a word."""
     text = line.strip()
     if not text or text.startswith(ABSENT):
         return line
-    before = ANY_TEXT if edge.match(text[0]) else ""
-    after = ANY_TEXT if edge.match(text[-1]) else ""
+    before = ANY_TEXT if edges.first.match(text[0]) else ""
+    after = ANY_TEXT if edges.last.match(text[-1]) else ""
     return line.replace(text, f"{before}{text}{after}", 1)
 
 
@@ -70,14 +81,12 @@ def convert_shell_line(line: str, *, may_fail: bool) -> str:
     return f"{line} {OR_TRUE}" if may_fail and not line.endswith(OR_TRUE) else line
 
 
-def _rewrite(
-    text: str, convert: Callable[[Exchange], Exchange], edge: re.Pattern[str], own_words: Collection[str]
-) -> str:
+def _rewrite(text: str, convert: Callable[[Exchange], Exchange], edges: Edges, own_words: Collection[str]) -> str:
     lines = []
     for exchange in parse(text):
         is_unchanged = not exchange.command or exchange.command.partition(" ")[0] in own_words
         if not is_unchanged:
-            exchange.expected = [convert_expected(line, edge) for line in exchange.expected]
+            exchange.expected = [convert_expected(line, edges) for line in exchange.expected]
         if not is_unchanged and _is_shell_line(exchange.command):
             exchange = convert(exchange)
         lines += [f"> {exchange.command}"] if exchange.command else []

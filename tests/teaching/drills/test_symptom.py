@@ -56,8 +56,8 @@ def test_trace_of_the_past_or_of_an_experiment_is_not_the_symptom(tmp_path, symp
     assert verdict.problems == ()
 
 
-def test_part_of_a_word_is_not_the_symptom_in_a_drill_of_an_earlier_release(tmp_path):
-    drill = drill_with(tmp_path, READ_MODE, "closed", release="0.3.0")
+def test_part_of_a_word_is_not_the_symptom(tmp_path):
+    drill = drill_with(tmp_path, READ_MODE, "closed")
     work = f"{REPAIR.replace('open', 'open-and-disclosed')}; {RESTART}"
     assert [each.problems for each in verdicts(drill, work, REPAIR)] == [(), (REMAINS,)]
 

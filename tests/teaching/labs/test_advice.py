@@ -175,19 +175,10 @@ def test_broken_reference_explains_an_open_goal(tmp_path):
         assert "No Pod matches app=web." in shown(player, POD, SERVICE)
 
 
-@pytest.mark.parametrize(
-    ("say", "ending"), [("Fix it.", "has image set to nginx:1.27."), ("Use the image nginx:1.28.", "“nginx:1.28”.")]
-)
-def test_lab_of_an_earlier_release_reveals_only_the_value_that_it_states(tmp_path, say, ending):
-    with played(write_steps(tmp_path, task({"that": named("pods", IMAGE), "say": say}), release="0.4.0")) as player:
-        assert shown(player, POD).endswith(ending)
-
-
-@pytest.mark.parametrize(("release", "is_puzzle"), [("0.4.0", False), ("0.5.0", True)])
-def test_observation_does_not_name_a_hidden_object(tmp_path, release, is_puzzle):
+def test_observation_does_not_name_a_hidden_object(tmp_path):
     question = {"kind": "observe", "ask": "Port?", "number": {}, "when": named("services"), "truth": "80"}
-    steps = task(named("services")), question | {"hide_cause": is_puzzle}
-    with played(write_steps(tmp_path, *steps, release=release)) as player:
+    steps = task(named("services")), question | {"hide_cause": True}
+    with played(write_steps(tmp_path, *steps)) as player:
         assert "web" not in shown(player, "open Step 2", "answer 80")
 
 

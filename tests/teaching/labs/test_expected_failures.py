@@ -71,7 +71,7 @@ def playing(folder):
 
 def report_after(player, *commands, **options):
     for command in commands:
-        result = player.execute(Exchange(1, command, [], [], True))
+        result = player.execute(Exchange(1, command, [], []))
         assert result.status == 0, result.output
     return report_of(view_of(PlayedWorld(player.cluster)), may_work=True, **options)
 

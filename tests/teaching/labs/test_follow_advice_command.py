@@ -5,7 +5,7 @@ import pytest
 from core.teaching.scripts import follow_advice
 from core.teaching.scripts.actions import read_action
 from core.teaching.scripts.scenario import Exchange
-from core.teaching.scripts.script import read_script, written_for
+from core.teaching.scripts.script import read_script
 from core.teaching.scripts.virtual_cluster import ScriptFailed, VirtualCluster
 from tests.support.analysis.manual_roles import web_world
 
@@ -31,7 +31,7 @@ NO_SUCH_NODE = '{"spec":{"nodeSelector":{"disk":"none"}}}'
 
 def play(text):
     world = web_world()
-    with VirtualCluster(world.cluster, world.now) as cluster, written_for("0.6.0"):
+    with VirtualCluster(world.cluster, world.now) as cluster:
         cluster.play(read_script("setup", text))
 
 

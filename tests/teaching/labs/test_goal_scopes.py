@@ -21,7 +21,7 @@ APP = ["object/deployments.apps/*/app"]
     [
         (task(SETTINGS), {}, "open"),
         (task("history.exists(h, h.name == 'settings')"), {}, "open"),
-        (task(SETTINGS), {"release": "0.4.0"}, "passed"),
+        (task(SETTINGS), {"release": "0.4.0"}, "open"),
         (task(SETTINGS + " && objects.nodes.size() > 0"), {"namespace": "kube-public"}, "passed"),
         (task(SETTINGS, namespace="*"), {}, "passed"),
         (task("history.exists(h, h.namespace == 'kube-public')"), {}, "passed"),
@@ -35,8 +35,6 @@ def test_goal_sees_one_namespace(tmp_path, step, card, status):
 @pytest.mark.parametrize(
     ("step", "card", "error"),
     [
-        (task(SETTINGS), {"release": "0.4.0", "namespace": "a"}, "'namespace' needs `release"),
-        (task(SETTINGS, broken_references=True), {"release": "0.4.0"}, "'broken_references' needs `release"),
         (task(SETTINGS, broken_references=True), {}, "'broken_references' has no effect"),
         (task("objects.nodes.size() > 1", namespace="a"), {}, "'namespace' has no effect"),
         (task(SETTINGS, namespace="a"), {"namespace": "b"}, "'namespace' has no effect"),
@@ -72,12 +70,12 @@ def test_file_goal_names_a_near_miss_and_keeps_its_pass(tmp_path):
         assert shown(player, "echo grüß > hello.yaml") == shown(player, "rm hello.yaml") == "passed"
 
 
-@pytest.mark.parametrize(("card", "status"), [({"release": "0.4.0"}, "passed"), ({}, "open")])
-def test_a_wrong_service_name_counts_only_in_a_current_lab(tmp_path, card, status):
+@pytest.mark.parametrize(("fields", "status"), [({"broken_references": True}, "passed"), ({}, "open")])
+def test_a_wrong_service_name_counts_unless_the_step_allows_it(tmp_path, fields, status):
     pod = {"metadata": {"labels": {"app": "db"}}, "spec": {"containers": [{"name": "db", "image": "nginx:1.27"}]}}
     spec = {"serviceName": "other", "selector": {"matchLabels": {"app": "db"}}, "template": pod}
     manifest = json.dumps({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": spec})
-    with played(write_steps(tmp_path, task(SETTINGS, focus=["object/statefulsets.apps/*/db"]), **card)) as player:
+    with played(write_steps(tmp_path, task(SETTINGS, focus=["object/statefulsets.apps/*/db"], **fields))) as player:
         shown(
             player, "kubectl create service clusterip db --clusterip None", f"$ echo '{manifest}' | kubectl create -f -"
         )

@@ -19,21 +19,21 @@ pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 STEP = "---\nkind: explain\ntitle: Read\n{}---\nText.\n"
 
 
-def lab_problems(folder, release):
-    (folder / "lab.yaml").write_text(f"{CARD}release: {release}\n")
+def lab_problems(folder):
+    (folder / "lab.yaml").write_text(CARD)
     return "\n".join(note.text for note in prove(folder) if note.is_problem)
 
 
-def in_setup(folder, lines, release="0.5.0"):
-    return lab_problems(write_lab(folder, "", STEP.format(f"setup: |\n{indent(lines, '  ')}\n")), release)
+def in_setup(folder, lines):
+    return lab_problems(write_lab(folder, "", STEP.format(f"setup: |\n{indent(lines, '  ')}\n")))
 
 
-def in_solution(folder, lines, release="0.5.0"):
-    return lab_problems(write_lab(folder, lines, STEP.format("")), release)
+def in_solution(folder, lines):
+    return lab_problems(write_lab(folder, lines, STEP.format("")))
 
 
-def in_demo(folder, lines, release="0.5.0"):
-    with VirtualDemo(parse_script(Path("a.txt"), demo_text(lines, options=f"--release {release}"))) as demo:
+def in_demo(folder, lines):
+    with VirtualDemo(parse_script(Path("a.txt"), demo_text(lines, options=""))) as demo:
         try:
             list(demo.steps())
         except DemoFailed as error:
@@ -68,31 +68,6 @@ def test_demo_refuses_what_it_cannot_keep_or_wait_for(tmp_path):
     assert "at most 600 s" in in_demo(tmp_path, "> within 99999s false")
 
 
-@everywhere
-def test_released_script_accepts_each_spelling(tmp_path, problems):
-    assert problems(tmp_path, f"{PASSING['with and without a prompt']}\n{PASSING['a file']}", "0.4.0") == ""
-
-
-@pytest.mark.parametrize(
-    ("problems", "lines"),
-    [
-        (in_setup, "> A=1\n> echo [$A] LEADER\n[] LEADER"),
-        (in_setup, "> echo fine; ls none\nfine"),
-        (in_solution, "> $ A=1\n| B=2\n> $ echo $A$B\n12"),
-        (in_demo, "> $ A=1\n> $ echo [$A]\n[]"),
-        (in_demo, "> kubectl create deployment a --image=none\n> kubectl rollout status deployment/a\nWaiting"),
-    ],
-)
-def test_released_script_keeps_its_meaning(tmp_path, problems, lines):
-    assert problems(tmp_path, lines, "0.4.0") == ""
-    assert problems(tmp_path, lines) != ""
-
-
-@pytest.mark.parametrize("name", ["wrong output", "a mistyped program"])
-def test_released_demo_gets_a_warning(tmp_path, name):
-    assert in_demo(tmp_path, FAILING[name][0], "0.4.0").startswith("warning: a.txt:6: scene 1: ")
-
-
 def test_worked_repair_has_only_lines_that_the_terminal_accepts():
     scripts = read_scripts("== repair: a\n> file a.yaml\n| a: 1\n> $ kubectl apply -f a.yaml\n> settle")
     *typed, wait = worked_repair(scripts).splitlines()
@@ -114,7 +89,6 @@ def test_stored_files_of_all_scenes_have_a_limit(tmp_path, monkeypatch):
     assert "of files and output" in in_demo(tmp_path, scenes)
 
 
-@pytest.mark.parametrize(("release", "start"), [("0.5.0", "Two:\n- a\n- b "), ("0.4.0", "Two: - a - b ")])
-def test_caption_can_have_a_list(release, start):
-    script = parse_script(Path("a.txt"), demo_text("# Two:\n# - a\n# - b", options=f"--release {release}"))
-    assert script.acts[0].caption.startswith(start)
+def test_caption_can_have_a_list():
+    script = parse_script(Path("a.txt"), demo_text("# Two:\n# - a\n# - b"))
+    assert script.acts[0].caption.startswith("Two:\n- a\n- b ")

@@ -549,5 +549,5 @@ def test_images_and_contexts_are_supplied(client, home, monkeypatch):
     learner = VirtualLearner(client, monkeypatch, lab_named("mine"), 1)
     learner.do("supply")
     with closing(learner.terminal) as terminal:
-        output, _ = terminal.execute(Exchange(1, "docker images; kubectl config get-contexts", [], [], True))
+        output, _ = terminal.execute(Exchange(1, "docker images; kubectl config get-contexts", [], []))
     assert ("built" in output, "shop" in output) == (True, True), output

@@ -113,7 +113,7 @@ def test_another_action_gets_a_report_and_no_verdict(case):
             player.session.judge()
             player.session.go_on()
         for command in (*commands, "run 15s"):
-            player.execute(Exchange(1, command, [], [], is_current=True))
+            player.execute(Exchange(1, command, [], []))
         question = lab.steps[number - 1].question
         assert question not in [fact.question for fact in player.session.facts()]
         (report,) = [each.instead for each in untested_predictions(player.session) if each.question is question]

@@ -161,20 +161,19 @@ def column(player):
     return render_to_string("labs/step.html", column_context(player.session) | {"csrf_token": "token"})
 
 
-@pytest.mark.parametrize("release", ["0.4.0", "0.5.0"])
-def test_only_a_lab_of_an_earlier_release_prints_its_manifest(tmp_path, release):
+def test_a_lab_leaves_its_manifest_to_the_editor(tmp_path):
     step = task("objects.secrets.size() > 9", kind="make", manifest="a: <b>")
-    with played(write_steps(tmp_path, step, release=release)) as player:
-        assert ("<code>a: &lt;b&gt;" in column(player)) == (release == "0.4.0")
+    with played(write_steps(tmp_path, step)) as player:
+        assert 'data-manifest="a: &lt;b&gt;"' in column(player)
+        assert "<code>a: &lt;b&gt;" not in column(player)
 
 
-@pytest.mark.parametrize("release", ["0.4.0", "0.5.0"])
-def test_a_puzzle_lists_its_set_up_after_the_pass(tmp_path, release):
+def test_a_puzzle_lists_its_set_up_after_the_pass(tmp_path):
     step = task("objects.secrets.size() > 0", setup="> kubectl create configmap culprit", hide_cause=True)
-    with played(write_steps(tmp_path, step, release=release)) as player:
+    with played(write_steps(tmp_path, step)) as player:
         player.session.run.steps["Step 1"]["setup"] = 1
         player.session.run.save()
-        assert ("culprit" in column(player)) == (release == "0.4.0")
+        assert "culprit" not in column(player)
         play(player, "kubectl create secret generic key")
         assert "culprit" in column(player)
 

@@ -27,9 +27,9 @@ spec: {replicas: 1, maxSize: 1}
 """
 
 
-def diagnosis(folder, target, release="0.6.0"):
+def diagnosis(folder, target):
     lesson = f"---\nkind: diagnose\ntitle: Find\nverb: kill\ntargets: [{target}]\n---\n"
-    return write_lab(folder, lesson, f"release: {release}\n{CARD}{POOLS}")
+    return write_lab(folder, lesson, CARD + POOLS)
 
 
 def test_targets_are_the_first_machines_of_the_pools(tmp_path):
@@ -37,7 +37,6 @@ def test_targets_are_the_first_machines_of_the_pools(tmp_path):
         assert {"kubelet/worker-5", "kubelet/spare-1"} <= set(player.cluster.look().parts)
     with pytest.raises(BadLab, match="not in this cluster"):
         read_lab(diagnosis(tmp_path, "kubelet/worker-1"))
-    assert read_lab(diagnosis(tmp_path, "kubelet/worker-1", "0.5.0")).steps[0].targets == ("kubelet/worker-1",)
 
 
 def test_a_stopped_learner_keeps_its_role():

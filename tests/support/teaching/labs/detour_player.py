@@ -37,7 +37,6 @@ class DetourPlayer(Player):
         self.session.run.save(update_fields=["moved"])
         self._is_typing = True
         for exchange in (each for each in parse(script) if each.command):
-            exchange.is_current = True
             lines = [f"$ {exchange.command}", *exchange.given, self.execute(exchange).output.rstrip()]
             self.transcript += "".join(f"{line}\n" for line in lines if line)
 

@@ -131,7 +131,7 @@ class DetourRun:
         return result.output
 
     def type(self, line):
-        return self.enter(Exchange(1, line, [], [], is_current=True))
+        return self.enter(Exchange(1, line, [], []))
 
     def do(self, action, answer=""):
         self.moves.append(f"step {self.place + 1} ({self.step.id}): {action} {str(answer)[:40]}")

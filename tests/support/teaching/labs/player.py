@@ -204,7 +204,7 @@ class Player:
 
     def shell_line(self, words: list[str], given: list[str], expected: list[str]) -> None:
         """Type the input as the rest of an incomplete command, or else as a here-document."""
-        line = with_continuation(Exchange(1, " ".join(words), given, [], is_current=True))
+        line = with_continuation(Exchange(1, " ".join(words), given, []))
         self.enter("\n".join([f"{line.command} <<'EOF'", *line.given, "EOF"]) if line.given else line.command)
 
     def enter(self, command: str) -> None:

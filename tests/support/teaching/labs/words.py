@@ -1,6 +1,5 @@
 """Joins the solution player to a `World`, so that a test can mix the commands of a solution with those of scenarios."""
 
-from core.lib.releases import is_at_least
 from core.models import Cluster
 from core.teaching.authoring.solutions.player import WORDS, Player, create_cluster
 from core.teaching.exercise_format.loading.loader import read_lab
@@ -8,7 +7,6 @@ from core.teaching.exercise_format.model.lab import Beginning
 from core.teaching.runs.submissions import create_submission
 from core.teaching.scripts.placeholders import named, seen_in
 from core.teaching.scripts.scenario import Exchange
-from core.teaching.scripts.script import ONE_LANGUAGE
 from core.terminal.kubectl.manifest.resources import row_of
 from tests.support.scenarios import commands
 from tests.support.web.dashboard.hand import kubectl
@@ -44,8 +42,7 @@ def execute(desk, words, given):
     if words[0] == "begin":
         return begin(desk, [], "")
     if words[0] in (*WORDS, "kubectl"):
-        is_current = is_at_least(desk.lab.release, ONE_LANGUAGE)
-        return desk.player.execute(Exchange(1, " ".join(words), given.splitlines(), [], is_current)).output
+        return desk.player.execute(Exchange(1, " ".join(words), given.splitlines(), [])).output
     return commands.execute(desk, named(words, desk.look), given)
 
 
