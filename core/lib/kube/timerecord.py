@@ -24,7 +24,6 @@ class TimeRecord:
     client_times   the timestamps that clients wrote; an entry applies as long as its field has the stored value
     tainted        `key=value` of a Node's NoExecute taint → when it was added, if its `timeAdded` says otherwise
     encryption_key   the ID of the key that the object is encrypted with at rest
-    verified       the webhooks whose `clientConfig` was written since the API server verifies certificates
     overwritten    fields of the object as they were before a client wrote them (`overwritten.py`)
     is_adopted     the Pod has a controller that did not create it
     is_miscounted  the Job has counted a Pod that a client marked as finished
@@ -32,7 +31,6 @@ class TimeRecord:
 
     client_times: ClientTimes = field(default_factory=dict)
     tainted: dict[str, str] = field(default_factory=dict)
-    verified: tuple[str, ...] = ()
     encryption_key: str = ""
     overwritten: Obj = field(default_factory=dict)
     is_adopted: bool = False
@@ -50,7 +48,6 @@ def record_of(obj: Obj) -> TimeRecord:
         record = TimeRecord(
             times,
             found["tainted"],
-            tuple(found.get("verified", ())),
             str(found.get("encryption_key", "")),
             dict(found.get("overwritten", ())),
             "is_adopted" in found,
@@ -71,15 +68,12 @@ def set_record(obj: Obj, record: TimeRecord) -> None:
     if (
         record.client_times
         or record.tainted
-        or record.verified
         or record.encryption_key
         or record.overwritten
         or record.is_adopted
         or record.is_miscounted
     ):
         fields: Obj = {"client_times": record.client_times, "tainted": record.tainted}
-        if record.verified:
-            fields["verified"] = record.verified
         if record.encryption_key:
             fields["encryption_key"] = record.encryption_key
         if record.overwritten:

@@ -13,6 +13,8 @@
 - The controller manager 2 {did}
 - The scheduler 2 {did}
 - a request that needs a conversion webhook is refused
+- caBundle is ignored, because an earlier release stored this webhook
+- the API server does not verify a webhook's certificate, so it needs no caBundle
 - the simulated ingress controller reads only rewrite-target, use-regex and ssl-redirect
 - The wire between a node and the API server is cut again and again. Short cuts nobody notices; a long one makes the node NotReady.
 - - created {count} pod

@@ -14,7 +14,6 @@ from core.lib.kube.resources import Resource
 from core.lib.kube.taints import no_execute_taints, taint_name
 from core.lib.kube.timerecord import FIELD, record_of, set_record
 from core.lib.kube.times import micro_timestamp, timestamp
-from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
 
 WRITTEN_WHOLE = frozenset({*ENDPOINT_FIELDS, "configmaps", "nodes"})  # a Node is created with its status
 
@@ -25,8 +24,6 @@ def update_record(row: Resource, request: Request, old: Obj | None, new: Obj, no
         _record_client_times(row, request.client_times, new)
     if row.name == "nodes":
         _record_taints(old, new, now)
-    elif row.name in WEBHOOK_CONFIGURATIONS:
-        _record_verified(old, new)
     elif row.name == "pods" and (old is not None or not request.is_component):
         _record_adoption(old, new)
 
@@ -55,19 +52,6 @@ def _record_adoption(old: Obj | None, new: Obj) -> None:
     owner = controller_of(new)
     if owner and owner != (old and controller_of(old)):
         set_record(new, replace(record_of(new), is_adopted=True))
-
-
-def _record_verified(old: Obj | None, new: Obj) -> None:
-    """Record which webhooks of a configuration must have their certificates verified.
-
-    A webhook that an earlier release stored needs no `caBundle` until its `clientConfig` changes.
-    """
-    record = record_of(new)
-    before = {each["name"]: each.get("clientConfig") for each in (old or {}).get("webhooks") or ()}
-    after = {each.get("name", ""): each.get("clientConfig") for each in new.get("webhooks") or ()}
-    verified = tuple(name for name in after if name in record.verified or after[name] != before.get(name))
-    if verified != record.verified:
-        set_record(new, replace(record, verified=verified))
 
 
 def _record_client_times(row: Resource, sent: Mapping[str, tuple[str, str]], new: Obj) -> None:

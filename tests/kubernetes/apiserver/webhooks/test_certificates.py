@@ -79,18 +79,14 @@ def test_the_bundle_must_hold_the_authority_of_the_certificate_that_the_server_l
     assert "denied the request" in error_of(world, creation())
 
 
-def test_a_webhook_of_an_earlier_release_needs_no_bundle_until_its_client_config_changes(monkeypatch):
+def test_a_stored_webhook_without_a_record_needs_a_bundle_too(monkeypatch):
     world = with_server()
-    with monkeypatch.context() as earlier:
-        earlier.setattr("core.kubernetes.apiserver.verbs.writing.update_record", lambda *arguments: None)
+    with monkeypatch.context() as patched:
+        patched.setattr("core.kubernetes.apiserver.verbs.writing.update_record", lambda *arguments: None)
         configure(world, denying(""))
-    assert "denied the request" in error_of(world, creation())
-    reconfigure(world, denying("", timeoutSeconds=3), hook("/configmaps", "new"))
-    assert "denied the request" in error_of(world, creation())
-    reconfigure(world, denying(CA_BUNDLE))
-    reconfigure(world, denying(""))
-    reconfigure(world, denying("", timeoutSeconds=3))
     assert error_of(world, creation()).endswith(UNKNOWN)
+    reconfigure(world, denying(CA_BUNDLE))
+    assert "denied the request" in error_of(world, creation())
 
 
 @pytest.mark.parametrize(

@@ -17,13 +17,10 @@ from core.lib.kube.errors import ApiError, Forbidden, internal_error
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import APISERVER
 from core.lib.kube.resources import Resource
-from core.lib.kube.timerecord import record_of
 from core.lib.kube.webhooks import CALL_FAILED, Outcome, Post
-from core.lib.language import noted
 
 WEBHOOKS_MAX = 16  # mutating or validating calls in one pass
 REMARKS_MAX, WARNING_MAX = 16, 256  # warnings or audit annotations of one response; characters of a warning
-NOT_VERIFIED = noted("caBundle is ignored, because an earlier release stored this webhook")
 TOO_MANY = f"cluster-viz: a request can match at most {WEBHOOKS_MAX} mutating and {WEBHOOKS_MAX} validating webhooks"
 
 
@@ -36,7 +33,6 @@ class Invocation:
     row: Resource
     attempt: Attempt
     verdicts: Verdicts
-    verifies_certificate: bool = True
 
     @property
     def name(self) -> str:
@@ -62,11 +58,7 @@ class Invocation:
         batch = self.verdicts.batch
         request = admission_request(self.attempt, batch, self.row)
         uid = review.uid_of(batch.now, self.verdicts.plugin, self.configuration, self.name, round_number, request)
-        post = review.post_for(self.webhook, request, uid)
-        if self.verifies_certificate:
-            return post, uid
-        self.verdicts.note(self.name, NOT_VERIFIED)
-        return post._replace(ca_bundle=None), uid
+        return review.post_for(self.webhook, request, uid), uid
 
     def accept(self, post: Post, uid: str, outcome: Outcome) -> review.Response | None:
         """Return the response if it allows the request, or None after an ignored failure. Raises ApiError otherwise."""
@@ -104,5 +96,4 @@ def invocations(configurations: Sequence[Obj], attempt: Attempt, verdicts: Verdi
                 continue
             if (count := count + 1) > WEBHOOKS_MAX:
                 raise Forbidden(TOO_MANY)
-            is_verified = webhook["name"] in record_of(configuration).verified
-            yield Invocation(configuration["metadata"]["name"], webhook, row, attempt, verdicts, is_verified)
+            yield Invocation(configuration["metadata"]["name"], webhook, row, attempt, verdicts)
