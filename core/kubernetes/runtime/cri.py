@@ -199,7 +199,7 @@ class Runtime:
     def store_image(self, wanted: Image, now: float) -> StoredImage:
         """Add an image to the node. One that had its tag stays there under its digest.
 
-        A base layer adds no time if the node has another release of that base: released exercises rely on this timing.
+        A base layer adds no time if the node has another release of that base. Exercises rely on this timing.
         """
         manifest = wanted.manifest.text if wanted.manifest else ""
         if (known := self.disk.images.get(wanted.name)) is not None:

@@ -88,7 +88,7 @@ def lookup_counter(system: System, name: str, names: Sequence[str]) -> Callable[
     system.note_destination(f"{names[0]}." if len(names) == 1 else name)
 
     def count(responses: Sequence[Response]) -> None:
-        # `once` would add a call that the stored processes of earlier releases have not recorded.
+        # Unlike `once`, this adds no result for each lookup to the stored process.
         is_replayed = len(system.process.results) == recorded
         cause, is_exec = _cause_of(responses), system.task.is_exec(system.process)
         if not is_replayed and (cause or is_exec):

@@ -179,16 +179,14 @@ class Replay:
         """Yield each item, but in a replay skip those that are finished. Use it at most once between commits.
 
         Local variables do not survive an iteration. Unlike `loop`, this never waits, so the caller must limit the items.
-        A process of an earlier release has recorded the calls of all its items, and replays them.
         """
         index, results = self._next, self.process.results
         has_count = index < len(results) and results[index][0] == FINISHED
         finished = self._recorded(FINISHED) if has_count else 0
         for count, item in enumerate(items[finished:], finished + 1):
             yield item
-            if self._next == len(results):
-                results[index:] = [[FINISHED, count]]
-                self._next = index + 1
+            results[index:] = [[FINISHED, count]]
+            self._next = index + 1
 
     def commit(self) -> None:
         """Drop the recorded results: from now on, `state` alone tells the program where it is. Not inside `loop`."""

@@ -36,14 +36,13 @@ def main(system: System) -> int:
         fail(system, NOT_ROOT)
     system.signal(Signal.INT, CATCH)
     for state in system.loop(sent=0, received=0, duplicates=0, least=1e9, most=0.0, total=0.0):
-        took, is_duplicated = _echo(system, address, "duplicates" in state)  # 0.2.0 stored no such count
+        took, is_duplicated = _echo(system, address)
         if took is not None:
             sequence = f"icmp_seq={state['sent'] + 1}" if is_iputils else f"seq={state['sent']}"
             line = f"{size + 8} bytes from {address}: {sequence} ttl=64 time={took:.3f} ms"
             lines = f"{line}\n{line} (DUP!)\n" if is_duplicated else f"{line}\n"
             system.write(lines * ("q" not in options))
-            if is_duplicated:
-                state["duplicates"] += 1
+            state["duplicates"] = state.get("duplicates", 0) + is_duplicated
             state.update(least=min(state["least"], took), most=max(state["most"], took), total=state["total"] + took)
         state["sent"], state["received"] = state["sent"] + 1, state["received"] + (took is not None)
         left = deadline - (state["sent"] - 1) * interval if deadline else 1e9
@@ -62,7 +61,7 @@ def _has_ping_sockets(system: System) -> bool:
     return any("/etc/alpine-release" in layer.tree for layer in system.spec.layers)
 
 
-def _echo(system: System, address: str, counts_duplicates: bool) -> tuple[float | None, bool]:
+def _echo(system: System, address: str) -> tuple[float | None, bool]:
     """Return the milliseconds of the round trip, or None if the request is lost, and whether the reply came twice."""
     try:
         fd = system.connect(address, 0, protocol=ICMP)
@@ -71,7 +70,7 @@ def _echo(system: System, address: str, counts_duplicates: bool) -> tuple[float 
             fail(system, f"sendto: {strerror(system, error)}")
         return None, False
     injected = system.connect_time(fd)
-    is_duplicated = counts_duplicates and system.has_input(fd)
+    is_duplicated = system.has_input(fd)
     system.close(fd)
     return 1000 * injected + system.random().uniform(0.05, 0.15), is_duplicated
 

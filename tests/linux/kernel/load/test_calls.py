@@ -5,7 +5,6 @@ from unittest.mock import patch
 import pytest
 
 from core.kubernetes.runtime.descriptions.parser import parse
-from core.linux.kernel.calls.replay import Replay
 from core.linux.kernel.limits import TOO_MANY_CALLS
 from core.linux.kernel.load.graph import TOO_MANY_PATHS
 from core.linux.programs.servers import calls
@@ -170,14 +169,13 @@ def test_a_thread_that_wakes_does_not_replay_its_finished_calls():
 
 
 @pytest.mark.parametrize("seconds", [0.5, 2.5, 4.5])
-def test_a_thread_that_an_earlier_release_stored_resumes(seconds):
-    """Those releases recorded every call. At 4.5 s, the thread waits after its last one."""
+def test_a_stored_thread_repeats_no_call(seconds):
+    """At 4.5 s, the thread waits after its last call."""
     node = new_node()
     dependency = serve(node, "delay = 1")
     server = serve(node, "delay = 1\n" + call(dependency, "times = 4"))
-    with patch.object(Replay, "unfinished", lambda _, items: iter(items)):
-        node.start("busybox", args=("wget", "-qO-", server.address))
-        node.run(seconds)
+    node.start("busybox", args=("wget", "-qO-", server.address))
+    node.run(seconds)
     earlier = node.network.exchanges
     node.restart()
     node.run(10)
