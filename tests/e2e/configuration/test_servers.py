@@ -5,7 +5,6 @@ import pytest
 from core.lib.kubeadm.addons import COREFILE
 from core.linux.programs.coredns.config import load
 from core.linux.programs.coredns.corefile import CorefileError
-from core.linux.programs.servers.nginx.config import Sources, build
 from tests.support.linux.kernel.node import Node
 from tests.support.linux.programs.control_plane.coredns import RESTART_DNS, resolvers, run, set_corefile, with_a_client
 from tests.support.linux.programs.servers.client import get, ports
@@ -53,11 +52,6 @@ def test_nginx_names_the_valid_directives_that_it_ignores():
     assert ports(server) == [80]
     (notice,) = server.task.state.notices
     assert notice.endswith("no effect in the simulator: limit_req_zone, limit_req, auth_delay")
-
-
-def test_an_nginx_of_an_earlier_release_keeps_its_configuration():
-    files = (("/n", "events {} http { server { gzip yes; fastcgi_parm a; listen 81; } }"),)
-    assert list(build(Sources("/n", "", files, (), is_strict=False)).sockets) == [("0.0.0.0", 81)]
 
 
 def test_a_proxied_location_redirects_its_name_without_the_slash():

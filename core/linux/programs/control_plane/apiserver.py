@@ -148,7 +148,6 @@ def _start(system: System, flags: Flags) -> None:
         admission=plugins,
         configuration=configuration,
         failing="etcd",
-        has_hooks=True,
         started=system.time(),
     )
     start_running(system)
@@ -184,7 +183,7 @@ def _examine(system: System, flags: Flags, state: dict[str, Any]) -> Condition:
     component.set_failing_check(system, "etcd" if etcd_error else "")
     now = system.time()
     settings: dict[str, Any] = {ADMISSION: published(system, "admission"), "version": component.version_of(system)}
-    if configuration := system.state.get("configuration"):  # not a call, which stored processes could not replay
+    if configuration := system.state.get("configuration"):  # it never changes, so it needs no recorded call
         settings[CONFIGURATION] = configuration
     if etcd_error:
         if "fd" not in state and now >= published(system, "started") + ETCD_DEADLINE:
@@ -197,7 +196,7 @@ def _examine(system: System, flags: Flags, state: dict[str, Any]) -> Condition:
     if etcd_error:
         line = klog(now, WARNING, "logging.go:55", f"[core] {etcd_error}")
         return Condition(line, found.settings, is_degraded=found.is_serving and "fd" in state)
-    if found.is_serving and system.state.get("has_hooks") and not _have_hooks_run(system, state, now):
+    if found.is_serving and not _have_hooks_run(system, state, now):
         found = found._replace(until=now + ETCD_CHECK_SECONDS)
     state["has_clients"] = found.is_serving
     return found._replace(fd=state["fd"])
@@ -238,7 +237,6 @@ def _keep_etcd_connection(system: System, flags: Flags, tls: dict[str, str], sta
     """Connect again if the connection has ended. Return the error."""
     if state.get("fd") is not None:
         if not system.poll([state["fd"]], 0):
-            system.time()  # a process that an earlier release stored replays this call
             return ""
         system.close(state["fd"])
         state["fd"] = None

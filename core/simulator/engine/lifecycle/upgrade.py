@@ -127,7 +127,7 @@ def upgrade_checkpoint(checkpoint: Checkpoint) -> Checkpoint:
     """Return the checkpoint with all its rows in the current form."""
     parts = dict(checkpoint.parts)
     for model in (ClusterObject, Revision):
-        parts[model] = _convert(parts[model], "value", lambda row: upgrade_object(row["key"], row["value"]))
+        parts[model] = convert_column(parts[model], "value", lambda row: upgrade_object(row["key"], row["value"]))
     pods = {row["uid"]: orjson.loads(row["value"]) for row in parts[ClusterObject] if row["resource"] == "pods"}
     parts[Container] = _convert_data(parts[Container], lambda _, data: upgrade_container(data, pods))
     parts[Sandbox] = _convert_data(parts[Sandbox], lambda _, data: upgrade_sandbox(data, pods))
@@ -138,10 +138,11 @@ def upgrade_checkpoint(checkpoint: Checkpoint) -> Checkpoint:
 
 
 def _convert_data(table: Table, upgrade: Callable[[Data, Data], Data]) -> Table:
-    return _convert(table, "data", lambda row: orjson.dumps(upgrade(row, orjson.loads(row["data"]))).decode())
+    return convert_column(table, "data", lambda row: orjson.dumps(upgrade(row, orjson.loads(row["data"]))).decode())
 
 
-def _convert(table: Table, column: str, upgrade: Callable[[Data], str]) -> Table:
+def convert_column(table: Table, column: str, upgrade: Callable[[Data], str]) -> Table:
+    """Return the table with `upgrade(row)` in one column. A malformed row stays as it is."""
     rows = []
     for row in table:
         if row[column] is not None:

@@ -121,9 +121,8 @@ def test_a_node_cannot_reach_a_secret_through_a_pod_that_it_creates(world, refus
     assert not decide(world, NODE, "get", "", "secrets", "", "default", "s").allowed
 
 
-@pytest.mark.parametrize(("user_agent", "stays"), [("", False), ("kubectl", True)], ids=["earlier release", "client"])
-def test_the_binding_of_all_nodes_is_removed_unless_a_client_wrote_it(world, user_agent, stays):
-    world.api("patch", *BINDING, ALL_NODES, patch_type=PatchType.MERGE, user_agent=user_agent)
-    assert decide(world, NODE, "list", "", "secrets").allowed
+def test_a_binding_of_all_nodes_bypasses_the_node_authorizer_and_outlasts_a_start(world):
+    assert not decide(world, NODE, "list", "", "secrets").allowed
+    world.api("patch", *BINDING, ALL_NODES, patch_type=PatchType.MERGE)
     retention.repair_bootstrap(world.host.server)
-    assert decide(world, NODE, "list", "", "secrets").allowed is stays
+    assert decide(world, NODE, "list", "", "secrets").allowed

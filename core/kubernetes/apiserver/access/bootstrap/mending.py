@@ -3,24 +3,18 @@
 kube-apiserver reconciles its roles and bindings at each start (the hook `rbac/bootstrap-roles` in
 `pkg/registry/rbac/rest`): it creates missing ones, and adds missing rules. Extra rules stay, and a role with the
 annotation `rbac.authorization.kubernetes.io/autoupdate: "false"` is left alone.
-
-Earlier releases bound the group `system:nodes` to the role `system:node`, which bypasses the Node authorizer. That
-subject is removed, unless a client has written the binding's subjects.
 """
 
 from collections.abc import Callable, Iterator
 
 from core.kubernetes.apiserver.access.bootstrap.objects import AUTOUPDATE, bootstrap_objects
-from core.kubernetes.apiserver.access.bootstrap.roles import NODE_ROLE
 from core.lib.kube.ingresses import INGRESS_CLASSES
 from core.lib.kube.objects import Obj, annotations_of, key_of
-from core.lib.kube.requests import APISERVER, NODES, Request
+from core.lib.kube.requests import APISERVER, Request
 from core.lib.kube.storage import CLASSES, CSI_DRIVERS
 
 TAKEN_FOR_GOOD = frozenset({CLASSES, CSI_DRIVERS, INGRESS_CLASSES})
 """A user can delete these for good, so an older cluster does not get them either."""
-
-LEGACY_NODE_SUBJECTS = [{"kind": "Group", "apiGroup": "rbac.authorization.k8s.io", "name": NODES}]
 
 Find = Callable[[str, str, str], Obj | None]
 """An object by resource, namespace and name."""
@@ -38,24 +32,15 @@ def mending(find: Find) -> Iterator[Request]:
         elif rules := _lacking(found, wanted):
             body = found | {"rules": [*(found.get("rules") or ()), *rules]}
             yield Request("update", resource, key.namespace, key.name, body=body, user=APISERVER)
-        elif key.name == NODE_ROLE and _has_legacy_subjects(found):
-            yield Request("update", resource, "", key.name, body=found | {"subjects": []}, user=APISERVER)
 
 
-def _has_legacy_subjects(binding: Obj) -> bool:
-    if binding.get("subjects") != LEGACY_NODE_SUBJECTS or _is_protected(binding):
-        return False
-    return not any(
-        "f:subjects" in entry.get("fieldsV1", ()) for entry in binding["metadata"].get("managedFields") or ()
-    )
-
-
-def _is_protected(obj: Obj) -> bool:
+def is_protected(obj: Obj) -> bool:
+    """Return whether an annotation tells the API server to leave a default role or binding alone."""
     (name,) = AUTOUPDATE
     return annotations_of(obj).get(name) == "false"
 
 
 def _lacking(found: Obj, wanted: Obj) -> list[Obj]:
-    if _is_protected(found):
+    if is_protected(found):
         return []
     return [rule for rule in wanted.get("rules") or () if rule not in (found.get("rules") or ())]

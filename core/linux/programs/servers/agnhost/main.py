@@ -71,5 +71,4 @@ SUBCOMMANDS: dict[str, Callable[[System], int | None]] = {
     "connect": _connect,
     "mounttest": mounttest.main,
     **dict.fromkeys(servers.FLAGS, servers.main),
-    "crd-conversion-webhook": servers.conversion_webhook,
 }

@@ -9,8 +9,8 @@ from core.linux.kernel.calls import System
 from core.linux.kernel.encoding import to_bytes
 from core.linux.kernel.errors import Signal
 from core.linux.kernel.interfaces import TCP, UDP
-from core.linux.programs.servers import certificates, golang, standin, web
-from core.linux.programs.servers.lifecycle import is_running, next_signal, port_of, publish, published, start_running
+from core.linux.programs.servers import certificates, golang, web
+from core.linux.programs.servers.lifecycle import is_running, next_signal, publish, published, start_running
 
 FLAGS: dict[str, golang.Flags] = {
     "netexec": {"http-port": 8080, "udp-port": 8081, "delay-shutdown": 0},
@@ -58,13 +58,6 @@ def main(system: System, name: str = "") -> int:
 def liveness(system: System) -> int:
     """The server of the image registry.k8s.io/liveness."""
     return main(system, "liveness")
-
-
-def conversion_webhook(system: System) -> int:
-    """A process that an earlier release started as a stand-in stays one."""
-    if not is_running(system) or "flags" in system.state:
-        return main(system)
-    return standin.serve(system, [port_of(standin.option(system.argv, "--port")) or 443])
 
 
 def _start(system: System, name: str, flags: golang.Flags) -> None:

@@ -27,16 +27,12 @@ NO_URI_PART = (
 
 
 class Sources(NamedTuple):
-    """The files of a configuration as they were read. `includes` gives each pattern's paths, or why it has none.
-
-    A server that an earlier release started is not `is_strict`, and keeps its configuration until it reloads.
-    """
+    """The files of a configuration as they were read. `includes` gives each pattern's paths, or why it has none."""
 
     main: str
     command_line: str
     files: tuple[tuple[str, str], ...]
     includes: tuple[tuple[str, tuple[str, ...] | str], ...]
-    is_strict: bool = True
 
 
 @dataclass(slots=True, eq=False)
@@ -103,12 +99,11 @@ def build(sources: Sources) -> Config:
     reader.fill(config.main, [*parse(sources.command_line, ""), *main], "main")
     if "events" not in config.main.settings:
         raise ConfigError('no "events" section in configuration')
-    if sources.is_strict:
-        for block in reader.served:
-            check_buffers(block.inherited)
-            if (certificate := block.value("ssl_certificate")) and not block.inherited("ssl_certificate_key"):
-                raise ConfigError(f'no "ssl_certificate_key" is defined for certificate "{certificate}"')
-        check_zones(config.ignored)
+    for block in reader.served:
+        check_buffers(block.inherited)
+        if (certificate := block.value("ssl_certificate")) and not block.inherited("ssl_certificate_key"):
+            raise ConfigError(f'no "ssl_certificate_key" is defined for certificate "{certificate}"')
+    check_zones(config.ignored)
     _check_variables(config)
     _find_hosts(config)
     return config
@@ -123,14 +118,14 @@ class _Reader:
     def __init__(self, sources: Sources) -> None:
         self.main, self.files, self.includes = sources.main, dict(sources.files), dict(sources.includes)
         self.config = Config(Block(Directive("main")))
-        self.count, self.is_strict = 0, sources.is_strict
+        self.count = 0
         self.served: list[Block] = []
 
     def fill(self, block: Block, directives: list[Directive], context: str) -> Block:
         for each in self._expanded(directives, 0):
             setting = declaration(each.name, context)
             may_be_of_module = setting is None and "load_module" in self.config.main.settings
-            if self.is_strict and not (may_be_of_module and each.name.startswith(MODULE_PREFIXES)):
+            if not (may_be_of_module and each.name.startswith(MODULE_PREFIXES)):
                 check(each, context, is_repeated=each.name in block.settings)
             if setting is None or not setting.acts:
                 self.config.ignored.append(each)

@@ -55,12 +55,15 @@ def read_files(system: System, main: str, command_line: str) -> Loaded:
 
 def config_of(system: System, loaded: Loaded) -> Config:
     """Return the configuration in files that were read. Raises ConfigError."""
+    return build(sources_of(loaded, files_of(system, loaded)))
+
+
+def sources_of(loaded: Loaded, files: tuple[tuple[str, str], ...]) -> Sources:
+    """Return the input of `build`, given the path and the content of each file."""
     includes = tuple(
         (key, found if isinstance(found, str) else tuple(found)) for key, found in loaded["includes"].items()
     )
-    return build(
-        Sources(loaded["main"], loaded["command line"], files_of(system, loaded), includes, "strict" in loaded)
-    )
+    return Sources(loaded["main"], loaded["command line"], files, includes)
 
 
 def files_of(system: System, loaded: Loaded) -> tuple[tuple[str, str], ...]:
@@ -147,13 +150,7 @@ class _Gatherer:
                     self.includes[each.args[0]] = self._include(include_path(self.main, each.args[0]))
                     waiting += [(name, content) for name, content in self.files.items() if name not in known]
         files = {path: None if text == _in_image(self.system, path) else text for path, text in self.files.items()}
-        return {
-            "main": self.main,
-            "command line": command_line,
-            "files": files,
-            "includes": self.includes,
-            "strict": True,
-        }
+        return {"main": self.main, "command line": command_line, "files": files, "includes": self.includes}
 
     def _include(self, pattern: str) -> list[str] | str:
         directory, _, name = pattern.rpartition("/")

@@ -38,6 +38,7 @@ from core.simulator.engine.history.clusterfile.layout import (
     fields_of,
     fields_of_the_cluster,
 )
+from core.simulator.engine.lifecycle import upgrade_servers
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Table
 
 __all__ = ["PLAIN_MAX", "BadFile", "Source", "WrongValue", "read", "read_header", "taker", "unpacked"]
@@ -118,7 +119,10 @@ def read(file: Source) -> tuple[Header, Checkpoint]:
             parts.setdefault(model, Table(tuple(fields_of(model)), ()))
     if len(parts) < len(PARTS):
         raise BadFile(CUT_OFF)
-    return header, Checkpoint(time, cluster, parts)
+    checkpoint = Checkpoint(time, cluster, parts)
+    if first["version"] < upgrade_servers.FILE_VERSION:
+        checkpoint = upgrade_servers.upgrade_servers(checkpoint)
+    return header, checkpoint
 
 
 def read_header(file: Source) -> tuple[Header, Checkpoint]:
