@@ -15,10 +15,9 @@ from core.terminal.kubectl.cli.allowlist import CLUSTER_FLAGS, ONE_CLUSTER, USER
 from core.terminal.kubectl.cli.arguments import Command, suggesting_dashes
 from core.terminal.kubectl.cli.files import Files
 from core.terminal.kubectl.cli.invocation import Failed
-from core.terminal.kubectl.cli.kubeconfig import SERVER, Kubeconfig, load_kubeconfig
+from core.terminal.kubectl.cli.kubeconfig import Kubeconfig, load_kubeconfig
 from core.terminal.kubectl.cli.line import Refused
-from core.terminal.kubectl.client import user_of
-from core.terminal.kubectl.credentials import OWN_TOKEN, Credentials
+from core.terminal.kubectl.credentials import Credentials
 
 PEM_FIELDS = ("certificate-authority", "client-certificate", "client-key")
 FIELDS = {*CLUSTER_FLAGS, *USER_FLAGS, *(f"{field}-data" for field in PEM_FIELDS), "tokenFile", "extensions"}
@@ -46,12 +45,8 @@ async def with_context(files: Files, command: Command, flag: str) -> Command:
     process = files.process
     may_lack_dashes = "server" in command.flags and not command.rest
     command, found = await select(files, await load_kubeconfig(files, command.value("kubeconfig")), command, flag)
-    if found.server == SERVER.format(cluster=process.cluster.name):
-        token = OWN_TOKEN if found.user == user_of(process.login).name else ""
-        found = found._replace(is_insecure=True, token=found.token or token)
-    else:
-        with suggesting_dashes(command.verb, applies=may_lack_dashes):
-            _check_server(process.cluster, found.server)
+    with suggesting_dashes(command.verb, applies=may_lack_dashes):
+        _check_server(process.cluster, found.server)
     if not found.token and not found.certificate:
         raise Refused(tr(NO_CREDENTIALS, user=found.user))
     return command if found.is_own and found.trusts(instance_authority()) else replace(command, credentials=found)

@@ -27,8 +27,6 @@ from core.terminal.kubectl.threads import compute
 
 BYTES_MAX, FILES_MAX = 64 * 1024, 16
 SECTIONS = {"clusters": "cluster", "contexts": "context", "users": "user"}
-SERVER = "https://{cluster}.simulated.invalid:6443"
-"""The server in the files of earlier releases, which have no authority and no token."""
 
 BAD_FILE = 'error: error loading config file "{path}": {why}'
 NO_CONTEXT = 'error: context "{name}" does not exist'
