@@ -49,9 +49,6 @@ class Exam(models.Model):
     browsers = JSONField(
         default=dict, blank=True, help_text="digest of a session → wall-clock time at which it opened the running exam"
     )
-    has_diagnosis = models.BooleanField(
-        default=False, help_text="the rules of 0.1.0 apply: one point for each diagnosis, and one for each repair"
-    )
 
     def __str__(self) -> str:
         return f"{self.name} exam {self.pk}"
@@ -108,7 +105,8 @@ class ExamTask(models.Model):
     run = models.OneToOneField(LabRun, null=True, on_delete=models.SET_NULL, related_name="exam_task")
     has_failed_set_up = models.BooleanField(default=False)
     outcome = models.CharField(max_length=8, choices=Outcome, default=Outcome.OPEN, db_index=True)
-    is_diagnosed = models.BooleanField(default=False, help_text="set when the exam ends")
+    is_diagnosed = models.BooleanField(default=False, help_text="a correct diagnosis has earned one of its points")
+    stored_points = models.FloatField(null=True, help_text="replaces the points of its outcome until the next check")
     awarded = models.FloatField(null=True, help_text="points from an instructor, which replace those of the check")
     kept_points = models.FloatField(default=0, help_text="the best points from before the exam was reopened")
     kept_submission = models.BigIntegerField(null=True, help_text="ID of the frozen submission that earned those")
@@ -134,11 +132,9 @@ class ExamTask(models.Model):
     @property
     def latest_points(self) -> float:
         """The points of the last check. In private practice, what could not be set up or checked earns its points."""
-        if self.outcome == self.Outcome.BROKEN:
-            return self.maximum
-        has_passed = self.outcome in (self.Outcome.PASSED, self.Outcome.UNKNOWN)
-        if self.exam.has_diagnosis:
-            return self.is_diagnosed + has_passed
+        if self.stored_points is not None:
+            return self.stored_points
         if self.outcome == self.Outcome.PARTIAL:
             return round(self.maximum * self.credit, 2)
-        return self.maximum if has_passed else 0
+        earns_all = self.outcome in (self.Outcome.PASSED, self.Outcome.UNKNOWN, self.Outcome.BROKEN)
+        return self.maximum if earns_all else 0

@@ -7,7 +7,6 @@ from core.models import ExamTask, LabRun
 from core.models.exam_pause import TASK_INFIX
 from core.simulator.engine.clock import WallClock
 from core.teaching.drills.drill_lab import DrillLab
-from core.teaching.drills.results import result_of
 from core.teaching.drills.session import DrillSession
 from core.teaching.topics.topics import topic_of
 
@@ -23,7 +22,7 @@ def exam_context(session: DrillSession) -> dict[str, Any] | None:
     """Return `exam` for `drills/column.html`, or None outside an exam."""
     if (task := session.exam_task) is None:
         return None
-    tasks = task.exam.tasks.defer("state").select_related("run")
+    tasks = task.exam.tasks.defer("state")
     return {
         "id": task.exam_id,
         "number": task.number,
@@ -33,7 +32,7 @@ def exam_context(session: DrillSession) -> dict[str, Any] | None:
         "is_flagged": task.is_flagged,
         "is_running": session.is_in_exam,
         "seconds_left": task.exam.seconds_left(WallClock().wall()),
-        "tasks": [(each.number, each.run and result_of(each.run).is_answered, each.is_flagged) for each in tasks],
+        "tasks": [(each.number, each.is_flagged) for each in tasks],
         "documentation": documentation_of(session.drill),
     }
 

@@ -8,7 +8,7 @@ from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 
 from core.analysis.readmodel.secrecy import BUTTONS, EXPLANATIONS, INTERNALS, TERMINAL_ONLY, UNTIL_DEBRIEF
-from core.models import ExamTask, LabRun
+from core.models import LabRun
 from core.models.cluster_ownership import is_for_students
 from core.models.prepared import prepared
 from core.simulator.engine.clock import WallClock
@@ -82,8 +82,8 @@ class DrillRules(Result):
     def hidden_parts(self, run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
         """Hide the internals until the diagnosis, and the explanations until the debrief. A team has no diagnosis."""
         result = result_of(run)
-        for exam_has_diagnosis, team_id in _exam_and_team(run.pk) if run.pk and not result.has_debrief else ():
-            if exam_has_diagnosis is False:
+        for task_id, team_id in _exam_and_team(run.pk) if run.pk and not result.has_debrief else ():
+            if task_id is not None:
                 return {EXPLANATIONS: UNTIL_DEBRIEF, INTERNALS: UNTIL_DEBRIEF, BUTTONS: TERMINAL_ONLY}
             if team_id is not None:
                 return {EXPLANATIONS: UNTIL_DEBRIEF, INTERNALS: UNTIL_DEBRIEF}
@@ -114,15 +114,14 @@ class DrillRules(Result):
 
 
 @prepared
-def _exam_and_team(run_id: int) -> QuerySet[LabRun, tuple[bool | None, int | None]]:
-    return LabRun.objects.filter(pk=run_id).values_list("exam_task__exam__has_diagnosis", "cluster__team")
+def _exam_and_team(run_id: int) -> QuerySet[LabRun, tuple[int | None, int | None]]:
+    return LabRun.objects.filter(pk=run_id).values_list("exam_task", "cluster__team")
 
 
 def _can_withhold_buttons(run: LabRun) -> bool:
-    """The repair must be possible without them. In an exam, their absence would reveal that the diagnosis is wrong."""
+    """The repair must be possible without them."""
     has_terminal_repair = run.steps[Cause.kind].get("follows_repair")
-    is_assigned = is_for_students(run.cluster_id)
-    return bool(has_terminal_repair) and is_assigned and not ExamTask.objects.filter(run=run).exists()
+    return bool(has_terminal_repair) and is_for_students(run.cluster_id)
 
 
 class DrillCheck(Check):

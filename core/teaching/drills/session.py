@@ -53,7 +53,6 @@ TOO_LATE = phrase("You have opened the debrief, which names the cause.")
 NOT_IN_EXAM = phrase("Hints, checks and the debrief are unavailable until the exam ends.")
 NO_DIAGNOSIS = phrase("A task has no diagnosis.")
 NOT_IN_LIVE_DRILL = phrase("This is unavailable in a live drill.")
-TIME_IS_UP = phrase("The exam has ended.")
 UNAVAILABLE = phrase("the drill {name!r} was removed or has an error; your results are kept")
 
 check_starting = Signal()
@@ -92,8 +91,8 @@ class DrillSession:
 
     @property
     def has_diagnosis(self) -> bool:
-        """Whether the learner names a cause. A task has none, and neither has a repair in a hands-on exam."""
-        return not self.drill.card.is_task and (self.exam_task is None or self.exam_task.exam.has_diagnosis)
+        """Whether the run asks for a cause, or has stored one. A task does not ask, and neither does an exam."""
+        return not self.drill.card.is_task and (self.exam_task is None or self.result.is_answered)
 
     @cached_property
     def policy(self) -> Policy:
@@ -149,8 +148,6 @@ class DrillSession:
             raise BadAnswer(NO_DIAGNOSIS)
         cause, seed, now = self.drill.cause, self.drill.card.seed, self._mark().time
         given = cause.take(text)
-        if self.exam_task and not self.exam_task.exam.seconds_left(WallClock().wall()):
-            raise BadAnswer(TIME_IS_UP)
         self._refuse_if_closed()
         with self._locked():
             record = self.record(Cause.kind)

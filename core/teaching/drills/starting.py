@@ -31,8 +31,6 @@ from core.teaching.runs.records import Record
 from core.teaching.runs.result import hidden_parts
 from core.terminal.workstation.home import home_of_exam, home_of_user
 from core.terminal.workstation.task_files import (
-    are_used_by_exam,
-    are_used_by_other_exam,
     encode_files,
     existing_home,
     overwritten_paths,
@@ -46,18 +44,12 @@ SEED_MAX = 999_999_999
 DRAWN_MAX = 9999  # a drawn seed is short enough to read out
 
 BAD_SEED = noted("the seed must be a whole number from 0 to {most}", most=SEED_MAX)
-USED_BY_EXAM = noted("this task would overwrite the files of your running exam; end the exam first")
-USED_BY_OTHER_EXAM = noted("this task would overwrite the files of your other exam; end that exam first")
 NOT_SET_UP = marked("cannot set up the drill {name!r}; its author can find the error with `manage.py drill check`")
 
 
 def set_up_error(name: str, error: JobFailed) -> str:
     """Return the message for a failed set-up. The job's own message could reveal the solution."""
     return retold(NO_PROGRESS) if isinstance(error, JobStalled) else tr(NOT_SET_UP, name=name)
-
-
-class FilesInUse(BadCluster):
-    """The set-up would overwrite the answers of a running exam."""
 
 
 class WouldOverwrite(Exception):
@@ -91,7 +83,6 @@ def start_drill(
     cluster_name: str = "",
     work: AssignmentWork | None = None,
     *,
-    is_for_exam: bool = False,
     exam: Exam | None = None,
     may_overwrite: bool = True,
 ) -> LabRun:
@@ -109,10 +100,6 @@ def start_drill(
     broken = run_set_up(with_class_images(lab, work))
     home_id = _home_for(work, exam)
     files = DrillLab(lab).files_for_learner(broken.files or {})
-    if home_id and not is_for_exam and are_used_by_exam(files, home_id):
-        raise FilesInUse(USED_BY_EXAM)
-    if exam and are_used_by_other_exam(files, exam, home_id):
-        raise FilesInUse(USED_BY_OTHER_EXAM)
     if home_id and not may_overwrite and (paths := overwritten_paths(files, home_id)):
         raise WouldOverwrite(paths)
     try:
@@ -120,7 +107,7 @@ def start_drill(
     except IntegrityError:  # another process has taken the name
         run = create_run(lab, broken, cluster_name or lab.name, edition)
     if home_id:
-        provide_files(run, home_id, is_for_exam=is_for_exam)
+        provide_files(run, home_id, is_for_exam=exam is not None)
     forks.activate(run.cluster, Continued("drill", run.cluster.name))
     return run
 

@@ -1,10 +1,10 @@
 """Exams: timed sets of tasks and repairs, drawn by the weights of the CKA or CKAD curriculum (docs/reference/drills.md).
 
     formats, weighted       the kinds of exam, and drawing their tasks by competency
-    drawing                 the draw that assignments of 0.2.0 keep
     class_draws             one draw for a class, from the topics that it was taught
-    plans                   the tasks, the minutes and the rules of one student's exam
+    plans                   the tasks and the minutes of one student's exam
     running                 starting an exam, and opening a task
+    homes                   moving an exam into a home directory of its own
     review                  the list of tasks while the exam runs
     timing, ending          stopping the timer, and ending an exam on time
     early_checks, grading   checking the tasks, before and after the end

@@ -48,7 +48,7 @@ def shortage(assignment: Assignment) -> str:
     """Return a warning if the stored draw has fewer tasks than its format, or an empty string."""
     if not plans.is_drawn_for_class(assignment):
         return ""
-    count, size = len(assignment.drawn_tasks), FORMATS[assignment.lab].weighted_size
+    count, size = len(assignment.drawn_tasks), FORMATS[assignment.lab].size
     return tr("Too few tasks: the draw has {count} of {size}.", count=count, size=size) if count < size else ""
 
 

@@ -19,7 +19,6 @@ from core.models.turns import turn
 from core.simulator import periodic
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle import suspension
-from core.teaching.drills.results import result_of
 from core.teaching.drills.session import DrillSession, lab_of
 from core.teaching.exams import early_checks, grading, timing
 from core.teaching.frozen_submissions.capture import add_home, capture
@@ -153,13 +152,11 @@ def _freeze(task_id: int) -> None:
     lab, state = lab_of(run), early_checks.snapshot_of(run.cluster)
     home = learner_files(run)
     submission = _submission_of(task, state, home)
-    is_diagnosed = lab.drill is not None and result_of(run).is_diagnosed
     with turn(), transaction.atomic():
         if not row.update(outcome=Outcome.WAITING if lab.drill else _broken_outcome(task)):
             return
         if lab.drill:
-            waiting = ExamTask.objects.filter(pk=task_id)
-            waiting.update(state=None if submission else state, is_diagnosed=is_diagnosed)
+            ExamTask.objects.filter(pk=task_id).update(state=None if submission else state)
             DrillSession(run, lab).store_files(home)
         else:
             grading.announce(task.exam_id)
@@ -191,8 +188,7 @@ def _record_failed_copy(task_id: int) -> None:
         if attempts < COPY_ATTEMPTS:
             row.update(early_check=task.early_check | {"failed_copies": attempts})
             return
-        is_diagnosed = task.run is not None and result_of(task.run).is_diagnosed
-        row.update(outcome=_broken_outcome(task), is_diagnosed=is_diagnosed, early_check={})
+        row.update(outcome=_broken_outcome(task), early_check={})
         grading.announce(task.exam_id)
 
 

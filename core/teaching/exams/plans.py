@@ -1,12 +1,11 @@
-"""Decides which tasks an exam gets, how long it lasts, and by which rules it counts.
+"""Decides which tasks an exam gets, and how long it lasts.
 
-All students of an assignment have one scale. A weighted exam always has the same total. Where tasks have equal points, the
-first exam of the assignment fixes their number and the rules.
+All students of an assignment have one scale. A drawn exam always has the same total, and chosen tasks have equal points.
 """
 
 import random
 from collections.abc import Collection
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any
 
 from core.lib.language import noted
@@ -14,9 +13,9 @@ from core.models import Assignment, Exam
 from core.models.drills import POINTS_PER_TASK
 from core.teaching.drills.curricula import curricula_of
 from core.teaching.drills.drill_lab import DrillLab
-from core.teaching.exams import drawing, formats, weighted
-from core.teaching.exams.drawing import Candidate
-from core.teaching.exams.formats import MINUTES_PER_TASK, TASK_SEED_MAX, DrawnTask, Format
+from core.teaching.exams import weighted
+from core.teaching.exams.formats import TASK_SEED_MAX, DrawnTask, Format
+from core.teaching.exams.weighted import Candidate
 from core.teaching.exercise_format.loading.registry import EMPTY_EDITION, drill_catalog, drill_pool, lab_named
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.topics.topics import competencies_of
@@ -29,11 +28,10 @@ Entry = list[Any]
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """The exam of one student. `Exam` describes `has_diagnosis`."""
+    """The exam of one student."""
 
     tasks: list[DrawnTask]
     minutes: int
-    has_diagnosis: bool = False
 
 
 def why_unsuitable(lab: Lab) -> str:
@@ -66,7 +64,7 @@ def unavailable(kind: Format) -> list[Lab]:
 
 def is_weighted(assignment: Assignment | None) -> bool:
     """Return whether tasks are drawn by competency and weighted. Otherwise, they have equal points."""
-    return assignment is None or not (assignment.exam_tasks or assignment.has_earlier_exam_rules)
+    return assignment is None or not assignment.exam_tasks
 
 
 def is_drawn_for_class(assignment: Assignment) -> bool:
@@ -76,16 +74,13 @@ def is_drawn_for_class(assignment: Assignment) -> bool:
 
 def minutes_of(kind: Format, assignment: Assignment | None = None) -> int:
     """Return the time limit without extra time."""
-    return (assignment.exam_minutes if assignment else None) or MINUTES_PER_TASK * kind.size
+    return (assignment.exam_minutes if assignment else None) or kind.minutes
 
 
 def blueprint_of(kind: Format, assignment: Assignment | None = None) -> list[Candidate]:
     """Return the exam that every draw resembles."""
-    if is_weighted(assignment):
-        available = candidates(chosen_elsewhere(assignment), assignment)
-        return [task for _, task in weighted.shortest(kind, available, minutes_of(kind, assignment))]
-    pool = drawing.pool_of(kind.curriculum, candidates(_homework(assignment), assignment))
-    return drawing.blueprint(kind, pool, minutes_of(kind, assignment))
+    available = candidates(chosen_elsewhere(assignment), assignment)
+    return [task for _, task in weighted.shortest(kind, available, minutes_of(kind, assignment))]
 
 
 def size_of(kind: Format, assignment: Assignment) -> int:
@@ -122,39 +117,20 @@ def plan_of(
         points = {name: maximum for name, _, maximum, _ in drawn}
         variants = _variants({name: domain for name, domain, *_ in drawn}, seed)
         return Plan([task._replace(maximum=points[task.drill]) for task in variants], minutes_of(kind, assignment))
-    if is_weighted(assignment):
-        return _weighted_plan(kind, seed, assignment, seen)
-    minutes = minutes_of(kind, assignment)
     if assignment and assignment.exam_tasks:
         chosen = [candidate_of(lab_named(name, edition=assignment.edition)) for name in assignment.exam_tasks]
-        return Plan(_variants({each.name: each.domain for each in chosen}, seed), minutes)
-    available = candidates(_homework(assignment), assignment)
-    first = first_exam(assignment) if assignment else None
-    if first is None:
-        return Plan(_draw(kind, available, minutes, seed), minutes)
-    kind = replace(kind, size=first.tasks.count())
-    if first.has_diagnosis:
-        tasks = formats.draw(kind, {each.name: each.domain for each in available if each.is_repair}, seed)
-    else:
-        tasks = _draw(kind, available, minutes, seed)
-    if len(tasks) < kind.size:  # later homework has left too few
-        tasks = _variants(dict(first.tasks.values_list("drill", "domain")), seed)
-    return Plan(tasks, minutes, first.has_diagnosis)
+        return Plan(_variants({each.name: each.domain for each in chosen}, seed), minutes_of(kind, assignment))
+    return _weighted_plan(kind, seed, assignment, seen)
 
 
 def _weighted_plan(kind: Format, seed: int, assignment: Assignment | None, seen: Collection[str]) -> Plan:
     """Homework only counts as seen, because a whole course would leave too few tasks."""
     minutes, available = minutes_of(kind, assignment), candidates(chosen_elsewhere(assignment), assignment)
     drawn_elsewhere = {name for other in other_assignments(assignment) for name, *_ in other.drawn_tasks}
-    drawn = weighted.draw(kind, available, minutes, seed, {*seen, *_homework(assignment), *drawn_elsewhere})
+    drawn = weighted.draw(kind, available, minutes, seed, {*seen, *homework_of(assignment), *drawn_elsewhere})
     points = weighted.points_of(kind.curriculum, drawn)
     tasks = _variants({each.name: each.domain for each in drawn}, seed)
     return Plan([task._replace(maximum=points[task.drill]) for task in tasks], minutes)
-
-
-def _draw(kind: Format, available: list[Candidate], minutes: int, seed: int) -> list[DrawnTask]:
-    drawn = drawing.draw(kind, drawing.pool_of(kind.curriculum, available), minutes, seed)
-    return _variants({each.name: each.domain for each in drawn}, seed)
 
 
 def _variants(domains: dict[str, str], seed: int) -> list[DrawnTask]:
@@ -167,7 +143,7 @@ def first_exam(assignment: Assignment) -> Exam | None:
     return Exam.objects.filter(student__classroom=assignment).order_by("pk").first()
 
 
-def _homework(assignment: Assignment | None) -> set[str]:
+def homework_of(assignment: Assignment | None) -> set[str]:
     """Return the drills that the class has as assignments, or as the chosen tasks of its other exams."""
     return {name for other in other_assignments(assignment) for name in (other.lab, *other.exam_tasks)}
 

@@ -24,8 +24,9 @@ def queue(assignment: Assignment) -> bool:
     for task, digest in changed.items():
         _add_pending_copy(kept_submission(task) or task.frozen_submissions.latest("pk"), assignment.edition, digest)
         task.outcome = ExamTask.Outcome.WAITING
-        task.kept_points, task.kept_submission = 0, None
-        task.save(update_fields=["outcome", "kept_points", "kept_submission"])
+        task.stored_points, task.kept_submission = None, None
+        task.kept_points = int(task.is_diagnosed)  # no check judges a diagnosis again
+        task.save(update_fields=["outcome", "stored_points", "kept_points", "kept_submission"])
         if task.run and (lab := lab_of(task.run)).drill:
             DrillSession(task.run, lab).withdraw_verdict()
     transaction.on_commit(ending.wake)

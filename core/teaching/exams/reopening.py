@@ -21,6 +21,7 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.teaching.drills import jobs
 from core.teaching.drills.session import DrillSession, lab_of
 from core.teaching.exams.ending import UNDECIDED
+from core.teaching.exams.homes import move_to_own_home
 from core.teaching.exams.regrading import STILL_GRADING
 from core.teaching.runs.policy import MINUTE
 from core.teaching.runs.teacher_undo import without_instructor
@@ -44,7 +45,9 @@ def restore_work(exam: Exam, *, is_paused: bool) -> None:
             suspension.suspend(task.run.cluster)
             _restore_commands(task.run, submission)
             newest = submission
-    if newest and (home_id := home_of_exam(exam)):
+    if (home_id := home_of_exam(exam)) is None:
+        move_to_own_home(exam)
+    elif newest:
         _restore_home(exam, home_id, newest)
 
 
@@ -53,7 +56,7 @@ def resume(exam: Exam, minutes: int, *, is_paused: bool) -> None:
     assert exam.ended is not None
     _check_tasks(exam)
     _keep_points(exam)
-    exam.tasks.update(outcome=Outcome.OPEN, met=[], credit=0, is_diagnosed=False, early_check={}, suspended=0)
+    exam.tasks.update(outcome=Outcome.OPEN, met=[], credit=0, stored_points=None, early_check={}, suspended=0)
     for run in LabRun.objects.filter(exam_task__exam=exam).select_related("cluster"):
         if (lab := lab_of(run)).drill:
             DrillSession(run, lab).reopen()

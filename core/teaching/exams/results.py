@@ -67,7 +67,7 @@ def title_of_task(task: ExamTask) -> str:
 
 
 def review_choices(task: ExamTask) -> list[float]:
-    """Return the points that an instructor can give an undecided task. A correct diagnosis keeps its point."""
+    """Return the points that an instructor can give an undecided task. It keeps those that it has."""
     halves = (half / 2 for half in range(2 * task.maximum + 1))
     return [points for points in halves if points >= points_of_task(task)]
 

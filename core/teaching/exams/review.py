@@ -6,7 +6,6 @@ from django.db.models import Count, Q
 
 from core.models import DrillEvent, Exam, ExamTask
 from core.teaching.drills.drill_lab import DrillLab
-from core.teaching.drills.results import result_of
 from core.teaching.drills.session import lab_of
 from core.teaching.parsing.text import displayed_text
 
@@ -17,7 +16,6 @@ class ReviewRow(NamedTuple):
     task: ExamTask
     ticket: str
     commands: int
-    is_answered: bool
 
 
 class Review(NamedTuple):
@@ -38,7 +36,6 @@ def review_of(exam: Exam) -> Review:
             task,
             ticket="" if exam.is_paused else _ticket(task),
             commands=commands[task.number],
-            is_answered=task.run is not None and result_of(task.run).is_answered,
         )
         for task in tasks
     ]

@@ -19,7 +19,7 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation.clusters import BadCluster
 from core.simulator.engine.lifecycle import suspension
 from core.teaching.drills.jobs import JobFailed
-from core.teaching.drills.starting import BAD_SEED, DRAWN_MAX, SEED_MAX, FilesInUse, start_drill
+from core.teaching.drills.starting import BAD_SEED, DRAWN_MAX, SEED_MAX, start_drill
 from core.teaching.exams import class_draws, ending, plans, timing
 from core.teaching.exams.formats import Format
 from core.teaching.exercise_format.loading.registry import UnknownLab
@@ -77,15 +77,13 @@ def start_exam(
             started=now,
             deadline=deadline,
             attempt=student.attempt if student else 1,
-            has_diagnosis=plan.has_diagnosis,
         )
         dropped = Assignment.objects.get(pk=student.classroom_id).dropped_tasks if student else ()
         ExamTask.objects.bulk_create(
             ExamTask(exam=exam, number=number, is_dropped=task.drill in dropped, **task._asdict())
             for number, task in enumerate(plan.tasks, 1)
         )
-        if not (student and student.classroom.has_earlier_exam_rules):
-            create_exam_home(exam)
+        create_exam_home(exam)
     _remove_homes(own.exclude(home=None).exclude(tasks__outcome__in=ending.UNDECIDED))
     judged = ExamTask.objects.filter(exam__in=own).exclude(outcome__in=ending.UNDECIDED)
     for cluster in Cluster.objects.filter(run__exam_task__in=judged):
@@ -142,9 +140,7 @@ def _set_up(task: ExamTask) -> LabRun:
         raise BadCluster(OVER)
     name = f"{exam.prefix or f'exam-{exam.pk}'}{TASK_INFIX}{task.number}"
     try:
-        run = start_drill(task.drill, task.seed, name, exam.student, is_for_exam=True, exam=exam)
-    except FilesInUse:
-        raise
+        run = start_drill(task.drill, task.seed, name, exam.student, exam=exam)
     except JobFailed, UnknownLab, BadCluster:
         with turn():
             row.update(has_failed_set_up=True)

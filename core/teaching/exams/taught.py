@@ -44,9 +44,8 @@ def taught_before(exam: Assignment) -> Taught:
 
 
 def taught_for_draw(exam: Assignment) -> Taught:
-    """Return what the stored draw was drawn from. A draw of 0.5.0 stored no subjects, so only its topics can change."""
-    subjects = taught_before(exam).subjects if exam.drawn_subjects is None else exam.drawn_subjects
-    return Taught(exam.drawn_topics, subjects)
+    """Return what the stored draw was drawn from."""
+    return Taught(exam.drawn_topics, exam.drawn_subjects or [])
 
 
 def _homework(exam: Assignment) -> list[Assignment]:

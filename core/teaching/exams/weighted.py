@@ -11,13 +11,26 @@ from math import ceil
 from typing import NamedTuple
 
 from core.teaching.drills.curricula import COMPETENCIES, WEIGHTS
-from core.teaching.exams.drawing import REPAIRS, Candidate, duration
-from core.teaching.exams.formats import MINUTES_PER_TASK, Format
+from core.teaching.exams.formats import Format
 
 TOTAL_POINTS = 100
+REPAIRS = {"cka": ("troubleshooting", 0.75), "ckad": ("observability", 0.5)}
+"""The domain that covers troubleshooting in each curriculum, and the share of its tasks that are repairs."""
 CLUSTER_REPAIRS = frozenset({"node-troubleshooting", "control-plane-troubleshooting"})
 FILLED_SHARE = 0.9  # of the time limit, so that no seed gives a much shorter exam than another
 EXCHANGES = 1500
+
+
+class Candidate(NamedTuple):
+    """A task or a repair drill that an exam can use. `minutes` is its own estimate."""
+
+    name: str
+    domain: str
+    difficulty: str
+    minutes: int
+    is_repair: bool
+    competencies: tuple[str, ...] = ()
+
 
 Options = list[list[Candidate]]
 """The exercises that can fill a slot, with one list for each competency."""
@@ -43,7 +56,7 @@ class Cost(NamedTuple):
 
 def shortest(exam: Format, candidates: Sequence[Candidate], minutes: int) -> list[tuple[Slot, Candidate]]:
     """Return the slots with their shortest exercises. There are fewer than the format has if no more fit the time."""
-    for size in range(exam.weighted_size, 0, -1):
+    for size in range(exam.size, 0, -1):
         filled = _fill(_slots(exam, size), candidates)
         if exam.fills_gaps and len(filled) < size:
             spare = list(dict.fromkeys(_slots(exam, TOTAL_POINTS)))  # enough for a slot of every kind
@@ -65,7 +78,7 @@ def draw(
         tasks = [task for _, task in filled]
     unseen = [each for each in candidates if each.name not in seen]
     options = [_options(slot, candidates) + _options(slot, unseen) for slot in slots]  # favors unseen ones
-    minutes_min = FILLED_SHARE * min(minutes, MINUTES_PER_TASK * exam.size)
+    minutes_min = FILLED_SHARE * min(minutes, exam.minutes)
     cost = _cost(tasks, minutes_min, minutes, seen)
     for _ in range(EXCHANGES if tasks else 0):
         changed = list(tasks)
@@ -75,6 +88,11 @@ def draw(
         if (changed_cost := _cost(changed, minutes_min, minutes, seen)) <= cost:
             tasks, cost = changed, changed_cost
     return chance.sample(tasks, len(tasks))
+
+
+def duration(tasks: Iterable[Candidate]) -> int:
+    """Return the sum of the estimates, in minutes."""
+    return sum(task.minutes for task in tasks)
 
 
 def points_of(curriculum: str, tasks: Sequence[Candidate]) -> dict[str, int]:

@@ -16,7 +16,6 @@ from core.teaching.frozen_submissions.reports import in_each_language, reports_o
 from core.teaching.frozen_submissions.session import exercise_of
 from core.teaching.runs.points import points_on_scale
 from core.terminal.workstation.command_log import commands_of
-from core.terminal.workstation.home import home_of_exam
 from core.terminal.workstation.task_files import encode_files
 
 
@@ -63,7 +62,7 @@ def add_home(submission: FrozenSubmission, files: Tree) -> None:
         logged = commands_of(submission.source_id or 0)
         commands = [asdict(Entry("command", each.time - started, each.text)) for each in logged]
         submission.timelines = in_each_language(lambda: commands)
-    if submission.task and home_of_exam(submission.task.exam):
+    if submission.task:  # an exam has a home directory of its own
         selected = home.own_files(files)
     else:
         selected = home.used_files(files, started, [entry["text"] for entry in submission.timeline])

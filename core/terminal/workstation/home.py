@@ -64,13 +64,13 @@ def home_of_student(enrollment: Enrollment, others: Sequence[Enrollment] = ()) -
         return StudentHome.objects.get_or_create(student=enrollment, defaults={"home": home})[0].home_id
 
 
-def create_exam_home(exam: Exam) -> None:
-    """Give an exam an empty home directory, which replaces the learner's own in the clusters of its tasks."""
-    Home.objects.create(owner=f"exam/{exam.pk}", exam=exam)
+def create_exam_home(exam: Exam) -> int:
+    """Give an exam an empty home directory, which replaces the learner's own in its clusters. Return its id."""
+    return Home.objects.create(owner=f"exam/{exam.pk}", exam=exam).pk
 
 
 def home_of_exam(exam: Exam) -> int | None:
-    """Return the id of an exam's home directory. An exam with the rules of 0.2.0 has none."""
+    """Return the id of an exam's home directory. Only an exam that has ended can lack one."""
     return Home.objects.filter(exam=exam).values_list("pk", flat=True).first()
 
 

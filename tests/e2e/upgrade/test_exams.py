@@ -1,22 +1,41 @@
-"""An exam in an earlier release's data folder keeps its points, and gives its rules to the rest of its assignment."""
+"""An exam in an earlier release's data folder keeps its points and its scale, and continues under today's rules."""
 
-import json
 import lzma
 import sqlite3
-from contextlib import closing
+import zipfile
+from contextlib import ExitStack, closing
 
 import pytest
 from django.core.management import call_command
+from django.test import Client
+from django.urls import reverse
 
-from core.models import Assignment, AssignmentWork
+from core.analysis.readmodel.secrecy import BUTTONS
+from core.lib.instance.progress import Progress
+from core.linux.kernel.inodes import FILE, Inode
+from core.models import Assignment, AssignmentWork, Exam, ExamTask, Home, UpgradeStep
+from core.simulator.engine.lifecycle import servers
+from core.teaching.classes.assigned_exams import exam_corrections
 from core.teaching.classes.assigning import assignments
-from core.teaching.exams import plans
+from core.teaching.classes.grading.grade_history import Reason
+from core.teaching.drills import jobs
+from core.teaching.drills.verdict import Verdict
+from core.teaching.exams import ending, grading, plans
 from core.teaching.exams.formats import FORMATS
+from core.teaching.exams.results import points_of_task
+from core.teaching.exams.running import start_exam
 from core.teaching.runs.activities import activities
+from core.teaching.scripts import checks
+from core.teaching.upgrade import exam_points
+from core.teaching.upgrade.steps import run_pending_steps
+from core.terminal.workstation.home import HomeDirectory, home_of_student
+from core.terminal.workstation.task_files import attach_home, learner_files, student_files
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.upgrade.databases import default_database
 
-EXAM = """
+pytestmark = pytest.mark.long
+
+ENDED_EXAM = """
 UPDATE core_classroom SET kind = 'exam', lab = 'cka-short';
 INSERT INTO core_exam (id, name, seed, student_id, prefix, started, deadline, ended)
     SELECT 1, 'cka-short', 1, id, '', 0, 3600, 60 FROM core_student;
@@ -25,46 +44,104 @@ INSERT INTO core_examtask (exam_id, number, drill, domain, seed, has_failed_set_
     (1, 3, 'c', 'storage', 1, 0, 'failed', 1), (1, 4, 'd', 'storage', 1, 0, 'unknown', 0),
     (1, 5, 'e', 'storage', 1, 1, 'broken', 0), (1, 6, 'f', 'storage', 1, 0, 'skipped', 0);
 """
+RUNNING_EXAM = """
+UPDATE core_exam SET ended = NULL, heartbeat = NULL, deadline = 1e11, has_diagnosis = 1;
+UPDATE core_examtask SET outcome = 'open';
+UPDATE core_labrun SET steps = json_remove(steps, '$.debrief');
+UPDATE core_labrun SET steps = json_set(steps, '$.cause.passed', 1, '$.cause.given', '0 namespace/default')
+    WHERE lab = 'own-webhook';
+UPDATE core_examtask SET drill = 'own-webhook', run_id = 2 WHERE number = 2;
+"""
+ANSWER = "/answer.txt"
 
 
-@pytest.mark.long
-def test_an_assignment_keeps_its_points_for_diagnoses(tmp_path, django_db_blocker):
-    with closing(sqlite3.connect(path := tmp_path / "old.sqlite3")) as database:
-        database.executescript(lzma.decompress((FIXTURES / "aea12f78.sql.xz").read_bytes()).decode() + EXAM)
-    with django_db_blocker.unblock(), default_database(path):
-        call_command("migrate", verbosity=0)
-        student = AssignmentWork.objects.get()
-        score = activities()["exam"].score(student)
-        assert (score.points, score.maximum, assignments.choice_of(student.classroom).maximum) == (7, 12, 12)
-        later = plans.plan_of(FORMATS["cka-short"], 2, student.classroom)
-    assert (len(later.tasks), later.minutes, later.has_diagnosis) == (6, 60, True)
-    assert {task.drill for task in later.tasks} <= {each.name for each in plans.candidates() if each.is_repair}
+@pytest.fixture
+def migrate(tmp_path, django_db_blocker, monkeypatch):
+    """Return a function that changes the database of a release with SQL, and migrates it."""
+    monkeypatch.setattr(servers, "_servers", {})
+    with ExitStack() as stack:
+
+        def migrate_changed(commit, changes):
+            with closing(sqlite3.connect(path := tmp_path / "old.sqlite3")) as database:
+                database.executescript(lzma.decompress((FIXTURES / f"{commit}.sql.xz").read_bytes()).decode() + changes)
+            stack.enter_context(django_db_blocker.unblock())
+            stack.enter_context(default_database(path))
+            call_command("migrate", verbosity=0)
+
+        yield migrate_changed
 
 
-@pytest.mark.long
-def test_an_exam_that_began_before_the_previous_upgrade_is_of_the_first_release(tmp_path, django_db_blocker):
-    earlier = (
-        "UPDATE core_cluster SET created_at = '2026-01-01 00:00:00' WHERE id = (SELECT MIN(id) FROM core_cluster);"
-    )
-    with closing(sqlite3.connect(path := tmp_path / "old.sqlite3")) as database:
-        database.executescript(lzma.decompress((FIXTURES / "a43662dc.sql.xz").read_bytes()).decode() + earlier)
-    with django_db_blocker.unblock(), default_database(path):
-        call_command("migrate", verbosity=0)
-        assert list(Assignment.objects.filter(release="0.1.0").values_list("kind", flat=True)) == ["exam"]
+@pytest.fixture
+def released_editions(settings, tmp_path):
+    settings.DATA_DIR = tmp_path / "data"
+    with zipfile.ZipFile(FIXTURES / "a43662dc-backup.zip") as backup:
+        backup.extractall(settings.DATA_DIR, [name for name in backup.namelist() if name.startswith("editions/")])
 
 
-@pytest.mark.long
-def test_an_assignment_that_nobody_has_started_keeps_its_draws_and_points(tmp_path, django_db_blocker, settings):
-    """The fixture has the results of `plan_of` from before exams were weighted."""
-    assigned = "UPDATE core_classroom SET kind = 'exam', lab = 'cka';"
-    with closing(sqlite3.connect(path := tmp_path / "old.sqlite3")) as database:
-        database.executescript(lzma.decompress((FIXTURES / "aea12f78.sql.xz").read_bytes()).decode() + assigned)
-    with django_db_blocker.unblock(), default_database(path):
-        call_command("migrate", verbosity=0)
-        assignment = Assignment.objects.get()
-        assert assignments.choice_of(assignment).maximum == 24
-        for recorded in json.loads((FIXTURES / "exam-draws.json").read_text()):
-            settings.HELM = recorded["helm"]
-            seen = {name for name, _, _ in recorded["tasks"]}
-            plan = plans.plan_of(FORMATS[recorded["exam"]], recorded["seed"], assignment, seen)
-            assert plan.tasks == [(*task, 2) for task in recorded["tasks"]]
+def write_own_answer(work):
+    home = HomeDirectory(home_of_student(work.enrollment))
+    home.reload()
+    home.add({ANSWER: Inode(FILE, "mine")})
+    home.save()
+
+
+def test_an_ended_exam_keeps_its_points_for_diagnoses_and_a_later_student_gets_its_scale(migrate):
+    migrate("aea12f78", ENDED_EXAM)
+    run_pending_steps(Progress(print))
+    student = AssignmentWork.objects.get()
+    assignment, score = student.classroom, activities()["exam"].score(student)
+    assert list(map(points_of_task, ExamTask.objects.all())) == [2, 1, 1, 1, 2, 0]
+    assert (score.points, score.maximum, assignments.choice_of(assignment).maximum) == (7, 12, 12)
+    page = Client().get(reverse("exam", args=[1])).text
+    assert (page.count("✓ Diagnosis"), page.count("✕ Diagnosis")) == (2, 3)
+    assert assignment.is_open_book is True
+
+    enrollment = assignment.course.enrollments.create(name="Student 2", word="amber oak", joined=0)
+    later = start_exam(FORMATS["cka-short"], 2, student=assignment.students.create(enrollment=enrollment, joined=0))
+    assert [task.maximum for task in later.tasks.all()] == [2] * 6
+    assert later.deadline - later.started == pytest.approx(3600)
+    assert later.home
+
+
+def test_an_assignment_that_nobody_has_started_keeps_its_maximum_and_its_time(migrate):
+    migrate("aea12f78", "UPDATE core_classroom SET kind = 'exam', lab = 'cka';")
+    step = UpgradeStep.objects.get(name="exam_points")
+    run_pending_steps(Progress(print))
+    assignment = Assignment.objects.get()
+    plan = plans.plan_of(FORMATS["cka"], 1, assignment)
+    assert (assignments.choice_of(assignment).maximum, len(plan.tasks), plan.minutes) == (24, 12, 120)
+    exam_points.run(step, Progress(print))  # as after a kill
+    assert Assignment.objects.get().exam_tasks == assignment.exam_tasks
+
+
+def test_a_running_exam_keeps_its_files_and_its_diagnosis_and_can_be_finished(migrate, released_editions, monkeypatch):
+    migrate("a43662dc", RUNNING_EXAM)
+    work = Exam.objects.get().student
+    write_own_answer(work)
+    own = student_files(work)
+    run_pending_steps(Progress(print))
+    exam, (task, repair) = Exam.objects.get(), ExamTask.objects.all()
+    attach_home(task.run.cluster, exam.home.pk)
+    assert learner_files(task.run) == student_files(work) == own
+    assert BUTTONS in repair.run.fog
+    assert "Your diagnosis is saved" in Client().get(reverse("lab", args=[repair.run.cluster.name])).text
+
+    monkeypatch.setattr(checks, "submit", lambda *_, **options: None)
+    ending.end(exam)
+    for each, verdict in ((task, Verdict()), (repair, Verdict("now"))):
+        monkeypatch.setattr(jobs, "judge", lambda *_, verdict=verdict: verdict)
+        grading.grade(each.pk)
+    assert list(map(points_of_task, ExamTask.objects.all())) == [2, 1]
+    assert student_files(work) == own
+
+
+def test_a_reopened_exam_gets_a_copy_of_the_home_directory_that_it_shared(migrate, released_editions):
+    migrate("a43662dc", "")
+    run_pending_steps(Progress(print))
+    exam = Exam.objects.get()
+    assert not Home.objects.exclude(exam=None).exists()
+    write_own_answer(exam.student)
+    exam_corrections.reopen(exam.student, 5, Reason("Teacher", "Power failure"))
+    assert Exam.objects.get().home
+    assert learner_files(exam.tasks.first().run) == student_files(exam.student)
+    assert student_files(exam.student)[ANSWER].data == "mine"

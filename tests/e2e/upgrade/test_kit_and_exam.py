@@ -58,7 +58,6 @@ def test_the_exam_and_the_gradebook_are_unchanged(commit):
 def test_the_cluster_of_the_task_keeps_running_with_the_kit(commit):
     cluster = LabRun.objects.get(lab="publish-a-web-server").cluster
     assert cluster.run.edition == commit
-    assert bool(cluster.leniencies) == (commit in RELEASE_0_2)
     assert current_kit(cluster).folder.files["notes.txt"].decode() == "Grüße\n"
     assert Client().get(f"/class/{Course.objects.get().code}/kit/").status_code == 200
     world = resume(forks.fork(cluster, "fork").name)

@@ -22,6 +22,7 @@ def exam(database, release, settings, tmp_path):
 
 
 def test_the_draw_stays_until_the_taught_topics_change(exam):
+    assert "deployments" in exam.drawn_subjects
     drawn = exam.drawn_tasks
     class_draws.refresh(exam)
     assert Assignment.objects.get(pk=exam.pk).drawn_tasks == drawn != []

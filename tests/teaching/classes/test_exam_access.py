@@ -122,7 +122,7 @@ def test_a_word_opens_other_work_but_does_not_restore_a_campus_login(platform):
 
 @pytest.mark.parametrize(
     ("fields", "error"),
-    [({}, "no campus login"), ({"kind": "lab"}, "nly an exam"), ({"has_earlier_exam_rules": True}, "home directory")],
+    [({}, "no campus login"), ({"kind": "lab"}, "nly an exam")],
 )
 def test_a_campus_login_that_cannot_be_enforced_is_refused(fields, error):
     work = Assigned("exam/cka")

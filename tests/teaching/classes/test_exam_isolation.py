@@ -22,21 +22,18 @@ __all__ = ["four_tasks", "shared"]
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-@pytest.mark.parametrize("shares_home", [True, False])
-def test_a_second_exam_leaves_the_answers_of_the_first(monkeypatch, shares_home):
+def test_a_second_exam_leaves_the_answers_of_the_first(monkeypatch):
     monkeypatch.setattr(jobs, "judge", lambda *_: Verdict())
     work = Assigned("exam/cka")
     choose(work, TASK)
-    Assignment.objects.update(has_earlier_exam_rules=shares_home)
     work.open()
     write_answer("my answer")
     first = Exam.objects.get()
     other = assignments.add(Assignment.objects.get().course, "exam", "ckad", assignments.Schedule())
-    Assignment.objects.update(exam_tasks=[TASK], has_earlier_exam_rules=shares_home)
+    Assignment.objects.update(exam_tasks=[TASK])
     other.refresh_from_db()
     page = runs.url_of(runs.open_run(other, Enrollment.objects.get()))
     assert learner_files(first.tasks.get().run)["/publish/address.txt"].data == "my answer"
-    assert ("end that exam first" in work.browser.post(f"{page}tasks/1", follow=True).text) == shares_home
     assert not ExamTask.objects.filter(has_failed_set_up=True).exists()
     ending.end(first)
     outcomes()

@@ -6,7 +6,7 @@ import re
 import pytest
 
 from core.analysis.readmodel.secrecy import INTERNALS
-from core.models import Assignment, AssignmentWork, Course, Enrollment, Exam, LabRun
+from core.models import Assignment, AssignmentWork, Course, Enrollment, LabRun
 from core.simulator.engine.clock import ManualClock
 from core.teaching.drills import jobs
 from core.teaching.drills.debrief_focus import fault_presentation
@@ -61,16 +61,13 @@ def test_run_of_an_earlier_release_keeps_its_choices(learner):
 
 @pytest.mark.parametrize(
     ("app", "case", "is_hidden"),
-    [("app", "", False), ("app2", "", True), ("app2", "button", False), ("app2", "exam", False)],
+    [("app", "", False), ("app2", "", True), ("app2", "button", False)],
 )
 def test_wrong_diagnosis_of_a_student_reveals_no_component(learner, app, case, is_hidden):
     run = learner.run
     if case == "button":  # as in a run of an earlier release, whose cluster may allow no other repair
         del run.steps["cause"]["follows_repair"]
         run.save()
-    if case == "exam":
-        exam = Exam.objects.create(name="cka", seed=1, started=0, deadline=1e12, has_diagnosis=True)
-        exam.tasks.create(number=1, drill=NAME, seed=SEED, run=run)
     course = Course.objects.create(opened=0)
     AssignmentWork.objects.create(
         classroom=Assignment.objects.create(course=course, lab=NAME, kind="drill"),

@@ -9,7 +9,6 @@ from django.core.management import call_command
 
 from core.models import Enrollment, Home, LabRun
 from core.simulator.engine.clock import ManualClock
-from core.simulator.engine.creation.clusters import BadCluster
 from core.teaching.authoring import uploads
 from core.teaching.drills import jobs
 from core.teaching.drills.results import result_of
@@ -107,18 +106,13 @@ def test_practice_does_not_overwrite_the_answers_of_a_running_exam(learner, clie
     monkeypatch.setattr(plans, "plan_of", lambda *_: plans.Plan([DrawnTask(NAME, "networking", SEED)], 10))
     monkeypatch.setattr(checks, "submit", lambda *_, **options: None)
     practice, page = learner.run, client.post("/exams/cka-short/").url
-    Home.objects.exclude(exam=None).delete()  # an exam of 0.2.0 uses the learner's own
     client.post(f"{page}tasks/1")
-    in_exam = LabRun.objects.get(exam_task__number=1)
-    write(ANSWER, "mine")
-    with pytest.raises(BadCluster, match="your running exam"):
-        start_drill(NAME, SEED)
+    in_exam, exam_home = LabRun.objects.get(exam_task__number=1), Home.objects.exclude(exam=None).get()
+    write(ANSWER, "mine", exam_home.pk)
+    start_drill(NAME, SEED)
     for run, expected in ((practice, "mine"), (in_exam, "")):
         DrillSession(run, learner.drill.lab).start_over()
         assert learner_files(in_exam)[ANSWER].data == expected
-    write(ANSWER, "mine")
-    client.post(f"{page}end")
-    assert learner_files(start_drill(NAME, SEED))[ANSWER].data == ""
 
 
 def test_class_gets_partial_credit_and_only_the_students_own_files_count(monkeypatch, settings):

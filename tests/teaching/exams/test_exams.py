@@ -1,10 +1,8 @@
 """Exams: drawing the tasks, the rules while the timer runs, and the results."""
 
-from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from itertools import groupby
 
-import pytest
 from django.contrib.auth.models import User
 from django.db.models import F
 from django.test import Client
@@ -17,10 +15,8 @@ from core.teaching.classes.enrollment import roster
 from core.teaching.classes.grading.grades import Submission
 from core.teaching.classes.student_work import runs
 from core.teaching.drills import jobs
-from core.teaching.drills.drill import DOMAINS
 from core.teaching.drills.verdict import Verdict
 from core.teaching.exams import early_checks, ending
-from core.teaching.exams.formats import FORMATS, draw
 from core.teaching.runs.activities import Score, activities
 from core.teaching.scripts import checks
 from tests.support.teaching.labs.drills.exams import Candidate, fail, four_tasks, outcomes
@@ -28,38 +24,11 @@ from tests.support.teaching.labs.drills.runs import NAME
 
 __all__ = ["four_tasks"]  # fixtures
 
-DRILLS = {f"{domain}-{number}": domain for domain in DOMAINS for number in range(8)}
 
-
-def test_drills_of_an_exam_with_diagnoses_follow_the_weights_and_the_seed():
-    def counts(name, drills):
-        return Counter(task.domain for task in draw(FORMATS[name], drills, 1))
-
-    assert counts("cka", DRILLS) == {
-        "troubleshooting": 4,
-        "architecture": 3,
-        "networking": 2,
-        "workloads": 2,
-        "storage": 1,
-    }
-    assert counts("ckad-short", DRILLS) == dict.fromkeys(("design", "deployment", "networking", "observability"), 1) | {
-        "configuration": 2
-    }
-    few = {name: domain for name, domain in DRILLS.items() if domain == "storage"} | {"a": "networking", "b": "design"}
-    assert counts("cka-short", few) == {"storage": 5, "networking": 1}
-    first, again, other = (draw(FORMATS["cka"], DRILLS, seed) for seed in (1, 1, 2))
-    assert first == again != other
-    assert len({task.drill for task in first}) == 12
-
-
-@pytest.mark.parametrize("has_diagnosis", [False, True])
-def test_exam_reveals_nothing_and_judges_the_work_as_it_was_when_time_was_up(
-    four_tasks, client, monkeypatch, has_diagnosis
-):
+def test_exam_reveals_nothing_and_judges_the_work_as_it_was_when_time_was_up(four_tasks, client, monkeypatch):
     assert "Start the exam" in client.get("/exams/cka-short/").text
     assert not Exam.objects.exists()
     candidate = Candidate(client)
-    Exam.objects.update(has_diagnosis=has_diagnosis)
     assert (client.post("/exams/ckad/").url, Cluster.objects.count()) == (candidate.page, 0)
     assert 2300 < client.get(f"{candidate.page}timer").json()["seconds"] <= 2400
 
@@ -67,7 +36,7 @@ def test_exam_reveals_nothing_and_judges_the_work_as_it_was_when_time_was_up(
     for action in ("hint", "check", "debrief"):
         assert "unavailable until the exam ends" in candidate.do(action)
     column = candidate.diagnose()
-    assert ("Your diagnosis is saved" in column) == has_diagnosis
+    assert "has no diagnosis" in column
     assert [text for text in ("correct", "passed", "seed", "Check my repair", "hint") if text in column] == []
     assert "Solved" not in client.get("/drills/?status=solved").text.partition('id="drill-list"')[2]
     assert "of 8 points" not in client.get(candidate.page).text
@@ -78,13 +47,13 @@ def test_exam_reveals_nothing_and_judges_the_work_as_it_was_when_time_was_up(
     assert (candidate.url, Cluster.objects.count(), Cluster.objects.filter(asleep=None).count()) == (first, 2, 1)
 
     Exam.objects.update(deadline=F("started"))
-    assert ("The exam has ended" if has_diagnosis else "has no diagnosis") in candidate.diagnose()
+    assert "has no diagnosis" in candidate.diagnose()
     with monkeypatch.context() as stopped_server:
         stopped_server.setattr(checks, "submit", lambda *_, **options: None)
         ending.end_due_exams()
     candidate.repair()
     ending.end_due_exams()
-    assert outcomes() == [(False, "failed"), (has_diagnosis, "passed"), (False, "skipped"), (False, "skipped")]
+    assert outcomes() == [(False, "failed"), (False, "passed"), (False, "skipped"), (False, "skipped")]
     assert "2 of 8 points" in client.get(candidate.page).text
     assert "kube-proxy rejected" in candidate.column()
     assert "The exam has ended" in client.post(f"{candidate.page}tasks/3", follow=True).text

@@ -7,9 +7,8 @@ import pytest
 from core.teaching.drills.curricula import COMPETENCIES, WEIGHTS
 from core.teaching.drills.worked_repair import worked_repair
 from core.teaching.exams import plans
-from core.teaching.exams.drawing import duration
 from core.teaching.exams.formats import FORMATS
-from core.teaching.exams.weighted import CLUSTER_REPAIRS, draw, points_of
+from core.teaching.exams.weighted import CLUSTER_REPAIRS, draw, duration, points_of
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.topics.topics import competencies_of
 

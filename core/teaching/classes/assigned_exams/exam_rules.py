@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from core.lib.language import marked, tr
+from core.lib.language import tr
 from core.models import Assignment, GradeChange, IdentityProvider
 from core.simulator.engine.clock import WallClock
 from core.teaching.classes.assigning import assignments
@@ -11,10 +11,6 @@ from core.teaching.classes.grading.grade_history import Reason, locked, log_chan
 from core.teaching.classes.student_work import runs
 from core.teaching.runs.policy import MINUTE, holds_debriefs
 from core.web.common.errors import BadRequest
-
-SHARED_HOME = marked(
-    "this exam is from an earlier release, and shares its home directory with other work; assign a new exam"
-)
 
 
 def open_debriefs(assignment: Assignment, reason: Reason) -> None:
@@ -42,7 +38,5 @@ def require_campus_login(assignment: Assignment, reason: Reason, *, is_required:
 def _check_enforceable(assignment: Assignment) -> None:
     if assignment.kind != "exam":
         raise BadRequest(tr("only an exam can require the campus login"))
-    if assignment.has_earlier_exam_rules:
-        raise BadRequest(tr(SHARED_HOME))
     if not IdentityProvider.objects.exists():
         raise BadRequest(tr("this server has no campus login; connect a provider or a learning platform first"))

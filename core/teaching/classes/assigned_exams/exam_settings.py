@@ -53,7 +53,7 @@ def configure(
 
     Without names, the exam gets a new `draw`, by default of the same kind. The names of the class's draw keep it.
     """
-    _check_draw(assignment, draw, names)
+    _check_draw(draw, names)
     names = list(dict.fromkeys(names))
     _check_tasks(names, labs)
     keeps_draw = bool(names) and not assignment.exam_tasks and set(names) == set(class_draws.names_of(assignment))
@@ -95,11 +95,9 @@ def set_open_book(assignment: Assignment, reason: Reason, *, is_open_book: bool)
             log_change(assignment, action, reason)
 
 
-def _check_draw(assignment: Assignment, draw: str, names: list[str]) -> None:
+def _check_draw(draw: str, names: list[str]) -> None:
     if draw and (names or draw not in Assignment.Draw.values):
         raise BadRequest(tr("choose either a kind of draw from the list, or tasks"))
-    if draw and assignment.has_earlier_exam_rules:
-        raise BadRequest(tr("this exam keeps the draw of an earlier release; assign a new exam"))
 
 
 def _check_tasks(names: list[str], labs: Mapping[str, Lab]) -> None:
