@@ -196,7 +196,7 @@ bench-lecture: test-tools ## benchmark a class of STUDENTS (200) on PostgreSQL w
 bench-peer: setup ## compare the API's speed with a real API server: PEER=its kubeconfig, or one that is installed and started for you
 	@$(PY) -m bench.peer $(if $(PEER),"$(PEER)") $(OPTIONS)
 
-bench-release: setup ## compare with the last release, or RELEASE (a commit or a folder), in ROUNDS (3): all figures, or groups such as FIGURES="class frames"
+bench-release: setup ## compare with the last release (RELEASE: a folder with its source), in ROUNDS (3): all figures, or groups such as FIGURES="class frames"
 	@$(PY) -m bench.release "$(RELEASE)" $(FIGURES)
 
 bench-growth: setup ## compare costs at the usual size and at ten times that: all, or FIGURES="nodes pods students revisions"

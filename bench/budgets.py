@@ -205,15 +205,6 @@ LAST_RELEASE_BUDGETS = {
     "fps_20_nodes": NO_LOWER,
     "fps_20_nodes_overview": NO_LOWER,
 }
-RELEASE_BUDGETS = {  # the same for any release, by its commit
-    LAST_RELEASE: LAST_RELEASE_BUDGETS,
-    "2f1a4656": {
-        "help_cpu_s": Budget(high=0.75),
-        "lesson_cpu_percent_web": Budget(high=0.75),
-        "resilience_node_loss_cpu_s": Budget(high=0.6),
-        "resilience_advice_cpu_s": Budget(high=1),
-    },
-}
 
 
 def budgets_for(students: int) -> Mapping[str, Budget]:
@@ -221,12 +212,6 @@ def budgets_for(students: int) -> Mapping[str, Budget]:
     if students <= USUAL_CLASS:
         return BUDGETS
     return BUDGETS | {"class_api_p95_ms": RATIO_ONLY, "class_rollout_s": RATIO_ONLY}
-
-
-def release_budgets(release: str) -> Mapping[str, Budget]:
-    """Return the bounds on the ratios to `release`, which is a commit or a folder that is named after one."""
-    name = Path(release).name
-    return next((budgets for commit, budgets in RELEASE_BUDGETS.items() if name.startswith(commit[:7])), {})
 
 
 def missed_budgets(values: Mapping[str, float], budgets: Mapping[str, Budget]) -> dict[str, float]:

@@ -192,8 +192,7 @@ def _figures(machine: Machine) -> Iterator[tuple[str, float]]:
     yield "members_7_create_ratio", statistics.median(seven) / statistics.median(three)
     machine.manage("cluster", "delete", "seven")
     yield from api.write_figures(bench)
-    if machine.cwd == ROOT:  # a release may not have `exec`
-        yield "exec_round_trip_ms", streams.exec_round_trip_ms(bench)
+    yield "exec_round_trip_ms", streams.exec_round_trip_ms(bench)
     yield from pods.figures(bench)
     yield "list_6600_ms", api.list_ms(bench, 6600)
 

@@ -10,7 +10,7 @@ from bench.usage import anonymous_mib, processes, rss_mib
 from core.simulator.processes.listing import command_of
 from tests.support.machine import Machine, eventually
 
-SERVER = re.compile(r"-m core\.\S*server\b")  # an earlier release has four
+SERVER = re.compile(r"-m core\.\S*server\b")
 CAUSE = re.compile(r'id="undo-([^"]+)"')
 SETTLE_SECONDS = 3
 

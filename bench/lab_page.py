@@ -25,7 +25,6 @@ POLLED = re.compile(
     r'(?:data-notice="(\w+)"\s+)?hx-get="([^"]+)"\s+hx-trigger="(?=load|every)(load)?(?:, )?(?:every (\d+)s)?'
 )
 STEP_PAUSE = 0.9  # seconds, as in static/js/asking.js
-REPORT_URGENT, REPORT_PAUSE, REPORT_BACKOFF = 0.5, 3.0, 8  # of a tree whose feed has no reports
 DOCUMENT_PAUSE, DOCUMENT_PAUSE_MAX = 0.8, 3.0  # as in static/js/application/schedule.js
 LEVEL = os.environ.get("LESSON_LEVEL")  # replaces that of the lab's steps
 PART = os.environ.get("LESSON_PART")  # that each student has open, such as `node/worker-1`
@@ -164,11 +163,8 @@ class LabPage:
                 self._triggers = set(attribute(text, "data-triggers").split())
                 self._present(text)
             self._report_step()
-        elif poll is self.report and "reports" not in self.scripts.feed_options:
-            poll.pause = max(REPORT_PAUSE, min(2 * REPORT_PAUSE, REPORT_BACKOFF * took))
-            poll.has_news |= bool(re.search(r'"problems": ?\[', text))
         elif poll is self.part:
-            version = attribute(text, "data-version")  # an unchanged node, and an older tree, send none
+            version = attribute(text, "data-version")  # an unchanged node sends none
             poll.period = PART_PAUSE * (PART_AFTER_CHANGE if version else 1)
             if version:
                 poll.path = self._part_path(version)
@@ -226,10 +222,7 @@ class LabPage:
         if has_action := bool(changed & ACTIONS):
             self._acted = now
             self.document.pause = 0
-            self.report.pause = REPORT_URGENT
         self.step.has_news |= has_action or bool(self._triggers & (changed if self._feed else {"*", *changed}))
-        if "reports" not in self.scripts.feed_options:
-            self.report.has_news |= has_action or bool(batch.get("counts") or batch.get("troubled"))
         is_on_node = "runtime" in changed or any(each.get("loop") == "pod-workers" for each in batch.get("journal", ()))
         self.document.has_news |= bool(self.document.path and (has_action or is_on_node or batch.get("counts")))
         if due != [poll.due for poll in self.polls]:

@@ -1,4 +1,4 @@
-"""`make bench-release`: compares this working tree with an earlier release. This tree generates the load for both."""
+"""`make bench-release`: compares this working tree with the last release. This tree generates the load for both."""
 
 import argparse
 import os
@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 
 from bench import api, classroom, figures, job_servers, lesson, neighbors, pods, resilience, shop, sizing, start
-from bench.budgets import LAST_RELEASE, LAST_RELEASE_BUDGETS, Budget, missed_budgets, release_budgets, require_budgets
+from bench.budgets import LAST_RELEASE, LAST_RELEASE_BUDGETS, Budget, missed_budgets, require_budgets
 from bench.instance import Instance, SharedInstance, instructor_of
 from bench.rounds import ROUNDS, Figures, Samples, alternate, new_samples, print_table, ratios
 from bench.usage import rss_mib, usage
@@ -20,27 +20,13 @@ from tests.support.machine import ROOT, Machine, eventually
 from tests.support.scaleout import postgres
 
 OURS, RELEASE = "this tree", "release"
-ON_REQUEST = (
-    "postgresql",
-    "sizing",
-    "lesson",
-    "join",
-    "shop",
-    "neighbors",
-    "drills",
-    "exams",
-    "job-servers",
-    "resilience",
-    "overview",
-    "matrices",
-)  # they need PostgreSQL, or a release with the features that they measure
-WITH_LAST_RELEASE = ("join", "shop", "resilience", "overview", "matrices")  # these have budgets relative to it
+ON_REQUEST = ("postgresql", "sizing", "lesson", "neighbors", "drills", "exams", "job-servers")
 IDLE_SETTLE, IDLE_WINDOW = classroom.SECONDS / 3, classroom.SECONDS * 2 / 3
 CLIENTS = "/apis/apps/v1/namespaces/clients/deployments/client"  # the demo's traffic
 
 # The figures, by the benchmark of `make bench` that measures them.
 BENCHMARKS = {
-    "demo": figures.PLAIN - {"exec_round_trip_ms"},
+    "demo": figures.PLAIN,
     "restart": figures.RESTART,
     "page": {"page_kib", "event_to_pixel_p99_ms"},
     "frames": {"fps", "cpu_ms_per_frame", "fps_20_nodes", "cpu_ms_per_frame_20_nodes"},
@@ -76,31 +62,29 @@ def main() -> None:
     }
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument(
-        "release", nargs="?", default="", help="a commit, or a folder with a source tree (default: the last release)"
+        "release", nargs="?", default="", help="a folder with the source tree of the last release (default: its commit)"
     )
     parser.add_argument("groups", nargs="*", help=f"the groups of figures: {', '.join(groups)} (default: most)")
     options = parser.parse_args()
     if unknown := set(options.groups) - set(groups):
         parser.error(f"unknown group {min(unknown)}; choose from {', '.join(groups)}")
     release = options.release or LAST_RELEASE
-    budgets = release_budgets(release)
-    omitted = set(ON_REQUEST).difference(WITH_LAST_RELEASE if budgets is LAST_RELEASE_BUDGETS else ())
     missed: dict[str, float] = {}
     with source_tree(release) as folder:
         sides = {OURS: ROOT, RELEASE: folder}
-        for group in options.groups or [name for name in groups if name not in omitted]:
+        for group in options.groups or [name for name in groups if name not in ON_REQUEST]:
             samples = groups[group](sides)
-            print_table(samples, sides, f"{OURS} / {RELEASE}", _ratio_column(samples, budgets))
-            missed |= missed_budgets(ratios(samples, OURS, RELEASE), budgets)
-    require_budgets(missed, budgets)
+            print_table(samples, sides, f"{OURS} / {RELEASE}", _ratio_column(samples))
+            missed |= missed_budgets(ratios(samples, OURS, RELEASE), LAST_RELEASE_BUDGETS)
+    require_budgets(missed, LAST_RELEASE_BUDGETS)
 
 
-def _ratio_column(samples: Samples, budgets: Mapping[str, Budget]) -> dict[str, str]:
+def _ratio_column(samples: Samples) -> dict[str, str]:
     """Return each ratio, with its budget if it has one."""
     column = {}
     for figure, ratio in ratios(samples, OURS, RELEASE).items():
         column[figure] = f"{ratio:.2f}"
-        if budget := budgets.get(figure):
+        if budget := LAST_RELEASE_BUDGETS.get(figure):
             column[figure] += f"  {budget.text}  {budget.verdict(ratio)}"
     return column
 
@@ -140,7 +124,6 @@ def _api_figures(machine: Machine) -> Figures:
 
 
 def _class_figures(folder: Path) -> Figures:
-    """Only this tree runs shells and traffic, because a release may have neither."""
     with (
         SharedInstance(folder) as machine,
         instructor_of(machine) as instructor,
@@ -151,9 +134,8 @@ def _class_figures(folder: Path) -> Figures:
         yield "class_cpu_percent", (usage(machine) - before).cpu_percent
         yield "class_rss_mib", (memory := rss_mib(machine))
         yield "class_mib_per_student", memory / count
-        if machine.cwd == ROOT:
-            sizing.start_shells_and_traffic(running)
-            yield "class_mib_per_student_with_shells", rss_mib(machine) / count
+        sizing.start_shells_and_traffic(running)
+        yield "class_mib_per_student_with_shells", rss_mib(machine) / count
 
 
 def _job_server_figures(folder: Path) -> Figures:
@@ -180,7 +162,7 @@ def _idle_samples(sides: Mapping[str, Path]) -> Samples:
         for (figure, _), machine in machines.items():
             demo = pods.running_demo(machine)
             if "no_traffic" in figure:
-                demo.session.delete(demo.url + CLIENTS, timeout=30)  # 404 if the release's demo has no clients
+                demo.session.delete(demo.url + CLIENTS, timeout=30)
                 eventually(lambda demo=demo: not demo.pods("clients"), 60, 0.5)
         time.sleep(IDLE_SETTLE)
         for _ in range(ROUNDS):

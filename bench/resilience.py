@@ -27,18 +27,6 @@ CALLS = {
     "recommendationservice": ("PRODUCT_CATALOG",),
 }
 ROW = re.compile(r"^[a-z-]+ {2,}\S", re.MULTILINE)
-ON_FIRST_BASELINE = """
-import functools, sys, django
-from django.core.management import call_command
-from cluster_viz.standalone import temporary_data
-
-with temporary_data():
-    django.setup()
-    from core.management.commands.resilience import arguments
-    if hasattr(arguments.Options, "baseline"):
-        arguments.Options = functools.partial(arguments.Options, baseline=1)
-    call_command(*sys.argv[1:])
-"""  # the command has no option for the baseline that all releases share
 RESOURCES = {"requests": {"cpu": "100m", "memory": "128Mi"}, "limits": {"cpu": "300m", "memory": "300Mi"}}
 
 
@@ -58,15 +46,14 @@ def cpu_figures(tree: Path) -> Iterator[tuple[str, float]]:
         servers = (obj for name in ("web", "api") for obj in _server(name, f"acme/{name}:1", PORT, {}))
         pair = _write(Path(folder, "pair.yaml"), servers)
         _cpu_seconds(tree, pair, "--fault=quorum", "--no-advice")  # compiles the byte code
-        node_loss = _cpu_seconds(tree, shop, "--fault=node", "--no-advice", program=("-c", ON_FIRST_BASELINE))
-        yield "resilience_node_loss_cpu_s", node_loss
+        yield "resilience_node_loss_cpu_s", _cpu_seconds(tree, shop, "--fault=node", "--no-advice")
         yield "resilience_boutique_cpu_s", _cpu_seconds(tree, shop, "--no-advice")
         yield "resilience_advice_cpu_s", _cpu_seconds(tree, pair)
 
 
-def _cpu_seconds(tree: Path, path: Path, *options: str, program: tuple[str, ...] = ("manage.py",)) -> float:
-    command = [str(tree / ".venv/bin/python"), *program, "resilience", str(path), "--json", "-v0", *options]
-    environment = os.environ | {"PYTHONDONTWRITEBYTECODE": "", "DJANGO_SETTINGS_MODULE": "cluster_viz.settings"}
+def _cpu_seconds(tree: Path, path: Path, *options: str) -> float:
+    command = [str(tree / ".venv/bin/python"), "manage.py", "resilience", str(path), "--json", "-v0", *options]
+    environment = os.environ | {"PYTHONDONTWRITEBYTECODE": ""}
     before = children_cpu_seconds()
     output = subprocess.check_output(command, cwd=tree, env=environment)
     assert json.loads(output)["rows"], output
