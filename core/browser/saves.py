@@ -20,6 +20,7 @@ from django.db.models import F
 
 from core.browser.asgi import cookies
 from core.browser.settings import EMPTY_DATABASE
+from core.lib.instance.progress import Progress
 from core.lib.releases import CURRENT_RELEASE, is_newer
 from core.models import Cluster, schema
 from core.simulator.engine.clock import wall_time
@@ -112,7 +113,10 @@ def _load_and_migrate(content: bytes) -> None:
     if set(MigrationRecorder(connection).applied_migrations()) != current:
         if schema.newer_migrations():
             raise NewerSave(NEWER)
+        from core.teaching.upgrade.steps import run_pending_steps
+
         schema.update_schema()
+        run_pending_steps(Progress(str))
 
 
 def current() -> bytes:

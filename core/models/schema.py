@@ -1,5 +1,6 @@
 """Brings a database to the schema of this version, and compares the migrations that it has applied with ours."""
 
+from collections.abc import Callable
 from typing import Any
 
 from django.apps import apps
@@ -31,11 +32,12 @@ def is_migrated() -> bool:
     return all((model._meta.app_label, model._meta.model_name) in known for model in apps.get_models())
 
 
-def update_schema() -> None:
+def update_schema(report: Callable[[str], object] = str) -> None:
     """Apply the pending migrations, or create the schema directly if the database is a new SQLite file."""
     if connection.vendor == "sqlite" and not connection.introspection.table_names():
         create_schema()
     elif not is_migrated():
+        report("applying migrations")
         call_command("migrate", verbosity=0, interactive=False)
 
 

@@ -71,7 +71,10 @@ def back_up(path: Path, progress: Progress) -> None:
 
 
 def restore(path: Path, progress: Progress) -> Restored:
-    """Replace the instance's data by the backup's. A running instance restarts. Raises BackupError."""
+    """Replace the instance's data by the backup's. A running instance restarts. Raises BackupError.
+
+    The next start runs the upgrade steps, because they need the backup's folders and secret key in place.
+    """
     data = settings.DATA_DIR
     with _naming_errors(), tempfile.TemporaryDirectory(prefix=".restore-", dir=data) as name:
         staged = Path(name)

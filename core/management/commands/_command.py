@@ -12,8 +12,10 @@ from django.db import DatabaseError, connection
 from core.analysis.readmodel.hidden_components import hidden_in
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.lib.instance.escaping import escaped_lines
+from core.lib.instance.instances import BEFORE_ALL
 from core.lib.instance.outputs import ForeignFile, OutputKind, check_replaceable
-from core.models import Cluster
+from core.lib.instance.paths import START
+from core.models import Cluster, UpgradeStep
 from core.simulator.engine.clock import wall_time
 from core.simulator.engine.files import write_file
 from core.simulator.engine.lifecycle import suspension
@@ -24,6 +26,9 @@ UNUSABLE = (
     "cannot use the database {where} ({why}); if cluster-viz is still starting, try again; if another version created "
     "the database, restart cluster-viz to migrate it"
 )
+NOT_UPGRADED = f"the upgrade of the stored data has not finished; run `{START}`, and try again once it has started"
+BEFORE_UPGRADE = BEFORE_ALL | {"backup", "campus", "demo export"}
+"""The commands that read no stored exercises or grades, and so need not wait for the upgrade steps."""
 
 
 class EscapedOutput(OutputWrapper):
@@ -65,10 +70,17 @@ class ClusterCommand(BaseCommand):
         if stderr := options.pop("stderr", None):
             self.stderr = EscapedOutput(stderr)
         try:
+            self.refuse_unfinished_upgrade(options.get("verb"))
             return super().execute(*args, **options)
         except DatabaseError as error:
             where, why = connection.settings_dict["NAME"], str(error).strip().partition("\n")[0]
             raise CommandError(UNUSABLE.format(where=where, why=why)) from None
+
+    def refuse_unfinished_upgrade(self, verb: str | None) -> None:
+        """Raise CommandError if the command could read data that an upgrade step has yet to convert."""
+        name = self.__module__.rpartition(".")[2]
+        if BEFORE_UPGRADE.isdisjoint({name, f"{name} {verb}"}) and UpgradeStep.objects.exists():
+            raise CommandError(NOT_UPGRADED)
 
 
 @contextmanager

@@ -22,6 +22,7 @@ from django.utils.module_loading import import_string
 
 from core.hosting.local_work import adopt_local_work
 from core.hosting.logins import login_notice
+from core.hosting.upgrades import upgrade_data
 from core.lib.instance import instances, paths, programs, public
 from core.lib.instance.environment import count, port, unusable, without_passwords
 from core.lib.instance.progress import Progress
@@ -29,7 +30,7 @@ from core.lib.releases import VERSION_LINE
 from core.management import checks
 from core.management.commands.demo import create_if_missing
 from core.models import Cluster
-from core.models.schema import newer_migrations, update_schema
+from core.models.schema import newer_migrations
 from core.models.space import compact_at_start
 from core.simulator.engine.creation.server_images import read_descriptions
 from core.simulator.engine.lifecycle.addresses import web_url
@@ -41,7 +42,6 @@ from core.simulator.processes.limits import allow_open_files
 from core.simulator.processes.supervisor import REDIS_ENVIRONMENT, STOP_SIGNALS, SUPERVISED_ROLES
 from core.teaching.classes.expiry.retention import forget_the_old
 from core.teaching.exercise_format.loading.private_uploads import restrict_unowned_runs
-from core.teaching.upgrade.steps import run_pending_steps
 from core.web.dashboard.preloading import preload
 
 MAKE_VARIABLES = {"--data": "DATA", "--port": "PORT", "--api-port": "API_PORT"}
@@ -113,7 +113,7 @@ class Command(BaseCommand):
             self.say(warning)
         paths.prepare_for_children()
         if options["role"]:
-            self.check_role(options["role"])
+            self.prepare_role(options["role"])
             if options["role"] == "web":
                 record_public_settings()
             run_role(options["role"])
@@ -143,13 +143,18 @@ class Command(BaseCommand):
             raise unusable(data, error) from None
         self.become_supervisor(redis, demo=not options["no_demo"])
 
-    def check_role(self, role: str) -> None:
-        """Run the checks for a role that was started by hand. A supervised role inherits the results."""
+    def prepare_role(self, role: str) -> None:
+        """Run the checks and the upgrade for a role that was started by hand. For a supervised one, `up` has done so."""
         if programs.CHOSEN in os.environ:
             return
         checks.refuse_old_redis()
-        if role != "beat":
-            self.warn(checks.check_file_system(), *checks.select_programs())
+        if role == "beat":  # it uses only Redis
+            return
+        self.warn(checks.check_file_system(), *checks.select_programs())
+        with database_errors():
+            refuse_newer_database()
+            upgrade_data(Progress(_log))
+        connection.close()  # what is forked from here opens its own
 
     def warn(self, *results: checks.Result) -> None:
         for result in results:
@@ -369,8 +374,7 @@ def prepare_database() -> None:
     with database_errors():
         refuse_newer_database()
         compact_at_start(_log)
-        update_schema()
-        run_pending_steps(Progress(_log))
+        upgrade_data(Progress(_log))
         forget_the_old()
         call_command("clearsessions")
         restrict_unowned_runs()

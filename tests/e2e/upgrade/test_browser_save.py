@@ -41,6 +41,7 @@ def test_the_clusters_keep_their_objects_and_files_and_still_run(open_tab, saved
     assert len(rows_in(saved, OBJECTS)) > 300
     assert rows_in(saved, RUNS) == rows_in(saved_again, RUNS)
     assert rows_in(saved, OBJECTS) <= rows_in(saved_again, OBJECTS)
+    assert rows_in(saved_again, "SELECT name FROM core_upgradestep") == set()
     migrations = "SELECT app, name FROM django_migrations"
     assert rows_in(open_tab().save(), migrations) <= rows_in(saved_again, migrations)
 
