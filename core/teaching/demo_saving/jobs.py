@@ -136,7 +136,7 @@ def _parsed(start: Capture, scenes: list[Scene]) -> Script:
     with TemporaryDirectory() as folder:
         path = Path(folder, "demo.txt")
         path.write_text(script_text(start, scenes, []), encoding="utf-8")
-        return read_script(path, is_strict=True)
+        return read_script(path)
 
 
 def _play(start: Capture, scenes: list[Scene]) -> Replay | None:

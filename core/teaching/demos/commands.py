@@ -9,8 +9,7 @@ from core.simulator.engine.history.past import Forgotten
 from core.teaching.labs.reconciliation import find_reconciliation
 from core.teaching.parsing.presentation import LAYOUTS, LEVELS, names_reconciliation, subject_problem
 from core.teaching.scripts.actions import NAME, WORDS, ActionContext, Do, Words, filled
-from core.teaching.scripts.cluster_driver import Declined, NeedsShell
-from core.terminal.workstation.shell_result import ShellResult
+from core.teaching.scripts.cluster_driver import Declined
 from core.web.dashboard.inspect.registry import PANELS
 from core.web.dashboard.parts.names import parts_problem
 
@@ -18,17 +17,6 @@ NO_SPEED = "the speed must be 0 (paused) or between {0:g} and {1:g}"
 NO_PANEL = "unknown panel {kind!r}"
 NO_SUBJECT = "`{word}` needs at least one subject, as in `{word} node/worker-1`"
 NO_LOOP = "`reconciliation` needs a loop and an object, as in `reconciliation replicaset deployments/default/web`"
-
-
-def _kubectl_without_waiting(arguments: str, given: str) -> Do:
-    def do(context: ActionContext) -> str | ShellResult:
-        line = f"kubectl {arguments}"
-        try:
-            return context.driver.kubectl(context.substitute(line), given, context.driver.home_files())
-        except NeedsShell:
-            return WORDS["$"](line, given)(context)
-
-    return do
 
 
 def _speed(rest: str, given: str) -> Do:
@@ -112,5 +100,3 @@ DEMO_WORDS: Words = {
     "focus": partial(_subjects, "focus"),
     "reconciliation": _reconciliation,
 }
-RELEASED_DEMO_WORDS: Words = {**DEMO_WORDS, "kubectl": _kubectl_without_waiting}
-"""For a script that does not name release 0.5.0 or a later one."""

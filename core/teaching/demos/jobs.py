@@ -1,10 +1,7 @@
 """Checks and exports demo scripts as jobs, which have their own database and limits. A teacher's script is untrusted."""
 
 from collections.abc import Callable
-from contextlib import suppress
-from dataclasses import replace
 from pathlib import Path
-from textwrap import shorten
 
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed, send_result
@@ -13,12 +10,10 @@ from core.teaching.demos.script_registry import load_script
 from core.teaching.parsing.fields import BadLab
 
 KIND = "demo"
-WARNING_MAX = 400  # characters
-NEEDS_LONGER_WAIT = "the script passes only if `run` waits longer than it says; lengthen the wait before {error}"
 
 
 def play_script(client: JobClient, path: Path, language: str | None, on_scene: Callable[[int], object]) -> bytes:
-    """Return the exported page. Without a language, return the warnings, one on each line. Raises JobFailed."""
+    """Return the exported page. Without a language, only check the script. Raises JobFailed."""
     return client.file(lambda: (path.absolute(), language), on_scene)
 
 
@@ -30,17 +25,12 @@ def run_job(path: Path, language: str | None) -> bytes | JobFailed:
         script = load_script(path)
         if script.translations.problems:
             raise script.translations.problems[0]
-        return _play(script, language, [])
-    except BadLab as error:
-        return JobFailed(str(error))
-    except DemoFailed as error:
-        if script.predates_exact_waits and script.pauses_scenes:
-            with suppress(DemoFailed):
-                return _play(replace(script, rounds_waits=True), language, [NEEDS_LONGER_WAIT.format(error=error)])
+        return _play(script, language)
+    except (BadLab, DemoFailed) as error:
         return JobFailed(str(error))
 
 
-def _play(script: Script, language: str | None, warnings: list[str]) -> bytes:
+def _play(script: Script, language: str | None) -> bytes:
     from core.teaching.demos.export.page import export_demo  # on first use, because it imports every view
     from core.teaching.demos.virtual import VirtualDemo
 
@@ -50,4 +40,4 @@ def _play(script: Script, language: str | None, warnings: list[str]) -> bytes:
     with VirtualDemo(script) as demo:
         for _ in filter(None, demo.steps()):
             send(demo.playback.row.act + 1)
-        return "\n".join(shorten(warning, WARNING_MAX) for warning in (*warnings, *demo.warnings)).encode()
+    return b""

@@ -20,7 +20,7 @@ from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.requesters import requester_of
 from core.teaching.demos import detours
-from core.teaching.demos.playback import CLAIM_SECONDS, SKIP, Playback
+from core.teaching.demos.playback import Playback
 from core.teaching.demos.scenes import STORED_MAX, Interrupted
 from core.teaching.demos.virtual import WAIT_MAX, play_copy
 from core.teaching.scripts.actions import ActionContext, NotEnded, ScriptAction
@@ -55,8 +55,7 @@ class LivePlayback(Playback):
         worker = LivePlayback(copy(self.row), self.script, LiveDriver(copy(self.driver.cluster), self.driver.login))
         thread = background.Thread(target=copy_context().run, args=[worker._follow_in_thread], name="demo", daemon=True)
         thread.start()
-        is_skip = self._rows().filter(request=SKIP).exists()  # a released program expects the next scene
-        thread.join(CLAIM_SECONDS if is_skip else RESPONSE_SECONDS)
+        thread.join(RESPONSE_SECONDS)
         self.row.refresh_from_db()
 
     def _follow_in_thread(self) -> None:

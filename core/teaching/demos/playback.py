@@ -24,7 +24,7 @@ from core.teaching.demos.script import FIRST_SPEED, Script
 from core.teaching.scripts.cluster_driver import ClusterDriver
 
 CLAIM_SECONDS = 20.0  # without a sign of life, after which the process that has claimed the run counts as dead
-NEXT, SKIP, RETURN = "next", "skip", "return"  # any other request is the number of the scene whose end to show
+NEXT, RETURN = "next", "return"  # any other request is the number of the scene whose end to show
 STATE = ("kept", "since", "known")
 
 NOT_KEPT = noted("the checkpoint before this scene no longer exists, so the cluster was not restored")
@@ -38,16 +38,14 @@ class Playback(ScenePlayer):
         super().__init__(row, script, driver)
         self.can_go_back = can_go_back
 
-    def go_on(self, at: int, *, skips: bool = False) -> None:
-        """Move to the next scene. Leaving a scene that is still running requires `skips`, which finishes it first."""
-        if skips:
-            self._request(SKIP, act=at)
-        elif not self.is_playing:
+    def go_on(self, at: int) -> None:
+        """Move to the next scene, unless this one is still running."""
+        if not self.is_playing:
             self._request(NEXT, act=at, request="")
 
     def go_back(self, at: int) -> None:
         """Restore the end of the previous scene."""
-        if at or (self.can_return and self.script.is_current):
+        if at or self.can_return:
             self._request(str(max(at - 1, 0)), act=at)
 
     def skip(self, at: int) -> None:
@@ -70,18 +68,13 @@ class Playback(ScenePlayer):
             self.follow()
 
     def leave(self, *, resumes: bool = True) -> None:
-        """Start a detour. A running scene stops, unless its script is a released one, which may wait for the change."""
-        stops = self.script.is_current or not self.is_playing
-        is_new = (
-            self._rows().filter(is_off_script=False).update(left_at=Coalesce("left_at", "act"), is_off_script=stops)
-        )
+        """Start a detour, which stops a running scene."""
+        on_script = self._rows().filter(is_off_script=False)
+        is_new = on_script.update(left_at=Coalesce("left_at", "act"), is_off_script=True)
         self.row.refresh_from_db(fields=["left_at", "is_off_script"])
-        if self.is_off_script:
-            self.driver.stop_at(None)
-        if is_new and resumes and self.script.is_current:
-            self.driver.pace(min(max(self.script.speed_before(self.row.act + 1) or 1, 1), FIRST_SPEED))
-        elif is_new and resumes and self.record().get("held"):
-            self._resume(self.row.act + 1)
+        self.driver.stop_at(None)
+        if is_new and resumes:
+            self.driver.pace(min(max(self.script.speed_before(self.row.act + 1), 1), FIRST_SPEED))
 
     def follow(self) -> None:
         """Notice a detour, make the requested move, and play the scene until it has to wait."""
@@ -115,8 +108,7 @@ class Playback(ScenePlayer):
 
     def _work(self) -> None:
         if self.row.act == 0 and not self.record():
-            if self.script.is_current:
-                self._resume(0)
+            self._resume(0)
             self._note(**self._save(), seen=detours.position(self.driver.cluster))
         if not self.record().get("running"):
             self._notice_detour()
@@ -160,24 +152,22 @@ class Playback(ScenePlayer):
         has_write = detours.has_write(cluster, writes_since or seen, is_draining=self._may_drain())
         if (has_write and not self._may_write_from_node()) or detours.has_fault(cluster, seen, self.driver.login):
             self.leave()
-            if not self.is_off_script:
-                self._note(seen=self._seen())
         elif held and self.driver.now() > held:
             self.leave(resumes=False)
 
     def _make_move(self, request: str) -> None:
         scene, was_finished = self.row.act, self.action is None
-        returns = self.can_return and (self.script.is_current or request == RETURN)
+        returns = self.can_return
         target = int(request) if request.isdecimal() else scene
         if returns or target < scene:
             self._keep_detour()
             self._restore_end(min(target, self.row.left_at or 0) if returns else target, is_exact=returns)
         if self.row.act < target or (self.is_playing and (was_finished or request not in (NEXT, RETURN))):
             self._play_ahead(target)
-        if request in (NEXT, SKIP) and not self.is_playing and scene + 1 < len(self.script.acts):
+        if request == NEXT and not self.is_playing and scene + 1 < len(self.script.acts):
             is_unchanged = self.is_held and not self.can_return
             start = (is_unchanged and self.record().get("end")) or self._save()
-            if self.can_return and self.script.is_current:
+            if self.can_return:
                 self._make_move(request)
                 return
             with self._atomic():

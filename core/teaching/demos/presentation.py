@@ -11,22 +11,18 @@ Arguments = Callable[[str], list[str]]
 """Returns the argument of each command of a scene that has this name."""
 
 FIRST_LEVEL = "application"
-RELEASED_FIRST_LEVEL = "internals"
 OBJECT_LEVELS = ("application", "objects")
 OBJECTS = ("object/", "pod/", "container/", "service/", "claim/", "volume/", "registry/")
 
 
 def presentation_of(
-    scenes: Sequence[Arguments], known: dict[str, Any], touched: Mapping[int, Sequence[str]], *, is_current: bool
+    scenes: Sequence[Arguments], known: dict[str, Any], touched: Mapping[int, Sequence[str]]
 ) -> Presentation:
     """Return the view of the last scene. `touched` has the subjects of each scene's commands."""
-    named = shown = Presentation(level=FIRST_LEVEL if is_current else RELEASED_FIRST_LEVEL)
+    named = shown = Presentation(level=FIRST_LEVEL)
     for number, arguments in enumerate(scenes):
         named = _named(arguments, named, known)
-        if is_current:
-            shown = _with_defaults(arguments, named, shown, touched.get(number, ()))
-        else:
-            shown = named.with_default_focus("\n".join(f"kubectl {line}" for line in arguments("kubectl")))
+        shown = _with_defaults(arguments, named, shown, touched.get(number, ()))
     return shown
 
 

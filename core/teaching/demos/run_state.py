@@ -12,7 +12,6 @@ warnings             the line and the message of each unexpected result that did
 returned, ahead      whether a detour has just ended, and how many scenes a jump has played
 """
 
-from dataclasses import replace
 from typing import Any
 
 from core.journal.events import UNTOLD
@@ -57,7 +56,7 @@ class RunState:
 
     @property
     def can_return(self) -> bool:
-        """Whether the cluster has changes by the presenter. A released script keeps them through later scenes."""
+        """Whether the cluster has changes by the presenter."""
         return self.row.left_at is not None
 
     @property
@@ -86,14 +85,9 @@ class RunState:
         """Whether finished scenes pause the clock."""
         return self.script.pauses_scenes if self.row.pauses is None else self.row.pauses
 
-    @property
-    def hold_delay(self) -> float | None:
-        """The cluster seconds from the last command until this scene holds, or None if it keeps running."""
-        return self.hold_delay_of(self.row.act)
-
-    def hold_delay_of(self, scene: int) -> float | None:
-        """Return `hold_delay` for any scene."""
-        return replace(self.script, pauses_scenes=self.pauses).hold_delay(scene)
+    def holds(self, scene: int) -> bool:
+        """Return whether a scene pauses the clock when it ends."""
+        return self.pauses and not self.script.ends_running(scene)
 
     @property
     def is_held(self) -> bool:
@@ -103,7 +97,7 @@ class RunState:
     @property
     def is_about_to_hold(self) -> bool:
         """Whether the scene has finished but has yet to pause the clock, so that the page should poll."""
-        return self.action is None and not (self.is_held or self.is_off_script) and self.hold_delay is not None
+        return self.action is None and not (self.is_held or self.is_off_script) and self.holds(self.row.act)
 
     @property
     def problem(self) -> str:

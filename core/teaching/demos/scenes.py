@@ -7,7 +7,7 @@ from typing import Any
 import orjson
 
 from core.lib.language import noted
-from core.models import Cluster, DemoRun
+from core.models import DemoRun
 from core.models.labs import COMPLETED
 from core.simulator.engine.clock import wall_time
 from core.teaching.demos import detours
@@ -25,7 +25,7 @@ from core.teaching.scripts.actions import (
     filled,
     unexpected,
 )
-from core.teaching.scripts.cluster_driver import DECLINES, ClusterDriver
+from core.teaching.scripts.cluster_driver import ClusterDriver
 from core.teaching.scripts.scenario import Exchange
 from core.terminal.workstation.shell_result import ShellResult
 from core.terminal.workstation.task_files import decode_files, encode_files
@@ -35,7 +35,6 @@ POLLS_AHEAD = 2  # for which the clock can run after a condition was last checke
 STORED_MAX = 20_000  # characters of a command's output
 RECORDS_MAX = 16 << 20  # bytes of all scenes
 
-WENT_THROUGH = noted("this command was expected to fail, but it succeeded: {typed}")
 NOT_STORABLE = noted("`let` cannot store this value; convert it with string()")
 
 
@@ -57,9 +56,9 @@ class ScenePlayer(RunState):
         records = {**self.row.acts, str(number): {"seen": self._seen(), **record}}
         if number == len(self.script.acts) - 1:
             records[COMPLETED] = {}
-        will_hold = self.hold_delay_of(number) is not None
+        will_hold = self.holds(number)
         self.driver.stop_at(self.driver.now() if will_hold else None)  # so that only its lines take time
-        if self.script.acts[number].needs_clock and (was_held or self.hold_delay is not None):
+        if self.script.acts[number].needs_clock and (was_held or self.holds(self.row.act)):
             self._resume(number)
         self._move(act=number, line=0, waits=None, problem="", acts=records, is_off_script=False)
 
@@ -67,16 +66,14 @@ class ScenePlayer(RunState):
         """Run the scene's actions until one has to wait."""
         while self.is_playing and self._next():
             self.row.refresh_from_db(fields=["is_off_script"])
-        if self.is_about_to_hold and (not self.hold_delay or self.driver.now() >= self._since().time + self.hold_delay):
+        if self.is_about_to_hold:
             self._hold()
         self._set_stop()
 
     def _set_stop(self) -> None:
         """In a scene that pauses, keep the clock from passing the end of the current wait before the next poll."""
-        action, delay = self.action, self.hold_delay
-        if delay is not None and self.is_about_to_hold:
-            self.driver.stop_at(self._since().time + delay, pauses=True)
-        elif delay is None or action is None or not self.is_playing:
+        action = self.action
+        if action is None or not (self.is_playing and self.holds(self.row.act)):
             self.driver.stop_at(None)
         elif action.word == "run":
             is_last = not any(map(waits_for_clock, self.act.actions[self.row.line + 1 :]))
@@ -106,8 +103,7 @@ class ScenePlayer(RunState):
 
     def _resume(self, scene: int) -> None:
         """Give the clock the speed that it has at the start of `scene`."""
-        speed = self.script.speed_before(scene)
-        self.driver.pace(Cluster.read(self.row.cluster_id).speed if speed is None else speed)
+        self.driver.pace(self.script.speed_before(scene))
 
     def _next(self) -> bool:
         """Try the next action, and return whether it has finished. A failed action remains the current one."""
@@ -115,7 +111,6 @@ class ScenePlayer(RunState):
         assert action is not None, "the scene is playing"
         since = mark(self.driver.look()) if action.turns else self._since()
         context = ActionContext(self.driver, since, dict(self.row.known), now - (self.row.waits or now))
-        context.is_current = self.script.is_current
         context.variables = self.row.variables()
         context.commands = "\n".join(line for line, _, _ in self.commands)
         line, record = filled(action.typed, context.known), dict(self.record())
@@ -143,28 +138,26 @@ class ScenePlayer(RunState):
 
     def _attempt(self, action: ScriptAction, context: ActionContext, record: dict[str, Any]) -> ShellResult:
         """Add the workstation to `record` if the action changes it, and the subjects that it touches."""
-        if context.is_current and action.word in ("$", "file") and len(orjson.dumps(self.row.acts)) > RECORDS_MAX:
+        if action.word in ("$", "file") and len(orjson.dumps(self.row.acts)) > RECORDS_MAX:
             raise ActionFailed(f"the scenes of a demo can keep at most {RECORDS_MAX >> 20} MiB of files and output")
         touched = record["touched"] = list(record.get("touched", ()))
         if action.word in ("by-hand", "follow-advice"):
             result = action.attempt(context)
             touched += touched_by_line(self.driver.look(), context.since, "", ())
             return result
-        if action.word not in ("$", "file", "kubectl"):
+        if action.word not in ("$", "file"):
             touched += touched_by_fault(context.expand(action.argument)) if action.turns else []
             return action.attempt(context)
         self.driver.reset_workstation(decode_files(self.row.files()))
         try:
             restore_shell(context, self.row.latest("shell"))
-            earlier = len(context.workstation().kubectl_commands) if context.is_current else 0
+            earlier = len(context.workstation().kubectl_commands)
             result = action.attempt(context)
-            state = {"files": encode_files(self.driver.home_files())}
-            if context.is_current:
-                commands = context.workstation().kubectl_commands[earlier:]
-                if action.turns:
-                    line = filled(action.typed, context.known)
-                    touched += touched_by_line(self.driver.look(), context.since, line, commands)
-                state["shell"] = save_shell(context)
+            files = encode_files(self.driver.home_files())
+            if action.turns:
+                commands, line = context.workstation().kubectl_commands[earlier:], filled(action.typed, context.known)
+                touched += touched_by_line(self.driver.look(), context.since, line, commands)
+            state = {"files": files, "shell": save_shell(context)}
         finally:
             self.driver.reset_workstation({})
         record.update({name: value for name, value in state.items() if value != self.row.latest(name)})
@@ -172,14 +165,11 @@ class ScenePlayer(RunState):
 
     def _judge(self, action: ScriptAction, result: ShellResult, context: ActionContext, record: dict[str, Any]) -> str:
         """Return why the scene has to stop, or else add any warning to `record`."""
-        exchange = Exchange(action.line, action.typed, [], action.said.splitlines(), is_current=True)
+        exchange = Exchange(action.line, action.typed, [], action.said.splitlines())
         message = unexpected(exchange, result, context.known, DEMO_WORDS)
-        is_serious = self.is_check or result.status
-        if context.is_current and is_serious:
+        if self.is_check or result.status:
             return message
-        if not context.is_current and (problem := _released_problem(action, result)):
-            return problem
-        if message and action.turns and (context.is_current or is_serious):
+        if message and action.turns:
             record["warnings"] = [*record.get("warnings", ()), [action.line, message]]
         return ""
 
@@ -206,14 +196,6 @@ def _time_after(start: float, seconds: float) -> float:
     """Add seconds to a time, and round up, so that a wait is over at the result."""
     end = start + seconds
     return end if end - start >= seconds else nextafter(end, inf)
-
-
-def _released_problem(action: ScriptAction, result: ShellResult) -> str:
-    """A released script lets a command fail if it has any expected output. After `Error`, kubectl has to fail."""
-    if result.status and not action.said:
-        return result.output.strip() or f"exit status {result.status}"
-    has_to_fail = action.word != "$" and action.said.startswith(DECLINES)
-    return WENT_THROUGH.format(typed=action.typed) if has_to_fail and not result.status else ""
 
 
 def _check_storable(known: dict[str, Any]) -> None:

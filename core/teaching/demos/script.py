@@ -3,7 +3,7 @@
     # Leader election
     # A description for the card on the home page.
 
-    > cluster --members 5 --workers 1 --release 0.5.0
+    > cluster --members 5 --workers 1
     | the initial objects, as a manifest
 
     > kill etcd-0
@@ -15,7 +15,6 @@ its actions, and then one caption.
 
 import re
 from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from hashlib import sha256
@@ -26,14 +25,12 @@ from typing import Any
 
 from core.lib.kube.cluster_options import OPTION_FLAGS, parse_options
 from core.lib.language import decimal
-from core.lib.releases import is_at_least, release_error
+from core.lib.releases import release_error
 from core.simulator.engine.creation.clusters import BadCluster, check_shape
 from core.simulator.engine.lifecycle.shape import check_options
-from core.teaching.demos.commands import DEMO_WORDS, RELEASED_DEMO_WORDS
+from core.teaching.demos.commands import DEMO_WORDS
 from core.teaching.demos.presentation import presentation_of
-from core.teaching.demos.releases import has_new_term, is_new_command
 from core.teaching.exercise_format.loading.loader import read_objects
-from core.teaching.exercise_format.loading.release_guess import demo_leniencies
 from core.teaching.exercise_format.model.lab import Beginning
 from core.teaching.exercise_format.model.requirements import installation_advice
 from core.teaching.parsing.fields import BadLab, text_of
@@ -42,26 +39,24 @@ from core.teaching.parsing.text import misfits
 from core.teaching.parsing.translations import Translations
 from core.teaching.scripts.actions import NAME, ScriptAction, filled, read_action, spoken
 from core.teaching.scripts.scenario import Exchange, parse, with_marked_input, with_whole_output
-from core.teaching.scripts.script import NO_COMMAND, ONE_LANGUAGE
+from core.teaching.scripts.script import NO_COMMAND
 
 SHAPE: dict[str, Any] = {"--members": 3, "--workers": 3, "--profile": "classroom", "--layout": "managed"}
 SEED = 1
 PAUSE_OPTION = "--pause-scenes"
 RELEASE_OPTION = "--release"
-FIRST_WITH_PAUSES = "0.3.0"
-FIRST_WITH_EXACT_WAITS = "0.6.0"
 OPTIONS = (*SHAPE, PAUSE_OPTION, RELEASE_OPTION, *OPTION_FLAGS.values())
+EDITION_SALT = "0.5.0"  # stored editions depend on it
 FIRST_SPEED = 5.0
 WAITS = ("within", "run", "settle")
 READS_CLUSTER = ("let", "open", "reconciliation")
 LETTERS = 17.0  # that an audience reads in a second
 PAUSE = 4.0  # seconds in which it thinks, or the presenter speaks
 PREDICTION = 15.0  # seconds in which it answers a question
-AFTER_COMMAND = 10.0  # cluster seconds in which a scene's last command takes effect, before the scene holds
 LIST_ITEM = re.compile(r"(?:[-*]|\d\.) ")
 COLOR_CODE = re.compile(r"\x1b\[[\d;]*m")
 BLANK_LINE = re.compile(r"^[ \t]+$(?!\n[^>#\n])", re.MULTILINE)  # unless more input or output follows
-MISTYPED_COMMAND = re.compile(rf"\s*>\s*(?:{'|'.join(map(re.escape, RELEASED_DEMO_WORDS))}) ")
+MISTYPED_COMMAND = re.compile(rf"\s*>\s*(?:{'|'.join(map(re.escape, (*DEMO_WORDS, 'kubectl')))}) ")
 
 NO_HEAD = "a demo script must start with a title line and a description, both as # comments"
 NO_CLUSTER = "the second paragraph must describe the cluster, as in `> cluster --members 3 --workers 2`"
@@ -130,10 +125,7 @@ class Script:
     pauses_scenes: bool = True
     file: str = ""
     line: int = 1  # of the `cluster` command
-    is_current: bool = False  # whether it names release 0.5.0 or a later one
     can_switch_pausing: bool = False
-    predates_exact_waits: bool = False
-    rounds_waits: bool = False  # in a check, a wait then ends at the next poll, as it did before release 0.6.0
     source: str = field(default="", compare=False)
 
     @property
@@ -153,50 +145,35 @@ class Script:
 
     @cached_property
     def edition(self) -> str:
-        """A hash of the commands and their language. A run cannot continue after they have changed."""
+        """A hash of the commands. A run cannot continue after they have changed."""
         commands = [[(action.typed, action.given) for action in act.actions] for act in self.acts]
-        language = "0.5.0" if self.is_current else ""
-        return sha256(f"{language}{commands}".encode()).hexdigest()[:16]
+        return sha256(f"{EDITION_SALT}{commands}".encode()).hexdigest()[:16]
 
-    def speed_before(self, scene: int) -> float | None:
-        """Return the speed that the script has set when a scene begins, if any."""
+    def speed_before(self, scene: int) -> float:
+        """Return the speed of the clock when a scene begins."""
         speeds = [speed for act in self.acts[:scene] for speed in act.arguments("speed")]
-        return float(speeds[-1]) if speeds else FIRST_SPEED if self.is_current else None
+        return float(speeds[-1]) if speeds else FIRST_SPEED
 
-    def hold_delay(self, scene: int) -> float | None:
-        """Return the cluster seconds from the last command until a finished scene holds, or None if it keeps running."""
-        if not self.pauses_scenes:
-            return None
-        if self.speed_before(scene + 1) == 0:
-            return 0.0
-        for action in reversed([action for act in self.acts[: scene + 1] for action in act.actions]):
-            if action.word == "speed":
-                return None
-            if action.word in WAITS:
-                return 0.0
-            if action.turns:
-                return AFTER_COMMAND
-        return None
+    def ends_running(self, scene: int) -> bool:
+        """Return whether a scene ends with `speed`, which keeps the clock running even if scenes pause."""
+        words = [action.word for act in self.acts[: scene + 1] for action in act.actions]
+        last = next((word for word in reversed(words) if word in ("speed", *WAITS)), "speed")
+        return last == "speed" and self.speed_before(scene + 1) != 0
 
     def presentation(self, scene: int, known: dict[str, Any], touched: dict[int, Any] | None = None) -> Presentation:
         """Return how the page shows a scene. `touched` has the subjects of each scene's commands."""
         scenes = [act.arguments for act in self.acts[: scene + 1]]
-        return presentation_of(scenes, known, touched or {}, is_current=self.is_current)
+        return presentation_of(scenes, known, touched or {})
 
 
-def read_script(path: Path, *, is_strict: bool = False) -> Script:
-    """Parse a file. Unless it `is_strict`, accept the mistakes that released scripts can contain. Raises BadLab."""
-    text = text_of(path)
-    if not is_strict:
-        with suppress(BadLab):  # normalizing can change the scenes of a valid script
-            if not (script := parse_script(path, text, is_strict)).is_current:
-                return script
-    return parse_script(path, normalized(text), is_strict)
+def read_script(path: Path) -> Script:
+    """Parse a file. Raises BadLab."""
+    return parse_script(path, normalized(text_of(path)))
 
 
-def parse_script(path: Path, text: str, is_strict: bool = False) -> Script:
+def parse_script(path: Path, text: str) -> Script:
     """Parse the text of a file. Raises BadLab."""
-    exchanges = parse(text)
+    exchanges = parse(with_marked_input(text))
     blank = [not each.command and each.expected == [""] for each in exchanges]
     paragraphs = [
         [each for each, _ in found]
@@ -208,32 +185,27 @@ def parse_script(path: Path, text: str, is_strict: bool = False) -> Script:
     head, *rest = paragraphs
     if not rest or len(rest[0]) != 1 or not rest[0][0].command.startswith("cluster "):
         raise BadLab(path.name, rest[0][0].line if rest else 1, NO_CLUSTER)
-    (wanted,), *acts = rest
+    (header,), *acts = rest
     if not acts:
-        raise BadLab(path.name, wanted.line, NO_ACTS)
+        raise BadLab(path.name, header.line, NO_ACTS)
     title, about = caption(head[:1]), caption(head[1:])
-    options = _options(path.name, wanted)
-    beginning = _beginning(path.name, wanted, options)
-    beginning = replace(beginning, leniencies=demo_leniencies(options.get(RELEASE_OPTION, ""), text))
-    is_current = is_at_least(options.get(RELEASE_OPTION, ""), ONE_LANGUAGE)
-    if is_current and (marked := with_marked_input(text)) != text:
-        return parse_script(path, marked, is_strict)
-    for exchange in exchanges:
-        exchange.is_current = is_current
-    acts = list(map(with_whole_output, acts)) if is_current else acts
-    scenes = tuple(_act(path.name, number, each, is_strict or is_current) for number, each in enumerate(acts, 1))
-    if PAUSE_OPTION in options:
-        pauses = options[PAUSE_OPTION] == "yes"
-    elif RELEASE_OPTION in options:
-        pauses = is_at_least(options[RELEASE_OPTION], FIRST_WITH_PAUSES)
-    else:
-        pauses = any(map(is_new_command, exchanges)) or any(has_new_term(scene.caption) for scene in scenes)
-    script = Script(path.stem, title, about, beginning, scenes, pauses_scenes=pauses, file=path.name, line=wanted.line)
+    options = _options(path.name, header)
+    beginning = _beginning(path.name, header, options)
+    acts = list(map(with_whole_output, acts))
+    script = Script(
+        path.stem,
+        title,
+        about,
+        beginning,
+        tuple(_act(path.name, number, each) for number, each in enumerate(acts, 1)),
+        pauses_scenes=options.get(PAUSE_OPTION) != "no",
+        file=path.name,
+        line=header.line,
+        can_switch_pausing=PAUSE_OPTION not in options,
+        source=text,
+    )
     _check_names(path.name, script, acts)
-    script = replace(script, is_current=is_current, can_switch_pausing=PAUSE_OPTION not in options, source=text)
-    has_exact_waits = is_at_least(options.get(RELEASE_OPTION, ""), FIRST_WITH_EXACT_WAITS)
-    script = replace(script, predates_exact_waits=not has_exact_waits)
-    return replace(script, acts=tuple(_with_settling(script))) if is_current else script
+    return replace(script, acts=tuple(_with_settling(script)))
 
 
 def _with_settling(script: Script) -> Iterator[DemoScene]:
@@ -265,10 +237,9 @@ def _normalized_line(line: str) -> str:
 
 
 def caption(remarks: list[Exchange]) -> str:
-    """Lines `# …` as one text. In a script of 0.5.0, each item of a list starts a line."""
+    """Return lines `# …` as one text. Each item of a list starts a line."""
     lines = [line.lstrip("#").strip() for each in remarks for line in each.expected]
-    before_item = "\n" if remarks[0].is_current else " "
-    return "".join((before_item if LIST_ITEM.match(line) else " ") + line for line in lines).strip()
+    return "".join(("\n" if LIST_ITEM.match(line) else " ") + line for line in lines).strip()
 
 
 def _options(place: str, header: Exchange) -> dict[str, str]:
@@ -284,7 +255,7 @@ def _options(place: str, header: Exchange) -> dict[str, str]:
     return options
 
 
-def _beginning(place: str, wanted: Exchange, given: dict[str, str]) -> Beginning:
+def _beginning(place: str, header: Exchange, given: dict[str, str]) -> Beginning:
     try:
         options = parse_options({name: given.get(flag) for name, flag in OPTION_FLAGS.items()})
         shape: dict[str, Any] = {**SHAPE, "--workers": options.default_workers(), **given}
@@ -292,12 +263,12 @@ def _beginning(place: str, wanted: Exchange, given: dict[str, str]) -> Beginning
         check_shape(*size, layout=shape["--layout"])
         check_options(options, *size[:2], shape["--layout"])
     except (BadCluster, ValueError) as error:
-        raise BadLab(place, wanted.line, str(error)) from None
-    manifest = "" if all(line.startswith("#") for line in wanted.given) else "\n".join(wanted.given)
-    return Beginning(*size, read_objects(place, manifest, wanted.line + 1), shape["--layout"], options=options)
+        raise BadLab(place, header.line, str(error)) from None
+    manifest = "" if all(line.startswith("#") for line in header.given) else "\n".join(header.given)
+    return Beginning(*size, read_objects(place, manifest, header.line + 1), shape["--layout"], options=options)
 
 
-def _act(place: str, number: int, paragraph: list[Exchange], is_strict: bool) -> DemoScene:
+def _act(place: str, number: int, paragraph: list[Exchange]) -> DemoScene:
     actions = [_action(place, number, each) for each in paragraph if each.command]
     remarks = paragraph[len(actions) :]
     if any(each.command for each in remarks):
@@ -305,7 +276,7 @@ def _act(place: str, number: int, paragraph: list[Exchange], is_strict: bool) ->
     if not remarks:
         raise scene_error(place, paragraph[-1].line, number, NO_CAPTION)
     for each in paragraph:
-        if is_strict and any(map(MISTYPED_COMMAND.match, each.expected)):
+        if any(map(MISTYPED_COMMAND.match, each.expected)):
             raise scene_error(place, each.line + 1, number, NO_COMMAND)
     for _, problem in misfits(caption(remarks)):
         raise scene_error(place, remarks[0].line, number, problem)
@@ -316,7 +287,7 @@ def _action(place: str, number: int, exchange: Exchange) -> ScriptAction:
     try:
         if not exchange.command.partition(" ")[0].isprintable():
             raise ValueError(NO_COMMAND)
-        return read_action(exchange, DEMO_WORDS if exchange.is_current else RELEASED_DEMO_WORDS)
+        return read_action(exchange, DEMO_WORDS)
     except ValueError as error:
         raise scene_error(place, exchange.line, number, str(error)) from None
 
@@ -327,7 +298,7 @@ def scene_error(place: str, line: int, number: int, problem: str) -> BadLab:
 
 
 def _check_names(place: str, script: Script, acts: list[list[Exchange]]) -> None:
-    """Nobody reads a name that nothing has."""
+    """Raise BadLab if a caption or a subject uses a name that no `let` has set."""
     known: set[str] = set()
     for number, (act, paragraph) in enumerate(zip(script.acts, acts, strict=True), 1):
         known |= {action.typed.split()[1] for action in act.actions if action.word == "let"}

@@ -44,8 +44,8 @@ def by_topic() -> list[tuple[str, list[Script]]]:
 
 
 def load_script(path: Path) -> Script:
-    """Read a script strictly, with the translations in its folder. Raises BadLab."""
-    script = read_script(path, is_strict=True)
+    """Read a script, with the translations in its folder. Raises BadLab."""
+    script = read_script(path)
     return replace(script, translations=read_translations(path.parent, captions_of([script])))
 
 

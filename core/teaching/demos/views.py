@@ -169,7 +169,6 @@ ACTIONS: dict[str, Callable[[Playback, int], None]] = {
     "follow": lambda play, _: play.follow(),
     "on": Playback.go_on,
     "back": Playback.go_back,
-    "skip": lambda play, at: play.go_on(at, skips=True),
     "finish": Playback.skip,
     "leave": lambda play, _: play.leave(),
     "jump": Playback.jump,

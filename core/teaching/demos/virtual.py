@@ -43,7 +43,6 @@ class DemoCluster(VirtualCluster):
     def __init__(self, cluster: Cluster, now: float, *, is_watched: bool = True) -> None:
         self.speed = 1.0
         self.stop: float | None = None
-        self.ignores_stops = False
         self.on_wait: Callable[[], object] = lambda: None
         super().__init__(cluster, now, is_watched=is_watched)
 
@@ -81,7 +80,7 @@ class DemoCluster(VirtualCluster):
 
     def stop_at(self, time: float | None, *, pauses: bool = False) -> None:
         """Set the time that `run` does not pass. The next poll follows at once, and pauses the clock."""
-        self.stop = None if self.ignores_stops else time
+        self.stop = time
 
     def current_speed(self) -> float:
         """Return the speed that the script has set."""
@@ -156,14 +155,12 @@ class VirtualDemo:
         self.script = script
         self.wall_seconds = 0.0
         self.driver = DemoCluster.create(script.beginning, SEED, START)
-        self.driver.ignores_stops = script.rounds_waits
         row = DemoRun.objects.create(cluster=self.driver.cluster, script=script.name)
         self.playback = VirtualPlayback(row, script, self.driver, can_go_back=False)
         self.playback.is_check = True
         self.on_wait: Callable[[], object] = lambda: None  # in place of a poll, while a shell line waits
         self._counted = START
-        if script.is_current:
-            self.driver.on_wait = self._wait_for_line
+        self.driver.on_wait = self._wait_for_line
         if errors := self.driver.send(requests_for(script.beginning.objects)):
             self.__exit__()
             raise DemoFailed(f"{script.file}:{script.line}: the API server rejected an object: {errors[0].message}")
@@ -175,13 +172,6 @@ class VirtualDemo:
         self.driver.close()
         self.playback.row.delete()  # or it would be archived as a learner's progress
         clusters.delete(self.driver.cluster)
-
-    @property
-    def warnings(self) -> list[str]:
-        """The failed commands and the wrong output of a released script."""
-        records = enumerate(map(self.playback.record, range(len(self.script.acts))), 1)
-        found = ((line, number, text) for number, record in records for line, text in record.get("warnings", ()))
-        return [str(scene_error(self.script.file, *each)) for each in found]
 
     def steps(self, *, ignores_errors: bool = False) -> Iterator[bool]:
         """Play all scenes. After each poll, yield whether the scene has ended. Raises DemoFailed."""
@@ -219,7 +209,7 @@ class VirtualDemo:
         if action and action.word == "run":
             until = (self.playback.row.waits or until) + float(action.argument.removesuffix("s"))
         timeout = float(action.argument.partition("s")[0]) if action and action.word == "within" else 0
-        if self.script.is_current and timeout > CLUSTER_SECONDS_MAX:
+        if timeout > CLUSTER_SECONDS_MAX:
             raise self._failure(TOO_LONG)
         wait = (until - self.driver.now()) / self.driver.speed
         if self.wall_seconds + wait > WAIT_MAX or until - START > CLUSTER_SECONDS_MAX:

@@ -19,6 +19,7 @@ from core.teaching.demos.virtual import VirtualDemo
 from core.teaching.runs.grading import OTHER_EDITION, grade
 from core.teaching.runs.report import overview
 from core.teaching.runs.submissions import Origin
+from core.teaching.upgrade.demo_conversion import convert_demo
 from tests.support.analysis.incidents.readers import why
 from tests.support.builders import make_pod
 from tests.support.kubernetes.autoscaling import pod_spec
@@ -278,7 +279,8 @@ def test_an_exported_cluster_keeps_its_misspellings_and_gets_fixes():
 @pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_a_demo_script_prints_the_same_and_is_exported(tmp_path):
-    path = FIXTURES / "4cfee4b9-demo.txt"
+    path = tmp_path / "menu.txt"
+    path.write_text(convert_demo((FIXTURES / "4cfee4b9-demo.txt").read_text()))
     with VirtualDemo(load_script(path)) as demo:
         scenes = [[output for _, output in demo.playback.said] for has_ended in demo.steps() if has_ended]
     assert len(scenes) == 4

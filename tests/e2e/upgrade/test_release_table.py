@@ -61,19 +61,16 @@ def test_the_notes_have_the_news_and_at_most_ten_actions(release):
     assert len(re.findall(r"^ *(?:\d+\.|-) ", notes.split("### Action required")[1], re.MULTILINE)) <= 10
 
 
-def demo_with(folder, options, caption="Look."):
+def demo_with(folder, options):
     path = folder / "demo.txt"
-    path.write_text(f"# Title\n# About.\n\n> cluster {options}\n\n# {caption}\n")
+    path.write_text(f"# Title\n# About.\n\n> cluster {options}\n\n# Look.\n")
     return read_script(path)
 
 
-@pytest.mark.parametrize("caption", ["Look.", "Look at the [[term:sidecar]]."])
-@pytest.mark.parametrize(
-    ("options", "pauses"),
-    [("0.2.0", False), ("0.3.0", True), ("0.5.0", True), ("0.5.0 --pause-scenes no", False)],
-)
-def test_the_release_of_a_demo_decides_instead_of_its_captions(tmp_path, options, caption, pauses):
-    assert demo_with(tmp_path, f"--release {options}", caption).pauses_scenes == pauses
+@pytest.mark.parametrize("options", ["--workers 1", "--release 0.2.0", f"--release {CURRENT_RELEASE}"])
+def test_the_release_of_a_demo_is_only_a_label(tmp_path, options):
+    script = demo_with(tmp_path, options)
+    assert (script.pauses_scenes, script.speed_before(0), script.presentation(0, {}).level) == (True, 5, "application")
 
 
 @pytest.mark.parametrize(

@@ -5,6 +5,7 @@ import io
 import json
 import re
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 from django.test import Client
@@ -14,13 +15,14 @@ from core.teaching.classes.grading import scores
 from core.teaching.classes.student_work import runs
 from core.teaching.demos.live import LivePlayback
 from core.teaching.demos.playback import Playback
-from core.teaching.demos.script import read_script
+from core.teaching.demos.script import parse_script, read_script
 from core.teaching.demos.script_registry import script_named
 from core.teaching.demos.virtual import DemoCluster
 from core.teaching.drills.session import DrillSession
 from core.teaching.drills.verdict import Check
 from core.teaching.runs.result import lab_of
 from core.teaching.scripts.virtual_cluster import VirtualCluster, state_of
+from core.teaching.upgrade.demo_conversion import convert_demo
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 
@@ -112,7 +114,15 @@ def test_the_changed_demo_offers_a_new_start():
     assert "Start the new version" in Client().get("/clusters/rollout/showing/").text
 
 
-@each_release
+@pytest.mark.parametrize("release", ["4cfee4b9"])
+def test_the_run_of_a_converted_script_offers_a_new_start(release, monkeypatch):
+    text = convert_demo((FIXTURES / f"{release}-rollout.txt").read_text())
+    converted = parse_script(Path("rollout.txt"), text)
+    monkeypatch.setattr("core.teaching.demos.script_registry.demo_scripts", lambda: (converted,))
+    assert "Start the new version" in Client().get("/clusters/rollout/showing/").text
+
+
+@pytest.mark.parametrize("release", ["209844bf", "7cd8a73a"])
 def test_with_its_released_script_the_demo_goes_back_and_plays_to_its_end(release, monkeypatch):
     released = replace(read_script(FIXTURES / f"{release}-rollout.txt"), name="rollout")
     monkeypatch.setattr("core.teaching.demos.script_registry.demo_scripts", lambda: (released,))

@@ -49,18 +49,18 @@ def version_of(commit: str, path: Path) -> tuple[str, bytes]:
 
 
 def demo_problems(name: str, text: bytes) -> Iterator[str]:
-    """Play a demo script in virtual time, and yield what fails."""
+    """Convert a demo script, play it in virtual time, and yield what fails."""
     from core.teaching.demos.script import read_script
     from core.teaching.demos.virtual import DemoFailed, VirtualDemo
-    from core.teaching.parsing.fields import BadLab
+    from core.teaching.upgrade.demo_conversion import convert_demo
 
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder, name)
-        path.write_bytes(text)
         try:
+            path.write_text(convert_demo(text.decode()))
             with VirtualDemo(read_script(path)) as demo:
                 list(demo.steps())
-        except (BadLab, DemoFailed) as error:
+        except (ValueError, DemoFailed) as error:
             yield str(error)
 
 

@@ -128,15 +128,11 @@ def test_lab_form_takes_demos():
     assert "mine" in lab_names()
 
 
-def test_wrong_output_of_a_released_script_is_a_warning(client, tmp_path, capsys):
-    text, warning = SCRIPT.replace("get ns", "get ns\nweb 7/7"), "talk.txt:8: scene 2: "
-    page = client.get(present(client, text).url).text
-    assert (f"Warning: {warning}" in page, "/scripts/talk/" in page) == (True, True)
-    call_command("lab", "check", "talk")
-    assert re.search(f"warning: {warning}.*did not print 'web 7/7'", capsys.readouterr().err)
-    call_command("demo", "export", "talk", tmp_path / "out.html")
-    assert "warning: Scene 2: line 8 failed or printed unexpected output" in capsys.readouterr().err
-    assert "web 7/7" not in (tmp_path / "out.html").read_text()
+def test_wrong_output_is_refused_with_its_line(client):
+    response = present(client, SCRIPT.replace("get ns", "get ns\nweb 7/7"))
+    assert response.status_code == 400
+    assert re.search("talk.txt:8: scene 2: .*did not print .{1,6}web 7/7", response.text)
+    assert added_files() == []
 
 
 @pytest.mark.parametrize(

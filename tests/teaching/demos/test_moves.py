@@ -27,7 +27,6 @@ from tests.support.terminal.workstation.learner import learner_at
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
 SCENES = [f"> echo {name} >> log; kubectl create configmap {name}\n> cat log\n> run 2s" for name in "abcd"]
-RELEASED = "--release 0.4.0"
 
 
 def begin(scenes=SCENES, **options):
@@ -86,23 +85,8 @@ def test_time_that_the_presenter_lets_pass_is_undone():
     assert driver.now() == held
 
 
-def test_released_script_keeps_changes_until_you_return():
-    waits = "> within 60s objects.configmaps.exists(c, c.metadata.name == 'x')"
-    play, driver = begin([SCENES[0], waits, SCENES[1]], options=RELEASED)
-    play.go_on(0)
-    change(play)
-    settle(play, driver)
-    go_on(play)
-    assert (names(play), play.can_return) == ("abx", True)
-    play.go_back(2)
-    assert (names(play), play.can_return) == ("ax", True)
-    go_on(play)
-    play.return_to_script()
-    assert (play.caption, names(play), play.can_return) == ("Scene 3.", "ab", False)
-
-
 def test_presenter_switches_pausing_unless_the_script_decides():
-    for options, speed in ((RELEASED, 1), ("--pause-scenes yes", 0)):
+    for options, speed in (("", 5), ("--pause-scenes yes", 0)):
         play, driver = begin(options=options)
         play.set_pausing(False)
         assert driver.speed == speed
@@ -200,7 +184,7 @@ def before(owner, method, event, call=1):
 
 
 def write(play):
-    play.driver.kubectl("kubectl create configmap x", "")
+    play.driver.client().ask("create", "configmaps", "default", body={"metadata": {"name": "x"}})
 
 
 def test_drain_of_the_script_is_no_detour():
@@ -217,20 +201,18 @@ def test_write_during_a_drain_is_a_detour():
     assert play.is_off_script
 
 
-def test_released_scene_holds_after_the_change_that_it_waits_for():
-    play, driver = begin(["", "> within 60s objects.configmaps.exists(c, c.metadata.name == 'x')"], options=RELEASED)
+def test_change_stops_a_scene_that_waits_for_it():
+    play, _ = begin(["", "> within 60s objects.configmaps.exists(c, c.metadata.name == 'x')"])
     play.go_on(0)
     change(play)
-    settle(play, driver)
-    play.follow()
-    assert (driver.speed, play.is_off_script) == (0, False)
+    assert (play.caption, play.is_off_script) == ("Scene 1.", True)
 
 
 @pytest.mark.parametrize(
     ("method", "pauses"), [("_begin_next", "yes"), ("_hold", "yes"), ("_save", "yes"), ("_save", "no")]
 )
 def test_write_just_after_the_check_is_undone(method, pauses):
-    play, driver = begin(options=f"--release 0.5.0 --pause-scenes {pauses}")
+    play, driver = begin(options=f"--pause-scenes {pauses}")
     with before(Playback, method, lambda: write(play)):
         go_on(play)
     play.return_to_script()
@@ -279,8 +261,8 @@ def test_each_line_takes_effect_once_after_random_moves_and_crashes(seed):
         assert names(play) == play.commands[1][1].replace("\n", "") == "abcd"[: scene + 1]
 
 
-def test_run_of_release_0_4_goes_back_from_a_scene_without_actions():
-    play, _ = begin([SCENES[0], ""], options=RELEASED)
+def test_run_without_checkpoints_goes_back_from_a_scene_without_actions():
+    play, _ = begin([SCENES[0], ""])
     DemoRun.objects.update(act=1, line=0, acts={"0": {"held": True}, "1": {"held": True}})
     play.go_back(1)
     assert (play.caption, play.problem, play.is_held) == ("Scene 1.", "", True)

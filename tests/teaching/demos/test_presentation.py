@@ -41,15 +41,15 @@ SCENES = [  # the lines, and then the level, the open parts and the focus
 ]
 
 
-def pictures(options: str, scenes: list[str]) -> list[Presentation]:
-    paragraphs = ["# Title\n# About.", f"> cluster --workers 1 {options}"]
+def pictures(scenes: list[str]) -> list[Presentation]:
+    paragraphs = ["# Title\n# About.", "> cluster --workers 1"]
     paragraphs += [f"{lines}\n# Caption.".lstrip() for lines in scenes]
     with VirtualDemo(parse_script(Path("own.txt"), "\n\n".join(paragraphs))) as demo:
         return [demo.playback.presentation for _ in filter(None, demo.steps())]
 
 
 def test_scene_draws_what_its_commands_touched() -> None:
-    shown = pictures("--release 0.5.0", [lines for lines, _ in SCENES])
+    shown = pictures([lines for lines, _ in SCENES])
     assert [" ".join([each.level, *each.parts, *each.focus]) for each in shown] == [text for _, text in SCENES]
 
 
@@ -108,11 +108,6 @@ def test_stack_states_only_what_all_its_pods_share() -> None:
     assert "image: nginx" in str(named)
 
 
-def test_released_script_keeps_its_picture() -> None:
-    shown = pictures("", ["> kubectl create configmap a", "", "> $ kubectl create configmap b", "> kill etcd-2"])
-    assert shown == [Presentation(level="internals", focus=(f"{MAPS}/*/a",)), *[Presentation(level="internals")] * 3]
-
-
 def test_read_is_journaled_before_the_next_line() -> None:
     condition = "journal.exists(e, e.kind == 'request' && e.resource == 'secrets')"
-    assert pictures("--release 0.5.0", [f"> kubectl get secrets\n> within 0s {condition}"])
+    assert pictures([f"> kubectl get secrets\n> within 0s {condition}"])

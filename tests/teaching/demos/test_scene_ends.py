@@ -12,7 +12,7 @@ from core.simulator.engine.lifecycle.checkpoint import put, take
 from core.simulator.engine.loop import clock_changes, control
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.jobs.protocol import send_result
+from core.simulator.jobs.protocol import JobFailed, send_result
 from core.teaching.demos.jobs import run_job
 from core.teaching.demos.live import LiveDriver
 from core.teaching.demos.playback import Playback
@@ -29,7 +29,7 @@ NEVER = "within 900s objects.pods.size() == 99"
 class Presentation:
     """A demo on a cluster with a worker. It begins at the start of `scene`."""
 
-    def __init__(self, wall_clock, scene, options="--release 0.5.0"):
+    def __init__(self, wall_clock, scene, options=""):
         script = parse_script(Path("ends.txt"), demo_text("> speed 60\n> run 0s", scene, options=options))
         self.wall_clock, self.cluster = wall_clock, start_demo(script)
         self.worker = Driver(Host(self.cluster.pk, WallClock(), "worker"))
@@ -47,7 +47,7 @@ class Presentation:
         return round(self.play.driver.now() - self.began, 3), self.cluster.paused
 
 
-@pytest.mark.parametrize("options", ["--release 0.5.0", "--release 0.4.0"])
+@pytest.mark.parametrize("options", ["", "--release 0.2.0"])
 def test_worker_pauses_the_clock_at_the_end_of_a_run(wall_clock, options):
     demo = Presentation(wall_clock, "> run 40.3s\n> level overview", options)
     assert demo.wait(2) == (40.3, True)
@@ -72,13 +72,7 @@ def test_condition_lets_the_clock_run_only_two_polls_ahead(wall_clock):
     assert demo.wait(2) == (96, False)
 
 
-def test_released_scene_pauses_ten_seconds_after_its_command(wall_clock):
-    assert Presentation(wall_clock, "> kill scheduler", "--release 0.4.0").wait(1) == (10, True)
-
-
-@pytest.mark.parametrize(
-    ("scene", "options"), [("> run 10s", "--release 0.5.0 --pause-scenes no"), ("> run 10s\n> speed 60", "")]
-)
+@pytest.mark.parametrize(("scene", "options"), [("> run 10s", "--pause-scenes no"), ("> run 10s\n> speed 60", "")])
 def test_scene_that_does_not_pause_keeps_running(wall_clock, scene, options):
     seconds, is_paused = Presentation(wall_clock, scene, options).wait(1)
     assert seconds > 50
@@ -112,11 +106,10 @@ def test_check_and_export_end_a_scene_at_the_same_time():
     assert second - first == 31
 
 
-@pytest.mark.parametrize(("release", "passes"), [("0.5.0", True), ("0.6.0", False)])
-def test_released_script_that_needs_a_longer_wait_passes_with_a_warning(tmp_path, release, passes):
+def test_check_fails_if_a_wait_is_too_short(tmp_path):
     scene = "> speed 60\n> A=$(date +%s)\n> run 5s\n> test $(( $(date +%s) - A )) -gt 20"
-    (path := tmp_path / "talk.txt").write_text(demo_text(scene, options=f"--release {release}"))
+    (path := tmp_path / "talk.txt").write_text(demo_text(scene, options="--release 0.5.0"))
     (context := copy_context()).run(send_result.set, lambda scene: None)
     result = context.run(run_job, path, None)
     assert "talk.txt:9: scene 1" in str(result)
-    assert isinstance(result, bytes) == passes
+    assert isinstance(result, JobFailed)

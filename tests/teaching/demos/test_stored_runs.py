@@ -1,6 +1,5 @@
 """Runs of a demo whose script has changed since they began."""
 
-from dataclasses import replace
 from importlib import import_module
 from types import SimpleNamespace
 
@@ -11,9 +10,10 @@ from django.db import connection
 from core.models import ArchivedRun, Cluster, DemoRun
 from core.teaching.demos.kind import DemoRules
 from core.teaching.demos.playback import Playback
-from core.teaching.demos.script import DemoScene, Script
+from core.teaching.demos.script import DemoScene, Script, read_script
 from core.teaching.demos.script_registry import script_named
 from core.teaching.scripts.cluster_driver import ClusterDriver
+from tests.support.upgrade.clusters import FIXTURES
 
 pytestmark = pytest.mark.django_db
 
@@ -49,13 +49,8 @@ def test_run_of_an_earlier_script_offers_a_new_start(client, url):
     DemoRun.objects.update(edition="", act=2)
     migrate()
     assert "Start the new version" in client.get(url).text
-    assert client.post("/clusters/prevote/showing/do/skip", {"act": 2}).status_code == 409
+    assert client.post("/clusters/prevote/showing/do/finish", {"act": 2}).status_code == 409
     assert DemoRun.objects.get().act == 2
-
-
-def test_run_of_the_same_commands_in_an_earlier_release_offers_a_new_start(client, url):
-    DemoRun.objects.update(edition=replace(script_named("prevote"), is_current=False).edition, act=2)
-    assert "Start the new version" in client.get(url).text
 
 
 def test_polling_keeps_the_detailed_journal_on(client, url):
@@ -69,3 +64,7 @@ def test_upgrade_does_not_complete_a_demo_that_became_shorter(url):
     ArchivedRun.archive(Cluster.objects.get().pk, 0)
     migrate()
     assert {DemoRules().status_of(model.objects.get().as_run()) for model in (DemoRun, ArchivedRun)} == {"started"}
+
+
+def test_edition_of_a_script_is_the_one_that_earlier_runs_have_stored():
+    assert read_script(FIXTURES / "209844bf-demo.txt").edition == "aa6864e4b0afa2f6"

@@ -28,6 +28,7 @@ SCRIPT = """# Files
 
 > $ cat app/color; docker images | grep -c mine; false
 grün1
+exit status 1
 > kubectl exec web -- hostname
 # Third.
 """
@@ -37,4 +38,4 @@ def test_files_and_images_last_from_scene_to_scene(tmp_path):
     (tmp_path / "files.txt").write_text(SCRIPT)
     with VirtualDemo(read_script(tmp_path / "files.txt")) as demo:
         list(demo.steps())
-        assert [output for _, output in demo.playback.said] == ["grün1", "web"]
+        assert [output for _, output, _ in demo.playback.commands] == ["grün1", "web"]

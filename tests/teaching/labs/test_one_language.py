@@ -38,7 +38,7 @@ def in_demo(folder, lines):
             list(demo.steps())
         except DemoFailed as error:
             return str(error)
-        return "".join(f"warning: {each}" for each in demo.warnings)
+    return ""
 
 
 everywhere = pytest.mark.parametrize("problems", [in_setup, in_solution, in_demo])

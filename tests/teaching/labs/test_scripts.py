@@ -53,8 +53,9 @@ def names(hand: DemoCluster) -> list[str]:
 @pytest.mark.django_db(transaction=True)
 def test_act_that_fails_says_why_and_is_left_by_the_next_key(short: Path) -> None:
     play, hand = shown(read_script(short))
-    play.go_on(0)
-    play.go_on(1)
+    for scene in range(2):
+        settle(play, hand)
+        play.go_on(scene)
     play.go_on(2)  # waits: a second press of the key does not skip what the audience waits for
     assert (play.row.act, play.caption) == (2, "Second.")
     settle(play, hand)
@@ -66,6 +67,7 @@ def test_act_that_fails_says_why_and_is_left_by_the_next_key(short: Path) -> Non
 @pytest.mark.django_db(transaction=True)
 def test_way_back_leads_to_the_cluster_as_it_was(short: Path) -> None:
     play, hand = shown(read_script(short))
+    settle(play, hand)
     before = names(hand)
     play.go_on(0)
     assert names(hand) == sorted([*before, "one"])
@@ -107,9 +109,9 @@ def test_scene_holds_until_the_presenter_moves_on(short: Path) -> None:
     play.go_on(0)
     assert hand.speed == 0
     play.go_on(1)
-    assert (play.caption, hand.speed) == ("It ends with a command.", 10)
+    assert (play.caption, hand.speed) == ("Only a caption.", 10)
     settle(play, hand)
-    assert hand.speed == 0
+    assert (play.caption, hand.speed) == ("It ends with a command.", 0)
     assert is_ready(hand.look().find("pods", "default", "web"))
     play.go_on(2)
     settle(play, hand)
@@ -125,9 +127,8 @@ def test_scene_holds_until_the_presenter_moves_on(short: Path) -> None:
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("option", ["", " --pause-scenes no"])
-def test_without_pauses_only_the_script_sets_the_speed(short: Path, option: str) -> None:
-    short.write_text(PASSING.replace(" --pause-scenes yes", option))
+def test_without_pauses_only_the_script_sets_the_speed(short: Path) -> None:
+    short.write_text(PASSING.replace("--pause-scenes yes", "--pause-scenes no"))
     play, hand = shown(read_script(short))
     for scene in range(3):
         settle(play, hand)
@@ -137,30 +138,6 @@ def test_without_pauses_only_the_script_sets_the_speed(short: Path, option: str)
     assert hand.speed == 10
 
 
-@pytest.mark.parametrize(
-    ("line", "pauses"),
-    [
-        ("> parts etcd", True),
-        ("> level permissions", True),
-        ("> layout ticket", True),
-        ("> stress-cpu pod/default/web 500m", True),
-        ("> within 5s size(undrained) == 0", True),
-        ("> let count = size(snapshots)", True),
-        ("> kubectl apply -f -\n| apiVersion: chaos-mesh.org/v1alpha1", True),
-        ("# Two [[term:cronjob|CronJobs]].", True),
-        ("> kill node/worker-2", False),
-        ("> level traffic", False),
-        ("> kubectl create configmap parts", False),
-        ("> let snapshots = 'undrained'", False),
-        ("# isolate the parts of a [[term:Pod|sidecar]].", False),
-    ],
-)
-def test_new_syntax_pauses_scenes_unless_the_header_decides(short: Path, line: str, pauses: bool) -> None:
-    for option, expected in (("", pauses), ("--pause-scenes yes", True), ("--pause-scenes no", False)):
-        short.write_text(SHORT.replace("# Fourth.", f"{line}\n# Fourth.").replace("> cluster", f"> cluster {option}"))
-        assert (read_script(short).hold_delay(1) is not None) == expected
-
-
 def test_shipped_demos_pause_their_scenes() -> None:
     assert [path.name for path in SHIPPED.glob("*.txt") if not read_script(path).pauses_scenes] == []
 
@@ -168,6 +145,7 @@ def test_shipped_demos_pause_their_scenes() -> None:
 @pytest.mark.django_db(transaction=True)
 def test_two_pages_do_a_deed_once(short: Path) -> None:
     play, hand = shown(read_script(short))
+    settle(play, hand)
     other = Playback(DemoRun.objects.get(), play.script, hand)
     play.go_on(0)
     other.go_on(0)  # it had not seen the first one's key
@@ -181,8 +159,8 @@ def test_level_and_layout_last_and_highlights_do_not(short: Path) -> None:
     script = read_script(short)
     highlight = "node/worker-1", "etcd/"
     assert [script.presentation(scene, {"a": "worker-1"}) for scene in range(4)] == [
-        Presentation("", "internals"),
-        Presentation("terminal", "overview", highlight, focus=(*highlight, "object/configmaps/*/one")),
+        Presentation("", "application"),
+        Presentation("terminal", "overview", highlight, focus=highlight),
         Presentation("terminal", "overview"),
         Presentation("terminal", "objects"),
     ]
@@ -230,7 +208,7 @@ def test_showing_is_begun_from_the_home_page_and_survives_a_reload(client: Any) 
     assert "Present a demo" in client.get("/").content.decode()
     address = client.post("/scripts/election/").headers["Location"]
     assert address == "/clusters/election/showing/?big=yes"
-    assert client.post("/clusters/election/showing/do/skip", {"act": "0"}).status_code == 200
+    assert client.post("/clusters/election/showing/do/jump", {"act": "1"}).status_code == 200
     eventually(lambda: DemoRun.objects.filter(request="", busy=False).exists(), 60)
     DemoRun.objects.update(line=len(demo_scripts()[0].acts[1].actions))
     page = client.get(address).content.decode()

@@ -3,17 +3,13 @@
 from collections.abc import Iterator
 from typing import Any
 
-from core.lib.language import marked, tr
+from core.lib.language import tr
 from core.teaching.demos.virtual import VirtualDemo
-
-UNEXPECTED = marked("Scene {number}: line {line} failed or printed unexpected output. `lab check` shows the details.")
 
 
 def scene_warnings(demo: VirtualDemo, recorded: list[Any]) -> Iterator[str]:
-    """Yield a warning for each line that has no effect or an unexpected result. Output can be secret, so omit it."""
+    """Yield a warning for each line that has no effect in an export."""
     for number, (scene, content) in enumerate(zip(demo.script.acts, recorded, strict=True), 1):
-        for line, _ in demo.playback.record(number - 1).get("warnings", ()):
-            yield tr(UNEXPECTED, number=number, line=line)
         if set(scene.arguments("layout")) - {"diagram"}:
             yield tr("Scene {number}: an export ignores `layout`.", number=number)
         if scene.arguments("open") and not content["panel"]:

@@ -1,4 +1,4 @@
-"""Lines that mean the same in every script of release 0.5.0."""
+"""Lines that mean the same in every kind of script."""
 
 PASSING = {
     "with and without a prompt": "> $ echo hi\nhi\n> echo ho\nho",
@@ -64,6 +64,6 @@ FAILING = {
 }
 
 
-def demo_text(*scenes, options="--release 0.5.0"):
+def demo_text(*scenes, options=""):
     paragraphs = [f"{lines}\n# Scene {number}.".lstrip() for number, lines in enumerate(scenes, 1)]
     return "\n\n".join(["# Lines\n# For a test.", f"> cluster --members 1 --workers 1 {options}", *paragraphs]) + "\n"
