@@ -2,7 +2,7 @@
 
 kept, since, known   the checkpoint, the script's last change and the values of `let` before the scene
 end                  the same three after the scene, unless it failed or the presenter changed the cluster
-said                 each finished line with its output
+said                 `outputs`: each finished line with its output
 failure              the index of the line that stopped the scene, and why
 running              the command that has started but not finished, with its output so far
 files, shell         the workstation after the scene, if it has changed
@@ -121,7 +121,7 @@ class RunState:
     @property
     def commands(self) -> list[tuple[str, str, bool]]:
         """The commands that the audience sees, each with its output and whether only the simulator has it."""
-        results = zip(self.act.actions, [*self.said, *self.record().get("running", ())], strict=False)
+        results = zip(self.act.actions, [*self.outputs, *self.record().get("running", ())], strict=False)
         return [
             (line.removeprefix("$ "), output, each.word in SIMULATOR_ACTIONS)
             for each, (line, output) in results
@@ -142,7 +142,7 @@ class RunState:
         return self.script.presentation(scene, self.row.known, touched)
 
     @property
-    def said(self) -> list[list[str]]:
+    def outputs(self) -> list[list[str]]:
         """The commands that have run in this scene, each with its output."""
         return list(self.record().get("said", []))
 
@@ -158,8 +158,8 @@ class RunState:
         Return 0 if the presenter has paused the clock, because the diagram plays nothing then.
         """
         cluster = Cluster.read(self.row.cluster_id)
-        told = JournalEntry.objects.filter(cluster=cluster).exclude(kind__in=UNTOLD)
-        newest = told.order_by("-seq").values_list("seq", flat=True).first()
+        entries = JournalEntry.objects.filter(cluster=cluster).exclude(kind__in=UNTOLD)
+        newest = entries.order_by("-seq").values_list("seq", flat=True).first()
         return 0 if (cluster.paused and not self.is_held) or newest is None else newest
 
     def record(self, scene: int | None = None) -> dict[str, Any]:

@@ -127,7 +127,7 @@ class ScenePlayer(RunState):
             return False
         except (ActionFailed, ValueError) as error:
             output = problem = str(error)
-        record["said"] = [*self.said, [line, output.rstrip("\n")[:STORED_MAX].replace("\0", "")]]
+        record["said"] = [*self.outputs, [line, output.rstrip("\n")[:STORED_MAX].replace("\0", "")]]
         if problem:
             record["failure"] = {"line": self.row.line, "problem": problem}
         if action.turns:

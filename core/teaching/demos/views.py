@@ -131,7 +131,7 @@ def play_in(request: HttpRequest, cluster: Cluster) -> Playback:
 
 
 def _caption(request: HttpRequest, play: Playback) -> dict[str, Any]:
-    context = {**told(play), "following": NextItem(request, key_of(DEMO, play.script.name))}
+    context = {**caption_context(play), "following": NextItem(request, key_of(DEMO, play.script.name))}
     if context["reconciles"]:
         cluster = Cluster.read(play.row.cluster_id)
         view = as_seen(ClusterView.of(cluster), visitor_of(request).rights(cluster.name))
@@ -139,7 +139,7 @@ def _caption(request: HttpRequest, play: Playback) -> dict[str, Any]:
     return context
 
 
-def told(play: Playback) -> dict[str, Any]:
+def caption_context(play: Playback) -> dict[str, Any]:
     """Return the template context of the caption and its controls."""
     is_playing = play.is_playing or bool(play.row.request)
     return {

@@ -282,7 +282,7 @@ def test_a_demo_script_prints_the_same_and_is_exported(tmp_path):
     path = tmp_path / "menu.txt"
     path.write_text(convert_demo((FIXTURES / "4cfee4b9-demo.txt").read_text()))
     with VirtualDemo(load_script(path)) as demo:
-        scenes = [[output for _, output in demo.playback.said] for has_ended in demo.steps() if has_ended]
+        scenes = [[output for _, output in demo.playback.outputs] for has_ended in demo.steps() if has_ended]
     assert len(scenes) == 4
     assert "/menu/menu.txt=Schwarzer Tee\n/single.txt=Grüner Tee" in scenes[2]
     assert "worker-1=Schwarzer Tee" in scenes[3]
@@ -334,7 +334,7 @@ def test_an_exported_cluster_keeps_its_pools_and_pod_ranges():
 def test_a_demo_script_with_a_shell_and_a_node_pool_prints_the_same_and_is_exported(tmp_path):
     path = FIXTURES / "209844bf-demo.txt"
     with VirtualDemo(load_script(path)) as demo:
-        scenes = [[output for _, output in demo.playback.said] for has_ended in demo.steps() if has_ended]
+        scenes = [[output for _, output in demo.playback.outputs] for has_ended in demo.steps() if has_ended]
     assert len(scenes) == 5
     printed = "\n".join(output for scene in scenes for output in scene)
     for line in ("tea=Grüner Tee", "range=10.8.0.16/28", "worker-2=cafe", "ready=1"):

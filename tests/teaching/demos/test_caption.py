@@ -6,7 +6,7 @@ import pytest
 from django.template.loader import render_to_string
 
 from core.teaching.demos.script import parse_script
-from core.teaching.demos.views import ACTIONS, told
+from core.teaching.demos.views import ACTIONS, caption_context
 from tests.support.teaching.labs.playing import settle, shown
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -20,7 +20,7 @@ def played(line):
 
 
 def caption_of(play, **context):
-    return render_to_string("labs/caption.html", told(play) | context)
+    return render_to_string("labs/caption.html", caption_context(play) | context)
 
 
 @pytest.mark.parametrize("line", ["within 1s objects.pods.size() == 9", "let name = objects.pods[9].metadata.name"])

@@ -110,7 +110,7 @@ def test_no_line_takes_effect_twice_after_a_crash():
     with patch("core.teaching.demos.scenes.save_shell", side_effect=SystemExit), pytest.raises(SystemExit):
         play.go_on(0)
     play.follow()
-    assert play.said == [], "the run is still claimed"
+    assert play.outputs == [], "the run is still claimed"
     DemoRun.objects.update(claimed=0)
     settle(play, driver)
     assert [output for _, output, _ in play.commands] == ["configmap/b created", "a\nb"]

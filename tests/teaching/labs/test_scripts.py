@@ -143,14 +143,14 @@ def test_shipped_demos_pause_their_scenes() -> None:
 
 
 @pytest.mark.django_db(transaction=True)
-def test_two_pages_do_a_deed_once(short: Path) -> None:
+def test_two_pages_run_a_command_once(short: Path) -> None:
     play, hand = shown(read_script(short))
     settle(play, hand)
     other = Playback(DemoRun.objects.get(), play.script, hand)
     play.go_on(0)
     other.go_on(0)  # it had not seen the first one's key
     assert play.row.act == other.row.act == 1
-    assert len(play.said) == 1
+    assert len(play.outputs) == 1
 
 
 def test_level_and_layout_last_and_highlights_do_not(short: Path) -> None:

@@ -7,7 +7,7 @@ from django.template.loader import render_to_string
 from playwright.sync_api import Route, expect
 
 from core.teaching.demos.script_registry import script_named
-from core.teaching.demos.views import told
+from core.teaching.demos.views import caption_context
 from tests.support.chromium import chromium
 from tests.support.teaching.labs.playing import settle, shown
 from tests.support.web.dashboard.recorded_site import responses_of
@@ -57,10 +57,10 @@ def test_early_press_takes_effect_when_the_scene_has_finished() -> None:
     driver.cluster.name = "test"
     driver.cluster.save(update_fields=["name"])
     responses = responses_of(SimpleNamespace(cluster=driver.cluster, now=driver.now()), "showing/")
-    captions = [render_to_string("labs/caption.html", told(play))]
+    captions = [render_to_string("labs/caption.html", caption_context(play))]
     for scene in range(2):
         settle(play, driver)
-        captions.append(render_to_string("labs/caption.html", told(play)))
+        captions.append(render_to_string("labs/caption.html", caption_context(play)))
         play.go_on(scene)
     running, finished, second = captions
     responses["/clusters/test/showing/do/follow"] = running.encode()

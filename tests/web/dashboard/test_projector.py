@@ -22,7 +22,7 @@ from core.simulator.faults import act
 from core.teaching.demos.export import capture
 from core.teaching.demos.export.page import export_demo
 from core.teaching.demos.script_registry import SHIPPED, script_named
-from core.teaching.demos.views import told
+from core.teaching.demos.views import caption_context
 from core.teaching.demos.virtual import VirtualDemo
 from core.web.dashboard.matrices.selection import MATRICES
 from tests.support.chromium import PATIENCE, chromium
@@ -72,7 +72,7 @@ def live_scenes(database: Any) -> list[Responses]:
         VirtualDemo(EVERY_VIEW) as demo,
     ):
         for _ in filter(None, demo.steps()):
-            context = told(demo.playback) | {
+            context = caption_context(demo.playback) | {
                 "end": 0
             }  # a snapshot has no events that the caption could wait for
             level, parts = context["presentation"].level, context["presentation"].parts

@@ -10,7 +10,7 @@ from django.utils import translation
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import speaking
 from core.models import Cluster
-from core.teaching.demos.views import told
+from core.teaching.demos.views import caption_context
 from core.teaching.demos.virtual import VirtualDemo
 from core.teaching.labs.reconciliation import drawn_reconciliation
 from core.teaching.parsing.presentation import Presentation
@@ -104,7 +104,7 @@ class _Recorder:
         scene.before = _without_idle_end(scene.before, scene.still)
         self.motion = []
         with speaking(self.language), translation.override(self.language):
-            context = told(self.demo.playback)
+            context = caption_context(self.demo.playback)
             scene.caption = render_to_string("labs/caption.html", context | {"is_exported": True})
             scene.panel = context["opens"] and panel_html(ClusterView.of(self._cluster()), context["opens"])
             if context["reconciles"]:
