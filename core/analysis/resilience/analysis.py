@@ -13,7 +13,7 @@ from core.analysis.resilience.digest import digest_of
 from core.analysis.resilience.findings.attribution import diagnose
 from core.analysis.resilience.manifests import Document, Manifests
 from core.analysis.resilience.measuring.application import label_of
-from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options, Progress, Report, Row
+from core.analysis.resilience.results import Assumption, Options, Progress, Report, Row
 from core.analysis.resilience.start_fix import start_fix_of
 from core.analysis.resilience.table import WORKERS_MAX, Table, extra_faults
 from core.lib.language import noted
@@ -47,8 +47,7 @@ def analyze(
     yield from table.run(extra)
     manifests = source if isinstance(source, Manifests) else None
     documents = manifests.documents if manifests else list(map(Document, baseline.objects))
-    has_findings = options.baseline != FIRST_BASELINE
-    diagnoses = diagnose(documents, table.results, baseline.redact) if has_findings or options.advice else []
+    diagnoses = diagnose(documents, table.results, baseline.redact)
     findings = [each.finding for each in diagnoses]
     if options.advice:
         findings = yield from advise(manifests, table, diagnoses)
@@ -58,7 +57,7 @@ def analyze(
         options=replace(options, nodes=baseline.nodes, zones=baseline.zones),
         services=baseline.services,
         rows=tuple(table.rows.values()),
-        findings=tuple(findings) if has_findings else None,
+        findings=tuple(findings),
         extra_rows=tuple(table.extra_rows),
         assumptions=(*baseline.assumptions, *stores, *(general if table.rows else ())),
         untested=baseline.untested,

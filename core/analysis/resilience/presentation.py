@@ -39,7 +39,7 @@ class Cell(NamedTuple):
 
 
 def headline(report: Report) -> str:
-    """Return the number of findings. A report of an earlier release has only a score."""
+    """Return the number of findings. A stored report of baseline 1 has only a score."""
     if report.start_incident:
         return tr("The application does not start")
     if groups := avoidable(report):

@@ -11,7 +11,8 @@ from typing import Any, Self
 from core.analysis.resilience.serialization import decoded
 
 VERSION = 1
-FIRST_BASELINE, BASELINE = 1, 2  # editions of the rules for nodes, users and availability
+BASELINE = 2  # names the rules for nodes, users and availability
+UNLABELED_BASELINE = 1  # of a stored report that names none
 DEFAULT_NODES, NODES_MAX = -1, 20
 WORST = "worst-"  # precedes the key of a fault that is repeated in the worst placement
 DRAIN_ALL_KEY = "drain-all"
@@ -265,6 +266,7 @@ class Options:
 
     `rates` replaces it for some Services, so that the trial of a remedy gets the same load as the original.
     By default, each zone has two `nodes`, so that a Pod with a zonal disk can move, and there are at least three.
+    `baseline` is a label: a comparison warns if two reports differ in it.
     """
 
     seed: int = 1
@@ -280,7 +282,7 @@ class Options:
 
     def __post_init__(self) -> None:
         if self.nodes == DEFAULT_NODES:
-            nodes = 3 if self.baseline == FIRST_BASELINE else max(2 * self.zones, 3)
+            nodes = max(2 * self.zones, 3)
             object.__setattr__(self, "nodes", min(nodes, NODES_MAX))
         object.__setattr__(self, "zones", min(self.zones, self.nodes))
 
@@ -299,7 +301,7 @@ class Report:
     untested: tuple[Assumption, ...] = ()
     start_incident: Incident | None = None
     digest: dict[str, dict[str, str]] = field(default_factory=dict)
-    findings: tuple[Finding, ...] | None = None  # worst first; None in a report of an earlier release
+    findings: tuple[Finding, ...] | None = None  # worst first; None in a stored report of baseline 1
     extra_rows: tuple[Row, ...] = ()  # the worst placement and the drain of all nodes; they have no limits
     start_fix: StartFix | None = None
     has_calculated_failures: bool = False  # of assumed calls or lost majorities, which a replay does not show
@@ -314,7 +316,7 @@ class Report:
         if not isinstance(data, dict) or data.get("version") != VERSION:
             raise ValueError(f"not a resilience report of version {VERSION}")
         try:
-            data = data | {"options": {"baseline": FIRST_BASELINE} | data.get("options", ())}
+            data = data | {"options": {"baseline": UNLABELED_BASELINE} | data.get("options", ())}
             report: Self = decoded({name: value for name, value in data.items() if name != "version"}, cls)
         except (TypeError, RecursionError) as error:
             raise ValueError(f"not a resilience report: {error}") from None

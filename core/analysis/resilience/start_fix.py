@@ -14,7 +14,7 @@ from core.analysis.resilience.incidents import note_at
 from core.analysis.resilience.manifests import Document, Manifests
 from core.analysis.resilience.masks import HIDDEN
 from core.analysis.resilience.measuring.copies import temporary_copy
-from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options, StartFix
+from core.analysis.resilience.results import Assumption, Options, StartFix
 from core.lib.confidential import MASK
 from core.lib.language import noted
 
@@ -27,7 +27,7 @@ RESULT = noted("On a copy, this change ended the incident. Make it, and run the 
 
 def start_fix_of(manifests: Manifests | None, baseline: Baseline, options: Options) -> StartFix | None:
     """Return the changes of fields that end all problems of the start on a copy."""
-    if not (baseline.start_incident and options.advice) or options.baseline == FIRST_BASELINE:
+    if not (baseline.start_incident and options.advice):
         return None
     with temporary_copy(baseline.checkpoint) as runner:
         view = view_of(runner)

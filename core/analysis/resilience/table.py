@@ -17,7 +17,7 @@ from core.analysis.resilience.measuring.application import Application, Target, 
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.run import Measurement, measure
 from core.analysis.resilience.measuring.survey import survey
-from core.analysis.resilience.results import FIRST_BASELINE, WORST, Experiment, Options, Progress, Row, Verdict
+from core.analysis.resilience.results import WORST, Experiment, Options, Progress, Row, Verdict
 from core.analysis.resilience.verdicts import row_of
 from core.lib.kube.pods import node_of, workload_of
 from core.lib.language import noted
@@ -61,7 +61,7 @@ class Result(NamedTuple):
 
 def extra_faults(baseline: Baseline, options: Options) -> list[str]:
     """Return the keys of the extra rows. Without replicas, they would only repeat the others."""
-    if options.baseline == FIRST_BASELINE or all(obj["spec"].get("replicas", 1) < 2 for obj in baseline.objects):
+    if all(obj["spec"].get("replicas", 1) < 2 for obj in baseline.objects):
         return []
     extended = {WORST + fault: fault for fault in WORST_TITLES} | {DRAIN_ALL.key: "drain"}
     return [key for key, fault in extended.items() if not options.faults or fault in options.faults]

@@ -14,7 +14,6 @@ from core.lib.language import noted
 
 SEVERITY = (Verdict.SURVIVED, Verdict.NOT_JUDGED, Verdict.BLOCKED, Verdict.FAILED)
 
-FIRST_UNAVAILABLE = noted("Unavailable, although the users' requests may not show it: {names}.")
 UNAVAILABLE = noted("Partly or wholly down, judged by the state of the Pods: {names}.")
 NO_MAJORITY = noted("Without a majority of its members: {names}.")
 LOST_DATA = noted("The data of {names} is lost, because it is not on a persistent volume.")
@@ -41,7 +40,7 @@ def row_of(fault: Fault, application: Application, runs: Sequence[tuple[Target, 
     rate = max(application.rates.values(), default=1)
     worst = max(rows, key=lambda row: _severity(row, rate))
     blocked = [row for row in (worst, *rows) if row.blockers]
-    if blocked and not worst.blockers and not application.is_first_baseline:
+    if blocked and not worst.blockers:
         worst = replace(worst, target_title=fault.title)
     return replace(
         worst,
@@ -176,12 +175,11 @@ def _reason(application: Application, target: Target, measured: Measurement) -> 
         return NEEDS_FORCE.format(node=target.drain or measured.blocked_node, pods=listed(bare))
     if measured.blockers:
         return DRAIN_BLOCKED.format(node=target.drain or measured.blocked_node, blockers=listed(measured.blockers))
-    unavailable = FIRST_UNAVAILABLE if application.is_first_baseline else UNAVAILABLE
     return (
         _about(LEFT_DATA, application, sorted(application.host_paths.intersection(measured.lost_data)))
         or _about(LOST_DATA, application, measured.lost_data)
         or _about(NO_MAJORITY, application, measured.lost_majority)
-        or _about(unavailable, application, measured.unavailable if measured.figures.uncounted_s else ())
+        or _about(UNAVAILABLE, application, measured.unavailable if measured.figures.uncounted_s else ())
         or _about(INCOMPLETE, application, measured.incomplete)
         or _about(UNKNOWN_HOOK, application, measured.unknown_hooks)
     )

@@ -42,12 +42,6 @@ def exercise_fragment(cluster: Cluster) -> str:
     return str(_hook("exercise_fragment", lambda cluster: "")(cluster))
 
 
-def graded_baseline(cluster: Cluster) -> int | None:
-    """Return the baseline of the resilience report that grades the cluster's game day, if there is one."""
-    baseline: int | None = _hook("graded_baseline", lambda cluster: None)(cluster)
-    return baseline
-
-
 def holds_download(cluster: Cluster) -> bool:
     """Return whether it is too early for the cluster's student to download it."""
     return bool(_hook("holds_download", lambda cluster: False)(cluster))

@@ -23,7 +23,7 @@ class BadForm(ValueError):
     """The message says what to change, in the reader's language."""
 
 
-def options_of(request: HttpRequest, baseline: int = BASELINE) -> Options:
+def options_of(request: HttpRequest) -> Options:
     """Return the options. A field that is missing has its default. Raises BadForm."""
     numbers: dict[str, Any] = {}
     for name, (label, least, most) in NUMBERS.items():
@@ -34,7 +34,7 @@ def options_of(request: HttpRequest, baseline: int = BASELINE) -> Options:
                 tr("{label}: enter a whole number from {least} to {most}", label=tr(label), least=least, most=most)
             )
         numbers[name] = int(text)
-    return Options(**numbers, advice="skip-advice" not in request.POST, baseline=baseline)
+    return Options(**numbers, advice="skip-advice" not in request.POST)
 
 
 def fields_of(options: Options, *, is_upload: bool) -> list[tuple[str, str, int, int, int | str]]:
@@ -42,7 +42,8 @@ def fields_of(options: Options, *, is_upload: bool) -> list[tuple[str, str, int,
     values: dict[str, int | str] = {
         name: min(max(getattr(options, name), least), most) for name, (_, least, most) in NUMBERS.items()
     }
-    if not is_upload or options.nodes == Options(zones=options.zones, baseline=options.baseline).nodes:
+    is_chosen = options.baseline == BASELINE and options.nodes != Options(zones=options.zones).nodes
+    if not (is_upload and is_chosen):
         values["nodes"] = ""
     return [(name, *NUMBERS[name], value) for name, value in values.items()]
 

@@ -11,12 +11,11 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
-from core.analysis.resilience.results import BASELINE, Experiment, Options, Report
+from core.analysis.resilience.results import Experiment, Options, Report
 from core.lib.language import language, retold, tr
 from core.models import Cluster, ResilienceRun
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed
-from core.web.common import hooks
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import requester_for, visitor_of
 from core.web.common.found import cluster_named
@@ -62,10 +61,7 @@ def start(request: HttpRequest, name: str = "") -> HttpResponse:
     scope = _scope(request, name)
     try:
         files = {} if name and request.POST.get("source") == "cluster" else forms.files_of(request)
-        baseline = hooks.graded_baseline(scope.cluster) if scope.cluster else None
-        run = jobs.start(
-            scope, requester_for(visitor_of(request)), files, forms.options_of(request, baseline or BASELINE)
-        )
+        run = jobs.start(scope, requester_for(visitor_of(request)), files, forms.options_of(request))
     except (forms.BadForm, JobFailed) as error:
         messages.error(request, retold(str(error)))
         return redirect(_url(scope.cluster))

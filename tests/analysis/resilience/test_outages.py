@@ -7,7 +7,7 @@ from core.analysis.resilience.faults.registry import FAULTS
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.run import Measurement, measure
 from core.analysis.resilience.measuring.survey import survey
-from core.analysis.resilience.results import FIRST_BASELINE, Objective, Options, Report, Verdict
+from core.analysis.resilience.results import Objective, Options, Report, Verdict
 from core.analysis.resilience.verdicts import row_of
 from tests.support.analysis.resilience.designs import DISK
 from tests.support.analysis.resilience.objects import GRACEFUL, PROBE, WEB, manifests, service, workload
@@ -72,20 +72,19 @@ def test_two_members_lose_their_majority_and_their_requests():
 
 
 @pytest.mark.parametrize(
-    ("image", "replicas", "options", "verdict"),
+    ("image", "replicas", "verdict"),
     [
-        ("zookeeper", 2, {}, Verdict.FAILED),
-        ("zookeeper", 2, {"baseline": FIRST_BASELINE}, Verdict.SURVIVED),
-        ("zookeeper", 3, {}, Verdict.SURVIVED),
-        ("ledger", 2, {}, Verdict.NOT_JUDGED),
-        ("ledger", 3, {}, Verdict.SURVIVED),
-        ("mariadb-galera", 2, {}, Verdict.NOT_JUDGED),
-        ("kafka", 3, {}, Verdict.NOT_JUDGED),
-        ("postgres", 3, {}, Verdict.NOT_JUDGED),
+        ("zookeeper", 2, Verdict.FAILED),
+        ("zookeeper", 3, Verdict.SURVIVED),
+        ("ledger", 2, Verdict.NOT_JUDGED),
+        ("ledger", 3, Verdict.SURVIVED),
+        ("mariadb-galera", 2, Verdict.NOT_JUDGED),
+        ("kafka", 3, Verdict.NOT_JUDGED),
+        ("postgres", 3, Verdict.NOT_JUDGED),
     ],
 )
-def test_the_rollout_of_a_replicated_stateful_set(image, replicas, options, verdict):
-    row, _ = run(members(image, replicas, clusterIP="None"), "rollout", **options)
+def test_the_rollout_of_a_replicated_stateful_set(image, replicas, verdict):
+    row, _ = run(members(image, replicas, clusterIP="None"), "rollout")
     assert row.verdict == verdict
 
 

@@ -14,7 +14,7 @@ from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.run import measure
 from core.analysis.resilience.measuring.survey import survey
 from core.analysis.resilience.presentation import conditions
-from core.analysis.resilience.results import FIRST_BASELINE, Objective, Options
+from core.analysis.resilience.results import Objective, Options
 from core.analysis.resilience.verdicts import row_of
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import is_ready, node_of
@@ -65,7 +65,6 @@ def test_zonal_volumes_follow_their_members(policy):
     fields = f"spec:\n  podManagementPolicy: {policy}\n  volumeClaimTemplates: [{CLAIM}]\n"
     text = web("volumeMounts: [{name: data, mountPath: /data}]", replicas=3)
     baseline = deployed(text.replace("Deployment", "StatefulSet").replace("spec:\n", fields, 1), nodes=6)
-    assert worst_placement(baseline, Options(baseline=FIRST_BASELINE)) is None
     with temporary_copy(worst_placement(baseline, Options()).checkpoint) as runner:
         assert placement(runner) == {"worker-1": 3}
         assert ["zone-a" in str(each["spec"]["nodeAffinity"]) for each in runner.all("persistentvolumes")] == [True] * 3

@@ -11,7 +11,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from core.analysis.resilience.results import FIRST_BASELINE, Options, Report, Row, Verdict
+from core.analysis.resilience.results import BASELINE, Options, Report, Row, Verdict
 from core.lib.kube import requests
 from core.models import ExperimentRun, LabRun, SavedCheckpoint
 from core.simulator.engine.history import forks
@@ -156,6 +156,14 @@ def test_application_with_a_database_and_a_job_can_pass():
 
 
 @pytest.mark.long
+def test_service_behind_the_entry_point_counts_without_users():
+    lines = (*SHOP, "kubectl expose deployment shop", "kubectl set env deployment/web SHOP_URL=http://shop")
+    result = measured(changed(hardened(), *lines))
+    assert (result.problems, result.missed) == ((), ["drain"])
+    assert list(result.report["services"]) == ["default/web"]
+
+
+@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize(("extra", "fault"), [("worst-node", "node"), ("drain-all", "drain")])
 def test_data_that_only_an_extra_run_loses_misses_its_fault(extra, fault):
@@ -169,7 +177,7 @@ def test_data_that_only_an_extra_run_loses_misses_its_fault(extra, fault):
 
 
 @pytest.mark.django_db(transaction=True)
-def test_stores_that_a_report_does_not_judge_keep_their_verdict():
+def test_store_that_loses_its_data_misses_the_limit_without_an_outage():
     copy = VirtualCluster.restore(empty())
     for name, kind, replicas, volume in (
         ("kafka", "StatefulSet", 2, {"emptyDir": {}}),
@@ -184,7 +192,8 @@ def test_stores_that_a_report_does_not_judge_keep_their_verdict():
         copy.execute(requests.Request("create", "services", "default", body=objects.service(name)))
     copy.run(60)
     result = measured(copy.state(), {"rollout": 0})
-    assert (result.problems, result.missed, result.outages) == ((), [], {"rollout": 0})
+    assert (result.problems, result.missed, result.outages) == ((), ["rollout"], {"rollout": 0})
+    assert result.report["rows"][0]["lost_data"] == ("Deployment/default/couchdb",)
 
 
 @pytest.mark.long
@@ -259,7 +268,7 @@ def test_student_misses_meets_and_is_ranked(client, settings, tmp_path, monkeypa
 
     monkeypatch.setattr("core.web.reports.jobs.start", start := Mock(return_value=None))
     client.post(reverse("report", args=[learner.cluster.name]) + "start", {"source": "cluster"})
-    assert start.call_args.args[-1].baseline == row["result"].report["options"]["baseline"] == FIRST_BASELINE
+    assert start.call_args.args[-1].baseline == row["result"].report["options"]["baseline"] == BASELINE
 
     queue = JobQueue()
     queue.add(Job(Request("report", Requester(f"student {student.enrollment_id}", is_limited=True)), None))

@@ -15,7 +15,7 @@ from core.analysis.resilience.baseline.startup import Startup
 from core.analysis.resilience.faults.chaos_mesh import warnings_of
 from core.analysis.resilience.manifests.model import Manifests, bad_input
 from core.analysis.resilience.masks import Redactor
-from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options
+from core.analysis.resilience.results import Assumption, Options
 from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configmaps
 from core.lib.kube.objects import clone
 from core.lib.kube.pods import containers_of
@@ -93,8 +93,7 @@ def _install(runner: Runner, plan: Plan, options: Options) -> None:
     first = ("Namespace", "ConfigMap")  # a ConfigMap can describe an image
     apply_all(runner, plan.of_kind(*first))
     declare_target_ports(runner, plan)
-    if options.baseline != FIRST_BASELINE:
-        simplify_sentinel_probes(plan)
+    simplify_sentinel_probes(plan)
     lift_cpu_limits(runner, plan, options.rate)
     apply_all(runner, [each for each in plan.documents if each.kind not in first])
     replicas.limit_autoscalers(runner, plan)

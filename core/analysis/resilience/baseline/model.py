@@ -19,6 +19,7 @@ class Baseline:
     nodes      the number of worker nodes, which can exceed the option
     rates      the requests per second of the Services that had no users of their own
     calls      the Services that a workload's stand-in is assumed to call, by workload; the calls can form a cycle
+    internal   the Services that need no users, because they are no entry points, such as databases and metrics
     """
 
     checkpoint: Checkpoint
@@ -36,3 +37,4 @@ class Baseline:
     packed: tuple[str, ...] = ()  # the workloads that `worst_placement` has moved
     packed_targets: tuple[str, ...] = ()  # each `node/NAME` and `zone/NAME` whose loss now costs more replicas
     calls: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    internal: frozenset[str] = frozenset()

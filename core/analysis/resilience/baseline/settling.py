@@ -65,6 +65,7 @@ def settle(startup: Startup, options: Options, redact: Redactor) -> Baseline:
     services: list[str] = []
     rates: dict[str, int] = {}
     calls: dict[str, tuple[str, ...]] = {}
+    internal: set[str] = set()
     incident = _wait(startup)
     if incident is None:
         _delete_jobs(runner, plan)
@@ -72,6 +73,7 @@ def settle(startup: Startup, options: Options, redact: Redactor) -> Baseline:
         services = users.start()
         rates = users.rates()
         calls = users.assumed_calls
+        internal = users.internal
         if users.broken and not services and not plan.untested:
             incident = replace(_explained(startup, users.broken[0]), title=users.broken[0].text)
         plan.untested += users.broken
@@ -99,6 +101,7 @@ def settle(startup: Startup, options: Options, redact: Redactor) -> Baseline:
         redact=redact,
         rates=rates,
         calls=calls,
+        internal=frozenset(internal),
     )
 
 

@@ -1,7 +1,4 @@
-"""Sends users to the application's entry points.
-
-The first baseline assumes no calls, and sends users to each Service that is exposed or that no simulated server calls.
-"""
+"""Sends users to the application's entry points."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -15,7 +12,7 @@ from core.analysis.resilience.baseline.replicas import AUTOSCALERS
 from core.analysis.resilience.baseline.startup import Startup
 from core.analysis.resilience.manifests.model import bad_input
 from core.analysis.resilience.measuring.application import background_services
-from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options
+from core.analysis.resilience.results import Assumption, Options
 from core.journal.events import Outcome
 from core.journal.traffic import counted_between
 from core.lib.kube.ingresses import INGRESSES, service_backends
@@ -54,7 +51,7 @@ SENT = noted("Users send requests to the first port of these Services, wait one 
 
 
 class Users:
-    """`broken` has a message for each Service that cannot work as it is defined."""
+    """`broken` has a message for each Service that cannot work as it is defined. `Baseline` describes `internal`."""
 
     def __init__(self, startup: Startup, options: Options) -> None:
         runner, plan = startup.runner, startup.plan
@@ -64,8 +61,8 @@ class Users:
         self.options = options
         self.broken: list[Assumption] = []
         self.assumed_calls: dict[str, tuple[str, ...]] = {}
+        self.internal: set[str] = set()
         self._callers: dict[str, set[str]] = defaultdict(set)  # the workloads that were seen to call each Service
-        self._is_first_baseline = options.baseline == FIRST_BASELINE
         self._routed: set[str] = set()
         ready = sorted(filter(is_ready, runner.all("pods")), key=key_of)
         self._services = [
@@ -78,13 +75,11 @@ class Users:
         """Start the requests, and return the Services that get them. Raises BadInput, ApiError."""
         if not 1 <= self.options.rate <= RATE_MAX:
             raise bad_input(BAD_RATE.format(most=RATE_MAX))
-        if not self._is_first_baseline:
-            self.assumed_calls = dict(assume_calls(self.runner, self.plan, self._services))
-            routes = references_of(ClusterView.bare(self.runner.cluster), Kind.BACKEND)
-            self._routed = self.plan.routed | {f"{end.namespace}/{end.name}" for each in routes for end in each.found}
+        self.assumed_calls = dict(assume_calls(self.runner, self.plan, self._services))
+        routes = references_of(ClusterView.bare(self.runner.cluster), Kind.BACKEND)
+        self._routed = self.plan.routed | {f"{end.namespace}/{end.name}" for each in routes for end in each.found}
         named = self._named()
-        candidates = self._services if self._is_first_baseline else self._candidates()
-        usable = [each for each in named or candidates if self._is_usable(each)]
+        usable = [each for each in named or self._candidates() if self._is_usable(each)]
         kept = [] if named else list(filter(self._has_users, usable))
         for each in kept:
             self.plan.assume(each.document, "", OWN_USERS)
@@ -110,7 +105,8 @@ class Users:
     def _candidates(self) -> list[Service]:
         services = {each.name: each.obj for each in self._services}
         skipped = background_services(services, self.assumed_calls.values()) - self._routed
-        return [each for each in self._services if each.name not in skipped or self._has_users(each)]
+        self.internal |= {each.name for each in self._services if each.name in skipped and not self._has_users(each)}
+        return [each for each in self._services if each.name not in self.internal]
 
     def _is_usable(self, service: Service) -> bool:
         spec, document = service.obj["spec"], service.document
@@ -156,7 +152,9 @@ class Users:
             self._send(retried, TRIAL_RATE)
             failures = self._trial()
         if not self.options.services:
-            self._send(self._internal(services, kept, failures), 0)
+            internal = self._internal(services, kept, failures)
+            self._send(internal, 0)
+            self.internal |= {each.name for each in internal} - failures.keys()
         for each in services:
             if each.rate and each.name in failures:
                 self._give_up(each, failures[each.name])
@@ -166,11 +164,6 @@ class Users:
 
     def _internal(self, services: list[Service], kept: list[Service], failures: dict[str, set[str]]) -> list[Service]:
         """Return the Services that need no users. A failing entry point or a wrong target port must still be reported."""
-        if self._is_first_baseline:
-            has_entry = any(each.name not in self._callers for each in self._services if each.pods)
-            return [
-                each for each in services if has_entry and each.name in self._callers and not self._is_exposed(each)
-            ]
         calls = defaultdict(list)
         for each in self._services:
             assumed = (workload for workload, names in self.assumed_calls.items() if each.name in names)

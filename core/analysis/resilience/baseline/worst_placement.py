@@ -14,7 +14,7 @@ from core.analysis.resilience.baseline.startup import POLL, SECONDS_MAX, Startup
 from core.analysis.resilience.manifests.model import Document
 from core.analysis.resilience.measuring.application import name_of
 from core.analysis.resilience.measuring.copies import temporary_copy
-from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options
+from core.analysis.resilience.results import Assumption, Options
 from core.kubernetes.scheduler.podinfo import PodInfo, pod_info
 from core.lib.kube.errors import ApiError
 from core.lib.kube.grouping import group_by
@@ -40,7 +40,7 @@ class PlacementFailed(Exception):
 
 def worst_placement(baseline: Baseline, options: Options) -> Baseline | None:
     """Return a baseline with `packed` and `packed_targets`, or None if no placement is worse. Raises PlacementFailed."""
-    if options.baseline == FIRST_BASELINE or baseline.start_incident or not _replicated(baseline):
+    if baseline.start_incident or not _replicated(baseline):
         return None
     with temporary_copy(baseline.checkpoint) as runner:
         moves, targets = _plan(runner, _replicated(baseline))

@@ -29,7 +29,7 @@ def targets(application: Application) -> Iterator[Target]:
             setting = f"{container['name']}.{SETTING}"
             annotation = ANNOTATION + (setting if len(setting) <= NAME_MAX else SETTING)
             probes = [container[each] for each in ("startupProbe", "readinessProbe") if each in container]
-            probes = [each for each in probes if application.is_first_baseline or not always_passes(each)]
+            probes = [each for each in probes if not always_passes(each)]
             is_opaque = bool(probes) and all("exec" in probe for probe in probes) and _keeps_old_pods(workload)
             yield replace(
                 release(name, workload, title, {annotation: NEVER}),
@@ -55,8 +55,7 @@ def _serving_containers(application: Application, workload: Obj) -> list[Obj]:
     services = (each for each in application.services.values() if selects(each, workload))
     ports = {port["targetPort"] for each in services for port in each["spec"].get("ports") or ()}
     first, *others = _containers(workload)
-    if not application.is_first_baseline:
-        others = [each for each in others if ports and not is_auxiliary(each)]
+    others = [each for each in others if ports and not is_auxiliary(each)]
 
     def is_target(container: Obj) -> bool:
         return any(ports & {port["containerPort"], port.get("name")} for port in container.get("ports") or ())

@@ -23,7 +23,7 @@ def targets(application: Application) -> Iterator[Target]:
         if surges and name in application.stores and application.stores[name].paths:
             doubt = Doubt(TWO_SERVERS.format(workload=label_of(name)))
             target = replace(target, doubt=doubt, doubt_if_failed=doubt)
-        elif surges or workload["spec"].get("replicas") != 1 or application.is_first_baseline:
+        elif surges or workload["spec"].get("replicas") != 1:
             target = replace(target, doubt=target.doubt or _shared_disk(application, name))
         yield replace(target, rollout=name)
 

@@ -95,7 +95,6 @@ class Application:
     unknown_callers: tuple[str, ...]
     api_clients: tuple[str, ...]
     unhealthy: tuple[str, ...]
-    is_first_baseline: bool = True
     backends: dict[str, set[str]] = field(default_factory=dict)
     calls: dict[str, set[str]] = field(default_factory=dict)
     assumed: set[str] = field(default_factory=set)

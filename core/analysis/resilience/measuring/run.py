@@ -116,8 +116,7 @@ class Run:
         self.second = second
         self.sample = Sample(self.runner, self.application.listening, self.sample if second else None)
         self.timeline.add(second, self.sample, self.runner.all("nodes"))
-        if not self.application.is_first_baseline:
-            self.outages.add(second, self.sample)
+        self.outages.add(second, self.sample)
         if self.sample.has_changed:
             self.down = [name for name, obj in self.application.watched.items() if self._is_down(name, obj)]
         for name in self.down:
@@ -154,14 +153,11 @@ class Run:
         )
         watched = {name.removeprefix("Service/") for name in self.unavailable if name.startswith("Service/")}
         services = {name: self._figures_of(name) for name in sorted({*counted, *watched})}
-        affected = self._affected(services)
-        workloads = {}
-        if not self.application.is_first_baseline:
-            workloads = self.outages.own_figures(self.counter, self.second)
-            harmed = {*workloads, *self.outages.lost_data, *(pod.workload for pod in self._awaited())}
-            affected = tuple(sorted(harmed - self.application.unrelated)) or affected
-            worst = max(services.values(), key=lambda each: each.failed, default=figures)
-            figures = replace(figures, outage_share=worst.outage_share)
+        workloads = self.outages.own_figures(self.counter, self.second)
+        harmed = {*workloads, *self.outages.lost_data, *(pod.workload for pod in self._awaited())}
+        affected = tuple(sorted(harmed - self.application.unrelated)) or self._affected(services)
+        worst = max(services.values(), key=lambda each: each.failed, default=figures)
+        figures = replace(figures, outage_share=worst.outage_share)
         return Measurement(
             seconds=self.second,
             figures=figures,

@@ -11,7 +11,7 @@ from core.analysis.resilience.measuring.application import RESOURCES, Applicatio
 from core.analysis.resilience.measuring.availability import Sample, sandboxes_of
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.requests import RequestCounter
-from core.analysis.resilience.results import FIRST_BASELINE, Options
+from core.analysis.resilience.results import Options
 from core.kubernetes.runtime.references import DOCKER_HUB
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, is_deleting, key_of
@@ -62,7 +62,7 @@ def _survey(
 
     counter = RequestCounter(runner, generators)
     runner.run(SECONDS)
-    if options.baseline != FIRST_BASELINE and not options.services:
+    if not options.services:
         skipped = background_services(services, list(calls.values())) - counter.outside.keys()
         services = {name: each for name, each in services.items() if name not in skipped}
     covered = _covered(counter, services, own, follow_calls=not callers)
@@ -94,14 +94,12 @@ def _survey(
         unhealthy=tuple(sorted(set(unhealthy))),
         backends={name: {workload_of(pod) for pod in own if selects(each, pod)} for name, each in services.items()},
     )
-    if options.baseline == FIRST_BASELINE:
-        return application
     stores = {
         name: store
         for name, obj in workloads.items()
         if (store := store_of({**obj, "kind": name.partition("/")[0]}, runner.all("configmaps", key_of(obj).namespace)))
     }
-    application = replace(application, is_first_baseline=False, stores=stores)
+    application = replace(application, stores=stores)
     delegating = {workload_of(pod) for pod in own if "system:auth-delegator" in _roles(runner, pod)}
     application = replace(application, delegating=delegating, host_paths=set(_host_paths(runner, application)))
     return _limited(_with_calls(application, counter, calls), options.services)

@@ -1,6 +1,6 @@
 """When a run does not count: its report would leave out a part of the application, or test it in an easier cluster."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.resilience.measuring.application import Application, label_of, name_of
@@ -52,26 +52,31 @@ def cluster_changes(objects: Objects, original: Objects) -> Iterator[str]:
             yield UNTESTED.format(workload=label_of(workload_of(pod)))
 
 
-def gaps(objects: Objects, application: Application) -> Iterator[str]:
-    """Yield each part of the application whose failure the report would not show."""
+def gaps(objects: Objects, application: Application, internal: Collection[str]) -> Iterator[str]:
+    """Yield each part of the application whose failure the report would not show.
+
+    The report sends no users to the `internal` Services, and judges them by the state of their Pods.
+    """
     services = _services(objects)
     tested = {*application.workloads, *application.generators}
     for pod in application_pods(objects):
         is_task = _belongs_to_job(pod) and not any(selects(service, pod) for service in services)
         if workload_of(pod) not in tested and not is_task:
             yield UNTESTED.format(workload=label_of(workload_of(pod)))
-    reached = [each for each in services if name_of(each) in {*application.rates, *application.called}]
+    reached = {*application.rates, *application.called}
+    observed = [each for each in services if name_of(each) in {*reached, *internal}]
+    has_requests = any(name_of(each) in reached for each in services)
     for service in services:
         pods = [pod for pod in application.own_pods if selects(service, pod)]
-        if not reached or not all(_is_observed(pod, reached) for pod in pods):
+        if not has_requests or not all(_is_observed(pod, observed) for pod in pods):
             yield UNREACHED.format(name=key_of(service).name)
         elif round(application.rates.get(name_of(service), RATE_MIN)) < RATE_MIN:
             yield TOO_SLOW.format(name=key_of(service).name, rate=RATE_MIN)
 
 
-def _is_observed(pod: Obj, reached: list[Obj]) -> bool:
+def _is_observed(pod: Obj, observed: list[Obj]) -> bool:
     """A StatefulSet often has only a headless Service, so its ready Pods stand in for requests."""
-    return workload_of(pod).startswith("StatefulSet/") or any(selects(service, pod) for service in reached)
+    return workload_of(pod).startswith("StatefulSet/") or any(selects(service, pod) for service in observed)
 
 
 def _not_running(objects: Objects) -> Iterator[str]:

@@ -40,7 +40,7 @@ def _result(state: Checkpoint, first: Checkpoint, beginning: Beginning, step: Re
     copy = VirtualCluster.restore(state)
     if problems := guard_rails.before(copy.look(), beginning, step) or _remove_users(copy):
         return replace(refused, problems=problems)
-    options = Options(faults=tuple(step.max_outage), advice=False, baseline=step.baseline)
+    options = Options(faults=tuple(step.max_outage), advice=False)
     items = analyze(copy.state(), options, workers=1)
     baseline = next(item for item in items if isinstance(item, Baseline))
     if problems := _baseline_problems(baseline, first, beginning, step):
@@ -71,12 +71,12 @@ def _baseline_problems(baseline: Baseline, first: Checkpoint, beginning: Beginni
         return [baseline.start_incident.title]
     original = VirtualCluster.restore(first).look().objects
     view = VirtualCluster.restore(baseline.checkpoint).look()
-    application = survey(baseline.checkpoint, baseline.workloads)
+    application = survey(baseline.checkpoint, baseline.workloads, calls=baseline.calls)
     return guard_rails.first_of(
         *guard_rails.before(view, beginning, step),
         *guard_rails.cluster_changes(view.objects, original),
         *images.problems(view, original),
-        *guard_rails.gaps(view.objects, application),
+        *guard_rails.gaps(view.objects, application, baseline.internal),
         *(UNHEALTHY.format(names=label_of(name)) for name in application.unhealthy),
         *(each.text for each in baseline.untested),
     )

@@ -3,32 +3,21 @@
 from functools import partial
 
 from core.lib.language import noted, retold
-from core.models import Cluster, ExperimentRun, LabRun, SavedCheckpoint
+from core.models import ExperimentRun, SavedCheckpoint
 from core.simulator.engine.history import checkpoints
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.jobs.client import check_admission
 from core.simulator.jobs.protocol import JobRefused
 from core.simulator.jobs.requesters import requester_of
 from core.teaching.exercise_format.answer_types import BadAnswer
-from core.teaching.exercise_format.loading.registry import UnknownLab
 from core.teaching.game_days.application_result import ApplicationResult
 from core.teaching.game_days.own_application import guard_rails
 from core.teaching.game_days.own_application.jobs import measure_application
 from core.teaching.game_days.own_application.step import Resilience
 from core.teaching.game_days.session import NOT_READY, add_run, best_of, first_pass, outcome_of, queue_measurement
 from core.teaching.runs.lab_run import LabSession
-from core.teaching.runs.result import lab_of
 
 NOT_MEASURED = noted("The run could not be measured. Try again, or deploy fewer workloads.")
-
-
-def graded_baseline(cluster: Cluster) -> int | None:
-    """Return the baseline that grades a cluster, so that its resilience page agrees with the grade."""
-    try:
-        step = lab_of(cluster.run).experiment
-    except LabRun.DoesNotExist, UnknownLab:
-        return None
-    return step.baseline if isinstance(step, Resilience) else None
 
 
 class ApplicationSession:

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from core.analysis.resilience.faults.registry import FAULTS
-from core.analysis.resilience.results import FIRST_BASELINE
 from core.lib.language import phrase
 from core.teaching.exercise_format.clauses import Must
 from core.teaching.exercise_format.model.step import Step, StepResult, StepStatus
@@ -30,7 +29,6 @@ class Resilience(Step):
 
     kind: ClassVar[str] = "resilience"
     word: ClassVar[str] = phrase("game day")
-    baseline: ClassVar[int] = FIRST_BASELINE  # authors have chosen their limits for its figures
 
     max_outage: Mapping[str, int]
     budget: ResourceBudget

@@ -15,7 +15,7 @@ from core.analysis.resilience.manifests import read_files
 from core.analysis.resilience.masks import Redactor
 from core.analysis.resilience.measuring.application import Target
 from core.analysis.resilience.measuring.run import Measurement
-from core.analysis.resilience.results import FIRST_BASELINE, Figures, Incident, Options, Row, Verdict
+from core.analysis.resilience.results import Figures, Incident, Options, Row, Verdict
 from core.analysis.resilience.table import NOT_PLACED, Result, Table
 from tests.support.analysis.resilience.advice.examples import budget, web
 
@@ -92,9 +92,9 @@ def test_a_live_cluster_with_a_blocked_drain_gets_a_command_that_loosens_its_bud
 
 
 @pytest.mark.django_db(transaction=True)
-def test_the_baseline_of_a_game_day_gets_advice_in_its_rows():
-    *_, report = analyze(manifests_of(web()), Options(faults=("drain",), baseline=FIRST_BASELINE), workers=1)
-    assert (report.findings, report.extra_rows) == (None, ())
+def test_a_row_has_the_advice_of_its_finding():
+    *_, report = analyze(manifests_of(web()), Options(faults=("drain",)), workers=1)
+    assert [each.advice for each in report.findings] == list(report.rows[0].advice)
     assert ["replicas" in each.remedy for each in report.rows[0].advice] == [True]
 
 

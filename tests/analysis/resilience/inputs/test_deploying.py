@@ -6,7 +6,6 @@ import pytest
 
 from core.analysis.resilience.baseline.settling import objects_of
 from core.analysis.resilience.manifests import BadInput
-from core.analysis.resilience.results import FIRST_BASELINE
 from core.simulator.jobs.runner import Runner
 from tests.support.analysis.resilience.inputs.samples import PASSWORD, deployed, lines_with, manifest, web
 
@@ -148,7 +147,6 @@ def test_users_go_to_the_services_that_no_server_calls():
         "peers.yaml": web(name="peers", image="acme/peer:1") + "  clusterIP: None",
     }
     assert deployed(files).services == ("default/web",)
-    assert deployed(files, baseline=FIRST_BASELINE).services == ("default/cache", "default/web")
     assert deployed(files, services=("api",)).services == ("default/api",)
     with pytest.raises(BadInput, match="no Service shop; choose from: default/web"):
         deployed(web(), services=("shop",))

@@ -3,7 +3,7 @@
 import pytest
 
 from core.analysis.resilience.baseline.deployment import plan_for
-from core.analysis.resilience.results import FIRST_BASELINE, Options
+from core.analysis.resilience.results import Options
 from tests.support.analysis.resilience.inputs.samples import PASSWORD, deployed, lines_with, manifest, read, web
 
 pytestmark = pytest.mark.django_db
@@ -35,7 +35,6 @@ CHAIN = calling("web", "http://api") + calling("api", "db:6379") + store("db")
         ({"zones": 20}, (20, 20)),
         ({"nodes": 3}, (3, 3)),
         ({"nodes": 2}, (2, 2)),
-        ({"baseline": FIRST_BASELINE}, (3, 3)),
     ],
 )
 def test_each_zone_has_a_spare_node_unless_the_number_is_given(options, shape):
@@ -48,11 +47,6 @@ def test_users_enter_at_the_start_of_the_assumed_calls():
     assert baseline.services == ("default/web",)
     assert baseline.calls == {"Deployment/default/web": ("default/api",), "Deployment/default/api": ("default/db",)}
     assert lines_with(baseline.assumptions, "web names Service api") == [15]
-
-
-def test_the_first_baseline_assumes_no_calls():
-    baseline = deployed(CHAIN, baseline=FIRST_BASELINE)
-    assert (baseline.services, baseline.calls) == (("default/api", "default/db", "default/web"), {})
 
 
 def test_named_services_replace_the_entry_points():
