@@ -31,10 +31,9 @@ def test_why_escapes_a_log_line_and_a_changed_field():
     change["spec"]["template"] = {"spec": {"containers": [container]}}
     world.patch("deployments.apps", "default", deployment["metadata"]["name"], change)
     world.run(90)
-    for is_piped in (False, True):
-        text = why(world, is_piped=is_piped)
-        assert r"\x1b]0;title\x07\x1b[2Jboom" in text
-        assert text.replace("\n", "").isprintable()
+    text = why(world)
+    assert r"\x1b]0;title\x07\x1b[2Jboom" in text
+    assert text.replace("\n", "").isprintable()
 
 
 def test_every_command_escapes_its_output_and_errors(capsys):

@@ -50,7 +50,7 @@ class Command(BaseCommand):
         objective = report.options.objective
         if objective:
             stream = self.stderr if given["json"] else self.stdout
-            result = text.objective_result(objective, report, is_piped=not stream.isatty())
+            result = text.objective_result(objective, report)
             stream.write("\n".join(map(escaped, result)))
         if report.start_incident or (objective and not objective.is_met(report)):
             raise SystemExit(MISSED)
@@ -68,12 +68,10 @@ class Command(BaseCommand):
         if given["json"]:
             self.stdout.write(json.dumps(report.to_json(), indent=2))
             if earlier:
-                lines = text.comparison(earlier, report, is_piped=not self.stderr.isatty())
+                lines = text.comparison(earlier, report)
                 self.stderr.write("\n".join(map(escaped, lines)))
         else:
-            lines = text.report_lines(
-                report, earlier, has_timelines=given["verbosity"] > 1, is_piped=not self.stdout.isatty()
-            )
+            lines = text.report_lines(report, earlier, has_timelines=given["verbosity"] > 1)
             self.stdout.write("\n".join(map(escaped, lines)))
         try:
             self.write_files(report, earlier, given["html"], given["patches"])

@@ -42,7 +42,7 @@ HEALTHY = "nothing is waiting or failing"
 
 
 class Report(NamedTuple):
-    """What there is to say about the `subject` that you typed, or about the whole cluster. `chain` explains `address`."""
+    """The findings for the `subject` that you typed, or about the whole cluster. `chain` explains `address`."""
 
     view: ClusterView
     subject: str | None
@@ -99,7 +99,7 @@ class Command(ClusterCommand):
         if options["json"]:
             self._print_json(report, searches if options["fix"] else None, lists_all=options["all"])
             return
-        self.stdout.write("\n\n".join(_paragraphs(report, is_piped=not self.stdout.isatty())))
+        self.stdout.write("\n\n".join(_paragraphs(report)))
         if options["fix"]:
             for name, result in searches.distinct_results(_findings(report)):
                 self.stdout.write("\n".join(["", *fix_lines(name, result)]))
@@ -142,8 +142,8 @@ def _findings(report: Report) -> Iterator[Finding]:
     yield from (of_notice(view, each, report.address) for each in report.notices)
 
 
-def _paragraphs(report: Report, *, is_piped: bool) -> list[str]:
-    """A notice is no problem, so it follows the line that says that nothing fails."""
+def _paragraphs(report: Report) -> list[str]:
+    """A notice is no problem, so it follows the line that reports that nothing fails."""
     view, subject, found, failure = report.view, report.subject, report.incidents, report.failure
     parts = []
     if subject and report.address:
@@ -151,9 +151,6 @@ def _paragraphs(report: Report, *, is_piped: bool) -> list[str]:
         parts = [as_text(subject, report.chain), *headings]
     elif subject is None:
         parts = [*("\n".join(_story_lines(view, each)) for each in found), *_other_subjects(view, found, failure)]
-        if is_piped:  # scripts for 0.3.0 read the whole explanation of each subject
-            explanations = (as_text(name.rstrip("/"), each) for name, each in waiting_or_failing(view))
-            parts = [*parts, *(text for text in explanations if text not in parts)] or [HEALTHY]
     if failure:
         parts.append(as_text(f"{failure.title} {ago(failure.age)}", explain_failure(view, failure)))
     parts = parts or [as_text(CALL, None) if subject else HEALTHY]

@@ -32,7 +32,7 @@ def test_no_reader_gets_the_values_of_a_secret():
     kubectl(world, "rollout restart deployment api")
     world.run(20)
     assert causes(world) == ["update Secret credentials"]
-    shown = why(world, is_piped=True) + why(world, "--json") + get(world).text + get(world, "text/").text
+    shown = why(world) + why(world, "--json") + get(world).text + get(world, "text/").text
     assert "data.password" in shown
     for value in ("correct-horse", "new-horse"):
         assert value not in shown
@@ -52,7 +52,7 @@ def test_an_exercise_that_hides_anything_hides_every_cause(client, hidden):
     cause = agreed_incidents(world)[0]["cause"]
     ChaosExperiment.objects.create(cluster=world.cluster, began=world.now, hides=[hidden])
     assert get(world).json().keys() == {"incidents", "problems", "progressing", "tones"}
-    assert "hunter2" not in why(world, is_piped=True) + why(world, "--json") + get(world, "text/").text
+    assert "hunter2" not in why(world) + why(world, "--json") + get(world, "text/").text
     assert 'class="reasons"' not in get(world, "text/").text
     for action in ("test-cause", "undo-cause", "find-fix", "apply-fix"):
         assert client.post(f"/clusters/{world.cluster.name}/do/{action}", {"target": cause["id"]}).status_code == 409

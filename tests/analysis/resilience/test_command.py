@@ -17,7 +17,7 @@ from django.core.management import CommandError, call_command
 from bench.resilience import ROW
 from core.analysis.resilience.baseline.model import Baseline
 from core.analysis.resilience.cli.files import read_report
-from core.analysis.resilience.cli.text import HEADER, comparison, report_lines, table_row
+from core.analysis.resilience.cli.text import HEADER, comparison, table_row
 from core.analysis.resilience.results import Assumption, Figures, Impact, Incident, Report, Row, StartFix, Verdict
 from core.management.commands import resilience
 from core.management.commands.resilience import Command
@@ -37,13 +37,12 @@ def run(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     Path("web.yaml").write_text(WEB)
 
-    def run(line, *, is_piped=False, **fields):
+    def run(line, **fields):
         def run_faults(self, manifests, options, jobs):
             assert fields
             return Report(options, **fields)
 
         monkeypatch.setattr(Command, "run_faults", run_faults)
-        monkeypatch.setattr(sys.stdout, "isatty", lambda: not is_piped)
         try:
             call_command("resilience", "web.yaml", *line.split())
         except SystemExit as error:
@@ -206,29 +205,18 @@ def test_findings_come_first_and_share_their_patch(run, capsys):
     assert {path.name: path.read_text() for path in Path("out").iterdir()} == {"1.patch": DIFF}
 
 
-def test_piped_output_adds_the_lines_of_earlier_releases(run, capsys):
+def test_an_outage_without_an_end_shows_no_seconds(run, capsys):
     report = read_report(FIXTURES / "4cfee4b9-report.json")
     figures = Figures(requests=1000, failed=100, outage_s=295, recovery_s=None, is_ongoing=True)
     endless = replace(NODE, fault="disk", figures=figures, incident=Incident("web is down"))
     Path("before.json").write_text(json.dumps(report.to_json()))
-    outputs = []
-    for is_piped in (False, True):
-        rows = (*report.rows, endless)
-        run("--max-outage 0 --compare before.json", is_piped=is_piped, rows=rows, findings=report.findings)
-        outputs.append(capsys.readouterr().out)
-    terminal, piped = outputs
-    remaining = iter(piped.splitlines())
-    assert all(line in remaining for line in terminal.splitlines())
-    for pattern in (
-        r"disk +100 +295 s +none  Node: does not recover",
-        r"Remedy 1: .+\n  4cfee4b9-report.yaml:\d+\n  [a-z-]+: Tried on a copy.+",
-        r"The application survives \d of \d+ faults without a failed request\.",
-        r"Simulated on .+ zones\. Each row shows its worst target\..*",
-        r"  web is down",
-        r"  disk +not run -> 100 failed in 295 s, no recovery",
-        r"  disk: 100 failed in 295 s, no recovery",
-    ):
-        assert [len(re.findall(f"(?m)^{pattern}$", output)) for output in outputs] == [0, 1], pattern
+    run("--max-outage 0 --compare before.json", rows=(*report.rows, endless), findings=report.findings)
+    lines = [" ".join(line.split()) for line in capsys.readouterr().out.splitlines()]
+    assert [line for line in lines if line.startswith("disk")] == [
+        "disk 100 no end none Node: does not recover",
+        "disk not run -> 100 failed, no recovery",
+        "disk: 100 failed, no recovery",
+    ]
 
 
 def test_a_start_failure_has_its_location_and_its_fix(run, capsys):
@@ -286,8 +274,6 @@ def test_a_row_leaves_out_a_figure_that_understates_another_target():
     assert table_row(blocked).split()[1:5] == ["100", "45", "s", "-"]
     report = replace(WITH_FINDINGS, rows=(uncounted,))
     assert list(comparison(report, report)) == ["node             outage of 360 s (unchanged)"]
-    piped = [" ".join(line.split()) for line in report_lines(report, report, is_piped=True)]
-    assert {"node 0 360 s 0 s Node:", "node 0 failed in 360 s (unchanged)"} <= set(piped)
 
 
 LOSS = replace(NODE, lost_data=("Deployment/default/db",))

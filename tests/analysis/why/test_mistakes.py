@@ -316,8 +316,7 @@ def test_a_crash_loop_has_one_explanation_in_every_phase():
     assert {name: each for name, each in seen.items() if len(each) > 1} == {}
 
 
-def test_a_stopped_scheduler_is_explained_without_repetition(capsys, monkeypatch):
-    monkeypatch.setattr("sys.stdout.isatty", lambda: True)
+def test_a_stopped_scheduler_is_explained_without_repetition(capsys):
     world = World()
     fault(world, "kill scheduler")
     spec = {"containers": [{"name": "app", "image": "nginx"}]}

@@ -110,7 +110,7 @@ def test_all_views_show_the_same_notice_and_none_counts_it_as_an_incident():
     assert reported["text"] in notice["text"]
     assert "storageClassName" in notice["field"]
     pages = [unescape(get(world, path).text) for path in (f"inspect/{CLAIM}", "inspect/volume/prepared", "text/")]
-    for text in (*pages, why(world), why(world, "pvc/data"), why(world, is_piped=True)):
+    for text in (*pages, why(world), why(world, "pvc/data")):
         assert [text.count(notice[part]) for part in ("text", "advice")] == [1, 1]
     assert offers(world, "text/") == [CLAIM]
     assert json.loads(why(world, "--json")) == json.loads(why(world, "pvc/data", "--json", "--fix")) == []

@@ -1,7 +1,4 @@
-"""A report as lines of text. The columns have fixed widths, so that a row can be printed before the next is known.
-
-With `is_piped`, a function adds the lines that scripts for 0.3.0 read.
-"""
+"""A report as lines of text. The columns have fixed widths, so that a row can be printed before the next is known."""
 
 import textwrap
 from collections.abc import Iterable, Iterator
@@ -16,8 +13,8 @@ WIDTH = 100  # of a finding's lines
 IMAGES_HELP = "See docs/reference/images.md, or /manual/reference/images/ on an instance."
 
 
-def table_row(row: Row, *, in_seconds: bool = False) -> str:
-    """Return the line of one fault. With `in_seconds`, it has the worst target's figures at the end of the run."""
+def table_row(row: Row) -> str:
+    """Return the line of one fault."""
     result = presentation.cell(row).text
     fault, _, name = row.fault.partition("/")  # the name of a Chaos Mesh object would not fit
     if not row.is_judged:
@@ -25,16 +22,11 @@ def table_row(row: Row, *, in_seconds: bool = False) -> str:
     figures = row.figures
     title = row.title if row.verdict == Verdict.SURVIVED else row.target_title or row.title
     failed, outage, recovery = presentation.row_figures(row)
-    if in_seconds:
-        failed, outage = presentation.number(figures.failed), presentation.seconds(figures.outage_s)
-        recovery = presentation.recovery(figures)
     recovery = "none" if figures.recovery_s is None else recovery
     return COLUMNS.format(fault, failed, outage, recovery, f"{title}: {result}")
 
 
-def report_lines(
-    report: Report, earlier: Report | None, *, has_timelines: bool = True, is_piped: bool = False
-) -> Iterator[str]:
+def report_lines(report: Report, earlier: Report | None, *, has_timelines: bool = True) -> Iterator[str]:
     """Yield the whole report. The last line repeats the headline, where a terminal still shows it."""
     headline = f"{presentation.headline(report)}."
     yield headline
@@ -42,43 +34,23 @@ def report_lines(
     if report.start_incident:
         yield from _section("At the start:", _incident(report.start_incident, is_explained=True))
     yield from _section("A change that helps:", map(located, presentation.start_fix(report)))
-    yield from _findings(report, is_piped=is_piped)
+    yield from _findings(report)
     if report.rows:
         yield from ("", HEADER, *map(table_row, report.rows))
     if report.extra_rows:
         yield from ("", "These runs miss an objective only if they lose data:", *map(table_row, report.extra_rows))
-    if is_piped and (endless := [row for row in report.rows if row.is_judged and row.figures.is_ongoing]):
-        yield from ("", "Outages without an end, measured until the end of the run:")
-        yield from (table_row(row, in_seconds=True) for row in endless)
-    ended = (row for row in report.rows if not row.figures.is_ongoing)
-    if is_piped and (dashed := [row for row in ended if "-" in presentation.row_figures(row)]):
-        yield from ("", "Figures of the worst target alone:", *(table_row(row, in_seconds=True) for row in dashed))
-    if has_timelines or is_piped:
+    if has_timelines:
         yield from _timelines(report)
     yield from _section("Assumptions:", map(located, report.assumptions))
     if images := sorted({image for row in report.rows for image in row.images}):
         yield from _section("To judge more faults, describe these images:", [*images, IMAGES_HELP])
     if earlier:
-        yield from _section("Compared with the earlier run:", comparison(earlier, report, is_piped=is_piped))
-    if is_piped and report.rows:
-        yield from _score(report)
+        yield from _section("Compared with the earlier run:", comparison(earlier, report))
     yield ""
     yield headline if has_timelines or not report.rows else f"{headline} For the timeline of each fault, add -v2."
 
 
-def _score(report: Report) -> Iterator[str]:
-    yield ""
-    if any(row.is_judged for row in report.rows):
-        yield f"{presentation.score(report)}."
-    sentences = [presentation.cluster_size(report), "Each row shows its worst target."]
-    if count := sum(row.verdict == Verdict.NOT_JUDGED for row in report.rows):
-        sentences.append("1 fault is not judged." if count == 1 else f"{count} faults are not judged.")
-    if count := len(report.untested):
-        sentences.append("1 workload is untested." if count == 1 else f"{count} workloads are untested.")
-    yield " ".join(sentences)
-
-
-def _findings(report: Report, *, is_piped: bool) -> Iterator[str]:
+def _findings(report: Report) -> Iterator[str]:
     patches = presentation.patches(report)
     for label, findings in presentation.avoidable(report).items():
         diffs = {each.advice.diff for each in findings if each.advice}
@@ -87,8 +59,6 @@ def _findings(report: Report, *, is_piped: bool) -> Iterator[str]:
     yield from _section("Untested:", map(located, report.untested))
     yield from _section("The least with this number of replicas:", presentation.unavoidable(report))
     for number, advice in enumerate(patches, 1):
-        if is_piped:
-            yield from _remedy(number, advice, report)
         yield from _patch(number, advice)
 
 
@@ -109,7 +79,7 @@ def _timelines(report: Report) -> Iterator[str]:
             )
 
 
-def objective_result(objective: Objective, report: Report, *, is_piped: bool = False) -> Iterator[str]:
+def objective_result(objective: Objective, report: Report) -> Iterator[str]:
     """Yield whether the objective is met, and what misses it."""
     if objective.is_met(report):
         yield "The objective is met."
@@ -117,7 +87,7 @@ def objective_result(objective: Objective, report: Report, *, is_piped: bool = F
     yield "The objective is missed."
     missed = objective.missed(report)
     for row in missed:
-        yield from dict.fromkeys(f"  {row.fault}: {_summary(row, in_seconds=each)}" for each in (False, is_piped))
+        yield f"  {row.fault}: {_summary(row)}"
         if row.is_judged:
             yield from (f"    The result could be worse. {reason}" for reason in row.unjudged)
     if any(row.lost_data for row in missed):
@@ -142,15 +112,6 @@ def _incident(incident: Incident, *, is_explained: bool) -> list[str]:
     return [line for line in (*explanation, *timeline) if line]
 
 
-def _remedy(number: int, advice: Advice, report: Report) -> Iterator[str]:
-    yield ""
-    yield " ".join((f"Remedy {number}:", advice.title, *advice.also))
-    if location := presentation.location(advice):
-        yield f"  {location}"
-    for row in (*report.rows, *report.extra_rows):
-        yield from (f"  {row.fault}: {presentation.tried(each)}" for each in row.advice if each.diff == advice.diff)
-
-
 def _patch(number: int, advice: Advice) -> Iterator[str]:
     yield ""
     yield " ".join((f"Patch {number}:", advice.title, *advice.also))
@@ -163,37 +124,37 @@ def located(assumption: Assumption) -> str:
     return ": ".join(filter(None, (presentation.location(assumption), assumption.text)))
 
 
-def comparison(earlier: Report, later: Report, *, is_piped: bool = False) -> Iterator[str]:
+def comparison(earlier: Report, later: Report) -> Iterator[str]:
     """Yield the findings that are gone or new, both results of each fault, and the inputs that differ."""
     yield from warnings(earlier, later)
     yield from presentation.changed_findings(earlier, later)
     for before, after in paired_rows(earlier, later):
-        yield from dict.fromkeys(_compared(before, after, in_seconds=each) for each in (False, is_piped))
+        yield _compared(before, after)
     for change in (*changed_options(earlier, later), *changed_fields(earlier, later)):
         name = f"{change.subject} {change.field}" if change.subject else f"--{change.field}"
         yield f"{name}: {change.before or 'not set'} -> {change.after or 'not set'}"
 
 
-def _compared(before: Row | None, after: Row | None, *, in_seconds: bool) -> str:
+def _compared(before: Row | None, after: Row | None) -> str:
     row = after or before
     assert row
-    old, new = _summary(before, in_seconds=in_seconds), _summary(after, in_seconds=in_seconds)
+    old, new = _summary(before), _summary(after)
     return f"{row.fault:<15}  " + (f"{new} (unchanged)" if old == new else f"{old} -> {new}")
 
 
-def _summary(row: Row | None, *, in_seconds: bool) -> str:
+def _summary(row: Row | None) -> str:
     if row is None:
         return "not run"
-    summary = _availability(row, in_seconds=in_seconds)
+    summary = _availability(row)
     return f"data loss, {summary}" if row.lost_data else summary
 
 
-def _availability(row: Row, *, in_seconds: bool) -> str:
+def _availability(row: Row) -> str:
     if row.verdict != Verdict.FAILED:
         return row.verdict.replace("-", " ")
-    if not in_seconds and presentation.row_figures(row)[0] == "-":
+    if presentation.row_figures(row)[0] == "-":
         return "no recovery" if row.figures.is_ongoing else f"outage of {presentation.duration(row.figures)}"
     failed = f"{presentation.number(row.figures.failed)} failed"
-    if in_seconds or not row.figures.is_ongoing:
-        failed += f" in {presentation.seconds(row.figures.outage_s)}"
-    return f"{failed}, no recovery" if row.figures.is_ongoing else failed
+    if row.figures.is_ongoing:
+        return f"{failed}, no recovery"
+    return f"{failed} in {presentation.seconds(row.figures.outage_s)}"

@@ -17,10 +17,10 @@ from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
 
 
-def why(world: World, *words: str, is_piped: bool = False) -> str:
+def why(world: World, *words: str) -> str:
     copy_now = patch.object(client, "state_of", lambda cluster, now: state_of(cluster, world.now))
     output = StringIO()
-    with in_virtual_time(world), copy_now, patch.object(output, "isatty", lambda: not is_piped):
+    with in_virtual_time(world), copy_now:
         call_command("why", world.cluster.name, *words, stdout=output)
     return output.getvalue()
 

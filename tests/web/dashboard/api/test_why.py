@@ -73,10 +73,9 @@ def test_without_a_subject_all_that_waits_or_fails_is_told(world: World) -> None
     assert shell("lab") == "nothing is waiting or failing\n"
 
 
-def test_piped_output_adds_the_explanation_of_each_subject_of_an_incident(world: World) -> None:
+def test_the_subject_of_an_incident_is_explained_only_on_request(world: World) -> None:
     world.run(120)
-    terminal, piped = why(world), why(world, is_piped=True)
     explanation = "pod/default/big: Why is it Pending?\n  ✕ It requests 64 CPU"
-    assert terminal.startswith("Incident: ")
-    assert piped.startswith(terminal)
-    assert (terminal.count(explanation), piped.count(explanation)) == (0, 1)
+    assert why(world).startswith("Incident: ")
+    assert explanation not in why(world)
+    assert why(world, "pod/default/big").startswith(explanation)

@@ -107,10 +107,12 @@ def test_the_offer_lasts_until_a_call_succeeds(failure, check, success):
     assert pause_after(read_batch(world.driver.host.server, Position(row.revision, row.journal_seq))) == TRAFFIC
 
 
-def test_a_typed_call_keeps_the_piped_line_of_a_healthy_cluster():
+def test_a_failed_typed_call_replaces_the_line_of_a_healthy_cluster():
     world = with_client()
     assert json.loads(why(world, "call/", "--json")) == []
-    assert why(typed(world, f"{EXEC} curl wbe"), is_piped=True).startswith("nothing is waiting or failing\n")
+    text = why(typed(world, f"{EXEC} curl wbe"))
+    assert "wbe" in text
+    assert "nothing is waiting or failing" not in text
 
 
 def test_background_clients_neither_make_nor_end_the_offer():
