@@ -1,6 +1,6 @@
 """Determines which faults a journaled action, such as `kill` or `heal`, started or ended. These are its effects.
 
-`core.simulator.faults.act` records them, and `Decoder` derives them for the events of earlier releases.
+`core.simulator.faults.act` records them, and `Decoder` derives them for a stored event that has none.
 """
 
 from collections.abc import Iterable
@@ -129,6 +129,8 @@ def with_effects(entries: Iterable[Entry[Any]]) -> list[Entry[Any]]:
 
 
 def _is_at(effect: Effect, target: str, peer: str) -> bool:
+    if effect.kind == SPLIT:  # its links are unknown, so the first repair in its group ends it
+        return target.startswith(ETCD if effect.target == ETCD else "node")
     ends = {effect.target, effect.peer}
     if peer:
         return ends == {target, peer}

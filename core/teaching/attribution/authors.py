@@ -56,7 +56,7 @@ class Attribution:
         if self.view is None:
             return TeacherWrites()
         rows = _revisions(self.view)
-        starts = [each.time for each in self.faults.overrides if each.causes_writes and not each.is_legacy]
+        starts = [each.time for each in self.faults.overrides if each.causes_writes]
         starts += rows.filter(cause=BY_INSTRUCTOR).values_list("time", flat=True)[:1]
         if not starts:
             return TeacherWrites()
@@ -67,7 +67,7 @@ class Attribution:
     @cached_property
     def has_last_change(self) -> bool:
         """Whether a change by the instructor is still in force, and the student has not acted since."""
-        if any(each.acted == inf and not each.is_legacy for each in self.faults.active.values()):
+        if any(each.acted == inf for each in self.faults.active.values()):
             return True
         lasting = [write for write in self.writes.direct if write.name in self.writes.edited]
         if self.view is None or not lasting or any(time > lasting[-1].time for time in self.faults.student_times):
@@ -222,7 +222,7 @@ def _read(cluster_id: int, rows: list[Revision]) -> Iterator[Write]:
 
 def _is_attributed_by_time(override: Override) -> bool:
     """After a repair, components catch up on the student's own writes, so no cause points to the instructor."""
-    return override.causes_writes and (override.is_legacy or not override.is_outage)
+    return override.causes_writes and not override.is_outage
 
 
 def _before(view: ClusterView, override: Override) -> Objects:

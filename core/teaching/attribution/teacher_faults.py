@@ -37,8 +37,8 @@ NODE_PARTS = ("node/", "kubelet/", "runtime/")
 ETCD_RECOVERY, NODE_RECOVERY = 5.0, 60.0  # virtual seconds: an election; a node's Pods becoming ready
 SERVER_ERROR = 500
 
-LEGACY_KINDS = (STOPPED, PAUSED, KILLED, PARTITION, SHORTAGE, REMOVED)
-"""The faults that are left out for events without recorded effects. More kinds would change earlier grades."""
+DISRUPTIONS = (STOPPED, PAUSED, KILLED, PARTITION, SHORTAGE, REMOVED)
+"""The faults during which an invariant ignores every write of a component, whatever its cause."""
 
 
 @dataclass(slots=True)
@@ -48,7 +48,6 @@ class Override:
     effect       what the instructor did
     own          the fault as the student left it; None if there was none
     seq, time    where it starts; `end_seq` and `end_time` are where it ends
-    is_legacy    whether its event has no recorded effects
     next_seq     the student's first fault after the end
     acted        when the student first acted after the start
     shared       when the student first injected a fault into the same node or Pod after the start
@@ -58,7 +57,6 @@ class Override:
     own: Effect | None
     seq: int
     time: float
-    is_legacy: bool = False
     end_seq: float = inf
     end_time: float = inf
     next_seq: float = inf
@@ -80,8 +78,6 @@ class Override:
         """Whether components react with writes: to a failing node, Pod or Service, or by catching up after a repair."""
         if self.is_etcd:
             return False
-        if self.is_legacy and self.effect.target.startswith("runtime/"):
-            return not self.is_outage
         return not self.is_outage or bool(places_of(self.effect))
 
     def lasts_at(self, time: float) -> bool:
@@ -138,27 +134,24 @@ class TeacherFaults:
         return faults
 
     def _add_fault(self, entry: Entry[Intervened], effects: Sequence[Effect], seqs: Sequence[int]) -> None:
-        fault, is_legacy = entry.event, entry.event.effects is None
+        fault = entry.event
         is_teachers = fault.by == TEACHER
-        targets = [fault.target] if is_legacy else [fault.target, *(effect.target for effect in effects)]
-        if any(target.startswith(MEMBER if is_legacy else ETCD) for target in targets):
+        targets = [fault.target, *(effect.target for effect in effects)]
+        if any(target.startswith(ETCD) for target in targets):
             self._etcd_actors.append((seqs[0], is_teachers))
         if is_teachers:
             self.faults.append(entry)
             self._entries.update(seqs)
-            self._teacher_until = -inf if is_legacy else entry.time + NODE_RECOVERY
+            self._teacher_until = entry.time + NODE_RECOVERY
         else:
             is_undo = bool(effects) and all(key_of(each) in self.active and not each.is_active for each in effects)
             self._student_acted(seqs[0], entry.time, () if is_undo else effects, is_undo=is_undo)
         for effect in effects:
-            self._follow_membership(effect, is_teachers=is_teachers, is_legacy=is_legacy)
-            if not is_legacy or effect.kind in LEGACY_KINDS:
-                self._set(effect, seqs[0], entry.time, is_teachers=is_teachers, is_legacy=is_legacy)
+            self._follow_membership(effect, is_teachers=is_teachers)
+            self._set(effect, seqs[0], entry.time, is_teachers=is_teachers)
 
     def _add_turned(self, entries: Sequence[Entry[ComponentChanged]]) -> None:
         """Attribute processes that started or stopped without a fault, as after systemctl or a changed manifest."""
-        if any(fault.event.effects is None for fault in self.faults):
-            return
         for entry in entries:
             is_teachers = entry.time <= self._teacher_until
             effect = Effect(STOPPED, entry.event.target, is_active=entry.event.state == State.STOPPED)
@@ -198,16 +191,16 @@ class TeacherFaults:
             if places & places_of(override.effect):
                 override.shared = min(override.shared, time)
 
-    def _follow_membership(self, effect: Effect, *, is_teachers: bool, is_legacy: bool) -> None:
-        before = {ADDED: None, PROMOTED: "learner"} | ({} if is_legacy else {REMOVED: "follower"})
+    def _follow_membership(self, effect: Effect, *, is_teachers: bool) -> None:
+        before = {ADDED: None, PROMOTED: "learner", REMOVED: "follower"}
         if effect.kind not in before or not effect.target.startswith(MEMBER):
             return
         if is_teachers:
             self.roles.setdefault(effect.target, before[effect.kind])
-        elif not is_legacy:
+        else:
             self.roles.pop(effect.target, None)
 
-    def _set(self, effect: Effect, seq: int, time: float, *, is_teachers: bool, is_legacy: bool = False) -> None:
+    def _set(self, effect: Effect, seq: int, time: float, *, is_teachers: bool) -> None:
         """Start or end the override of one fault."""
         key = key_of(effect)
         if effect.kind in (ADDED, REMOVED):  # each undoes the other
@@ -216,8 +209,7 @@ class TeacherFaults:
                 return
         if effect.kind in (KILLED, WIPED, PROMOTED, SHELL):  # nobody has to undo these
             if is_teachers:
-                end = time + NODE_RECOVERY * is_legacy
-                self.overrides.append(Override(effect, None, seq, time, is_legacy, seq, end))
+                self.overrides.append(Override(effect, None, seq, time, end_seq=seq, end_time=time))
             return
         state = effect if effect.is_active else None
         if not is_teachers:
@@ -230,7 +222,7 @@ class TeacherFaults:
         if (state and state.amount) == (own and own.amount):
             self._end(key, seq, time)
         elif key not in self.active:
-            self.active[key] = Override(effect, own, seq, time, is_legacy)
+            self.active[key] = Override(effect, own, seq, time)
             self.overrides.append(self.active[key])
 
     def _end(self, key: Key, seq: int, time: float) -> bool:
@@ -245,8 +237,7 @@ class TeacherFaults:
             return True
         if event.kind.startswith(ETCD_EVENTS):
             return self._explains_etcd(entry, is_invariant=is_invariant)
-        lasting = [each for each in self.overrides if not each.is_legacy and each.seq <= entry.seq]
-        lasting = [each for each in lasting if each.lasts_at(entry.time)]
+        lasting = [each for each in self.overrides if each.seq <= entry.seq and each.lasts_at(entry.time)]
         if isinstance(event, RequestsCounted):
             return any(is_invariant or entry.time <= each.acted for each in lasting)
         if isinstance(event, RequestAnswered) and (event.waits or event.waited or event.code >= SERVER_ERROR):
@@ -271,7 +262,7 @@ class TeacherFaults:
         return any(
             each.causes_writes and each.is_outage and each.lasts_at(time)
             for each in self.overrides
-            if each.effect.kind in LEGACY_KINDS
+            if each.effect.kind in DISRUPTIONS
         )
 
     def has_repaired(self, target: str) -> bool:
@@ -282,10 +273,10 @@ class TeacherFaults:
     def states(self, real: Mapping[str, str]) -> dict[str, str]:
         """Return the states of components and members as the student left them."""
         states = dict(real)
-        for (kind, target, _), override in self.active.items():
+        for kind, target, _ in self.active:
             if kind == ADDED:
                 states.pop(target, None)
-            elif (kind in (STOPPED, PAUSED) and target in real) or (kind == REMOVED and not override.is_legacy):
+            elif (kind in (STOPPED, PAUSED) and target in real) or kind == REMOVED:
                 own = (state for state in (STOPPED, PAUSED) if (state, target, "") in self._own)
                 states[target] = next(own, str(State.RUNNING))
         return states

@@ -86,7 +86,7 @@ class TeacherWrites:
         result = cls()
         for owner in owners:
             result._workload_of(owner)
-        overrides = [each for each in faults.overrides if each.causes_writes and each.is_outage and not each.is_legacy]
+        overrides = [each for each in faults.overrides if each.causes_writes and each.is_outage]
         for write in writes:
             result._add(write, result._origin_of(write, overrides, faults.student_times))
         return result

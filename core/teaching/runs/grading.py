@@ -10,6 +10,7 @@ from typing import BinaryIO
 from django.db import IntegrityError
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.journal.actors import TEACHER
 from core.journal.events import Continued, Intervened
 from core.models import Cluster, JournalEntry, LabRun, Revision
 from core.simulator.engine.history.clusterfile import BadFile
@@ -34,6 +35,7 @@ NOT_SHOWN = "“{title}” is recorded as passed, but the cluster's history does
 NOT_GRADED = "“{title}” has a written answer that you have not graded; `lab grade --csv` prints it"
 SUPPLIED = "“{title}” was supplied by the lab, so it earns no points"
 NOT_KEPT = "“{title}” cannot be verified, because the file does not contain its history"
+NO_EFFECTS = "“{title}” cannot be verified, because the file does not contain the effects of an instructor's fault"
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,6 +139,8 @@ def _row(session: LabSession, place: int, step: Step, submission: Submission) ->
         context, is_shown = None, False
     right = _is_right(step, record, context) if is_shown else None
     differs = not is_shown or right != _is_right(step, record, None)
+    if differs and submission.origin != Origin.CHANGED and _lacks_effects(session.run.cluster, record.judged):
+        return replace(row, right=_is_right(step, record, None), note=NO_EFFECTS.format(title=step.title))
     is_ambiguous = differs and _has_simultaneous_fault(session.run.cluster, record.judged)
     if (
         context is None or is_ambiguous
@@ -175,6 +179,12 @@ def _has_simultaneous_fault(cluster: Cluster, judged: Mark | None) -> bool:
     """Whether a fault followed at the same time, as on a paused clock. Its row has no journal position."""
     actions = JournalEntry.objects.filter(cluster=cluster, kind=Intervened.kind)
     return judged is not None and actions.filter(seq__gt=judged.seq, time=judged.time).exists()
+
+
+def _lacks_effects(cluster: Cluster, judged: Mark | None) -> bool:
+    """Whether an instructor's fault before `judged` has no recorded effects, so that a replay can only derive them."""
+    faults = JournalEntry.objects.filter(cluster=cluster, kind=Intervened.kind, data__by=TEACHER)
+    return judged is not None and faults.filter(seq__lte=judged.seq).exclude(data__has_key="effects").exists()
 
 
 def _is_passed(step: Step, record: Record, context: CelContext) -> bool:
