@@ -1,7 +1,6 @@
-"""Lab expressions keep their released values, and stop at their budget."""
+"""Lab expressions have the values of their dialect of CEL, and stop at their budget."""
 
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 
@@ -12,8 +11,6 @@ from core.teaching.expressions.compiling import BadExpression, Expression, NotYe
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
-# Each line has an expression and what cel-expr-python 0.1.4 gave for it with VALUES. Types are quoted.
-RELEASED = [line.split(" ⇒ ") for line in Path(__file__).with_name("released_values.txt").read_text().splitlines()]
 VALUES = {
     "now": 600.0,
     "members": ["etcd-0", "etcd-1"],
@@ -32,8 +29,44 @@ def outcome(text, values=VALUES):
         return f"fails {error}"
 
 
-def test_expressions_keep_their_released_values():
-    assert {text: outcome(text) for text, _ in RELEASED} == dict(RELEASED)
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("-7 / 2", "-3"),
+        ("1 / 0", "not yet"),
+        ("9223372036854775807 + 1", "not yet"),
+        ("answers.n == 3", "True"),
+        ("answers.i in [3.0]", "True"),
+        ("answers.n - 1", "not yet"),
+        ("answers.none == null", "True"),
+        ("answers.none.x", "not yet"),
+        ("answers.missing == null", "not yet"),
+        ("has(answers.missing)", "False"),
+        ("answers.missing || true", "True"),
+        ("answers.missing && false", "False"),
+        ("answers.missing && true", "not yet"),
+        ("[1, 2][2]", "not yet"),
+        ("[0, 1].exists(x, 1 / x == 1)", "True"),
+        ("[0, 1].filter(x, 1 / x == 1)", "not yet"),
+        ("roles.exists_one(m, roles[m] == 'leader')", "True"),
+        ("[1].map(now, now + 1)", "[2]"),
+        ("[1, 'a'] + [2]", "[1, 'a', 2]"),
+        ("{'a': 1, 'a': 2}", "fails duplicate key in map"),
+        ("{'a-b': 1}.`a-b`", "1"),
+        ("'abc'.matches('(?i)B')", "True"),
+        ("'a'.matches('(')", "not yet"),
+        ("int(' 12 ')", "12"),
+        ("int('1.5')", "not yet"),
+        ("string(now)", "'600'"),
+        ("string(duration('1.5s'))", "'1.500s'"),
+        ("duration('90m').getMinutes()", "90"),
+        ("timestamp(0).getHours('Europe/Berlin')", "1"),
+        ("type(answers.n) == double", "True"),
+        ("connect('a', 'b')", "['a', '', 'b']"),
+    ],
+)
+def test_an_expression_has_its_value_or_none_yet(text, expected):
+    assert outcome(text) == expected
 
 
 @pytest.mark.parametrize("text", ["connect('a', 'b')", "[1, 'a']", "{'a': 1}.`a`", "int(true)"])
