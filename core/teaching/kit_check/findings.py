@@ -63,7 +63,6 @@ class Problem(NamedTuple):
     """Something that will not work. `message` is in the reader's language.
 
     fails_on_kubernetes  a real cluster refuses it too
-    is_advisory          it affects the exit code only if it is an obstacle
     """
 
     kind: str
@@ -133,12 +132,8 @@ class Report(NamedTuple):
 
     @property
     def has_failed(self) -> bool:
-        """Whether the command exits with 1.
-
-        Scripts rely on the exit codes of 0.2.0, so a finding that it did not report is an obstacle or is advisory.
-        """
-        has_obstacles = any(page.obstacles for page in self.pages)
-        return has_obstacles or any(not each.problem.is_advisory for each in self.findings)
+        """Whether the command exits with 1."""
+        return bool(self.findings)
 
     @property
     def suggests_descriptions(self) -> bool:

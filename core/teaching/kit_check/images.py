@@ -68,7 +68,7 @@ def _check_pull(course: Course, reference: str) -> Iterator[Problem]:
         message, entry = tr(HAS_EQUIVALENT, name=equivalent), Entry(IMAGE_ALIASES, name, equivalent)
     else:
         message, entry = tr(STAND_IN), Entry("images", name, equivalent)
-    yield Problem(IMAGE, reference, message, entry, effect, is_advisory=found.image.known)
+    yield Problem(IMAGE, reference, message, entry, effect)
 
 
 def _equivalent(name: str) -> str:

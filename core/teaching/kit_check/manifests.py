@@ -14,7 +14,7 @@ from core.teaching.kit_check import aliases, remotes
 from core.teaching.kit_check.classes import check_storage_class
 from core.teaching.kit_check.containers import containers_in
 from core.teaching.kit_check.course import Course
-from core.teaching.kit_check.findings import API_VERSION, COMMAND, NAME, Effect, Problem
+from core.teaching.kit_check.findings import API_VERSION, Effect, Problem
 from core.teaching.kit_check.images import ANY_CONTAINER, check_image
 from core.terminal.kits.charts import text_field
 from core.terminal.kubectl.cli.kustomize.loading import FILE_NAMES, REMOTE
@@ -76,8 +76,7 @@ def check_manifest_file(course: Course, path: str, text: str) -> Located:
         yield from _check_values(course, lines)
     elif "apiVersion" in text and CONDITION.match(text):  # a template that the chart's values can turn off
         for index, problem in check_objects(course, lines):
-            optional = problem._replace(effect=Effect.NONE, is_advisory=problem.kind in (COMMAND, NAME))
-            yield index, problem if problem.entry else optional
+            yield index, problem if problem.entry else problem._replace(effect=Effect.NONE)
     elif "apiVersion" in text or name in FILE_NAMES:
         yield from check_objects(course, lines)
 

@@ -15,7 +15,7 @@ from core.teaching.kit_check.course import Course
 from core.teaching.kit_check.draft import draft_config
 from core.teaching.kit_check.findings import COMMAND, FILE, PORT_ALIASES, Effect, Finding, PageVerdict, Problem, Report
 from core.teaching.kit_check.manifests import check_manifest_file, check_objects, has_unpinned_volume
-from core.teaching.kit_check.pages import ASCIIDOC, PAGES, SCRIPT, Page, is_in_other_format, read_page
+from core.teaching.kit_check.pages import PAGES, SCRIPT, Page, is_in_other_format, read_page
 from core.teaching.kit_check.references import DOCKERFILES, References
 from core.teaching.kit_check.verdicts import Facts, facts_of, verdict_of
 from core.terminal.kits.kit import Kit
@@ -60,7 +60,7 @@ def check_kit(kit: Kit) -> Report:
         if path not in used and facts[path].has_steps:
             uses.setdefault(_verdict_path(path, found), []).append(path)
     findings = [each for found in (*unreadable.values(), *(file.findings for file in facts.values())) for each in found]
-    findings = sorted(map(_with_advisory, findings), key=lambda finding: (finding.path, finding.line))
+    findings = sorted(findings, key=lambda finding: (finding.path, finding.line))
     verdicts = [
         verdict_of(path, [facts[each] for each in paths])
         for path, paths in sorted(uses.items())
@@ -76,12 +76,6 @@ def _verdict_path(path: str, findings: list[Finding]) -> str:
     if any(each.problem.effect == Effect.ALWAYS and not each.problem.entry for each in findings):
         return path
     return f"{posixpath.dirname(path) or '.'}/"
-
-
-def _with_advisory(finding: Finding) -> Finding:
-    if finding.path.lower().endswith((*ASCIIDOC, SCRIPT)):
-        return finding._replace(problem=finding.problem._replace(is_advisory=True))
-    return finding
 
 
 def _course_of(kit: Kit, texts: Mapping[str, str], pages: Mapping[str, Page]) -> Course:
@@ -154,9 +148,7 @@ def _check_page(course: Course, check: CheckCommand, page: Page) -> Iterator[tup
         for problem in check(command.words, command.is_certain, in_container):
             is_forwarded = forwards and problem.entry and problem.entry.table == PORT_ALIASES
             if not is_forwarded and (problem.kind != COMMAND or command not in mentions):
-                may_be_output = not command.is_labeled and problem not in check(command.words, False, in_container)
-                is_advisory = (command.is_indirect or may_be_output) and problem.effect != Effect.ALWAYS
-                yield command.line, problem._replace(is_advisory=True) if is_advisory else problem
+                yield command.line, problem
         has_shell = has_shell or not OPENS_SHELL.isdisjoint(command.words)
         forwards = forwards or "port-forward" in command.words
     for block in page.blocks:

@@ -15,7 +15,6 @@ ROOT_KUBECTL = re.compile(r"\s*+[#>] (?=kubectl )")
 PLAIN_KUBECTL = re.compile(r"[\s$]*+kubectl ")
 WITH_OPTION = re.compile(r"(?:[a-z][\w-]*+ ){1,3}--?[a-z]")
 CONTAINER_PROMPT = re.compile(r"\s*+/")
-UNCOMMON_PROMPT = re.compile(r"\s*+[/#>❯]")
 PLACEHOLDER = re.compile(r"<\w[^<>|]{0,60}(?<! )>|\{\{[^{}]{0,80}\}\}|`[^`]*`")
 SUBSTITUTION = re.compile(r"[$<]\(([^()]*)\)")
 HERE_DOCUMENT = re.compile(r"(?<!<)<<-? *['\"\\]?(\w+)")
@@ -38,18 +37,12 @@ KEYWORDS = ("for", "done", "fi", "case", "esac", "function", "select")
 
 
 class Invocation(NamedTuple):
-    """The words of one simple command. A word with a `$` has an unknown value. Unless `is_certain`, it can be output.
-
-    `is_indirect` means that another program runs it, that it has a path, or that it follows an uncommon prompt.
-    `is_labeled` means that its block has prompts or names a shell.
-    """
+    """The words of one simple command. A word with a `$` has an unknown value. Unless `is_certain`, it can be output."""
 
     line: int
     words: tuple[str, ...]
     is_certain: bool
     in_container: bool = False
-    is_indirect: bool = False
-    is_labeled: bool = True
 
 
 def invocations(block: Block) -> Iterator[Invocation]:
@@ -69,9 +62,8 @@ def invocations(block: Block) -> Iterator[Invocation]:
         is_shell = is_labeled or WITH_OPTION.match(text) is not None
         is_certain = has_prompts or (is_shell and not is_output)
         in_container = bool(prompt and CONTAINER_PROMPT.match(line))
-        is_indirect = bool(prompt and UNCOMMON_PROMPT.match(line))
         for words in _simple_commands(text) if not YAML_OR_PROSE.match(text) else ():
-            yield from with_nested(Invocation(number, words, is_certain, in_container, is_indirect, is_labeled))
+            yield from with_nested(Invocation(number, words, is_certain, in_container))
 
 
 def with_nested(command: Invocation, depth: int = 0) -> Iterator[Invocation]:
@@ -79,17 +71,14 @@ def with_nested(command: Invocation, depth: int = 0) -> Iterator[Invocation]:
     if not command.words or depth > NESTING_MAX:
         return
     if directory := PROGRAM_DIRECTORY.match(command.words[0]):
-        command = command._replace(words=(command.words[0][directory.end() :], *command.words[1:]), is_indirect=True)
+        command = command._replace(words=(command.words[0][directory.end() :], *command.words[1:]))
     yield command
     is_exec = command.words[0] in ("kubectl", "k")
-    arguments = tuple(dropwhile(ASSIGNMENT.match, command.words[1:]))
     for words in _inner_commands(command.words):
-        has_plain_prefix = command.words[0] in PREFIXES and words == arguments
         inner = command._replace(
             words=words,
             is_certain=command.is_certain or is_exec,
             in_container=command.in_container or is_exec,
-            is_indirect=command.is_indirect or not has_plain_prefix,
         )
         yield from with_nested(inner, depth + 1)
 

@@ -2,7 +2,6 @@
 
 import io
 import re
-from contextlib import nullcontext
 
 import pytest
 from django.core.management import call_command
@@ -189,33 +188,33 @@ def test_piped_output_has_the_findings_and_then_the_verdicts(tmp_path, capsys):
 
 
 @pytest.mark.parametrize(
-    ("path", "text", "fails"),
+    ("path", "text"),
     [
-        ("a.md", page("kubectl run a --image=acme/cart"), True),
-        ("a.md", page("kubectl run a --image=ngnix"), True),
-        ("a.md", page("sudo snap install jq"), True),
-        ("a.md", page("minikube delete"), True),
-        ("a.yaml", "{{ if .Values.job }}\n" + OLD, True),
-        ("a.md", page("kubectl label node node01 disk=ssd"), True),
-        ("a.adoc", " $ terraform apply", True),
-        ("a.md", page("copy a.yaml b.yaml"), True),
-        ("a.md", page("snap install --classic code"), True),
-        ("a.md", "```\nbrew install --cask docker\n```", True),
-        ("a.md", "```\nkubectl run a --image=acme/cart\n```", True),
-        ("a.md", "```\nsudo snap install --classic code\n```", False),
-        ("a.md", page("/usr/bin/snap install jq"), False),
-        ("a.md", page("sudo -E minikube delete"), False),
-        ("a.md", page("kubectl run a --image=wordpress"), False),
-        ("a.md", page("minikube kubectl -- run a --image=acme/cart"), False),
-        ("a.md", page("# kubectl run a --image=acme/cart"), False),
-        ("a.adoc", " $ kubectl run a --image=acme/cart", False),
-        ("a.yaml", "{{ if .Values.disk }}\napiVersion: v1\nstorageClassName: gp3", False),
+        ("a.md", page("kubectl run a --image=acme/cart")),
+        ("a.md", page("kubectl run a --image=ngnix")),
+        ("a.md", page("sudo snap install jq")),
+        ("a.md", page("minikube delete")),
+        ("a.yaml", "{{ if .Values.job }}\n" + OLD),
+        ("a.md", page("kubectl label node node01 disk=ssd")),
+        ("a.adoc", " $ terraform apply"),
+        ("a.md", page("copy a.yaml b.yaml")),
+        ("a.md", page("snap install --classic code")),
+        ("a.md", "```\nbrew install --cask docker\n```"),
+        ("a.md", "```\nkubectl run a --image=acme/cart\n```"),
+        ("a.md", "```\nsudo snap install --classic code\n```"),
+        ("a.md", page("/usr/bin/snap install jq")),
+        ("a.md", page("sudo -E minikube delete")),
+        ("a.md", page("kubectl run a --image=wordpress")),
+        ("a.md", page("minikube kubectl -- run a --image=acme/cart")),
+        ("a.md", page("# kubectl run a --image=acme/cart")),
+        ("a.adoc", " $ kubectl run a --image=acme/cart"),
+        ("a.yaml", "{{ if .Values.disk }}\napiVersion: v1\nstorageClassName: gp3"),
     ],
 )
-def test_the_check_fails_for_obstacles_and_for_the_findings_of_0_2_0(tmp_path, path, text, fails):
+def test_the_check_fails_for_every_finding(tmp_path, path, text):
     (tmp_path / path).write_text(text)
     output = io.StringIO()
-    with pytest.raises(SystemExit, match=r"^1$") if fails else nullcontext():
+    with pytest.raises(SystemExit, match=r"^1$"):
         call_command("kit", "check", tmp_path, stdout=output)
     assert re.search(rf"^{path}:\d: ", output.getvalue(), re.MULTILINE)
 
