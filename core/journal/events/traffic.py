@@ -10,7 +10,6 @@ from core.journal.events.base import JournalEvent, each
 from core.lib.kube.failed_calls import FailedCall
 
 FIRST_ERROR = 400  # HTTP status
-FAILURE_COLUMNS = 11  # of a row in the cluster files of 0.4.0
 
 
 class Outcome(StrEnum):
@@ -86,7 +85,7 @@ class RequestsCounted(JournalEvent):
 class FailuresCounted(JournalEvent):
     """Calls failed between the virtual times `start` and `end`. `failures` has up to 60 rows, and 12 for one client: client
     Pod, cause, target, server Pod, port, NetworkPolicies, user, verb, namespace, number, and whether a user's command made
-    the calls. `failure_details` continues each row: Ingress or Gateway, source and destination address, HTTP status, path,
+    the calls. Each row continues with details: Ingress or Gateway, source and destination address, HTTP status, path,
     groups, protocol, node, and the server's reason: its kind, the file, setting or call that it is about, a detail, the
     place of the setting, and the container. Last come what else stopped the call (`Stop`), and its detail. The target is a
     name for `no-such-name`, `no-internet`, `dns-error`, `dns-timeout`, `bad-certificate`, `wrong-password`, `no-such-user`
@@ -102,15 +101,9 @@ class FailuresCounted(JournalEvent):
     end: float
     failures: tuple[FailedCall, ...] = each(lambda row: FailedCall(*row))
 
-    def to_wire(self) -> dict[str, Any]:
-        """Split each row, so that `failures` keeps its released length."""
-        rows = [list(call[:FAILURE_COLUMNS]) for call in self.failures]
-        details = [list(call[FAILURE_COLUMNS:]) for call in self.failures]
-        return {"start": self.start, "end": self.end, "failures": rows, "failure_details": details}
-
     @classmethod
     def from_wire(cls, data: Mapping[str, Any]) -> Self:
-        """Join each row to its details, if it has any."""
+        """A stored event can have short rows, which `failure_details` may continue."""
         rows = zip_longest(data.get("failures", ()), data.get("failure_details", ()), fillvalue=())
         return cls(data["start"], data["end"], tuple(FailedCall(*row, *details) for row, details in rows))
 

@@ -314,11 +314,13 @@ def test_a_service_that_is_not_yet_slow_shows_where_its_time_goes():
     assert not problems(world)
 
 
-def test_a_stored_row_keeps_its_released_length_and_needs_no_details():
+def test_a_stored_row_can_be_whole_or_split_or_lack_its_details():
     row = ["default/a", "refused", "default/web", "", 81, "", "", "", "", 1, False]
     event = FailuresCounted(0.0, 1.0, (FailedCall(*row, protocol="udp"),))
-    assert event.to_wire()["failures"] == [row]
-    assert FailuresCounted.from_wire(event.to_wire()) == event
+    (whole,) = event.to_wire()["failures"]
+    assert FailuresCounted.from_wire({"start": 0.0, "end": 1.0, "failures": [whole]}) == event
+    split = {"failures": [row], "failure_details": [whole[len(row) :]]}
+    assert FailuresCounted.from_wire({"start": 0.0, "end": 1.0, **split}) == event
     (call,) = FailuresCounted.from_wire({"start": 0.0, "end": 1.0, "failures": [row]}).failures
     view = view_of(cluster(WEB, "k run a --image=nginx:1.27"))
     assert "has no port 81/TCP" in text_of(question.explain_call(view, call))
