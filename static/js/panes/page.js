@@ -13,8 +13,6 @@ import { closed, opened, openedBehind, PANES, panesOfStep, parseOpen, parseSizes
 
 const IDS = { lesson: 'lab', chart: 'chart', diagram: 'diagram', inspector: 'side', terminal: 'shell', editor: 'editor' };
 const SIZES_KEY = 'cluster-viz.panes.sizes';
-const COLLAPSED_KEY = 'cluster-viz.panes.inspector-collapsed'; // the open panes do not say so: earlier releases started without the inspector
-const OLD_WIDTH_KEY = 'cluster-viz.side';
 
 const page = document.body;
 const grid = document.getElementById('panes');
@@ -31,10 +29,10 @@ const isEditingFile = () => document.getElementById('file-editor')?.hidden === f
 const send = (type, detail) => document.dispatchEvent(new CustomEvent(type, { detail }));
 
 const stored = parseOpen(isRemembered ? kept(openKey) : null, available);
-const storedSizes = parseSizes(isFramed ? null : kept(SIZES_KEY) ?? `{"inspector.width": ${Number(kept(OLD_WIDTH_KEY))}}`);
+const storedSizes = parseSizes(isFramed ? null : kept(SIZES_KEY));
 let state = { open: stored.open.length ? stored.open : defaults, temporary: [], sizes: storedSizes };
 if (state.open.includes(defaults.at(-1))) state = opened(state, defaults.at(-1)); // a phone starts on this tab
-if (isDashboard && (kept(COLLAPSED_KEY) !== 'true' || document.getElementById('tries'))) state = openedBehind(state, 'inspector');
+if (isDashboard && document.getElementById('tries')) state = openedBehind(state, 'inspector');
 let step = { id: stored.step }; // the lab step whose layout was applied last
 let visible = {};
 let isMaximized = false; // the terminal fills the window, except for the task and the file that it edits
@@ -130,7 +128,6 @@ function update(next) {
   if (isRemembered) {
     const lasting = state.open.filter((name) => !state.temporary.includes(name) && !(name === 'editor' && isEditingFile()));
     keep(openKey, JSON.stringify({ open: lasting, step: step.id }));
-    if (isDashboard) keep(COLLAPSED_KEY, String(!lasting.includes('inspector')));
   }
   render();
 }
