@@ -58,14 +58,14 @@ class Steps:
     decision  the scheduler's decision, if the write binds a Pod
     request   its stages in the API server
     round     its replication in etcd
-    told      its delivery to the watchers
+    delivery  its delivery to the watchers
     """
 
     work: Reconciled | None = None
     decision: Decided | None = None
     request: RequestAnswered | None = None
     round: Round | None = None
-    told: WatchDelivered | None = None
+    delivery: WatchDelivered | None = None
 
     def __bool__(self) -> bool:
         return self.request is not None
@@ -198,7 +198,7 @@ class _Journal:
             decision=next((one.event for one in reversed(decisions) if one.seq < request.seq), None),
             request=request.event,
             round=Round(next(iter(acks.values())), change.log_index, tuple(sorted(acks))) if acks else None,
-            told=self.deliveries.get(change.revision),
+            delivery=self.deliveries.get(change.revision),
         )
         return steps, request.time, request.event.waited or 0.0
 

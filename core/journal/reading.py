@@ -25,7 +25,7 @@ COLUMNS = ("seq", "time", "kind", "data")
 BETWEEN = (
     "SELECT seq, time, kind, data FROM core_journalentry WHERE cluster_id = %s AND seq > %s AND seq <= %s ORDER BY seq"
 )
-SENT = {name: kind for name, kind in KINDS.items() if not kind.untold}
+SENT = {name: kind for name, kind in KINDS.items() if not kind.server_only}
 
 
 class Entry[H: JournalEvent](NamedTuple):

@@ -44,9 +44,10 @@ class Follower:
         self.changed = changed or asyncio.Event()
         self._is_woken = False
 
-    def concerns(self, said: Announcement) -> bool:
+    def concerns(self, announcement: Announcement) -> bool:
         """Return whether an announced commit may contain a change that this follower waits for."""
-        return said.topology or not self.resource or self.resource in said.resources or CRDS in said.resources
+        is_its_resource = self.resource in announcement.resources or CRDS in announcement.resources
+        return announcement.topology or not self.resource or is_its_resource
 
     def wake(self) -> None:
         """Wake the follower, from any thread. Further calls do nothing until it has handled the first."""

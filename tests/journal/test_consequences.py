@@ -100,7 +100,7 @@ def test_a_write_has_its_steps_from_the_journal() -> None:
     entries = journal(decided, has("etcd-1", 12), has("etcd-2", 12), asked(11, 10), work, told)
     (bound,) = tree([WROTE, change(11, 10)], entries).after
     steps = bound.steps
-    assert (steps.decision, steps.work, steps.told) == (decided, work, told)
+    assert (steps.decision, steps.work, steps.delivery) == (decided, work, told)
     assert steps.round == Round("etcd-0", 12, ("etcd-1", "etcd-2"))
 
 

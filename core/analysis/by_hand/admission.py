@@ -45,7 +45,7 @@ class Admission:
         self._rejection = self._check(pod)
 
     def problem(self) -> str:
-        """Return a sentence that says why the kubelet would reject the Pod, or an empty string."""
+        """Return a sentence that explains why the kubelet would reject the Pod, or an empty string."""
         if self._rejection is None:
             return ""
         return tr("The kubelet would reject the Pod: {reason}.", reason=self._why(self._rejection))

@@ -101,7 +101,7 @@ class EndpointList:
         )
 
     def unready_reason(self, name: str) -> str:
-        """Say in a word or two why the real controller would not list an endpoint as ready."""
+        """Explain in a word or two why the real controller would not list an endpoint as ready."""
         pod = self.view.objects.get("pods", *Key.parse(name))
         if pod is None:
             return tr("deleted") if "/" in name else tr("not a Pod")

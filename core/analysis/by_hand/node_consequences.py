@@ -92,7 +92,7 @@ def _is_lost(view: ClusterView, node: Obj) -> bool:
 
 
 def _evictions(view: ClusterView, node: Obj, taint: Taint) -> str:
-    """Say when the first Pods go. Times in the API are whole seconds."""
+    """Report when the first Pods go. Times in the API are whole seconds."""
     now = int(view.now)
     taints = [
         taint.to_json(now),

@@ -103,7 +103,7 @@ def _volumes(view: ClusterView, pod: PodInfo, nodes: list[Obj]) -> Iterator[str]
 
 
 def _place_of(volume: Obj, nodes: list[Obj]) -> str:
-    """Say where a volume is, unless every node can reach it."""
+    """Report where a volume is, unless every node can reach it."""
     reached = [node for node in nodes if is_reachable(volume, key_of(node).name, labels_of(node))]
     if len(reached) == len(nodes):
         return ""

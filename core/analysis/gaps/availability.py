@@ -74,7 +74,7 @@ class Unavailability:
     """`name` has been `state` for `age` seconds, so a component cannot work. The age is None if it is unknown.
 
     `target` is its fault target, which is empty for the etcd cluster as a whole. A controller that a user has turned
-    off in a manifest has the target of its process. `is_in_manifest` says whether a manifest holds that flag.
+    off in a manifest has the target of its process. `is_in_manifest` indicates whether a manifest holds that flag.
     """
 
     failure_point: FailurePoint
@@ -227,7 +227,7 @@ def active_instance(view: ClusterView, part: Part) -> Part:
 
 
 def unreachable_nodes(view: ClusterView) -> frozenset[str]:
-    """The nodes whose kubelets cannot be heard, for reasons of their own: an outage concerns all, and is told by `stale`."""
+    """The nodes whose kubelets cannot be heard, for reasons of their own: an outage concerns all, and `stale` reports it."""
     return frozenset(part.node for part in view.parts.values() if part.kind == "kubelet" and _nearest(view, part))
 
 

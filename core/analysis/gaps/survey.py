@@ -104,7 +104,7 @@ def _own_work(view: ClusterView, inventory: Inventory, memo: Memo) -> Iterator[G
 
 
 def overdue_nodes(view: ClusterView) -> frozenset[str]:
-    """An old Lease says nothing about its node while no Lease is renewed.
+    """An old Lease reveals nothing about its node while no Lease is renewed.
 
     That happens during an outage of the API server or etcd, and when a busy server's clock runs ahead of the components.
     """

@@ -62,7 +62,7 @@ def is_short(workload: Obj, counts: ReplicaCounts) -> bool:
 
 
 def reported_counts(workload: Obj) -> ReplicaCounts:
-    """Return what a workload's controller last reported. It says nothing about the present while that is stopped."""
+    """Return what a workload's controller last reported. It reveals nothing about the present while that is stopped."""
     status = workload.get("status", {})
     if workload.get("kind") == "DaemonSet":
         return ReplicaCounts(

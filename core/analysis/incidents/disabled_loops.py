@@ -40,7 +40,7 @@ def disabled_loop(view: ClusterView, problem: Problem) -> Unavailability:
 
 
 def statement(view: ClusterView, problem: Problem) -> str:
-    """Say which controllers are disabled, without a final period."""
+    """Report which controllers are disabled, without a final period."""
     return _statement([disabled_loop(view, problem)]) if problem.is_disabled_controller else problem.symptom
 
 

@@ -28,7 +28,7 @@ Step = tuple[Subject, Answer]
 
 
 def explain(view: ClusterView, address: str) -> Chain | None:
-    """Return the result of `explain_symptom` with the subject's notices, or None if there is nothing to say."""
+    """Return the result of `explain_symptom` with the subject's notices, or None if there is nothing to report."""
     return with_notices(explain_symptom(view, address), notices_of(view, address))
 
 
@@ -109,7 +109,7 @@ def subjects(view: ClusterView) -> Iterator[str]:
 
 
 def steps_of(view: ClusterView, subject: str, *, is_named: bool = False) -> list[Step]:
-    """Return each subject that the explanation passes through, with what it says there. The root comes last."""
+    """Return each subject that the explanation passes through, with its text there. The root comes last."""
     try:
         return list(answers(view, subject_at(view, subject, is_named=is_named)))
     except UnknownSubject:

@@ -35,7 +35,7 @@ PAGE = 10  # journal entries that are read at a time
 
 
 class Onset(NamedTuple):
-    """A symptom began no later than `time`. `has_worked` says whether the subject was healthy before.
+    """A symptom began no later than `time`. `has_worked` indicates whether the subject was healthy before.
 
     A later rollout replaces failing Pods with others that fail too. `first` is the start of the first such rollout.
     `reach` is the number of seconds that a write can take to cause this symptom.

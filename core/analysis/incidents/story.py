@@ -59,7 +59,7 @@ class Upcoming(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Story:
-    """An incident in the viewer's language. A text is empty if there is nothing to say.
+    """An incident in the viewer's language. A text is empty if there is nothing to report.
 
     cause, trigger   who changed what, and the later change that made it take effect
     summary          the first step that names a field, or else the first step
@@ -67,7 +67,7 @@ class Story:
     advice           what the user must do or decide
     undone           what a part that is down leaves undone
     would_not_happen  what stops without that part, if nothing is undone yet
-    user_impact      how that part affects users; if it does not, `still_works` says so
+    user_impact      how that part affects users; if it does not, `still_works` has the text
     failed_percent   of the current requests to the first subject; the title has the same figure
     focus            the subjects that the diagram shows
     commands         show the same on a real cluster
@@ -154,7 +154,7 @@ def _upcoming(view: ClusterView, sections: list[Section]) -> tuple[Upcoming, ...
 
 
 def _title(view: ClusterView, problem: Problem) -> str:
-    """Say what users notice, in words that stay the same while a container restarts or a probe flaps."""
+    """Report what users notice, in words that stay the same while a container restarts or a probe flaps."""
     name, etcd = problem.name.replace(" default/", " "), view.status["etcd"]
     if text := requests_text(view, problem.subject.removeprefix("service/")):
         return text
@@ -200,7 +200,7 @@ def _step_fields(step: StoryStep) -> dict[str, Any]:
 
 
 def cause_text(incident: Incident) -> str:
-    """Say who changed what, or why the incident has no cause."""
+    """Report who changed what, or why the incident has no cause."""
     if (cause := incident.cause) is None:
         return tr(WITHOUT_CAUSE[incident.cause_state])
     if not cause.related:
@@ -211,6 +211,6 @@ def cause_text(incident: Incident) -> str:
 
 
 def change_text(change: Change) -> str:
-    """Say who changed what. The event log's sentence about some faults does not name their actor."""
+    """Report who changed what. The event log's sentence about some faults does not name their actor."""
     actor = actor_name(change.actor)
     return f"{change.summary} ({actor})" if change.event and actor not in change.summary else change.summary

@@ -29,7 +29,7 @@ from core.lib.language import tr
 
 STEPS_MAX = 5
 PROBLEMS_MAX = 6  # of one incident, that are explained
-RETRY_COUNTS = ("scheduler/", "component/runtime/")  # their facts only say how often they have tried
+RETRY_COUNTS = ("scheduler/", "component/runtime/")  # their facts only show how often they have tried
 
 
 class Section(NamedTuple):
@@ -67,7 +67,7 @@ def sections_of(view: ClusterView, incident: Incident, explanations: list[list[S
     for problem in incident.problems:
         if problem.has_disabled_loops:
             flag = Section("", [flag_clause(view, problem)], (remedy(view, problem),), is_root=True)
-            if problem.gaps:  # the undone work says what its explanations would
+            if problem.gaps:  # the undone work has the same content as its explanations
                 return [flag]
             return [flag, *(_section(incident, *steps[-1]) for steps in explanations)]
     if found := _overload(view, incident, explanations):

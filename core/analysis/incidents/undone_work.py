@@ -1,4 +1,4 @@
-"""Says what a stopped, paused or cut-off part leaves undone, or else what it would not do."""
+"""Reports what a stopped, paused or cut-off part leaves undone, or else what it would not do."""
 
 from collections.abc import Iterable, Iterator, Sequence
 

@@ -1,4 +1,4 @@
-"""Says how an incident affects users, and what still works. Each sentence needs evidence, or it would mislead."""
+"""Reports how an incident affects users, and what still works. Each sentence needs evidence, or it would mislead."""
 
 from collections.abc import Iterable, Iterator
 
@@ -30,7 +30,7 @@ WITH_STALE_RULES = (KUBE_PROXY, FailurePoint.WIRE)
 
 
 def requests_text(view: ClusterView, service: str) -> str:
-    """Say that the requests to the Service `namespace/name` fail or are slow, if they do. It has no final period."""
+    """Report that the requests to the Service `namespace/name` fail or are slow, if they do. It has no final period."""
     requests, name = incoming(view, service), service.removeprefix("default/")
     if not any(map(is_failing, requests)):
         return tr("Requests to {name} are slow", name=name) if any(map(is_troubled, requests)) else ""
@@ -41,7 +41,7 @@ def requests_text(view: ClusterView, service: str) -> str:
 
 
 def harm_to_users(view: ClusterView, incident: Incident) -> str:
-    """Say in one sentence how a part that does no work affects users. Empty if it does not, and for other incidents."""
+    """Report in one sentence how a part that does no work affects users. Empty if it does not, and for other incidents."""
     if not any(unavailability_behind(view, problem) for problem in incident.problems):
         return ""
     services = [each.subject.removeprefix("service/") for each in incident.problems if _is_about_service(each)]

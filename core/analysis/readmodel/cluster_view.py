@@ -15,7 +15,7 @@ from typing import Any, Protocol, TypeVar, cast
 
 from core.analysis.readmodel.failure_series import SERIES_ENTRIES_MAX, SERIES_SECONDS, FailureSeries, series_by_client
 from core.analysis.readmodel.fault_records import FaultRecords
-from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
+from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_visible
 from core.analysis.readmodel.history import NO_HISTORY, History, Version, path_of
 from core.analysis.readmodel.history import Objects as Objects
 from core.analysis.readmodel.last_writes import StoredWrite, last_writes
@@ -498,6 +498,6 @@ def journal_of(cluster: Cluster, now: float, hidden: Collection[str], until: int
 
     def read(*kinds: type[EventT], most: int, **fields: Any) -> list[Past[EventT]]:
         found = newest(cluster.pk, kinds, most, until=until, **fields)
-        return [Past(entry.seq, now - entry.time, entry.event) for entry in found if is_told(entry.event, hidden)]
+        return [Past(entry.seq, now - entry.time, entry.event) for entry in found if is_visible(entry.event, hidden)]
 
     return read

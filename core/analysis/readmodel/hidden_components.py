@@ -1,7 +1,7 @@
 """Hides the state of the components that a blind drill broke, or that a lab has not revealed yet.
 
 A hidden component is shown as running, and faults against it are left out of the event log. For a component that a lab
-hides, the page also says why it cannot be opened.
+hides, the page also explains why it cannot be opened.
 
 Everything that the cluster itself reports stays visible: conditions, Events, Leases and pending Pods. A learner
 therefore has the same information as an operator. A drill hides more (`secrecy.py`).
@@ -81,7 +81,7 @@ def is_hidden(target: str, hidden: Collection[str]) -> bool:
     return target in hidden or (is_controller and CONTROLLER_MANAGER in map(kind_of, hidden))
 
 
-def is_told(event: JournalEvent, hidden: Collection[str]) -> bool:
+def is_visible(event: JournalEvent, hidden: Collection[str]) -> bool:
     """Return whether the event can be shown without revealing a hidden component or an instructor's hidden fault.
 
     Such a fault is revealed once nothing is hidden: in a drill by the debrief, and in a lab by its own end.

@@ -14,7 +14,7 @@ from core.lib.language import tr
 from core.simulator.engine.nodes.topology import DAEMONS
 
 LOCALHOST, LOOPBACK = "localhost", "127.0.0.1"
-USUAL_PORT = 80  # of who does not say on which it listens
+USUAL_PORT = 80  # of a server that does not name its port
 OFFERED_MAX = 200  # of each kind in a list to choose from; any other can be named in the address of the panel
 
 

@@ -1,7 +1,7 @@
 """What a running drill hides. docs/reference/drills.md has the rules.
 
 A drill adds two keys to its run's hidden components, each with the reason: `EXPLANATIONS` until the debrief, and
-`INTERNALS` until the diagnosis. Every drill hides the same, so what is hidden says nothing about its fault.
+`INTERNALS` until the diagnosis. Every drill hides the same, so what is hidden reveals nothing about its fault.
 """
 
 from collections.abc import Collection

@@ -19,7 +19,7 @@ DRAIN_ALL_KEY = "drain-all"
 
 
 class Verdict(StrEnum):
-    """The result of a fault. Only `SURVIVED` says that the application tolerates it."""
+    """The result of a fault. Only `SURVIVED` means that the application tolerates it."""
 
     SURVIVED = "survived"
     FAILED = "failed"
@@ -140,7 +140,7 @@ class Experiment:
 class Advice:
     """A remedy that improved a row on a copy. `remedy` is its key, and `also` has the titles of its other parts.
 
-    `form` says what `diff` is: a unified `diff`, entries for `kustomize`, or `kubectl` commands. `notes` say how to use
+    `form` is what `diff` is: a unified `diff`, entries for `kustomize`, or `kubectl` commands. `notes` explain how to use
     it, and what a copy cannot check.
     """
 

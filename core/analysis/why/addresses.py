@@ -30,7 +30,7 @@ def without_range(view: View, node: Subject) -> Answer | None:
 
 
 def without_address(view: View, pod: Subject, warning: Answer | None) -> Answer | None:
-    """Explain the kubelet's latest `warning`, if it says that the node's range is full."""
+    """Explain the kubelet's latest `warning`, if it reports that the node's range is full."""
     name = node_of(pod.obj)
     if not warning or NO_ADDRESS not in warning.clauses[0].message:
         return None

@@ -76,12 +76,12 @@ class Clause(NamedTuple):
 
     message   the untranslated text that it quotes from a component or a log
     cited     the objects that it names
-    is_implied  the next clause says the same, so only a summary needs this one
+    is_implied  the next clause has the same content, so only a summary needs this one
     fields    the fields that decided; an empty path stands for the object's existence, and a container for its program
-    is_notice  it is no reason for the symptom, but says that something which the user wrote has no effect
+    is_notice  it is no reason for the symptom, but reports that something which the user wrote has no effect
     advice    what to do if no clause blames a field, as when the mistake is in a typed command
     is_further  it is about a further failing container, and no reason for the clauses about the first
-    role      the job that the user has taken over, if the clause says that its work is not done yet
+    role      the job that the user has taken over, if the clause reports that its work is not done yet
     """
 
     text: str
@@ -99,7 +99,7 @@ class Clause(NamedTuple):
 
 
 class Next(NamedTuple):
-    """What happens next: in `after` seconds, or, where that is None, as soon as the text says. `subject`: who does it."""
+    """What happens next: in `after` seconds, or, where that is None, when the text states. `subject`: who does it."""
 
     text: str
     after: float | None

@@ -45,7 +45,7 @@ def chain_of(found: list[tuple[Subject, Answer]]) -> Chain | None:
             clauses.append(
                 clause(worst(rest), answer.symptom.statement_about(subject.first), subject.address, "status")
             )
-        clauses += (one for one in answer.clauses if not _was_said(clauses, one))
+        clauses += (one for one in answer.clauses if not _is_repetition(clauses, one))
         steps += (one for one in answer.next if one not in steps)
     if not clauses:  # the only reason is a Pod that has no explanation of its own, such as one that starts in the past
         reason = found[0][1].because or found[0][0].address
@@ -99,7 +99,7 @@ def _first_answer(view: View, subject: Subject) -> Answer | None:
     return replace(found, clauses=tuple(without_commands(each, pod) for each in found.clauses))
 
 
-def _was_said(clauses: list[Clause], one: Clause) -> bool:
+def _is_repetition(clauses: list[Clause], one: Clause) -> bool:
     """Also as a part of another sentence."""
     text = one.text.rstrip(".").lower()
-    return any(text in said.text.lower() for said in clauses)
+    return any(text in earlier.text.lower() for earlier in clauses)

@@ -1,7 +1,7 @@
 """Object not deleted: a finalizer or a grace period delays the deletion.
 
-A finalizer is a name in the object that keeps it until whoever put it there takes it off. FINALIZERS says of those that
-belong here what they wait for.
+A finalizer is a name in the object that keeps it until whoever put it there takes it off. FINALIZERS lists what the
+built-in ones wait for.
 """
 
 from collections.abc import Callable, Iterator
@@ -102,7 +102,7 @@ def terminating(view: View, subject: Subject) -> Answer | None:
 
 
 def requested_deletion(view: View, subject: Subject) -> Answer:
-    """Say when an object was deleted. Its `deletionTimestamp` is the end of its grace period."""
+    """Report when an object was deleted. Its `deletionTimestamp` is the end of its grace period."""
     meta = subject.obj["metadata"]
     age = (view.age(meta["deletionTimestamp"]) or 0.0) + meta.get("deletionGracePeriodSeconds", 0)
     is_new = age < JUST_NOW

@@ -23,7 +23,7 @@ def sentence(text: str) -> str:
 
 
 def quoted(message: str) -> str:
-    """What a real cluster says stays English; another language sets it off from its own words."""
+    """A real cluster's message stays English; another language sets it off from its own words."""
     return trc("words of the cluster itself", "{message}", message=message)
 
 

@@ -66,9 +66,9 @@ def outdated_status(job: Subject, job_pods: JobPods) -> Iterator[Clause]:
 
 def failed_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
     """Explain which limit ended a Job, and continue at its last failed Pod."""
-    told = condition(job.obj, "Failed") or {}
-    text = quoted(told.get("message") or told.get("reason") or "Failed")
-    if told.get("reason") == BACKOFF_EXCEEDED[0]:
+    failure = condition(job.obj, "Failed") or {}
+    text = quoted(failure.get("message") or failure.get("reason") or "Failed")
+    if failure.get("reason") == BACKOFF_EXCEEDED[0]:
         limit = job.obj["spec"].get("backoffLimit", 6)
         text = trn(
             "{count} of its Pods failed, and its backoffLimit is {limit}",
@@ -82,7 +82,7 @@ def failed_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
     template = template_of(job.kind, job.obj)
     containers = [] if failed else list(reported(template.pod))
     clauses += (holds(each.command_sentence, job.address, "spec.template") for each in containers)
-    if told.get("reason") == "DeadlineExceeded" and (seconds := job.obj["spec"].get("activeDeadlineSeconds")):
+    if failure.get("reason") == "DeadlineExceeded" and (seconds := job.obj["spec"].get("activeDeadlineSeconds")):
         late = fails(tr("It did not finish within its deadline of {seconds} s", seconds=seconds), *clauses[0].evidence)
         advice = tr("Recreate the Job with a longer deadline, or with a command that ends sooner.")
         clauses[0] = with_field(view, late, job.field_at("spec", "activeDeadlineSeconds"), str(seconds), "", advice)

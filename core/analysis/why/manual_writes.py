@@ -63,7 +63,7 @@ def binding_by_hand(view: View, pod: Obj) -> Version | None:
 
 
 def binding_clauses(view: View, pod: Obj) -> Iterator[Clause]:
-    """Say who chose the node of a Pod that its kubelet has rejected."""
+    """Report who chose the node of a Pod that its kubelet has rejected."""
     if is_rejected(pod) and (version := binding_by_hand(view, pod)):
         text = tr(
             "{actor} bound the Pod to {node} by hand, and the API server does not check whether a Pod fits",

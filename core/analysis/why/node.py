@@ -143,10 +143,10 @@ def grace_used(view: View, node: Subject, lease_age: float) -> float:
 
 def marked_not_ready(view: View, node: Subject) -> Iterator[Clause]:
     """The node controller has spoken, and some pods may be on their way."""
-    said = tr("After {grace:g} s without a heartbeat, the node controller marked it as not ready", grace=GRACE)
+    sentence = tr("After {grace:g} s without a heartbeat, the node controller marked it as not ready", grace=GRACE)
     if user := marked_by_hand(view, node.obj):
-        said = tr("{actor} marked it as not ready by hand", actor=user)
-    yield holds(said, node.address, "status.conditions[Ready]")
+        sentence = tr("{actor} marked it as not ready by hand", actor=user)
+    yield holds(sentence, node.address, "status.conditions[Ready]")
     if leaving := sum(map(is_evicted, pods_on(view, node))):
         gone = trn(
             "{count} of its Pods was evicted, and stays Terminating until the kubelet confirms that it has stopped",
@@ -203,7 +203,7 @@ def outdated_taints(view: View, node: Subject) -> Answer | None:
 
 
 def reported_conditions(view: View, node: Subject) -> Answer | None:
-    """What its kubelet says itself."""
+    """What its kubelet reports."""
     ready, complaints = condition(node.obj, "Ready"), [kind for kind in pressures(node.obj) if kind in SHORT]
     if ready is None:
         text = tr("The machine is running, but its kubelet has not registered the node with the API server yet")

@@ -49,7 +49,7 @@ def of_subject(view: View, address: str, unless_caused_by: Collection[str] = ())
     if any(clause.evidence.subject in unless_caused_by for clause in chain.clauses):
         return None
     name = f"{subject.obj['kind']} {subject.name}" if subject.obj else subject.first
-    steps = chain.next if answer.because else answer.next  # these name the subject, where the chain says "it"
+    steps = chain.next if answer.because else answer.next  # these name the subject, where the chain has "it"
     headline = answer.symptom.statement_about(name)
     if any(clause.is_further for clause in answer.clauses):  # the Pod's status can come from any of them
         headline = tr("{subject} has several failing containers", subject=name)

@@ -15,7 +15,7 @@ from core.lib.language import marked, retold, tr, trc
 
 LOOKED_AT = 60  # entries, among which those from outside are few
 REFUSALS = {
-    # the stage that refused → why, as far as the stage says it
+    # the stage that refused → why, as far as the stage reports it
     Stage.AUTHENTICATION: marked("the client could not be identified"),
     Stage.AUTHORIZATION: marked("no RBAC role allows {actor} to do that"),
     Stage.DECODE: marked("the request body is not a valid object of this kind"),

@@ -30,7 +30,7 @@ def failed_lookup(view: View, service: Subject) -> Iterator[Clause]:
 
 
 def own_behavior(view: View, service: Subject, *, is_failing: bool) -> Iterator[Clause]:
-    """Say what the application did, for when nothing in the cluster explains it."""
+    """Report what the application did, for when nothing in the cluster explains it."""
     request = _newest(view, service, Example.FAILED) if is_failing else _slow_example(view, service)
     if is_failing and (request is None or request.spans[0].status in NO_UPSTREAM):
         yield from _deleted_services(view, service)

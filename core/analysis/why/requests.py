@@ -7,7 +7,7 @@ from core.journal.events import RequestAnswered
 
 
 def each_once[Request: Past[RequestAnswered]](requests: Iterable[Request]) -> list[Request]:
-    """Without the entries that told that a request waits, where another tells what it was answered."""
+    """Leave out the entry of a waiting request if another entry has its response."""
     found = list(requests)
     answered = {request.event.of for request in found}
     return [request for request in found if not (request.event.waits and request.seq in answered)]

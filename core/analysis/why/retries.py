@@ -1,4 +1,4 @@
-"""When a control loop tries again what failed: it says so itself, while somebody looks."""
+"""When a control loop retries a failed key. The loop journals that only while a dashboard is open."""
 
 from collections.abc import Iterator
 

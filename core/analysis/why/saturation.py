@@ -99,7 +99,7 @@ def last_overloaded(view: View, pods: Iterable[Obj]) -> Server | None:
 
 
 def queue_clauses(server: Server) -> Iterator[Clause]:
-    """Say that a server is overloaded, if it is."""
+    """Report that a server is overloaded, if it is."""
     usage, name = server.usage, server.name
     if usage.refused:
         text = tr(

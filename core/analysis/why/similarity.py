@@ -15,7 +15,7 @@ GENERIC = frozenset({
     *("secret", "secrets", "credentials", "creds", "pass", "password", "sa", "account", "serviceaccount"),
     *("pv", "pvc", "claim", "volume", "storage", "gateway", "app", "my"),
 })  # fmt: skip
-"""Words of a name that say what kind of object it is, but not what it is for."""
+"""Words of a name that show what kind of object it is, but not what it is for."""
 SYNONYMS = {
     **dict.fromkeys(("pass", "passwd", "pwd", "pw"), "password"),
     **dict.fromkeys(("postgresql", "pg"), "postgres"),

@@ -84,7 +84,7 @@ def _own_behavior(
 
 
 def time_spent(view: View, service: Subject) -> Answer | None:
-    """Say where the time goes in a Service that is not slow enough to be a problem."""
+    """Report where the time goes in a Service that is not slow enough to be a problem."""
     incoming = [edge for edge in view.recent_traffic.edges if edge.target == f"Service/{service.key}"]
     if not incoming or (total := sum_of_edges(incoming)._replace(failed=0)).millis < NOTABLE_MILLIS:
         return None

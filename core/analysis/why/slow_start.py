@@ -14,7 +14,7 @@ from core.linux.kernel.usage import ONE_CORE
 
 
 def clauses(pod: Subject, record: Container | None, at: float, verdict: Verdict) -> Iterator[Clause]:
-    """Say how long a container's start takes and why, if it was still starting at the time `at`."""
+    """Report how long a container's start takes and why, if it was still starting at the time `at`."""
     seconds = container_image(record.config).application.get("start_seconds", 0) if record else 0
     if record and record.started_at and verdict == Verdict.FAILS and 0 <= (age := at - record.started_at) < seconds:
         text = tr("Its server needs {span} to start, but the probe allowed {age}", span=span(seconds), age=span(age))

@@ -28,7 +28,7 @@ REMOVE = marked("Create a matching volume, or recreate the claim with the name o
 
 
 def unset_class_text(view: View, claim: Obj) -> str:
-    """Say why a claim gets none of the classes that exist. Return nothing if there are none."""
+    """Explain why a claim gets none of the classes that exist. Return nothing if there are none."""
     classes = view.objects.all(CLASSES)
     if not classes or (names_no_class(claim) and default_class(classes)):
         return ""

@@ -1,4 +1,4 @@
-"""Says why a volume does not match a claim. The comparison is the volume binder's own."""
+"""Explains why a volume does not match a claim. The comparison is the volume binder's own."""
 
 from collections.abc import Iterator
 from typing import NamedTuple

@@ -35,7 +35,7 @@ def why(view: View, subject: Subject) -> Answer | None:
             return answer(NO_LEADER, waits(text, *shown), *waiting_write(view))
         return slow(view, slowdown) if slowdown else None
     if unavailability.failure_point == FailurePoint.APISERVER:
-        return None  # `silent` says it of the process itself
+        return None  # `silent` reports it for the process itself
     if slowdown:
         return too_slow(view)
     needed = tr(

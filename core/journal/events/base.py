@@ -21,19 +21,19 @@ def each(make: Callable[[Any], Any]) -> Any:
 class JournalEvent:
     """The base class of the events in a cluster's journal. Each subclass is one kind of event, and sets these attributes:
 
-    kind     its name in the journal, in the browser and in docs/reference/journal.md
-    fine     whether it is fine-grained, and so recorded only while a dashboard is open
-    author   the name of the field that holds the actor, if there is one
-    kept     the fields that are not sent to the browser, and that only panels read
-    untold   whether the whole event stays on the server
-    packed   whether consecutive events share a row (`packing.py`), so that no query can select them by a field
+    kind         its name in the journal, in the browser and in docs/reference/journal.md
+    fine         whether it is fine-grained, and so recorded only while a dashboard is open
+    author       the name of the field that holds the actor, if there is one
+    kept         the fields that are not sent to the browser, and that only panels read
+    server_only  whether the whole event stays on the server
+    packed       whether consecutive events share a row (`packing.py`), so that no query can select them by a field
     """
 
     kind: ClassVar[str]
     fine: ClassVar[bool] = False
     author: ClassVar[str] = ""
     kept: ClassVar[frozenset[str]] = frozenset()
-    untold: ClassVar[bool] = False
+    server_only: ClassVar[bool] = False
     packed: ClassVar[bool] = False
 
     @property

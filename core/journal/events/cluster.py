@@ -59,7 +59,7 @@ class ShellUsed(JournalEvent):
 
     kind = "shell"
     author = "by"
-    untold = True
+    server_only = True
     target: str
     by: str = ""
 
@@ -168,7 +168,7 @@ class Before(JournalEvent):
     these entries to reconstruct past states and does not send them to the browser."""
 
     kind = "before"
-    untold = True
+    server_only = True
     table: str
     rows: dict[str, dict[str, Any] | None]
 

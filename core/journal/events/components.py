@@ -65,7 +65,7 @@ class QueuesChanged(JournalEvent):
     kind = "reconcile.queues"
     fine = True
     author = "target"
-    untold = True
+    server_only = True
     target: str
     depths: tuple[Depth, ...] = each(Depth._make)
     keys: tuple[QueuedKey, ...] = each(QueuedKey._make)

@@ -96,7 +96,7 @@ class FailuresCounted(JournalEvent):
     left out. A target or a reason can come from a Secret, so these entries stay on the server."""
 
     kind = "traffic.failures"
-    untold = True
+    server_only = True
     start: float
     end: float
     failures: tuple[FailedCall, ...] = each(lambda row: FailedCall(*row))
@@ -116,7 +116,7 @@ class CallTyped(JournalEvent):
     second, the journal may keep only the last. These entries stay on the server."""
 
     kind = "traffic.typed"
-    untold = True
+    server_only = True
     failures: tuple[FailedCall, ...] = each(lambda row: FailedCall(*row))
 
 
@@ -162,7 +162,7 @@ class RequestSampled(JournalEvent):
     retry number, and method and path. Only panels read these entries."""
 
     kind = "traffic.example"
-    untold = True
+    server_only = True
     service: str
     example: str
     ended: int

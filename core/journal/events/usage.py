@@ -46,7 +46,7 @@ class UsageSampled(JournalEvent):
     workers, and the CPU that it needs and can get. Only panels and *Why?* read these entries."""
 
     kind = "usage"
-    untold = True
+    server_only = True
     node: str
     cpu: int = 0
     memory: int = 0

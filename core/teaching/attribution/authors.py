@@ -13,7 +13,7 @@ import orjson
 from django.db.models import Q, QuerySet
 
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
-from core.analysis.readmodel.hidden_components import is_told
+from core.analysis.readmodel.hidden_components import is_visible
 from core.analysis.readmodel.history import name_of, path_of
 from core.journal.actors import TEACHER
 from core.journal.events import AdmissionSwitched, ComponentChanged, EtcdChanged, Intervened, ShellUsed
@@ -81,7 +81,7 @@ class Attribution:
         If there are more than `limit`, keep the faults that are in force, and then the newest actions.
         """
         since = min([seq + 1, *(override.seq for override in self.faults.active.values())])
-        faults = [entry for entry in self.faults.faults if entry.seq >= since and is_told(entry.event, hidden)]
+        faults = [entry for entry in self.faults.faults if entry.seq >= since and is_visible(entry.event, hidden)]
         faults = [entry for entry in faults if not entry.event.is_hidden]
         messages = {entry.event.message: entry.time for entry in faults}
         for write in self.writes.direct:

@@ -174,8 +174,10 @@ class CelContext:
             entries = [
                 entry for entry in entries if not self.teacher.explains_event(entry, is_invariant=self.is_invariant)
             ]
-        told = ({**entry.event.to_wire(), "kind": entry.event.kind, "at": self.clock(entry.time)} for entry in entries)
-        return [one for one in told if passes(one, filters)]
+        events = (
+            {**entry.event.to_wire(), "kind": entry.event.kind, "at": self.clock(entry.time)} for entry in entries
+        )
+        return [one for one in events if passes(one, filters)]
 
     def read_parts(self) -> dict[str, str]:
         """Return the state of each component and etcd member."""

@@ -84,7 +84,7 @@ class Expression:
 
     @cached_property
     def takes_namespace(self) -> bool:
-        """Whether it reads objects that have a namespace, and says nothing about namespaces itself."""
+        """Whether it reads objects that have a namespace, and does not mention namespaces itself."""
         rows = [REGISTRY.get(stored_name(name)) for name in self.resources]
         is_namespaced = "history" in self.names or any(row is None or row.namespaced for row in rows)
         return is_namespaced and not re.search(r"\bnamespaces?\b", self.text)

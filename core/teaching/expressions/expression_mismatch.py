@@ -55,7 +55,7 @@ class Explanation(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Scope:
-    """The variables at a node. `labels` say what each variable of a macro stands for, such as `pods/web`."""
+    """The variables at a node. `labels` indicate what each variable of a macro stands for, such as `pods/web`."""
 
     evaluator: PartEvaluator
     variables: Mapping[str, Any]

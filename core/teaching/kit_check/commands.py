@@ -95,7 +95,7 @@ def _refusal(program: str, error: str, *, fails_on_kubernetes: bool) -> Problem:
 
 @cache
 def simulated_programs() -> frozenset[str]:
-    """Return the commands that work on the workstation or on a node. A course does not say where it runs each."""
+    """Return the commands that work on the workstation or on a node. A course does not state where it runs each."""
     layers = (*spec_of(HomeDirectory(0).mount(), (), ()).layers, base_layer("node", release_of("node", ())))
     found = {*TABLE, *filter(is_simulated, PROGRAMS)}
     for path, inode in (item for layer in layers for item in layer.tree.items()):

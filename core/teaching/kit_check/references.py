@@ -1,6 +1,6 @@
 """Finds the files that a page uses: what its commands name, what it includes, and what those files use in turn.
 
-A course rarely says in which directory a command runs. So a path is looked up below the latest `cd`, then from the
+A course rarely states in which directory a command runs. So a path is looked up below the latest `cd`, then from the
 page's directory upward, and last by its end alone.
 """
 

@@ -18,7 +18,7 @@ from core.web.common.found import UnknownCluster
 
 
 class BadRequest(ValueError):
-    """The request is invalid. The message says why."""
+    """The request is invalid. The message explains why."""
 
 
 class UnknownAction(BadRequest):

@@ -5,9 +5,9 @@ from django_htmx.http import trigger_client_event
 
 from core.lib.language import retold
 
-SAID = "said"  # the name of the htmx event; its detail is {message, tone}
+NOTIFICATION_EVENT = "said"  # the name of the htmx event; its detail is {message, tone}
 
 
 def said(response: HttpResponse, message: str, tone: str = "ok") -> HttpResponse:
     """Add the event that makes the page show `message`. `tone` is `ok`, `wait` or `bad`."""
-    return trigger_client_event(response, SAID, {"message": retold(message), "tone": tone})
+    return trigger_client_event(response, NOTIFICATION_EVENT, {"message": retold(message), "tone": tone})

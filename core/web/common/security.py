@@ -103,7 +103,7 @@ class _Csrf(CsrfViewMiddleware):
 
 
 def guarded(view: ViewFunction) -> ViewFunction:
-    """For the control API. A command from a browser (it has cookies, or says where it comes from) needs the CSRF token;
+    """For the control API. A command from a browser (it has cookies, or names its origin) needs the CSRF token;
     one from a tool needs none, but must be JSON, which no form of another site can send."""
 
     @wraps(view)

@@ -1,6 +1,6 @@
 """What differs between two clusters, or between two states of one: objects and fields, and what runs. Pure.
 
-What only says that something lives is left out: it differs whenever one looks.
+Heartbeats are left out, because they always differ.
 """
 
 from collections.abc import Iterator, Mapping

@@ -232,7 +232,7 @@ def undoable_incident(view: ClusterView, cause_id: str) -> tuple[Incident, Chang
 
 
 def result_text(result: Result) -> str:
-    """Say what the test of a cause has shown."""
+    """Report what the test of a cause has shown."""
     return tr(RESULTS[result.outcome], span=span(result.seconds), message=result.message)
 
 

@@ -30,7 +30,7 @@ FIRST = ("nodes", "services", *WORKLOADS, "pods")
 
 
 class BadQuery(ValueError):
-    """The message says what is wrong with the query."""
+    """The message explains what is wrong with the query."""
 
 
 class Entry(NamedTuple):

@@ -111,7 +111,7 @@ def _is_after_live_drill(scope: Scope, visitor: Visitor) -> bool:
 
 
 async def _explain_and_close(reason: Message, close: Message, scope: Scope, receive: Receive, send: Send) -> None:
-    """Accept a socket only to say why it closes. A page cannot read the reason for a refused handshake."""
+    """Accept a socket only to send why it closes. A page cannot read the reason for a refused handshake."""
     await receive()
     with suppress(Disconnected):
         for message in ({"type": "websocket.accept"}, reason, close):
@@ -223,9 +223,9 @@ def _access(scope: Scope) -> tuple[Visitor | None, RunningExam | None]:
 def visitor_at(found: ResolverMatch, cookies: MutableMapping[str, str]) -> Visitor | None:
     """Return the visitor that the cookies identify, or None if the route's share link is invalid."""
     session = _session_of(cookies)
-    if door := found.kwargs.get("door"):
+    if link_id := found.kwargs.get("door"):
         key = found.kwargs.get("key")
-        link = embedded_link_at(door, key) if key else link_at(door, cookies.get(COOKIE, ""))
+        link = embedded_link_at(link_id, key) if key else link_at(link_id, cookies.get(COOKIE, ""))
         return Visitor(link=link, exams=exams_of(session)) if link else None
     return visitor_with(session, get_user(cast("HttpRequest", SimpleNamespace(session=session))), cluster_in(found))
 

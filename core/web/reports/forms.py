@@ -20,7 +20,7 @@ TOO_LARGE = marked("the files are too large: the limit is {limit}")
 
 
 class BadForm(ValueError):
-    """The message says what to change, in the reader's language."""
+    """The message explains what to change, in the reader's language."""
 
 
 def options_of(request: HttpRequest) -> Options:

@@ -13,7 +13,7 @@ from core.journal.events import Reconciled
 from core.journal.reading import Entry
 from core.lib.language import speaking
 from core.web.dashboard.feed.lineage import Lineage
-from core.web.dashboard.feed.telling import told
+from core.web.dashboard.feed.telling import entry_fields
 from core.web.dashboard.gallery import BLANK, STARTS, WELCOME
 from tests.support.lib.language.english import english_in, is_english
 from tests.support.markup import compact
@@ -76,4 +76,4 @@ def test_the_note_from_which_the_picture_counts_services_stays_as_it_is() -> Non
     note = "wrote 36 rules for 3 Services"
     entry = Entry(1, 0, Reconciled("kube-proxy/worker-1", "kube-proxy", "worker-1", note=note))
     with speaking("de"):
-        assert told(entry, Mock(Lineage))["note"] == note
+        assert entry_fields(entry, Mock(Lineage))["note"] == note

@@ -76,7 +76,7 @@ def test_every_aspect_of_a_bill(waited, says):
         "writes": {"acknowledged": 9, "lost": []},
     }
     with speaking("de"):
-        assert [aspect.say(bill) for aspect in ASPECTS] == [
+        assert [aspect.describe(bill) for aspect in ASPECTS] == [
             "nicht innerhalb von 1 min 30 s",
             "nach 4,2 s; bis dahin nicht verfügbar: 1 von 4 Pods von default/web",
             "keine",

@@ -186,7 +186,7 @@ def test_a_file_without_settings_has_the_field_too(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(("bounds", "workers"), [("", 3), ("1:2", 2), ("5:8", 5)])
 def test_the_form_fits_its_default_workers_to_the_bounds(client: Client, bounds: str, workers: int) -> None:
-    untouched = client.get("/").context["wish"]["workers"]
+    untouched = client.get("/").context["values"]["workers"]
     client.post("/", {"name": "new", "members": 1, "profile": "instant", "workers": untouched, "autoscale": bounds})
     assert created()[1] == workers
 

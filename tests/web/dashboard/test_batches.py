@@ -15,7 +15,7 @@ from core.models.fields import dump_json, load_json
 from core.web.dashboard.feed.batches import BRIEF, FULL, Position, batch
 from core.web.dashboard.feed.gists import gist
 from core.web.dashboard.feed.lineage import Lineage
-from core.web.dashboard.feed.telling import journal_of, told
+from core.web.dashboard.feed.telling import entry_fields, journal_of
 from tests.support.journal.examples import EXAMPLES
 
 
@@ -41,8 +41,8 @@ def made_of(changes: list[Event], *happenings: JournalEvent) -> dict[str, Any]:
 
 def test_every_state_of_an_object_travels_in_order() -> None:
     made = made_of([changed("a", 1), changed("b", 2), changed("a", 3, "worker-1")])
-    told = [(row[1], row[2]["node"], row[4]) for row in made["objects"]]
-    assert told == [("default/a", "", 1), ("default/b", "", 2), ("default/a", "worker-1", 3)]
+    entry_fields = [(row[1], row[2]["node"], row[4]) for row in made["objects"]]
+    assert entry_fields == [("default/a", "", 1), ("default/b", "", 2), ("default/a", "worker-1", 3)]
     assert made["counts"] == [(100, 3, 0)]
 
 
@@ -147,9 +147,9 @@ def test_events_that_find_no_room_are_counted() -> None:
         meta = {"name": f"e{number}", "namespace": "default"}
         return change("events", {"metadata": meta, "reason": "Started", "message": "x"}, number, "ADDED")
 
-    told = made_of([event(number) for number in range(FULL.events + 3)])["journal"]
-    assert len(told) == FULL.events + 1
-    assert told[-1]["say"] == "3 more Events; see the panels of their objects"
+    entry_fields = made_of([event(number) for number in range(FULL.events + 3)])["journal"]
+    assert len(entry_fields) == FULL.events + 1
+    assert entry_fields[-1]["say"] == "3 more Events; see the panels of their objects"
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
@@ -158,7 +158,7 @@ def test_stored_json_reaches_the_browser_as_its_typed_event_would(code: str) -> 
     stored = [RawEntry(seq, time, type(event), load_json(dump_json(event.to_wire()))) for seq, time, event in entries]
     with speaking(code):
         passed_on = journal_of(stored, Lineage(), FULL.fine)
-        assert passed_on == [told(entry, Lineage()) for entry in entries]
+        assert passed_on == [entry_fields(entry, Lineage()) for entry in entries]
     assert [event["actor"] for event in passed_on] == [entry.event.who for entry in entries]
 
 

@@ -8,7 +8,7 @@ from core.lib.language import marked, tr
 
 WEIGHTED = 2  # the index among a plugin's scores for a node
 ADVANTAGES = {
-    # scoring plugin → what its higher score says about a node
+    # scoring plugin → what its higher score means for a node
     "NodeResourcesFit": marked("More of its CPU and memory is free."),
     "NodeResourcesBalancedAllocation": marked("Its use of CPU and memory stays better balanced."),
     "PodTopologySpread": marked("It spreads similar Pods more evenly."),

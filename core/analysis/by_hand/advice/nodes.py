@@ -1,4 +1,4 @@
-"""Translates the writes of the node lifecycle controller, and says when it would act next.
+"""Translates the writes of the node lifecycle controller, and reports when it would act next.
 
 The controller keeps the time of each node's last heartbeat in memory. The dry run gets these times
 from the gaps, so that a grace period continues when you take over.

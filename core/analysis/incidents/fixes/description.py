@@ -25,7 +25,7 @@ LOSES_DATA = marked(
     "The change replaces the containers of {object}, so data that is not on a volume is lost. Back it up first."
 )
 HEADER = re.compile(r"apiVersion$|kind$|metadata\.")
-REASONS_MAX = 2  # sentences that say why a copy still fails
+REASONS_MAX = 2  # sentences that explain why a copy still fails
 TITLES = {
     Verb.CREATE: marked("Create {object}"),
     Verb.PATCH: marked("Change {object}"),
@@ -74,7 +74,7 @@ PARTIAL = marked(
 
 
 def result_text(result: Result, topic: Topic = Topic.INCIDENT) -> str:
-    """Say what has happened on a copy."""
+    """Report what has happened on a copy."""
     has_only_problems = bool(result.problems) and all(each.name for each in result.problems)
     if topic in (Topic.CALL, Topic.NOTICE) and result.outcome == Outcome.CONTINUES and has_only_problems:
         return tr("No fix found: on copies of the cluster, something else failed after every try.")
@@ -83,7 +83,7 @@ def result_text(result: Result, topic: Topic = Topic.INCIDENT) -> str:
 
 
 def success_text(repeat: Repeat) -> str:
-    """Say which part of the typed call has succeeded on a changed copy."""
+    """Report which part of the typed call has succeeded on a changed copy."""
     request = repeat.request
     if request is None:
         return tr("On the copy, the API server allowed your request.")
@@ -99,14 +99,14 @@ def success_text(repeat: Repeat) -> str:
 
 
 def failure_text(repeat: Repeat, reasons: Sequence[str]) -> str:
-    """Say that the typed call has failed on a copy whose incident has ended, and why."""
+    """Report that the typed call has failed on a copy whose incident has ended, and why."""
     if repeat.is_partial:
         return f"{tr(PARTIAL)} {tr('The part that it repeated still failed.')}"
     return " ".join([tr("The call that you typed still failed on the copy."), *reasons])
 
 
 def incomplete_text(repeat: Repeat, operations: Sequence[Operation]) -> str:
-    """Say that the repair of an incident is no fix, because the typed call still fails."""
+    """Report that the repair of an incident is no fix, because the typed call still fails."""
     text = tr(
         "No fix found: on a copy of the cluster, a change of {object} ends the incident, but your call still fails.",
         object=short_list([name_of(each.edit) for each in operations]),
@@ -115,7 +115,7 @@ def incomplete_text(repeat: Repeat, operations: Sequence[Operation]) -> str:
 
 
 def untried_text(topic: Topic) -> str:
-    """Say that there was nothing to try. Only an incident can be rolled back."""
+    """Report that there was nothing to try. Only an incident can be rolled back."""
     if topic == Topic.INCIDENT:
         return tr("No fix found: no change can be reverted, and no edit is clearly right.")
     return tr("No fix found: no edit is clearly right.")
@@ -138,7 +138,7 @@ def callers_of(calls: Collection[Call]) -> list[str]:
 
 
 def fix_of(edits: Sequence[Edit], operations: Sequence[Operation], outcome: str, calls: Collection[Call]) -> Fix:
-    """Return a successful try as a fix. `outcome` says what has happened on its copy."""
+    """Return a successful try as a fix. `outcome` indicates what has happened on its copy."""
     advice = (text for each in edits if (row := REMEDIES.get(each.remedy)) for text in (row.title, row.caveat) if text)
     text = " ".join([*map(tr, dict.fromkeys(advice)), outcome])
     if callers := callers_of(calls):

@@ -74,7 +74,7 @@ class Fix:
 
     result      what happened on the copy, also to the call that the user typed
     operations  the edits, and the replacement of Pods that they need
-    commands    the operations as shell lines; if there are none, `note` says why
+    commands    the operations as shell lines; if there are none, `note` explains why
     undo        the injected fault or the edit of a node's file to undo; such a fix has no operations
     """
 

@@ -12,7 +12,7 @@ from core.simulator.jobs.runner import Runner
 
 
 class Reproduction(NamedTuple):
-    """The `goal` of a call that has failed again, or else the sentence that says why the call stays `untested`."""
+    """The `goal` of a call that has failed again, or else the sentence that explains why the call stays `untested`."""
 
     goal: CallGoal | None = None
     untested: str = ""

@@ -120,7 +120,7 @@ def search(inputs: Inputs) -> Iterator[Progress | SearchResult]:
 
 
 class _Search:
-    """`call` is the typed call, if it fails on an unchanged copy. Otherwise, `untested` may say why it is not repeated."""
+    """`call` is the typed call, if it fails on an unchanged copy. Otherwise, `untested` can be why it is not repeated."""
 
     def __init__(self, inputs: Inputs) -> None:
         self.deadline = process_time() + SECONDS_MAX

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from core.journal.events import Outcome, RequestCount
 from core.journal.traffic import RECOVERED
 
-QUIET = 30.0  # virtual seconds without a request, after which the counts say nothing about the Service
+QUIET = 30.0  # virtual seconds without a request, after which the counts reveal nothing about the Service
 
 
 class Counted(NamedTuple):

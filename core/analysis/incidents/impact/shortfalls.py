@@ -36,7 +36,7 @@ class Shortfall(NamedTuple):
 
 
 class ShortfallTracker:
-    """Counts ready Pods. A Pod on a stopped node does not count, whatever its status says."""
+    """Counts ready Pods. A Pod on a stopped node does not count, whatever its status reports."""
 
     def __init__(self, records: Records, state: ClusterState) -> None:
         self._state = state

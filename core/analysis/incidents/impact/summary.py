@@ -17,7 +17,7 @@ ESTIMATED = marked("{share} of connections to {service}, for {span} (estimated f
 class Aspect(NamedTuple):
     """One row of the summary.
 
-    say       returns the row's text
+    describe  returns the row's text
     at        returns its time in seconds after the fault, if it has one
     ask       the question, if there is one
     choices   the label of each possible answer
@@ -28,7 +28,7 @@ class Aspect(NamedTuple):
 
     key: str
     label: str
-    say: Callable[[ImpactReport], str]
+    describe: Callable[[ImpactReport], str]
     at: Callable[[ImpactReport], float | None] = lambda report: None
     ask: str = ""
     choices: dict[str, str] = {}
@@ -233,4 +233,4 @@ def caveat(report: ImpactReport) -> str:
 
 def as_text(report: ImpactReport) -> str:
     """Return the summary for a terminal, with one line for each aspect."""
-    return "\n".join(f"{aspect.label + ':':38}{aspect.say(report)}" for aspect in ASPECTS)
+    return "\n".join(f"{aspect.label + ':':38}{aspect.describe(report)}" for aspect in ASPECTS)

@@ -40,7 +40,7 @@ class PlannedFault:
 
 
 def predict(state: Checkpoint, fault: PlannedFault, ahead: float | None, budget: float) -> Iterator[ImpactReport | str]:
-    """Yield the impact report of each estimate, or a message that says why the fault cannot be injected."""
+    """Yield the impact report of each estimate, or a message that explains why the fault cannot be injected."""
     try:
         yield from map(report_of, estimates(state, fault, ahead=ahead, budget=budget))
     except (NothingToDo, UnknownTarget) as error:

@@ -21,7 +21,7 @@ TOO_LARGE = noted("this cluster is too large to copy for a prediction ({rows} ro
 
 
 class NoForecast(Exception):
-    """There is no estimate; the message says why."""
+    """There is no estimate; the message explains why."""
 
 
 def ask(

@@ -31,7 +31,7 @@ FOR_KUBECTL = noted("These commands change the cluster. Make the same change in 
 
 
 class PatchText(NamedTuple):
-    """`file` and `line` locate the first change, and `note` says how to use the text."""
+    """`file` and `line` locate the first change, and `note` explains how to use the text."""
 
     form: str
     text: str

@@ -15,7 +15,7 @@ REPORT_PAGE = page_kind("a resilience report", "report-file")
 
 
 class BadPath(Exception):
-    """The command cannot use a path. The message says why."""
+    """The command cannot use a path. The message explains why."""
 
 
 def unwritable(path: Path, error: OSError) -> BadPath:

@@ -72,7 +72,7 @@ def _finding(finding: Finding) -> list[str]:
 def _timelines(report: Report) -> Iterator[str]:
     for row in (*report.rows, *report.extra_rows):
         if row.is_judged and (row.reason or row.verdict != Verdict.SURVIVED):
-            is_stuck = row.figures.recovery_s is None  # then the timeline does not say why
+            is_stuck = row.figures.recovery_s is None  # then the timeline does not explain why
             incident = _incident(row.incident, is_explained=is_stuck) if row.incident else []
             yield from _section(
                 f"{row.fault}: {row.target_title}", filter(None, (row.reason, *row.unjudged, *incident))

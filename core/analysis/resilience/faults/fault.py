@@ -15,7 +15,7 @@ NO_PODS = noted("The application has no Pods that keep running.")
 
 
 class Fault(NamedTuple):
-    """One row of the report. `without_targets` says why the fault does not apply if it has no target."""
+    """One row of the report. `without_targets` explains why the fault does not apply if it has no target."""
 
     key: str
     title: str

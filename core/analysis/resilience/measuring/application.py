@@ -30,7 +30,7 @@ class Doubt(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """One way to inject a fault. Without an experiment, it is not run, and `doubt` says why.
+    """One way to inject a fault. Without an experiment, it is not run, and `doubt` explains why.
 
     min_s, max_s   the run lasts at least `min_s`, and ends at `max_s` unless Pods are still being replaced
     doubt          turns "survived" into "not judged";  doubt_if_failed  does the same to "failed"

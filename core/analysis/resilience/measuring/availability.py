@@ -12,7 +12,7 @@ from core.simulator.jobs.runner import Runner
 
 
 class PodState(NamedTuple):
-    """`is_ready` is what the API says, and `is_up` whether the containers run and accept connections."""
+    """`is_ready` is what the API reports, and `is_up` whether the containers run and accept connections."""
 
     obj: Obj
     workload: str

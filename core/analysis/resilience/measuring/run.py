@@ -32,7 +32,7 @@ COUNTED_MIN = 0.9  # of the requests that users send
 
 @dataclass(frozen=True, slots=True)
 class Measurement:
-    """What one run has shown. `flaw` says why it may have missed failures.
+    """What one run has shown. `flaw` explains why it may have missed failures.
 
     unavailable   the watched Services and workloads that were down at some time
     affected      the workloads that lacked a Pod during the outage;  incomplete  those that lack one at the end

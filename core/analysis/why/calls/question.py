@@ -137,7 +137,7 @@ def _at_server(view: View, call: FailedCall) -> Answer:
 
 
 def results(view: View, calls: Iterable[FailedCall]) -> Iterator[Clause]:
-    """Say which server each call reached and what came back, for when no object explains that."""
+    """Report which server each call reached and what came back, for when no object explains that."""
     for call in calls:
         subject, caller = f"pod/{call.pod or call.client}" if call.pod or call.client else "", _caller(view, call)
         if caller and call.stop in stops.EXAMINERS and call.cause not in LOOKUP_REASONS:

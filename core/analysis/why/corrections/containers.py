@@ -109,7 +109,7 @@ def with_sidecar(view: View, clause: Clause, pod: Subject, running: list[str]) -
 
 
 def as_sidecar(clause: Clause, pod: Subject, container: ContainerReport) -> Clause:
-    """Let the Pod start beside an init container that is a server. A command or a name can say that it must end."""
+    """Let the Pod start beside an init container that is a server. A command or a name can imply that it must end."""
     if container.spec.get("command") or TASK_NAME.search(container.name):
         return clause
     clause = with_correction(clause, pod.field_at(*container.path, "restartPolicy"), "Always")

@@ -67,7 +67,7 @@ def _without_advice(general: Clause, specific: Clause) -> Clause:
 
 
 def source_clause(view: View, pod: Subject, origin: Origin, address: str) -> Clause:
-    """Say where an address comes from. The path of a mounted file does not tell you which object to edit."""
+    """Report where an address comes from. The path of a mounted file does not tell you which object to edit."""
     clause = holds(tr(COMES_FROM, address=address, origin=origin.label), pod.address, "spec.containers")
     if not origin.is_stored:
         return clause

@@ -1,4 +1,4 @@
-"""A server cannot find or read a file: says what its directory holds, and which volume or container is behind that."""
+"""A server cannot find or read a file: reports what its directory holds, and which volume or container is behind that."""
 
 import re
 from collections.abc import Iterator

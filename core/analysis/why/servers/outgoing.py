@@ -39,7 +39,7 @@ DATABASE_PORTS = (3306, 5432, 6379, 27017)
 
 
 def explain(request: Unserved) -> Finding:
-    """Name the call, say where its address comes from, and continue with the reason why it failed."""
+    """Name the call, report where its address comes from, and continue with the reason why it failed."""
     reason, parts = request.reason, TARGET.fullmatch(request.reason.about)
     host, port, path = (parts[1], int(parts[2] or 0), parts[3]) if parts else (reason.about, 0, "")
     values = {"name": request.name, "target": request.shown(reason.about)}

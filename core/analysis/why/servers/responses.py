@@ -180,7 +180,7 @@ def check_failed(request: Unserved) -> Finding:
 
 
 def stopping(request: Unserved) -> Finding:
-    """The server has been told to stop."""
+    """The server has been asked to stop."""
     text = tr("Container {name} was shutting down or closing this port", name=request.name)
     return Finding((waits(text, *request.proof),))
 

@@ -24,8 +24,8 @@ def every(request: HttpRequest) -> JsonResponse:
 
 def make(request: HttpRequest) -> JsonResponse:
     """Create a cluster. Missing fields take their default values."""
-    wish = body_of(request)
-    if unknown := wish.keys() - CLUSTER_DEFAULTS.keys():
+    body = body_of(request)
+    if unknown := body.keys() - CLUSTER_DEFAULTS.keys():
         raise BadRequest(
             tr(
                 "unknown fields: {unknown}; valid fields: {fields}",
@@ -33,7 +33,7 @@ def make(request: HttpRequest) -> JsonResponse:
                 fields=", ".join(CLUSTER_DEFAULTS),
             )
         )
-    return JsonResponse(summary(create_cluster(wish)), status=201)
+    return JsonResponse(summary(create_cluster(body)), status=201)
 
 
 def one(request: HttpRequest, name: str) -> JsonResponse:

@@ -16,11 +16,11 @@ PACKED = "application/gzip"
 
 def fork(request: HttpRequest, name: str) -> JsonResponse:
     """From the present, or from `at`, in seconds since the cluster began."""
-    cluster, wish = cluster_named(name), body_of(request)
-    at = wish.get("at")
+    cluster, body = cluster_named(name), body_of(request)
+    at = body.get("at")
     if at is not None and (isinstance(at, bool) or not isinstance(at, int | float)):
         raise BadRequest(tr("`at` must be a number (seconds since the cluster started)"))
-    copy = forks.fork(cluster, wish.get("name", ""), at=virtual_time(cluster, at), by=person(request))
+    copy = forks.fork(cluster, body.get("name", ""), at=virtual_time(cluster, at), by=person(request))
     return JsonResponse(summary(copy), status=201)
 
 

@@ -45,7 +45,7 @@ def translated(part: Schema) -> Schema:
 
 def described(path: str, operation: Operation) -> Schema:
     """One operation."""
-    told: Schema = {
+    schema: Schema = {
         "summary": operation.summary,
         "parameters": [
             {"name": name, "in": "path", "required": True, "schema": schema}
@@ -61,11 +61,11 @@ def described(path: str, operation: Operation) -> Schema:
         },
     }
     if operation.takes:
-        told["requestBody"] = {"content": {operation.takes: {}}}
+        schema["requestBody"] = {"content": {operation.takes: {}}}
     if operation.body:
         content = {"schema": operation.body, "example": operation.example}
-        told["requestBody"] = {"content": {"application/json": content}}
-    return told
+        schema["requestBody"] = {"content": {"application/json": content}}
+    return schema
 
 
 def answered(status: int, operation: Operation) -> Schema:

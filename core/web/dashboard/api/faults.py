@@ -2,7 +2,7 @@
 
 from django.http import HttpRequest, JsonResponse
 
-from core.analysis.readmodel.hidden_components import hidden_in, is_hidden, is_told
+from core.analysis.readmodel.hidden_components import hidden_in, is_hidden, is_visible
 from core.analysis.readmodel.secrecy import INTERNALS
 from core.journal.events import Intervened
 from core.journal.reading import newest
@@ -26,7 +26,7 @@ def every(request: HttpRequest, name: str) -> JsonResponse:
     done = [
         {"id": one.seq, "at": one.time, **one.event.to_wire()}
         for one in newest(cluster.pk, [Intervened], DONE_MAX)
-        if is_told(one.event, hidden)
+        if is_visible(one.event, hidden)
     ]
     return JsonResponse(
         {

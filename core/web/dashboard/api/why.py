@@ -16,7 +16,7 @@ def one(request: HttpRequest, name: str, subject: str) -> JsonResponse:
     """`subject` as to kubectl, or by the address of a panel. Of what neither waits nor fails the question is null."""
     view, address = ClusterView.of(cluster_named(name)), named(subject)
     view = as_seen(view, visitor_of(request).rights(name))
-    fields = {"subject": address, **told(view, address, reverse("stage", args=[name]))}
+    fields = {"subject": address, **explanation_fields(view, address, reverse("stage", args=[name]))}
     optional = {"incidents": _incidents(view, address), "notices": _notices(view, address)}
     return JsonResponse(fields | {name: found for name, found in optional.items() if found})
 
@@ -35,7 +35,7 @@ def _incidents(view: ClusterView, address: str) -> list[dict[str, Any]]:
     return [{"id": each.id, "story": story_fields(view, story_of(view, each))} for each in found]
 
 
-def told(view: ClusterView, address: str, dashboard_url: str) -> dict[str, Any]:
+def explanation_fields(view: ClusterView, address: str, dashboard_url: str) -> dict[str, Any]:
     """Explain the subject at `address`, with links below `dashboard_url`. Raises UnknownSubject and NothingThere."""
     from core.analysis.incidents.explanations import explain_symptom
     from core.web.dashboard.inspect.explaining import linked  # on first use, like the panels

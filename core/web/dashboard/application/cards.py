@@ -208,7 +208,7 @@ class Cards:
         return address[0] == "replicasets.apps" and not self.objects[address]["spec"].get("replicas")
 
     def _fold(self, address: Address, card: Card) -> None:
-        """A workload that lacks Pods keeps its card, unless the status of its Pods already says so.
+        """A workload that lacks Pods keeps its card, unless the status of its Pods already shows that.
 
         If it wants another number of Pods than the card has, the card gets its slots.
         """

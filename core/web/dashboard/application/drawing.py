@@ -20,7 +20,7 @@ ROWS_MAX, OPEN_ROWS_MAX = 6, 60
 NOTES_MAX = 2  # about broken references that lead to no other card
 FIELDS_MAX = 1000  # that are read from one object
 NODE_PORTS = ("spec", "ports", "*", "nodePort")
-OWN_ROWS = (Kind.QUOTA, Kind.VOLUME)  # their values say more than the fields do
+OWN_ROWS = (Kind.QUOTA, Kind.VOLUME)  # their values show more than the fields do
 SEVERITY = {"unknown": -1, "waiting": 1, "stale": 1, "broken": 2}
 
 
@@ -140,7 +140,7 @@ def _merged(edges: list[Edge], cards: list[Card]) -> list[Edge]:
         edge.target_row = edge.target_row if (edge.target, edge.target_row) in rows else ""
     merged = {(edge.source, edge.target, edge.source_row, edge.target_row): edge for edge in edges}
     by_rows = {(edge.source, edge.target, edge.state) for edge in edges if edge.source_row or edge.target_row}
-    for source, target, state in by_rows:  # a plain edge between the titles would say the same
+    for source, target, state in by_rows:  # a plain edge between the titles would show the same
         if merged.get((source, target, "", "")) == Edge(source, target, state=state):
             del merged[source, target, "", ""]
     return [merged[key] for key in sorted(merged) if key[0] != key[1]]

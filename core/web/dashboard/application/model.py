@@ -103,7 +103,7 @@ class Edge:
 
     state    met, waiting, stale, broken or unknown; active on the path of a request
     label    a few words beside the line
-    message  a sentence that says what is wrong
+    message  a sentence that explains what is wrong
     rate     the requests per second, if the line is a call
     subject  what selecting the line opens
     failed   the share of the requests that fail

@@ -157,7 +157,7 @@ def _distances(calls: Collection[Call], subjects: Collection[str]) -> dict[str, 
 
 
 def _edge(view: ClusterView, call: Call, flow: Flow, target: str, tones: dict[str, str] | None) -> Edge:
-    """A call is no worse than the incidents say of its Service. Other failures, as in a rollout, are amber."""
+    """A call is no worse than the incidents of its Service. Other failures, as in a rollout, are amber."""
     count, rate = flow
     if not count.requests:
         return Edge(*call, state=State.UNKNOWN, label=tr("idle"), rate=0)

@@ -17,7 +17,7 @@ from core.web.dashboard.feed.compact import COMPACT, compact
 from core.web.dashboard.feed.custom import is_custom
 from core.web.dashboard.feed.lineage import Lineage
 from core.web.dashboard.feed.story import story_of
-from core.web.dashboard.feed.telling import journal_of, told
+from core.web.dashboard.feed.telling import entry_fields, journal_of
 from core.web.dashboard.feed.timeline import counts
 from core.web.dashboard.feed.traffic import on_wire
 from core.web.dashboard.feed.versions import Versions
@@ -65,7 +65,7 @@ def batch(
 ) -> Batch:
     """The batch that brings a browser to `at`; `lineage` has followed the changes already.
 
-    objects  [resource, key, compact state or null when it is gone, who wrote it, its revision], as `states` says
+    objects  [resource, key, compact state or null when it is gone, who wrote it, its revision], as in `states`
     journal  what happened: the journal's entries, then what the changes themselves tell
     counts   changes by virtual second, without heartbeats, for the time bar
     traffic  the entries that count requests, which the event log does not show
@@ -74,7 +74,7 @@ def batch(
     versions = Versions()
     traffic = [entry.typed() for entry in entries if entry.kind is RequestsCounted]
     journal = journal_of((entry for entry in entries if entry.kind is not RequestsCounted), lineage, detail.fine)
-    journal += (told(entry, lineage) for entry in story_of(changes, versions, registry, detail.events))
+    journal += (entry_fields(entry, lineage) for entry in story_of(changes, versions, registry, detail.events))
     made: Batch = {
         "t": "batch",
         "at": list(at),

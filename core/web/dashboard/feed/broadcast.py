@@ -3,7 +3,7 @@
 One task serves all broadcasts of an event loop. When commits are announced, it reads their clusters in one round on a
 thread, and puts each serialized batch into the queues of that cluster's sockets. `pacing.py` decides when the next round
 starts. A socket without news gets a tick, because an open socket does not show that the server is alive. The queues are
-bounded: a browser that is too slow is told to load a new snapshot.
+bounded: a browser that is too slow is asked to load a new snapshot.
 
 Channels' `group_send` is not used: it costs a thread switch for each message and socket, and falls a second behind with
 a hundred sockets. A broadcast only reads. The writes that an open dashboard causes are in `scribe.py`.
@@ -50,7 +50,7 @@ _writer = background.Pool(1, thread_name_prefix="scribe")
 
 
 class Subscriber:
-    """One socket's queue. What is told while the socket's past is still being read waits behind that past. `is_hidden`: its
+    """One socket's queue. What comes while the socket's past is still being read waits behind that past. `is_hidden`: its
     page is in the background."""
 
     def __init__(self) -> None:

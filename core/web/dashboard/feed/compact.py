@@ -180,7 +180,7 @@ def job(obj: Obj) -> Compact:
 
 
 def cronjob(obj: Obj) -> Compact:
-    """What it wants is said by its schedule; what is there are the jobs it started that still run."""
+    """Its schedule is the desired state, and its running Jobs are the actual state."""
     active = len(obj.get("status", {}).get("active") or ())
     counts = {"want": 0, "have": active, "ready": 0, "updated": 0, "owner": "", "warn_at": None}
     return counts | {"schedule": obj["spec"]["schedule"], "suspended": bool(obj["spec"].get("suspend"))}
@@ -233,7 +233,7 @@ def configuration(obj: Obj) -> Compact | None:
 
 
 def lease(obj: Obj) -> Compact | None:
-    """Those by which kubelets say that they live, and by which one of two processes leads; others are not drawn."""
+    """The Leases for kubelets' heartbeats and for leader election. Others are not drawn."""
     meta, spec = obj["metadata"], obj.get("spec", {})
     if meta.get("namespace") == NODE_LEASES:
         return {"renewed": seconds(spec.get("renewTime"))}

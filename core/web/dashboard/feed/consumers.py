@@ -27,7 +27,7 @@ class ClusterConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
     pump: asyncio.Task[None] | None = None
 
     async def connect(self) -> None:
-        """Send what happened since the browser was last told; it loads the page anew when that is no longer known."""
+        """Send what happened since the browser's last message. It reloads the page when that is no longer known."""
         name = self.scope["url_route"]["kwargs"]["name"]
         await self.accept()
         try:
@@ -51,7 +51,7 @@ class ClusterConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
             while True:
                 await self.send(text_data=await subscriber.queue.get())
         except Exception:
-            # A socket that is open and says nothing would be a dead server to its page: closed, the page opens another.
+            # A socket that is open and silent would be a dead server to its page: closed, the page opens another.
             logger.exception("could not send feed updates to the dashboard")
             await self.close(NOT_SENT)
 
@@ -63,7 +63,7 @@ class ClusterConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
             self.broadcast.unsubscribe(self.subscriber)
 
     async def receive(self, text_data: Any = None, bytes_data: Any = None) -> None:
-        """What a page says of itself: whether it is in the foreground. Commands go through `/api/`."""
+        """What a page reports about itself: whether it is in the foreground. Commands go through `/api/`."""
         if self.broadcast is None or self.subscriber is None or text_data not in (HERE, HIDDEN):
             return
         self.subscriber.is_hidden = text_data == HIDDEN

@@ -9,7 +9,7 @@ from core.lib.kube.times import parse_date_time
 
 STATUS_MAX = 40  # characters
 CONDITIONS = ("Ready", "Available", "Programmed", "Accepted")
-"""The condition types that say whether an object works, the most telling first."""
+"""The condition types that report whether an object works, the most informative first."""
 
 
 def is_custom(resource: str) -> bool:

@@ -4,8 +4,8 @@ import re
 
 from core.lib.language import marked, tr
 
-# (reason, what its message begins with, what it comes to): one reason has several messages, and only the message says what
-# happened; `{name}` is what the message names. An Event with a message that is not here is told in its own words.
+# (reason, what its message begins with, what it comes to): one reason has several messages, and only the message shows what
+# happened; `{name}` is what the message names. An Event with a message that is not here is shown in its own words.
 GISTS = tuple(
     (reason, re.compile(begins), words)
     for reason, begins, words in (
@@ -57,8 +57,8 @@ GISTS = tuple(
         ),
     )
 )
-# drawn, told by its own entry, or by another Event beside it
-TOLD_ELSEWHERE = frozenset(
+# drawn, shown by its own entry, or by another Event beside it
+SHOWN_ELSEWHERE = frozenset(
     {
         "Scheduled",
         "FailedScheduling",
@@ -77,10 +77,10 @@ TOLD_ELSEWHERE = frozenset(
 
 def gist(reason: str, message: str) -> str:
     """Without its subject; nothing for what another entry tells."""
-    if reason in TOLD_ELSEWHERE:
+    if reason in SHOWN_ELSEWHERE:
         return ""
     if reason == "Failed" and message.startswith("Error: "):
-        return ""  # repeats in one word what the event before it said
+        return ""  # repeats in one word the message of the event before it
     for known, begins, words in GISTS:
         if reason == known and (named := begins.match(message)):
             return tr(words, name="".join(named.groups()))

@@ -1,7 +1,7 @@
 """Who began it: from a change to the write of a person that it follows from.
 
 Every write of a component carries the revision it was handling (`Revision.cause`): the pod's that of its ReplicaSet, the
-ReplicaSet's that of its Deployment, and that one has an author. So the story can say "kubernetes-admin created Deployment
+ReplicaSet's that of its Deployment, and that one has an author. So the log can show "kubernetes-admin created Deployment
 shop" and fold under it what came of it. What follows from nobody's write (a node's death, a clock) has no beginning here.
 """
 
@@ -33,7 +33,7 @@ THINGS: dict[type[JournalEvent], Callable[[Any], str]] = {
     Bound: lambda event: f"pods/{event.pod}",
     Reported: lambda event: "/".join(filter(None, (event.resource, event.namespace, event.name))),
 }
-"""What an event is about, where that says what it follows from."""
+"""What an event is about, where that shows what it follows from."""
 
 
 class Lineage:

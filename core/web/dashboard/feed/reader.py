@@ -25,7 +25,7 @@ from core.web.dashboard.feed.scribe import mark_watched
 from core.web.dashboard.feed.store import drawn
 
 ROUTINE = {kind.kind for kind in JOURNALED if kind.fine} | {kind.kind for kind in DERIVED} | {Decided.kind}
-"""The journal events that say nothing about etcd's members, except that their logs grew."""
+"""The journal events that report nothing about etcd's members, except that their logs grew."""
 
 
 class FeedReader:

@@ -6,7 +6,7 @@ from weakref import WeakKeyDictionary
 
 from django.db.models import QuerySet
 
-from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
+from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_visible
 from core.analysis.readmodel.history import name_of
 from core.analysis.readmodel.secrecy import redacted
 from core.journal import reading
@@ -50,8 +50,8 @@ def read_batch(server: ApiServer, since: Position, row: Cluster | None = None, d
     at = Position(changes[-1].revision if changes else since.revision, cluster.journal_seq)
     if hidden := hidden_in(cluster.pk) if entries else {}:
         typed = (entry.typed() for entry in entries)
-        entries = [reading.RawEntry.of(redacted(entry, hidden)) for entry in typed if is_told(entry.event, hidden)]
-    sent = [entry for entry in entries if not entry.kind.untold]
+        entries = [reading.RawEntry.of(redacted(entry, hidden)) for entry in typed if is_visible(entry.event, hidden)]
+    sent = [entry for entry in entries if not entry.kind.server_only]
     made = batch(changes, sent, at, lineage_of(server, changes), server.cache.registry, detail)
     if calls := call_ids(cluster, entries, hides_causes=bool(hidden)):
         made["failed_calls"] = calls
@@ -73,15 +73,15 @@ def lineage_of(server: ApiServer, changes: Sequence[WatchEvent] = ()) -> Lineage
 
 
 def link_of(change: WatchEvent) -> Link:
-    """What of a change says who began it."""
+    """The fields of a change that identify its author."""
     return Link(change.revision, f"{change.resource}/{change.key}", change.actor, change.cause)
 
 
 def lineage_then(cluster: Cluster) -> Lineage:
     """The same up to the revision that the row of then has; nothing follows from a heartbeat."""
     lineage, oldest = Lineage(), cluster.revision - BEHIND_MAX
-    told = Revision.objects.filter(cluster=cluster, revision__gt=oldest, revision__lte=cluster.revision)
-    lineage.follow(_links(told.exclude(resource__in=CHATTER)))
+    revisions = Revision.objects.filter(cluster=cluster, revision__gt=oldest, revision__lte=cluster.revision)
+    lineage.follow(_links(revisions.exclude(resource__in=CHATTER)))
     return lineage
 
 

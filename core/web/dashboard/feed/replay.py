@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby, zip_longest
 from typing import Any
 
-from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
+from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_visible
 from core.analysis.readmodel.secrecy import INTERNALS, redacted
 from core.journal.events import RequestsCounted
 from core.journal.reading import Entry, RawEntry, after
@@ -45,9 +45,9 @@ def replay(server: ApiServer, time: float, step: float) -> dict[str, Any]:
     now, then = WallClock().now(present), position_at(present, time)
     hidden = hidden_in(present.pk)
     slices, known = _next_slices(server, present, then, now, step)
-    told = slices[:BATCHES]
-    until = told[-1][-1].time if len(slices) > BATCHES else known.time
-    return {"until": until, "batches": list(_batches(present, then, told, hidden, server.cache))}
+    sent = slices[:BATCHES]
+    until = sent[-1][-1].time if len(slices) > BATCHES else known.time
+    return {"until": until, "batches": list(_batches(present, then, sent, hidden, server.cache))}
 
 
 def batches_between(server: ApiServer, start: float, end: float, step: float) -> Iterator[Batch]:
@@ -72,7 +72,7 @@ def _next_slices(
     changes, entries = objects.since(then.revision), after(present.pk, then.seq, AHEAD)
     hidden = hidden_in(present.pk)
     known = min([now, *(found[-1].time for found in (changes, entries) if len(found) == AHEAD)])
-    disclosed = (redacted(entry, hidden) for entry in entries if is_told(entry.event, hidden))
+    disclosed = (redacted(entry, hidden) for entry in entries if is_visible(entry.event, hidden))
     happened: list[Happened] = [*changes, *disclosed]
     happened = sorted((one for one in happened if one.time <= known), key=lambda one: one.time)
     slices = [list(some) for _, some in groupby(happened, key=lambda one: int((one.time - then.time) / step))]

@@ -8,7 +8,7 @@ from weakref import WeakKeyDictionary
 
 from django.db.models import Q
 
-from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
+from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_visible
 from core.analysis.readmodel.history import written
 from core.analysis.readmodel.last_writes import last_writes
 from core.analysis.readmodel.secrecy import EXPLANATIONS
@@ -45,7 +45,7 @@ from core.web.dashboard.feed.last_work import snapshot_writes
 from core.web.dashboard.feed.lineage import OF_NO_PERSON, Lineage
 from core.web.dashboard.feed.reading import BEHIND_MAX, lineage_of, lineage_then, parts_of, status_at, status_of
 from core.web.dashboard.feed.story import reported
-from core.web.dashboard.feed.telling import told
+from core.web.dashboard.feed.telling import entry_fields
 from core.web.dashboard.feed.timeline import steps
 from core.web.dashboard.feed.traffic import recent_paths
 
@@ -102,7 +102,7 @@ def picture(
     lineage_now: Callable[[], Lineage],
     status_now: Callable[[Cluster], dict[str, Any]],
 ) -> Picture:
-    """Objects as columns, status, and the recent past. The journal is read first: what happens meanwhile is then told twice
+    """Objects as columns, status, and the recent past. The journal is read first: what happens meanwhile is then sent twice
     rather than never, and the browser drops what it has."""
     journal = recent(cluster)
     cache.catch_up()
@@ -126,7 +126,7 @@ def picture(
         "loops": families(),
         "last_writes": _last_writes(cluster, cache, revision),
         "objects": objects,
-        "journal": [told(entry, lineage) for entry in (*journal, *story)],
+        "journal": [entry_fields(entry, lineage) for entry in (*journal, *story)],
         "traffic": recent_paths(cluster),
     }
 
@@ -160,7 +160,7 @@ def recent(cluster: Cluster) -> list[Entry[Any]]:
         *newest(cluster.pk, [Reconciled], RECONCILES, until=last),
     ]
     hidden = hidden_in(cluster.pk)
-    by_seq = {entry.seq: entry for entry in found if is_told(entry.event, hidden)}
+    by_seq = {entry.seq: entry for entry in found if is_visible(entry.event, hidden)}
     return [by_seq[seq] for seq in sorted(by_seq)]
 
 
@@ -190,7 +190,7 @@ def floor(cluster: Cluster, revision: int) -> int:
 
 
 def bindings(pods: list[Obj]) -> list[Entry[Bound]]:
-    """Which pods were bound last: each says itself when that was."""
+    """Which pods were bound last: each Pod has the time of its binding."""
     found = filter(None, unreadable.read_each(_binding_order, pods))
     return list(unreadable.read_each(_binding, (pod for _, _, pod in nlargest(BINDINGS, found, key=itemgetter(0, 1)))))
 
@@ -208,7 +208,7 @@ def _bound_at(pod: Obj) -> str:
 
 
 def events(cache: WatchCache, revision: int) -> list[Entry[JournalEvent]]:
-    """The newest Events of the cluster, told with their own time; and how many older ones are not told, for what is counted
+    """The newest Events of the cluster, with their own time; and how many older ones are not sent, for what is counted
     of them is then not all that happened."""
     newest = cache.newest("events", EVENTS)
 

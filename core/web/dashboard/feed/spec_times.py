@@ -1,4 +1,4 @@
-"""Finds when the spec of a workload last changed. Objects do not say that, so it takes one query for each generation."""
+"""Finds when the spec of a workload last changed. Objects do not record that, so it takes one query for each generation."""
 
 from weakref import WeakKeyDictionary
 

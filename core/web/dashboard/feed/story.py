@@ -1,4 +1,4 @@
-"""What changes of objects add to the story: what people wrote, where pods were bound, what Kubernetes Events say.
+"""What changes of objects add to the story: what people wrote, where pods were bound, what Kubernetes Events report.
 
 The journal does not have these, for the revisions do. Their entries are numbered by revision.
 """
@@ -59,7 +59,7 @@ def bound_to(change: Event, versions: Versions) -> str:
 
 
 def reported(event: Obj, actor: str = "", registry: Registry = BUILT_IN) -> Reported:
-    """A Kubernetes Event, as it is told."""
+    """A Kubernetes Event, as the event log shows it."""
     subject, reason, message = about(event), event.get("reason", ""), event.get("message", "")
     row = registry.find_by_kind(subject.get("apiVersion", ""), subject.get("kind", ""))
     return Reported(

@@ -23,14 +23,14 @@ NOTES: dict[type[JournalEvent], tuple[str, ...]] = {
 """The fields that hold stored messages, which the diagram shows in the reader's language."""
 
 
-def told(entry: Entry[Any], lineage: Lineage) -> dict[str, Any]:
+def entry_fields(entry: Entry[Any], lineage: Lineage) -> dict[str, Any]:
     """Return an event as the browser gets it, with its sentence, its reason and the write that it follows from."""
     event: JournalEvent = entry.event
     made = _fields(entry.seq, entry.time, type(event), event.to_wire())
     if root := lineage.root_of(entry):
         made["root"] = root
-    if say := sentence(event):
-        made["say"] = say
+    if text := sentence(event):
+        made["say"] = text
     if why := reason(event):
         made["why"] = why
     return made
@@ -56,14 +56,14 @@ def journal_of(entries: Iterable[RawEntry], lineage: Lineage, fine_max: int) -> 
         seq, time, kind, data = entry
         seen[kind] = number = seen.get(kind, 0) + 1
         if not kind.fine:
-            journal.append(told(entry.typed(), lineage))
+            journal.append(entry_fields(entry.typed(), lineage))
         elif kind is not Dropped and (number <= fine_max or _is_about_waiting(entry)):
             journal.append(_fields(seq, time, kind, data))
         else:
             name, count = (data["of"], data["count"]) if kind is Dropped else (kind.kind, 1)
             dropped[name] = seq, time, count + (dropped[name][2] if name in dropped else 0)
     counts = (Entry(seq, time, Dropped(name, count)) for name, (seq, time, count) in dropped.items())
-    return journal + [told(entry, lineage) for entry in counts]
+    return journal + [entry_fields(entry, lineage) for entry in counts]
 
 
 def _is_about_waiting(entry: RawEntry) -> bool:

@@ -10,7 +10,7 @@ from typing import Any
 from django.db.models import Count, IntegerField, Q, QuerySet
 from django.db.models.functions import Cast, Floor
 
-from core.analysis.readmodel.hidden_components import hidden_in, is_told
+from core.analysis.readmodel.hidden_components import hidden_in, is_visible
 from core.journal.effects import with_effects
 from core.journal.events import ComponentChanged, Intervened, QuorumChanged, RoleChanged
 from core.journal.reading import newest
@@ -31,7 +31,7 @@ MARKED = (RoleChanged, QuorumChanged, Intervened, ComponentChanged)
 MARKS_MAX = 5000
 STEP = 0.01  # seconds: the precision of a link to a time
 HEARTBEAT = Q(resource__in=CHATTER) | Q(resource="nodes", actor__startswith=NODE)
-"""The rows by which components only say that they live, and how it goes; see `is_heartbeat`."""
+"""The rows that hold only the components' heartbeats and status; see `is_heartbeat`."""
 
 Counts = list[tuple[int, int, int]]
 """Virtual second, changes in it, and how many of them people made."""
@@ -44,9 +44,9 @@ def is_heartbeat(resource: str, actor: str) -> bool:
 
 def counts(changes: Iterable[WatchEvent]) -> Counts:
     """Of the changes of a batch."""
-    told = [change for change in changes if not is_heartbeat(change.resource, change.actor)]
-    every = Counter(int(change.time) for change in told)
-    asked = Counter(int(change.time) for change in told if is_person(change.actor))
+    counted = [change for change in changes if not is_heartbeat(change.resource, change.actor)]
+    every = Counter(int(change.time) for change in counted)
+    asked = Counter(int(change.time) for change in counted if is_person(change.actor))
     return [(second, count, asked[second]) for second, count in sorted(every.items())]
 
 
@@ -68,7 +68,7 @@ def timeline_between(cluster: Cluster, first: float, now: float) -> dict[str, An
             {"k": entry.event.kind, "s": entry.seq, "at": entry.time, "say": sentence(entry.event)}
             | entry.event.to_wire()
             for entry in with_effects(reversed(marks))
-            if is_told(entry.event, hidden)
+            if is_visible(entry.event, hidden)
         ],
         "counts": _counted(cluster, first),
         **series_on_wire(series(cluster, first, now)),

@@ -57,7 +57,7 @@ class Start(Beginning):
 
 
 class UnknownStart(ValueError):
-    """There is no such starting point; the message says which there are."""
+    """There is no such starting point; the message lists the choices."""
 
 
 @cache

@@ -12,7 +12,7 @@ from core.web.dashboard.feed.traffic import series
 from core.web.dashboard.lanes import Lane, Period
 
 POINTS_MAX = 300
-SECONDS_MIN = 5  # in one point; requests are sampled, so a single second says little
+SECONDS_MIN = 5  # in one point; requests are sampled, so a single second shows little
 WORKLOAD_KINDS = ("Deployment", "StatefulSet", "DaemonSet")
 
 Point = tuple[float, float, float, float]

@@ -6,7 +6,7 @@ from functools import cache
 import orjson
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.readmodel.hidden_components import hidden_in, is_told
+from core.analysis.readmodel.hidden_components import hidden_in, is_visible
 from core.journal.effects import with_effects
 from core.journal.reading import newest
 from core.models import Cluster
@@ -28,7 +28,7 @@ def history_of(cluster: Cluster, now: float, start: float | None = None, end: fl
     stored = Period(cluster, min(now, earliest(cluster)), now)
     hidden = hidden_in(cluster.pk)
     events = with_effects(reversed(newest(cluster.pk, MARKED, MARKS_MAX, since=stored.start)))
-    entries = [entry for entry in events if is_told(entry.event, hidden)]
+    entries = [entry for entry in events if is_visible(entry.event, hidden)]
     causes = _causes(stored)
     markers = [
         replace(each, tone="bad") if (each.at, each.text) in causes else each for each in markers_of(stored, entries)

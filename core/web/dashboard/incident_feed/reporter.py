@@ -150,7 +150,7 @@ def _lifetime(view: ClusterView, report: dict[str, Any], *, hears_steps: bool) -
         return inf
     if view.cluster.paused and (hears_steps or not hasattr(view.cluster, "run")):
         return inf
-    if view.cluster.stands:  # no batch says that a lab's step has stopped hiding the causes
+    if view.cluster.stands:  # no batch reports that a lab's step has stopped hiding the causes
         return ROUTINE
     until_timer: float = (report.get("due", inf) - view.now) / view.cluster.speed
     return max(TRAFFIC, min(ROUTINE, until_timer))

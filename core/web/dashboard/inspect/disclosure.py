@@ -41,7 +41,7 @@ def disclosed_references(
 
 
 def _link(reference: Reference) -> Reference:
-    """Return only what the source says, and the object that it names if that exists."""
+    """Return only the source's own content, and the object that it names if that exists."""
     is_search = reference.kind == Kind.VOLUME and "volumeName" not in reference.source.path
     is_named = reference.kind in BY_NAME | {Kind.PARENT, Kind.TLS} and not (is_search or reference.missing)
     found = tuple(Field(*field.address) for field in reference.found[:1]) if is_named else ()

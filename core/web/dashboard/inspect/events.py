@@ -10,7 +10,7 @@ EVENTS_SHOWN = 8
 
 @dataclass(frozen=True, slots=True)
 class Event:
-    """Something that a component said of an object, `count` times, the last time `age` seconds ago."""
+    """An Event that a component reported for an object, `count` times, the last time `age` seconds ago."""
 
     reason: str
     message: str

@@ -1,6 +1,6 @@
 """The chain of reasons below a panel's first sentence: `core/analysis/why` answers, and here each clause gets its link.
 
-A panel that says itself what is wrong keeps its sentence, and the chain follows; otherwise the chain's first clause is the
+A panel that explains what is wrong keeps its sentence, and the chain follows; otherwise the chain's first clause is the
 sentence.
 """
 

@@ -1,4 +1,4 @@
-"""What a panel says of a control loop of our own that fails: which error, since when, when it is tried again."""
+"""A panel's text for a failing control loop of the simulator: which error, since when, when it is tried again."""
 
 from dataclasses import dataclass
 
@@ -12,7 +12,7 @@ from core.web.dashboard.templatetags.formatting import span
 class Failure:
     """A loop that fails, or the whole cluster when `loop` is empty. Times are seconds of the cluster: ago, and from now.
 
-    key    the object it fails on, when it works on others; `keys` says on how many it fails
+    key    the object it fails on, when it works on others; `keys` counts on how many it fails
     """
 
     component: str
@@ -51,7 +51,7 @@ def why_failed(failures: tuple[Failure, ...]) -> Why | None:
     if not failures:
         return None
     failure, more = failures[0], len(failures) - 1
-    said = [
+    sentences = [
         tr(
             "Why is it failing? {what}: {error}. This is an error in the simulator, not a simulated fault.",
             what=subject(failure),
@@ -60,8 +60,8 @@ def why_failed(failures: tuple[Failure, ...]) -> Why | None:
         tried(failure),
     ]
     if more:
-        said.append(trn("{count} other loop is also failing.", "{count} other loops are also failing.", more))
-    return wrong(" ".join(said))
+        sentences.append(trn("{count} other loop is also failing.", "{count} other loops are also failing.", more))
+    return wrong(" ".join(sentences))
 
 
 def tried(failure: Failure) -> str:

@@ -38,7 +38,7 @@ COMPACTED = marked("The history of that time was compacted, so a later write may
 
 @dataclass(frozen=True, slots=True)
 class LastWork:
-    """A stored action and its age in seconds. Without an age, `text` says why there is none.
+    """A stored action and its age in seconds. Without an age, `text` explains why there is none.
 
     revision  of a write that *Follow* can open
     account   the ServiceAccount that made the write, if several controllers share it

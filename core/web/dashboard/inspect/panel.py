@@ -15,7 +15,7 @@ from core.web.dashboard.inspect.hands import Hands
 
 STRENGTHENS = ("promote", "replicate", "hand-back")  # they heal, though nothing was broken
 LABELS = {
-    # verb → what its button says
+    # verb → the label of its button
     "kill": marked("Kill"),
     "restart": marked("Restart"),
     "pause": marked("Pause"),
@@ -57,7 +57,7 @@ def at_work(work: str) -> Why:
 
 
 class Reason(NamedTuple):
-    """A clause of an answer of `core/analysis/why`, or what happens next, and the link to its proof: what it says, where
+    """A clause of an answer of `core/analysis/why`, or what happens next, and the link to its proof: its text, where
     it leads, and what it shows there. `verdict`: holds, waits, fails; or next."""
 
     text: str
@@ -78,7 +78,7 @@ class Reasons(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Act:
-    """A button: do `verb` to `target`, and for wires to its `peer`. `label` is what it says, if not the verb."""
+    """A button: do `verb` to `target`, and for wires to its `peer`. `label` is its text, if not the verb."""
 
     verb: str
     target: str
@@ -109,7 +109,7 @@ class Act:
 
     @property
     def text(self) -> str:
-        """What it says."""
+        """Its text."""
         return self.label or (tr(LABELS[self.verb]) if self.verb in LABELS else self.verb.capitalize())
 
     @property

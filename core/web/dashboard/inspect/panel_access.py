@@ -24,7 +24,7 @@ NOT_FOR_ALL: Mapping[str, tuple[Permission, str]] = {
     ),
     "sharing": (Permission.KEEP, marked("you do not have permission to share this cluster")),
 }
-"""Panels that not everybody may open who may look: what one needs to be allowed, and what others are told."""
+"""Panels that not everybody may open who may look: what one needs to be allowed, and what others see."""
 
 
 def why_not(kind: str, rights: frozenset[Permission]) -> str:

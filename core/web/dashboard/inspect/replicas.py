@@ -15,7 +15,7 @@ from core.web.dashboard.templatetags.formatting import ago
 
 @dataclass(frozen=True, slots=True)
 class Replicas:
-    """All of one kind. `leader` is whose name the Lease has, `renewed` how many seconds ago it said that it lives."""
+    """All of one kind. `leader` is whose name the Lease has, `renewed` how many seconds ago it renewed the Lease."""
 
     processes: tuple[Part, ...]
     leader: str = ""

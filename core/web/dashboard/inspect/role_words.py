@@ -1,4 +1,4 @@
-"""What the card and the panels say about each role. Templates translate it with `tr`."""
+"""The text of the card and the panels about each role. Templates translate it with `tr`."""
 
 from typing import NamedTuple
 

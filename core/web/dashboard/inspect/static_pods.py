@@ -1,4 +1,4 @@
-"""What the panels of control plane components say about their static Pods, in the `kubeadm` layout."""
+"""The text of control plane components' panels about their static Pods, in the `kubeadm` layout."""
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.controlplane import STATIC_PODS, address_of, kind_of, node_of

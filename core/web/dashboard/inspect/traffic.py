@@ -20,7 +20,7 @@ PATHS_SHOWN, CONNECTIONS_SHOWN = 20, 400
 
 
 class Figures(NamedTuple):
-    """The requests of a Service, or those with one outcome, formatted for a table. `name` says which."""
+    """The requests of a Service, or those with one outcome, formatted for a table. `name` identifies them."""
 
     name: str
     requests: int

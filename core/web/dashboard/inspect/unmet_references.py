@@ -51,7 +51,7 @@ def of_cluster(view: ClusterView, only: Collection[str] | None) -> list[UnmetRef
 def _rows(references: Iterable[Reference]) -> list[UnmetReference]:
     groups: dict[object, list[Reference]] = {}
     for each in references:
-        if each.source.resource == "pods" and each.reason == NOT_RUNNING:  # the Pod's status says so
+        if each.source.resource == "pods" and each.reason == NOT_RUNNING:  # the Pod's status reports that
             continue
         if each.state == State.STALE or (each.state in UNMET and not each.is_optional):
             source = each.source._replace(name="") if each.source.resource == "pods" else each.source

@@ -1,4 +1,4 @@
-"""What a Secret keeps is shown only to who asks for it: its keys are told, its values are not. Who only looks on never sees
+"""What a Secret keeps is shown only to who asks for it: its keys are shown, its values are not. Who only looks on never sees
 them, wherever they would come out."""
 
 from base64 import b64decode, b64encode

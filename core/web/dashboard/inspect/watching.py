@@ -28,7 +28,7 @@ from core.web.dashboard.templatetags.formatting import span
 
 SHOWN = 16  # watchers in the list of all
 NAMED = 3  # resources in one line
-TOLD = 200  # events that are searched for what last woke a control loop
+EVENTS_SEARCHED = 200  # events that are searched for what last woke a control loop
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +74,7 @@ class Watcher:
 
     @property
     def what(self) -> str:
-        """All it watches, if that can be said in a line."""
+        """All it watches, if that fits into a line."""
         if len(self.watches) <= NAMED:
             return "; ".join(self.watches)
         return trn("{count} resource", "{count} resources", len(self.watches))
@@ -122,14 +122,14 @@ def is_watching(view: ClusterView, part: Part) -> bool:
 def of_components(view: ClusterView, parts: Sequence[Part]) -> Iterator[Watcher]:
     """Each as a watcher."""
     watching = view.watching()
-    told: dict[str, int] = {}
-    for past in view.journal(WatchDelivered, most=TOLD):
+    delivered: dict[str, int] = {}
+    for past in view.journal(WatchDelivered, most=EVENTS_SEARCHED):
         for name in past.event.watchers:
-            told.setdefault(name, past.event.revision)
+            delivered.setdefault(name, past.event.revision)
     for part in parts:
         informers = watches_of(part.kind, part.node)
         silence = unavailability_of(view, part.target)
-        newest = told.get(part.target, 0)
+        newest = delivered.get(part.target, 0)
         heard, is_known = max(watching.seen, newest), True
         if silence is not None and silence.age is not None:
             heard = watching.revision_at(view.now - silence.age)
@@ -151,7 +151,7 @@ def of_components(view: ClusterView, parts: Sequence[Part]) -> Iterator[Watcher]
 def listed(view: ClusterView, part: Part, silence: Unavailability | None) -> int:
     """When it listed last: by the clock, or when it started; who hears of nothing has not listed since."""
     quiet = (silence.age if silence else 0.0) or 0.0
-    lists = (past.event.revision for past in view.journal(Relisted, most=TOLD) if past.age >= quiet)
+    lists = (past.event.revision for past in view.journal(Relisted, most=EVENTS_SEARCHED) if past.age >= quiet)
     started = view.watching().revision_at(view.now - part.age) if part.runs else 0
     return max(next(lists, 0), started)
 

@@ -38,7 +38,7 @@ class Segment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Caption:
-    """`label` names what a mark measures, and `text` says what it shows. `tone` is `bad`, `wait`, or empty."""
+    """`label` names what a mark measures, and `text` describes what it shows. `tone` is `bad`, `wait`, or empty."""
 
     label: str = ""
     text: str = ""

@@ -26,7 +26,7 @@ def version_of(view: ClusterView, name: str) -> str:
 
 
 def matrix_of(view: ClusterView, name: str, filters: Filters) -> Matrix:
-    """Return a matrix, or only a note that says why it cannot open. No matrix shows the state of a component."""
+    """Return a matrix, or only a note that explains why it cannot open. No matrix shows the state of a component."""
     if EXPLANATIONS in view.hidden:
         return Matrix(note=tr("This matrix could reveal the solution, so it stays hidden until the debrief."))
     try:

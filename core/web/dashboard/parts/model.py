@@ -1,4 +1,4 @@
-"""What an open part consists of. A `tone` is `bad`, `wait`, or empty, and a text always says the same as a drawing."""
+"""What an open part consists of. A `tone` is `bad`, `wait`, or empty, and a text always matches its drawing."""
 
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -88,7 +88,7 @@ class Container(NamedTuple):
 
 
 class Sandbox(NamedTuple):
-    """A Pod's sandbox, or only a `caption` that says why it has none."""
+    """A Pod's sandbox, or only a `caption` that explains why it has none."""
 
     caption: str
     exists: bool = False

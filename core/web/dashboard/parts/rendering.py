@@ -36,7 +36,7 @@ def changed_html(view: ClusterView, name: str, selection: Selection, known_versi
 
 @isolating
 def detail_of(view: ClusterView, name: str, selection: Selection = NO_SELECTION) -> Detail:
-    """Return a part, or only a note that says why it cannot open."""
+    """Return a part, or only a note that explains why it cannot open."""
     if are_parts_hidden(view):
         return Detail([], [], note=tr("This part stays closed while the exercise hides its cause."))
     if not DETAIL.fullmatch(name):

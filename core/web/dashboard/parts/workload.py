@@ -66,7 +66,7 @@ def _find(view: ClusterView, path: str) -> tuple[str, Obj]:
 def pod_card(view: ClusterView, pod: Obj, row: Brief, lines: Sequence[str], cells: Sequence[Cell] = ()) -> Card:
     """Return a card with the name, shape and status that a Pod has in every view."""
     word, _ = Statuses(view).of("pods", pod)
-    status = row.said if word == row.word else word  # it can be only the last one that was reported
+    status = row.status_text if word == row.word else word  # it can be only the last one that was reported
     is_waiting = not row.is_heard or not (is_ready(pod) or is_finished(pod))
     tone = "bad" if row.tone == "bad" else "wait" if is_waiting or any(each.mark.tone for each in cells) else ""
     name, suffix = name_of(pod)

@@ -25,7 +25,7 @@ class Row:
     parent    the subject of its owner, if that is in the tree
     owner     the name of that owner
     rank      its place in the order of importance; an owner comes before its dependents
-    fact      the field that says most about it, such as `replicas: 2`
+    fact      the most informative field, such as `replicas: 2`
     fields    what the reconciliation changed
     """
 

@@ -73,8 +73,8 @@ def woken_by(one: Reconciliation, cause: Write | None) -> Part | None:
         return None
     event = tr(CAUSES[cause.action], object=_name(cause), node=cause.node)
     if is_woken_by_watch(one, cause):
-        says_all = cause.action is Action.MARKED  # its first field is only a long timestamp
-        return Part(event, "" if says_all else _fields(cause, OTHER_FIELDS_MAX))
+        omits_fields = cause.action is Action.MARKED  # its first field is only a long timestamp
+        return Part(event, "" if omits_fields else _fields(cause, OTHER_FIELDS_MAX))
     if one.is_listed:
         return Part(tr("Its start: it listed all objects"), tr("Earlier: {event}", event=event))
     if one.is_requeued:

@@ -31,7 +31,7 @@ BY_INTEREST = (
     CONDITION,
     re.compile(""),
 )
-"""The paths of fields, from those that say most."""
+"""The paths of fields, the most informative first."""
 BOOKKEEPING = re.compile(
     r"([gG]eneration|LabeledReplicas|Time|Timestamp|At|-time|ID)$|IPs\[|\.targetRef\."
     r"|^status\..*\]\.(type|message|reason|name|image)$"
@@ -83,7 +83,7 @@ class ChangedField(NamedTuple):
 
     @property
     def is_telling(self) -> bool:
-        """Whether the change says something by itself. A status field that appears with an empty value does not."""
+        """Whether the change is informative by itself. A status field that appears with an empty value does not."""
         if self.path.startswith("spec."):
             return True
         appears_empty = self.path.startswith("status.") and self.old is None and self.new in EMPTY
@@ -94,7 +94,7 @@ class ChangedField(NamedTuple):
 class Write:
     """All changes of one reconciliation to one object. `obj` is the last version that existed, or empty if none is kept.
 
-    fact   the field that says most about a created object
+    fact   the most informative field of a created object
     node   the node of a Pod that was bound
     """
 
@@ -165,7 +165,7 @@ def _waits_for_finalizers(obj: Obj) -> bool:
 
 
 def fact_of(resource: str, obj: Obj) -> str:
-    """Return the field that says most about an object, or an empty string."""
+    """Return the most informative field of an object, or an empty string."""
     if is_deleting(obj):
         return "Terminating"
     if resource == "pods":

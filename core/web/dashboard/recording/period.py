@@ -15,7 +15,7 @@ TIME = re.compile(r"(?:[0-9]{1,4}:){0,2}[0-9]{1,9}(?:\.[0-9]{1,6})?")
 
 
 class BadPeriod(ValueError):
-    """The period cannot be recorded. The message says what to change."""
+    """The period cannot be recorded. The message explains what to change."""
 
 
 def parse_time(text: str) -> float:

@@ -24,7 +24,7 @@ class TerminalConsumer(ShellConsumer):
     output_left = 0
 
     async def greet(self, terminal: Terminal) -> None:
-        """Wait for the shell's first prompt, and say who the user is."""
+        """Wait for the shell's first prompt, and send the user's name."""
         terminal.edit_in_panels()
         async for event in terminal.events():
             if isinstance(event, ModeChanged) and event.mode != Mode.BUSY:

@@ -43,7 +43,7 @@ class WorkstationConsumer(ShellConsumer):
                 self.transfers.close()
 
     async def greet(self, terminal: Terminal) -> None:
-        """Say who the learner is, which kubectl is in use, and what was typed before."""
+        """Send who the learner is, which kubectl is in use, and what was typed before."""
         self.window, self.budget = asyncio.BoundedSemaphore(WINDOW), TokenBucket(BYTES_BURST)
         user, history = user_of(terminal.workstation.login).name, await terminal.history()
         home = terminal.workstation.home_id

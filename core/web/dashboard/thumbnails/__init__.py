@@ -1,7 +1,7 @@
 """Small pictures of topics and demos, in the diagram's shapes and colors.
 
 `thumbnails.yaml` describes each picture as a list of shapes, `shapes.py` draws them as SVG, and
-`static/css/thumbnails.css` colors them. A picture repeats what the title beside it says, so it is
+`static/css/thumbnails.css` colors them. A picture repeats the title beside it, so it is
 hidden from screen readers, and has no words that need a translation.
 
 Start with: `thumbnails.yaml`.

@@ -80,10 +80,10 @@ def snapshot(request: HttpRequest, name: str) -> HttpResponse:
     time, server = time_asked(request, cluster), server_of(cluster.pk)
     shown = _feed_filter(request, cluster)
     if time is not None:
-        return told(lambda: shown(snapshot_then(server, time)), cluster)
+        return json_response(lambda: shown(snapshot_then(server, time)), cluster)
     if "compact" in request.GET:
-        return told(lambda: shown(picture_of(server)), cluster)
-    return told(lambda: shown(with_details(picture_of(server), server)), cluster)
+        return json_response(lambda: shown(picture_of(server)), cluster)
+    return json_response(lambda: shown(with_details(picture_of(server), server)), cluster)
 
 
 @require_GET
@@ -98,7 +98,7 @@ def replay(request: HttpRequest, name: str) -> HttpResponse:
         found = replay_of(server_of(cluster.pk), time, step)
         return found | {"batches": list(map(_feed_filter(request, cluster), found["batches"]))}
 
-    return told(read, cluster)
+    return json_response(read, cluster)
 
 
 def _feed_filter(request: HttpRequest, cluster: Cluster) -> Callable[[dict[str, Any]], dict[str, Any]]:
@@ -110,10 +110,10 @@ def _feed_filter(request: HttpRequest, cluster: Cluster) -> Callable[[dict[str, 
 def timeline(request: HttpRequest, name: str) -> HttpResponse:
     """What the time bar begins with."""
     cluster = cluster_named(name)
-    return told(lambda: timeline_of(cluster), cluster)
+    return json_response(lambda: timeline_of(cluster), cluster)
 
 
-def told(make: Callable[[], dict[str, Any]], cluster: Cluster) -> HttpResponse:
+def json_response(make: Callable[[], dict[str, Any]], cluster: Cluster) -> HttpResponse:
     """Respond with the result of `make` as JSON, or with 410 and the earliest time if its history is gone."""
     try:
         made, status = make(), HTTPStatus.OK

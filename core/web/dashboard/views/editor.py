@@ -35,7 +35,7 @@ HOUR = {"Cache-Control": "private, max-age=3600"}
 
 @command
 def apply(request: HtmxHttpRequest, name: str) -> HttpResponse:
-    """Apply the text, or only try it: the button's `verb` says which. Answered with what became of each document."""
+    """Apply the text, or only try it: the button's `verb` selects which. Answered with what became of each document."""
     client, form = Client.of(cluster_named(name), person(request)), EditorForm.read(request.POST)
     is_try = form["verb"].startswith(TRY)
     try:

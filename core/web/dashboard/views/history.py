@@ -13,7 +13,7 @@ from core.web.dashboard.history.diffs import diffs_of
 from core.web.dashboard.history.document import history_of, translated
 from core.web.dashboard.inspect.panel_access import filter_for
 from core.web.dashboard.time_links import number_in
-from core.web.dashboard.views.dashboard import told
+from core.web.dashboard.views.dashboard import json_response
 
 PARAMETERS = ("from", "to", "revision")
 
@@ -37,6 +37,6 @@ def data(request: HttpRequest, name: str) -> HttpResponse:
         revisions = [int(revision)] if 0 < revision <= cluster.revision else []
         rule, offset = filter_for(cluster.pk, visitor_of(request).rights(name)), clock.offset(cluster)
         shown = rule.api_object if rule else None
-        return told(lambda: diffs_of(cluster, revisions, is_shared=False, offset=offset, shown=shown), cluster)
+        return json_response(lambda: diffs_of(cluster, revisions, is_shared=False, offset=offset, shown=shown), cluster)
     start, end = numbers.get("from"), numbers.get("to")
-    return told(lambda: translated(history_of(cluster, clock.now(cluster), start, end)), cluster)
+    return json_response(lambda: translated(history_of(cluster, clock.now(cluster), start, end)), cluster)

@@ -52,34 +52,34 @@ def default_fields() -> dict[str, Any]:
 
 
 def begin(request: HttpRequest) -> HttpResponse:
-    """Make the cluster that was asked for, and open it; why it cannot be is said on the page."""
-    wish: dict[str, Any] = {name: request.POST.get(name, "") for name in CLUSTER_DEFAULTS}
-    wish["without"] = request.POST.getlist("without")
+    """Make the cluster that was asked for, and open it; the page shows why that fails."""
+    values: dict[str, Any] = {name: request.POST.get(name, "") for name in CLUSTER_DEFAULTS}
+    values["without"] = request.POST.getlist("without")
     slug = request.POST.get("start", gallery.BLANK)
     try:
         if "start" in request.POST:
             cluster = gallery.begin_with_free_name(gallery.start_named(slug), slug)
             remember_fragment(request, cluster, f"start={slug}")
         else:
-            cluster = create_cluster({name: value for name, value in wish.items() if value or name != "workers"})
+            cluster = create_cluster({name: value for name, value in values.items() if value or name != "workers"})
     except (gallery.UnknownStart, BadRequest, clusters.BadCluster) as error:
         if "start" in request.POST:
             return page(request, default_fields(), str(error), form="example")
-        return page(request, wish, str(error), form="create")
+        return page(request, values, str(error), form="create")
     return redirect(f"{reverse('stage', args=[cluster.name])}?start={slug}")
 
 
 @require_POST
 def open_file(request: HttpRequest) -> HttpResponse:
     """A cluster from a file, under its name there or the next that is free."""
-    form, wish = ImportForm(files=request.FILES), default_fields()
+    form, values = ImportForm(files=request.FILES), default_fields()
     if not form.is_valid():
-        return page(request, wish, tr("choose a cluster file to import"), form="import")
+        return page(request, values, tr("choose a cluster file to import"), form="import")
     file = form.cleaned_data["file"]
     try:
         cluster = forks.unpack(file, gallery.free_name(name_of(file.name)), by=person(request))
     except clusters.BadCluster as error:
-        return page(request, wish, str(error), form="import")
+        return page(request, values, str(error), form="import")
     return redirect("stage", cluster.name)
 
 
@@ -88,12 +88,12 @@ def name_of(file: str) -> str:
     return slugify(Path(file).stem).replace("_", "-")[:NAME_CHARS].strip("-") or OWN_NAME
 
 
-def page(request: HttpRequest, wish: dict[str, Any], problem: str = "", form: str = "") -> HttpResponse:
-    """Return the home page. `wish` fills its fields, and `problem` is the error of `form`."""
+def page(request: HttpRequest, values: dict[str, Any], problem: str = "", form: str = "") -> HttpResponse:
+    """Return the home page. `values` fills its fields, and `problem` is the error of `form`."""
     context = {
         **shown(visitor_of(request)),
-        "wish": {name: str(value) for name, value in wish.items()},
-        "has_expert_settings": any(str(wish[name]) != str(CLUSTER_DEFAULTS[name]) for name in EXPERT_SETTINGS),
+        "values": {name: str(value) for name, value in values.items()},
+        "has_expert_settings": any(str(values[name]) != str(CLUSTER_DEFAULTS[name]) for name in EXPERT_SETTINGS),
         "problem": problem,
         "failed_form": form,
         "progress": hooks.lab_progress(request),
@@ -102,8 +102,8 @@ def page(request: HttpRequest, wish: dict[str, Any], problem: str = "", form: st
         "name_max": clusters.NAME_MAX,
         "workers_max": clusters.WORKERS[1],
         "profiles": Cluster.Profile.choices,
-        "addons": [(addon, addon in wish["without"]) for addon in ADDONS],
-        "options": [(name, *texts, wish[name]) for name, texts in OPTION_HELP.items()],
+        "addons": [(addon, addon in values["without"]) for addon in ADDONS],
+        "options": [(name, *texts, values[name]) for name, texts in OPTION_HELP.items()],
         "layouts": Cluster.Layout.choices,
         "starts": gallery.all_starts(),
         "sizes": [(str(size.members), survives(size)) for size in SIZES],

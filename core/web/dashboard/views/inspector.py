@@ -94,6 +94,6 @@ def misspelt(request: HttpRequest, rest: str) -> HttpResponse:
 
 
 def gone(request: HttpRequest, message: str, subject: str, status: int = 200, kick: str = "") -> HttpResponse:
-    """A panel that only says that there is nothing, and why. `kick`: where it is, if it is not gone."""
+    """A panel that only shows that there is nothing, and why. `kick`: where it is, if it is not gone."""
     context = {"message": retold(message), "subject": subject, "kick": kick}
     return render(request, f"{TEMPLATES}/gone.html", context, status=status)

@@ -18,7 +18,7 @@ from core.web.common.pages import is_connected, waits_for_job
 from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.actions import break_or_heal, person
 from core.web.dashboard.views.commands import changed, command
-from core.web.dashboard.views.dashboard import told
+from core.web.dashboard.views.dashboard import json_response
 from core.web.dashboard.views.inspector import requested_view
 
 SECONDS = re.compile(r"[0-9]{1,10}(?:\.[0-9]+)?")
@@ -35,7 +35,7 @@ def outlook(request: HttpRequest, name: str) -> HttpResponse:
     cluster = cluster_named(name)
     may_work = Permission.WORK in visitor_of(request).rights(name)
     seen = [cluster.started + float(each) for each in SECONDS.findall(request.GET.get("seen", ""))]
-    return told(lambda: report_of(requested_view(request, cluster), may_work=may_work, seen=seen), cluster)
+    return json_response(lambda: report_of(requested_view(request, cluster), may_work=may_work, seen=seen), cluster)
 
 
 @waits_for_job

@@ -12,7 +12,7 @@ from core.web.common.security import HtmxHttpRequest, embeddable
 from core.web.dashboard.views.commands import changed, command
 from core.web.dashboard.views.dashboard import context_of
 
-SAID = {"begin": marked("anyone with the link can view this cluster"), "end": marked("the link was revoked")}
+MESSAGES = {"begin": marked("anyone with the link can view this cluster"), "end": marked("the link was revoked")}
 
 
 @command
@@ -20,7 +20,7 @@ def share(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Create or revoke the link (`forms.ShareForm`)."""
     cluster, verb = cluster_named(name), ShareForm.read(request.POST)["verb"]
     (links.share if verb == "begin" else links.take_back)(cluster)
-    return said(changed(request, cluster), tr(SAID[verb]))
+    return said(changed(request, cluster), tr(MESSAGES[verb]))
 
 
 def embedded_dashboard(request: HttpRequest, name: str) -> HttpResponse:

@@ -44,7 +44,7 @@ def text(request: HtmxHttpRequest, name: str) -> HttpResponse:
         view = requested_view(request, cluster)
     except Forgotten as gone:
         view = as_seen(ClusterView.at(cluster, gone.earliest), visitor_of(request).rights(name))
-    context = told(request, cluster, view) | parts_in(request, view) | followed_in(request, view)
+    context = tables_context(request, cluster, view) | parts_in(request, view) | followed_in(request, view)
     may_change = not view.is_past and visitor_of(request).may_change(name)
     context["offers_roles"] = may_change and offers_manual_roles(cluster)
     return render(request, "dashboard/text.html", context)
@@ -72,10 +72,10 @@ def parts_in(request: HttpRequest, view: ClusterView) -> dict[str, Any]:
 def text_tables(request: HttpRequest, cluster: Cluster) -> HttpResponse:
     """Render the current tables for htmx. A page that shows the past does not reload them."""
     view = as_seen(ClusterView.of(cluster), visitor_of(request).rights(cluster.name))
-    return render(request, "dashboard/text_tables.html", told(request, cluster, view))
+    return render(request, "dashboard/text_tables.html", tables_context(request, cluster, view))
 
 
-def told(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[str, Any]:
+def tables_context(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[str, Any]:
     """What the tables show. Whose processes drive the cluster is for those who may change it."""
     with unreadable.collecting() as met:
         context = _context(request, cluster, view)

@@ -117,7 +117,7 @@ def test_impact_report_puts_the_availability_on_the_cluster_clock(world, client)
     context = client.get("/clusters/demo/inspect/fault/node/worker-2").context
     (lane,) = context["availability"]["lanes"]
     (strip, _), *_ = context["strips"]
-    assert [change["state"] for change in lane["changes"]] == [each.say for each in strip.stretches]
+    assert [change["state"] for change in lane["changes"]] == [each.text for each in strip.stretches]
     assert (lane["changes"][0]["at"], context["period"][0]) == (KILL, KILL - 15)
 
 

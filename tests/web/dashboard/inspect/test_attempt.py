@@ -144,10 +144,10 @@ class TestChanges:
     }
 
     def test_each_is_said(self) -> None:
-        assert {change: Thought("w", change, "1").said for change in CHANGES} == self.SAID
+        assert {change: Thought("w", change, "1").description for change in CHANGES} == self.SAID
         assert CHANGES["pods"].title == "this Pod capacity"
         assert CHANGES["requests"].title == "no resource requests on the Pod"
-        assert Thought("w", "label", "zone-").said == "w did not have the label zone"
+        assert Thought("w", "label", "zone-").description == "w did not have the label zone"
 
 
 def test_of_very_many_nodes_it_is_said_that_some_are_looked_at() -> None:

@@ -181,7 +181,7 @@ STOOD = QueuesChanged(
 def test_queue_is_drawn_as_it_stood() -> None:
     panel = controller(scene(journal=[past(STOOD, 4)]), "replicaset")
     assert panel.facts.queue.places == [(1, "waiting"), (1, "processing"), (20, "delayed")]
-    assert [(row.key, row.place, row.says) for row in panel.rows["queue"]] == [
+    assert [(row.key, row.place, row.state_text) for row in panel.rows["queue"]] == [
         ("default/b", 1, "processing"),
         ("default/a", 0, "waiting in the queue"),
         ("default/web", 2, "failed ×3, requeued in 2.5 s"),

@@ -10,7 +10,7 @@ from core.kubernetes.kubelet.prober import FAILURE, SUCCESS, Check
 from core.lib.kube.objects import Obj
 from core.web.dashboard.inspect.pod.life import FIRST_SHOWN, LAST_SHOWN, Life, life
 from core.web.dashboard.inspect.pod.panel import pod as panel
-from core.web.dashboard.inspect.pod.probes import LOOKS_SHOWN, said
+from core.web.dashboard.inspect.pod.probes import LOOKS_SHOWN, description
 from tests.support.builders import make_pod
 from tests.support.web.dashboard.demo import moment_of, working_world
 from tests.support.web.dashboard.scene import scene, stamp
@@ -74,7 +74,7 @@ def test_life_is_what_happened_and_between_it_what_was_waited_for() -> None:
 def test_status_is_a_strip() -> None:
     strip = life(states(*BORN), [], age_of).strip
     assert strip is not None
-    assert [(one.tone, one.say) for one in strip.stretches][-2:] == [
+    assert [(one.tone, one.text) for one in strip.stretches][-2:] == [
         ("wait", "Running, not ready for 12 s"),
         ("ok", "Running for 1 min 20 s"),
     ]
@@ -165,7 +165,7 @@ LOOKS = {
 
 @pytest.mark.parametrize(("looked", "says"), LOOKS.values(), ids=LOOKS)
 def test_looks_of_a_probe_are_said(looked: list[Check], says: str) -> None:
-    assert said(looked, 5, 100) == says
+    assert description(looked, 5, 100) == says
 
 
 @pytest.mark.django_db(transaction=True)
@@ -190,9 +190,9 @@ class TestOfARealPod:
         world.create("pods", pod)
         world.run(60)
         strips = {strip.name.split()[0]: strip for strip in panel(moment_of(world), "default/probed").facts.probes}
-        assert "; the last 7 checks succeeded" in strips["liveness"].said
+        assert "; the last 7 checks succeeded" in strips["liveness"].description
         assert {one.tone for one in strips["readiness"].stretches} == {"bad"}
-        assert strips["readiness"].said.startswith("runs every 5 s; ")
+        assert strips["readiness"].description.startswith("runs every 5 s; ")
         assert len(strips["readiness"].stretches) <= LOOKS_SHOWN
 
     def test_what_it_printed_is_there(self, world: World) -> None:

@@ -202,7 +202,7 @@ class TestConditionsOverTime:
         ]
         found = turns(versions)
         assert found.seconds == 60
-        assert [(one.tone, one.say) for one in found.strips["Ready"].stretches] == [
+        assert [(one.tone, one.text) for one in found.strips["Ready"].stretches] == [
             ("ok", "True for 1 min"),
             ("wait", "Unknown for 30 s"),
             ("ok", "True for 10 s"),
@@ -211,7 +211,10 @@ class TestConditionsOverTime:
 
     def test_a_namesake_that_was_deleted_was_another(self) -> None:
         gone = Version(1, 1, 0, "", 50, None)
-        assert turns([told(10, Ready="True"), gone, told(100, Ready="False")]).strips["Ready"].said == "True for 10 s"
+        assert (
+            turns([told(10, Ready="True"), gone, told(100, Ready="False")]).strips["Ready"].description
+            == "True for 10 s"
+        )
         assert turns([]) == turns([gone]) == Turns()
 
 

@@ -12,10 +12,10 @@ def test_what_was_before_is_cut_off_and_a_moment_can_still_be_seen() -> None:
         Piece(300, 300, "gone", "d"),
     ]
     drawn = strip("x", pieces, 80, 300)
-    assert [(one.say, one.x, one.width) for one in drawn.stretches] == [
+    assert [(one.text, one.x, one.width) for one in drawn.stretches] == [
         ("b", 0.0, 90.9), ("c", 90.9, 909.1), ("d", 996.0, 4.0),
     ]  # fmt: skip
-    assert drawn.said == "b; c; d"
+    assert drawn.description == "b; c; d"
 
 
 def test_tones_differ_in_height_too() -> None:

@@ -47,8 +47,8 @@ def test_the_panel_and_the_text_view_show_the_last_minute(client: Client) -> Non
         ("succeeded", 2, "2.0 ms"),
         ("timed out", 2, "1.0 s"),
     ]
-    assert counted.strip.said.startswith("1 request succeeded in ")
-    assert "2 of 3 requests failed in " in counted.strip.said
+    assert counted.strip.description.startswith("1 request succeeded in ")
+    assert "2 of 3 requests failed in " in counted.strip.description
     past = service(ClusterView.at(cluster, world.now - 12), "default/web").rows["counted"]
     assert past.total[1:4] == (1, 0, "100 %")
     text = client.get("/clusters/demo/text/").content.decode()

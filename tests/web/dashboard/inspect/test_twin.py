@@ -29,7 +29,7 @@ def test_pods_that_nobody_hears_of_are_as_they_were_when_last_heard() -> None:
     pods = make_pod("a").on("worker-1").phase("Running").obj(), make_pod("b").on("worker-2").phase("Running").obj()
     moment = scene(*pods, machines=("worker-1", "worker-2"), cuts=[("node/worker-1", "apiserver")])
     unheard = unreachable_nodes(moment)
-    assert [(brief(pod, unheard).said, brief(pod, unheard).tone) for pod in pods] == [
+    assert [(brief(pod, unheard).status_text, brief(pod, unheard).tone) for pod in pods] == [
         ("Running (last reported)", "gone"),
         ("Running", "ok"),
     ]

@@ -67,7 +67,7 @@ def test_the_way_that_a_packet_took_is_lit_among_the_chains() -> None:
     assert taken[-1].end.startswith(next(hop for hop in found.walk.hops if hop.dice).packet.partition(" → ")[2])
     widths = [step.width for step in chains(found) if step.depth]
     assert sum(widths) == pytest.approx(100, abs=0.1)
-    assert chains(found)[-1].says.endswith(" % of connections: matches all the rest")
+    assert chains(found)[-1].share_text.endswith(" % of connections: matches all the rest")
 
 
 def test_a_node_without_rules_has_no_chains() -> None:

@@ -62,7 +62,7 @@ def dedicated_nodes(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
 def _is_purpose(taint: Obj, selector: dict[str, str]) -> bool:
     """Return whether a taint such as `dedicated=db` has the value of a label such as `role=db`.
 
-    Another key, such as `maintenance`, can say that the Pods must stay away.
+    Another key, such as `maintenance`, can mean that the Pods must stay away.
     """
     value = taint.get("value", "")
     has_label = not NO_EVIDENCE.fullmatch(value) and value in selector.values()

@@ -21,7 +21,7 @@ NO_PROGRAM = marked("The image {image} has no such program. Correct its name, or
 
 
 def explain(stopped: StoppedCall) -> Answer:
-    """Quote the command and its last output, and say what to type instead."""
+    """Quote the command and its last output, and suggest what to type instead."""
     container = stopped.caller["spec"]["containers"][0]
     words = [*(container.get("command") or ()), *(container.get("args") or ())]
     if stopped.call.stop == Stop.POD_NOT_STARTED:

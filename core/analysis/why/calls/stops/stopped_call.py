@@ -102,7 +102,7 @@ FACTS: dict[str, str] = {
     Stop.COMMAND_NOT_STARTED: marked("The command of the Pod {caller} could not be started: {detail}"),
     Stop.POD_NOT_STARTED: marked("The Pod {caller} was deleted before its container had started"),
 }
-"""Each says what happened to the call, so it stays true after the cluster has changed."""
+"""Each reports what happened to the call, so it stays true after the cluster has changed."""
 
 
 @dataclass(frozen=True)

@@ -70,7 +70,7 @@ EXAMINERS: dict[str, Callable[[StoppedCall], Answer | None]] = {
 
 
 def explain(stopped: StoppedCall) -> Answer:
-    """Say why a call fails. If the cluster has changed, say what stopped the call then."""
+    """Explain why a call fails. If the cluster has changed, report what stopped the call then."""
     return EXAMINERS[stopped.call.stop](stopped) or stopped.explained(holds(tr(CHANGED), ""))
 
 

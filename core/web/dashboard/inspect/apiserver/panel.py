@@ -36,7 +36,7 @@ def apiserver(view: ClusterView, subject: str) -> Panel:
 
 
 class Row(NamedTuple):
-    """A request with what is said of it, and its stages with their labels."""
+    """A request with its description, and its stages with their labels."""
 
     past: Request
     subject: str

@@ -13,9 +13,9 @@ LOOKED_AT = 120  # requests
 
 @dataclass(frozen=True, slots=True)
 class PluginDecision:
-    """What a plugin said of a request for `subject`, `age` seconds ago."""
+    """A plugin's verdict on a request for `subject`, `age` seconds ago."""
 
-    said: str
+    verdict: str
     subject: str
     age: float
 

@@ -20,7 +20,7 @@ NO_AMOUNT = marked("{text!r} is not a valid quantity of {what}: enter a value su
 
 
 class NotSo(ValueError):
-    """Nothing can be changed like that; the message says why."""
+    """Nothing can be changed like that; the message explains why."""
 
 
 def label(node: Obj, text: str) -> Obj:
@@ -68,13 +68,13 @@ def modest(pod: Obj, text: str) -> Obj:
 
 class Change(NamedTuple):
     """
-    title   in the list of the form
-    says    what was changed: of which node, and to what
-    make    of the object and what was typed the object as it would be. Raises NotSo
+    title     in the list of the form
+    template  what was changed: of which node, and to what
+    make      of the object and what was typed the object as it would be. Raises NotSo
     """
 
     title: str
-    says: str
+    template: str
     make: Callable[[Obj, str], Obj]
     of: str = NODES
 
@@ -104,11 +104,11 @@ class Thought(NamedTuple):
     text: str
 
     @property
-    def said(self) -> str:
+    def description(self) -> str:
         """`worker-1 had the label zone=a`, to be read behind "if"."""
         if self.change in TAKEN_OFF and self.text.endswith("-"):
             return tr(TAKEN_OFF[self.change], node=self.node, text=self.text[:-1])
-        return tr(CHANGES[self.change].says, node=self.node, text=self.text)
+        return tr(CHANGES[self.change].template, node=self.node, text=self.text)
 
 
 class Changed:

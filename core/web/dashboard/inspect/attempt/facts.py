@@ -42,16 +42,16 @@ def read(view: ClusterView, subject: str) -> Attempt:
         raise NothingThere(tr("no scheduling decision is recorded for {pod}", pod=name))
     if len(thought) < 3:
         return Attempt(past, tries)
-    wish = Thought(*thought)
+    supposed = Thought(*thought)
     if past.event.is_placed:
         problem = tr("the link that created this cluster chose the node, so there is no decision to repeat")
-        return Attempt(past, tries, wish, problem=problem)
+        return Attempt(past, tries, supposed, problem=problem)
     try:
-        other = decided(view, past, wish)
+        other = decided(view, past, supposed)
     except (NotSo, Forgotten) as error:
-        return Attempt(past, tries, wish, problem=retold(str(error)))
+        return Attempt(past, tries, supposed, problem=retold(str(error)))
     return Attempt(
-        past, tries, wish, other, "" if other else tr("at that time the Pod did not exist or was already scheduled")
+        past, tries, supposed, other, "" if other else tr("at that time the Pod did not exist or was already scheduled")
     )
 
 

@@ -29,7 +29,10 @@ def why(found: Attempt, drawn: Board) -> Why:
         return wrong(tr("Why is there no result? {problem}.", problem=capitalized(found.problem)))
     if found.thought and found.other:
         return well(
-            tr("What would change? {answer}", answer=differently(found.past.event, found.other, found.thought.said))
+            tr(
+                "What would change? {answer}",
+                answer=differently(found.past.event, found.other, found.thought.description),
+            )
         )
     return decided(found.past.event, drawn)
 

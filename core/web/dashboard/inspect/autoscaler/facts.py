@@ -83,8 +83,8 @@ def metrics(obj: Obj) -> Iterator[Metric]:
     measured = (obj.get("status") or {}).get("currentMetrics") or []
     for index, entry in enumerate(obj["spec"].get("metrics") or ()):
         source = entry[entry["type"][0].lower() + entry["type"][1:]]
-        told = measured[index] if index < len(measured) else {}
-        known = next((part for part in told.values() if isinstance(part, dict)), {})
+        metric_status = measured[index] if index < len(measured) else {}
+        known = next((part for part in metric_status.values() if isinstance(part, dict)), {})
         current, target = known.get("current") or {}, source["target"]
         name = source.get("name") or source["metric"]["name"]
         if "averageUtilization" in target:

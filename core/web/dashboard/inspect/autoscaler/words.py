@@ -1,4 +1,4 @@
-"""How many pods there should be, and the sum that says so."""
+"""How many pods there should be, and the calculation of that number."""
 
 from core.kubernetes.controllers.workloads.autoscaler.calculator import TOLERANCE
 from core.lib.language import tr, trn
@@ -7,8 +7,7 @@ from core.web.dashboard.inspect.panel import Why, well
 
 
 def why(found: Autoscaler) -> Why:
-    """The sentence on top of one that does what it is for; what keeps another from that says
-    `core/analysis/why/autoscaler.py`."""
+    """The first sentence for an autoscaler that works. `core/analysis/why/autoscaler.py` explains one that does not."""
     return well(
         tr(
             "How many replicas are needed? {count}, to keep the average usage per Pod close to the target.",

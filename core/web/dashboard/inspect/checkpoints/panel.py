@@ -44,7 +44,7 @@ def checkpoints(view: ClusterView, subject: str) -> Panel:
         ),
         notes=(tr(BY_THEMSELVES),),
         commands=COMMANDS,
-        rows={"kept": [told(kept, view.cluster.started) for kept in found]},
+        rows={"kept": [row_of(kept, view.cluster.started) for kept in found]},
     )
 
 
@@ -66,7 +66,7 @@ def why(first: str) -> Why:
     )
 
 
-def told(kept: SavedCheckpoint, started: float) -> Kept:
+def row_of(kept: SavedCheckpoint, started: float) -> Kept:
     """`about` was written when the fault was done: `etcd-0 was killed`. Or it is the title of a step of a lab."""
     seconds = kept.time - started
     if kept.about and kept.why == SavedCheckpoint.Why.ASKED:

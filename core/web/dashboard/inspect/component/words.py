@@ -46,7 +46,7 @@ class About:
 
 
 ABOUT = {
-    # kind of component → what is to be said of it
+    # kind of component → its description
     "kubelet": About(
         "kubelet",
         "node",

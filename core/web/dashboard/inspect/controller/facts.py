@@ -155,7 +155,7 @@ def reconciliations_of(view: ClusterView, manager: str, most: int, **fields: str
 
 def runs(reconciliations: list[Reconciliation], most: int) -> tuple[Run, ...]:
     """Merge equal reconciliations in a row. Only `most` were read, so the last run can be longer than what was found."""
-    alike = [list(run) for _, run in groupby(reconciliations, key=_said)]
+    alike = [list(run) for _, run in groupby(reconciliations, key=_summary)]
     last = len(alike) - 1
     return tuple(
         Run(run[0], len(run), is_open=number == last and len(reconciliations) == most)
@@ -163,7 +163,7 @@ def runs(reconciliations: list[Reconciliation], most: int) -> tuple[Run, ...]:
     )
 
 
-def _said(reconciliation: Reconciliation) -> tuple[object, ...]:
+def _summary(reconciliation: Reconciliation) -> tuple[object, ...]:
     event = reconciliation.event
     return event.key, event.note, event.writes, event.found
 

@@ -59,17 +59,17 @@ class Row(NamedTuple):
 
     key: str
     place: int
-    says: str
+    state_text: str
     has_failed: bool
 
 
 def rows(queue: Queue, now: float) -> list[Row]:
     """Those in hand come first, then those whose turn is next."""
     order = sorted(queue.keys, key=lambda one: (one.place == RESTING, one.place == WAITING))
-    return [Row(one.key, PLACES.index(one.place), says(one, now), one.failures > 0) for one in order]
+    return [Row(one.key, PLACES.index(one.place), state_text(one, now), one.failures > 0) for one in order]
 
 
-def says(key: QueuedKey, now: float) -> str:
+def state_text(key: QueuedKey, now: float) -> str:
     """What becomes of it next."""
     if key.place != RESTING:
         return tr("waiting in the queue") if key.place == WAITING else tr("processing")

@@ -41,7 +41,7 @@ class About:
 
 
 ABOUT = {
-    # process → what is to be said of it
+    # process → its description
     "controller-manager": About(
         "kube-controller-manager",
         marked(
@@ -205,15 +205,15 @@ def depth(queue: Queue | None) -> str:
     """How many keys are in it, where that is worth a word: all that rest come back by themselves."""
     if queue is None:
         return ""
-    said = [f"{count} {words}" for count, words in queue.places[:2] if count]
+    counts = [f"{count} {words}" for count, words in queue.places[:2] if count]
     failing = sum(key.failures > 0 for key in queue.keys)
-    return ", ".join([*said, *([tr("{count} backing off", count=failing)] if failing else [])])
+    return ", ".join([*counts, *([tr("{count} backing off", count=failing)] if failing else [])])
 
 
 def note(text: str) -> str:
-    """What a loop noted: our words are retold, and those of a real controller quoted."""
-    said = retold(text)
-    return quoted(text) if text and said == text else said
+    """What a loop noted: our words are translated, and those of a real controller quoted."""
+    translated = retold(text)
+    return quoted(text) if text and translated == text else translated
 
 
 def did(reconciliation: Reconciliation) -> str:

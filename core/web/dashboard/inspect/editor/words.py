@@ -1,4 +1,4 @@
-"""What is said above the editor's outcome: of a text that cannot be read, of what was applied or tried, of what was
+"""The text above the editor's outcome: for input that cannot be read, for what was applied or tried, for what was
 saved."""
 
 from collections import Counter
@@ -49,15 +49,15 @@ def applied(outcomes: Sequence[Outcome], *, is_try: bool) -> Why:
     refused = sum(outcome.verdict == REFUSED for outcome in outcomes)
     if not others:
         name = first.target or first.document.row.kind
-        said = f"{name} {verdict(first, is_try=is_try)}"
+        summary = f"{name} {verdict(first, is_try=is_try)}"
     else:
-        said = ", ".join(f"{count} {word}" for word, count in Counter(map(verdict, outcomes)).items())
-    told = tr("Dry run: {outcome}.", outcome=said) if is_try else f"{said}."
-    return Why(told, is_wrong=bool(refused))
+        summary = ", ".join(f"{count} {word}" for word, count in Counter(map(verdict, outcomes)).items())
+    sentence = tr("Dry run: {outcome}.", outcome=summary) if is_try else f"{summary}."
+    return Why(sentence, is_wrong=bool(refused))
 
 
 def owned(conflict: FieldConflict) -> LineError:
-    """What the editor says of a line that wants what somebody else owns."""
+    """Return the editor's message for a line that sets a field of another manager."""
     return LineError(
         conflict.line, tr("{field} is managed by {manager}", field=conflict.field, manager=conflict.manager)
     )

@@ -22,7 +22,7 @@ class Group:
     """
     total     members that vote; `needed` of them must confirm a write
     leader    one that reaches that many
-    say       what it bears now, in words
+    summary   how many failures it tolerates now, in words
     newcomer  the name of the next member; empty if there is no machine for one
     """
 
@@ -30,7 +30,7 @@ class Group:
     needed: int
     has_quorum: bool
     leader: str | None
-    say: str
+    summary: str
     members: tuple[Member, ...]
     newcomer: str
 
@@ -47,7 +47,7 @@ def read(view: ClusterView) -> Group:
         needed=etcd["needed"],
         has_quorum=etcd["quorum"],
         leader=etcd["leader"],
-        say=retold(etcd["say"]),
+        summary=retold(etcd["say"]),
         members=members,
         newcomer=vacancy(view, members) if view.cluster.is_kubeadm else next_name(members),
     )

@@ -28,7 +28,7 @@ def etcd(view: ClusterView, subject: str) -> Panel:
     add = (Act("add", found.newcomer, label=tr("Add {target}", target=found.newcomer)),)
     return Panel(
         kick="etcd",
-        title=found.say,
+        title=found.summary,
         tone="etcd",
         why=wrong(tr(NO_SPACE)) if is_full and found.has_quorum else words.why(found),
         figures=(

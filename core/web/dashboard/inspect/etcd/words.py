@@ -14,7 +14,7 @@ def why(group: Group) -> Why:
                 "Why do writes fail? etcd has lost quorum ({state}). A write is committed only when a majority of "
                 "the members has stored it. Any two majorities share a member, so a committed write survives a "
                 "change of leader.",
-                state=group.say,
+                state=group.summary,
             )
         )
     size = SIZES[group.total - 1]

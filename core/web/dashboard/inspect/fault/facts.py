@@ -28,7 +28,7 @@ class Case:
     position     the prediction's position in the job queue, or 0
     """
 
-    wish: PlannedFault
+    fault: PlannedFault
     happened: ImpactReport | None = None
     predicted: ImpactReport | None = None
     problem: str = ""
@@ -41,7 +41,7 @@ class Case:
     @property
     def subject(self) -> str:
         """Its address before it was done."""
-        return f"{self.wish.verb}/{self.wish.target}" + (f",{self.wish.peer}" if self.wish.peer else "")
+        return f"{self.fault.verb}/{self.fault.target}" + (f",{self.fault.peer}" if self.fault.peer else "")
 
 
 def done(view: ClusterView, subject: str) -> Case:
@@ -85,16 +85,16 @@ def thought_of(view: ClusterView, subject: str) -> Case:
     return case(view, PlannedFault(verb, target, peer))
 
 
-def case(view: ClusterView, wish: PlannedFault, happened: ImpactReport | None = None) -> Case:
+def case(view: ClusterView, fault: PlannedFault, happened: ImpactReport | None = None) -> Case:
     """With what was expected of it."""
     trials = view.trials()
     age = view.now - happened["fault"]["at"] if happened else 0.0
-    prediction = trials.expected(wish, happened["fault"]["at"] if happened else None)
+    prediction = trials.expected(fault, happened["fault"]["at"] if happened else None)
     if prediction is None:
-        return Case(wish, happened, age=age, started=view.cluster.started)
+        return Case(fault, happened, age=age, started=view.cluster.started)
     report = prediction.bill or {}
     return Case(
-        wish=wish,
+        fault=fault,
         happened=happened,
         predicted=report if report and PROBLEM not in report else None,
         problem=report.get(PROBLEM, ""),

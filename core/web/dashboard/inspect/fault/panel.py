@@ -35,7 +35,7 @@ def predict(view: ClusterView, subject: str) -> Panel:
 
 def panel(view: ClusterView, found: Case) -> Panel:
     """Of both."""
-    wish = found.wish
+    fault = found.fault
     shown = found.happened or found.predicted
     return Panel(
         kick=tr("impact report") if found.happened else tr("prediction"),
@@ -51,7 +51,7 @@ def panel(view: ClusterView, found: Case) -> Panel:
             "strips": [(answers(one, shown["until"]), source(one)) for one in shown["services"]] if shown else [],
             "span": duration(shown["until"]) if shown else "",
             "moves": shown["moved"] if shown else [],
-            "action": Act(wish.verb, wish.target, wish.peer, words.action(wish)),
+            "action": Act(fault.verb, fault.target, fault.peer, words.action(fault)),
         },
     )
 
@@ -64,7 +64,7 @@ def _about_roles(view: ClusterView, found: Case) -> tuple[str, ...]:
 
 def heals(view: ClusterView, found: Case) -> tuple[Act, ...]:
     """What mends it, while it is broken."""
-    target, peer = found.wish.target, found.wish.peer
+    target, peer = found.fault.target, found.fault.peer
     members = {member["name"]: member["state"] for member in view.status["etcd"]["members"]}
     state = view.parts[target].state if target in view.parts else members.get(target, State.RUNNING)
     if target.startswith(CONTROLLER_PREFIX):
@@ -73,10 +73,10 @@ def heals(view: ClusterView, found: Case) -> tuple[Act, ...]:
         return ()
     if frozenset((target, peer)) in view.cuts:
         return (Act("heal", target, peer, tr("Reconnect to {peer}", peer=peer)),)
-    if impairment := BY_VERB.get(found.wish.verb):
-        cures = (fault.cure for fault in degradable(view, target).active)
+    if impairment := BY_VERB.get(found.fault.verb):
+        cures = (each.cure for each in degradable(view, target).active)
         return tuple(cure for cure in cures if (cure.target, cure.peer) == (target, impairment.clear_argument(peer)))
-    if found.wish.verb == "split" and view.cuts:
+    if found.fault.verb == "split" and view.cuts:
         return (Act("heal", target),)
     return () if state == State.RUNNING else lifecycle(target, state)
 
@@ -105,9 +105,9 @@ class Row(NamedTuple):
 
 
 def row(found: Case, aspect: Aspect) -> Row:
-    """What there is to say of it by now."""
+    """What is known about it so far."""
     guess = found.guess.get(aspect.key, "")
-    is_asked = bool(aspect.ask) and aspect.is_asked(found.wish.target) and found.predicted is None
+    is_asked = bool(aspect.ask) and aspect.is_asked(found.fault.target) and found.predicted is None
     choices = aspect.choices if is_asked else {}
     report = found.happened
     at = aspect.at(report) if report else None
@@ -119,8 +119,8 @@ def row(found: Case, aspect: Aspect) -> Row:
         choices=tuple(Choice(value, tr(text), value == guess) for value, text in choices.items()),
         guessed=tr(aspect.choices.get(guess, "")),
         was_right=aspect.answer(report) == guess if report and guess and is_over(report, aspect) else None,
-        predicted=aspect.say(found.predicted) if found.predicted else "",
-        happened=aspect.say(report) if report else "",
+        predicted=aspect.describe(found.predicted) if found.predicted else "",
+        happened=aspect.describe(report) if report else "",
         address=time_link(time, found.started) if time else "",
         at=clock(time - found.started) if time else "",
     )
@@ -147,7 +147,7 @@ def answers(service: ImpactReport, until: float) -> Strip:
 
 
 def share(piece: ImpactReport) -> tuple[str, str]:
-    """Its tone, and what it says."""
+    """Its tone and its text."""
     if "requests" in piece:
         return period_text(piece["start"], piece["end"], piece["requests"], piece["failed"])
     answering, listed, time = piece["answering"], piece["listed"], duration(piece["end"] - piece["start"])

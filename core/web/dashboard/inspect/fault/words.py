@@ -1,4 +1,4 @@
-"""What is said of a fault before and after it was done."""
+"""The sentences about a fault, before and after its injection."""
 
 from core.analysis.incidents.impact.serialization import ImpactReport
 from core.analysis.incidents.impact.summary import caveat
@@ -21,16 +21,16 @@ SIMULATED = marked(
 )
 
 
-def action(wish: PlannedFault) -> str:
+def action(fault: PlannedFault) -> str:
     """`Kill node/worker-1`, `Cut node/worker-1 from apiserver`."""
-    return Act(wish.verb, wish.target, wish.peer).order
+    return Act(fault.verb, fault.target, fault.peer).order
 
 
 def title(case: Case) -> str:
     """A question before, a statement after."""
     if case.happened is None:
-        return f"{action(case.wish)}?"
-    return f"{case.wish.target} · {tr(fault_verb(case.wish.verb).now)}"
+        return f"{action(case.fault)}?"
+    return f"{case.fault.target} · {tr(fault_verb(case.fault.verb).now)}"
 
 
 def why(case: Case) -> Why:
@@ -63,12 +63,12 @@ def describe_impact(report: ImpactReport, age: float) -> Why:
 def done(report: ImpactReport, age: float) -> str:
     """When and by whom, and when it was healed."""
     if who := report["fault"].get("by"):
-        said = tr("The fault was injected {ago} by {who}", ago=ago(age), who=retold(who))
+        injected = tr("The fault was injected {ago} by {who}", ago=ago(age), who=retold(who))
     else:
-        said = tr("The fault was injected {ago}", ago=ago(age))
+        injected = tr("The fault was injected {ago}", ago=ago(age))
     if report["healed"] is None:
-        return said
-    return tr("{done} and fixed after {span}", done=said, span=duration(report["healed"]))
+        return injected
+    return tr("{done} and fixed after {span}", done=injected, span=duration(report["healed"]))
 
 
 def remarks(case: Case) -> tuple[str, ...]:

@@ -136,7 +136,7 @@ def sentence(span: Span, state: State | None = None) -> str:
 
 
 def alike(what: Activity) -> str:
-    """What several actions have in common that are told as one sort: who did what to which kind of thing."""
+    """What several actions have in common that are shown as one sort: who did what to which kind of thing."""
     match what:
         case Reconciled():
             return what.loop
@@ -191,7 +191,7 @@ def stored(steps: Steps) -> str:
     )
 
 
-def told(watch: WatchDelivered) -> str:
+def delivered(watch: WatchDelivered) -> str:
     """Whom the watches woke."""
     names = short_list((*watch.watchers, *watch.clients), NAMED_MAX)
     if watch.on_nodes:
@@ -209,8 +209,8 @@ def how(steps: Steps) -> Iterator[str]:
         yield decided(steps.decision)
     yield passed(steps.request)
     yield stored(steps)
-    if steps.told is not None:
-        yield told(steps.told)
+    if steps.delivery is not None:
+        yield delivered(steps.delivery)
 
 
 def decided(decision: Decided) -> str:

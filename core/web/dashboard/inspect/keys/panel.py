@@ -17,7 +17,7 @@ PLAIN = marked(
 
 
 def keys(view: ClusterView, subject: str) -> Panel:
-    """`subject`: PATH below /registry/, or PATH@REVISION of a key. Of Secrets only the keys are told."""
+    """`subject`: PATH below /registry/, or PATH@REVISION of a key. Of Secrets only the keys are shown."""
     return panel(view, facts.read(view, subject), is_open=False)
 
 

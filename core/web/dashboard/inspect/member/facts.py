@@ -21,7 +21,7 @@ Row = dict[str, Any]
 @dataclass(frozen=True, slots=True)
 class Entry:
     """One entry of the member's log, and the members that hold it. `key` is what it writes: empty for the no-op that opens a
-    term, None when that is forgotten, because nothing came of it. One that changed the group says who voted and who
+    term, None when that is forgotten, because nothing came of it. One that changed the group lists who voted and who
     learned from then on."""
 
     index: int
@@ -164,7 +164,7 @@ def log(row: Row, members: list[Row]) -> tuple[Entry, ...]:
 
 
 def peer(view: ClusterView, row: Row, other: Row) -> Peer:
-    """Only a leader knows how far another's log matches its own; of others the log's own end is told."""
+    """Only a leader knows how far another's log matches its own; of others the log's own end is shown."""
     return Peer(
         name=other["name"],
         role=other["role"] or other["state"],

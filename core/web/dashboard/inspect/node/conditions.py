@@ -12,7 +12,7 @@ from core.web.dashboard.templatetags.formatting import span
 
 VERSIONS = 200  # of the node's object: a kubelet writes it every five minutes, and when something changes
 WELL = {"Ready": "True"}
-"""How a condition is when all is well; all others say what is wrong."""
+"""How a condition is when all is well; all others indicate what is wrong."""
 
 
 class Turns(NamedTuple):
@@ -26,7 +26,7 @@ NO_TURNS = Turns()
 
 
 def turns(versions: Sequence[Version]) -> Turns:
-    """Of the `versions` of a Node, newest first; nothing of one that was never told."""
+    """Of the `versions` of a Node, newest first; nothing of one that was never reported."""
     states = [(version.age, version.obj) for version in reversed(versions)]
     known: list[tuple[float, Obj]] = []
     for age, obj in states:
@@ -42,8 +42,8 @@ def turns(versions: Sequence[Version]) -> Turns:
 
 def _pieces(kind: str, known: Sequence[tuple[float, Obj]]) -> list[Piece]:
     """From when to when it had which status; times are seconds before now, as negative numbers."""
-    said = [(-age, (condition(obj, kind) or {}).get("status", "Unknown")) for age, obj in known]
-    runs = [(next(run)[0], status) for status, run in groupby(said, key=lambda one: one[1])]
+    statuses = [(-age, (condition(obj, kind) or {}).get("status", "Unknown")) for age, obj in known]
+    runs = [(next(run)[0], status) for status, run in groupby(statuses, key=lambda one: one[1])]
     ends = [start for start, _ in runs[1:]] + [0.0]
     return [
         Piece(
@@ -57,7 +57,7 @@ def _pieces(kind: str, known: Sequence[tuple[float, Obj]]) -> list[Piece]:
 
 
 def tone(kind: str, status: str) -> str:
-    """Unknown is a warning: nobody has said how it is."""
+    """Unknown is a warning: the kubelet has not reported it."""
     if status == "Unknown":
         return "wait"
     return "ok" if status == WELL.get(kind, "False") else "bad"

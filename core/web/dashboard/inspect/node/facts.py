@@ -1,4 +1,4 @@
-"""A node is two things: a machine, and an object that says what was last heard of it. Either may be missing."""
+"""A node is two things: a machine, and an object that records what was last heard of it. Either may be missing."""
 
 import itertools
 import re

@@ -1,5 +1,5 @@
-"""How it is known that a node is ready. What is wrong with one, and what becomes of its pods, says
-`core/analysis/why/node.py`."""
+"""How it is known that a node is ready. `core/analysis/why/node.py` explains what is wrong with one, and what
+becomes of its Pods."""
 
 from core.lib.kube.wellknown import NODE_LEASES
 from core.lib.language import tr, trc, trn

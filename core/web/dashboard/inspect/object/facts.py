@@ -1,4 +1,4 @@
-"""What can be said of an object without knowing its kind; of a workload also its numbers."""
+"""The facts of an object, without knowing its kind; of a workload also its numbers."""
 
 from dataclasses import dataclass
 

@@ -1,4 +1,4 @@
-"""What can be said of any object; of workloads, `workload.words` says more."""
+"""The sentences about any object. `workload.words` has more for workloads."""
 
 from typing import Any, NamedTuple
 
@@ -49,4 +49,4 @@ def child(made: Workload | Brief) -> Child:
     """Its row."""
     if isinstance(made, Workload):
         return Child(f"object/{made.resource}/{made.key}", made.key.rpartition("/")[2], workloads.tally(made), "mute")
-    return Child(f"pod/{made.key}", made.name, made.said, made.tone)
+    return Child(f"pod/{made.key}", made.name, made.status_text, made.tone)

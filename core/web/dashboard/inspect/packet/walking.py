@@ -1,4 +1,4 @@
-"""The walk of a packet on the diagram: each place that it passed, where it stands there, and what is said of it."""
+"""The walk of a packet on the diagram: each place that it passed, where it stands there, and its description."""
 
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

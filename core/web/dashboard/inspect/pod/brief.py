@@ -28,7 +28,7 @@ class Brief:
     is_heard: bool = True
 
     @property
-    def said(self) -> str:
+    def status_text(self) -> str:
         """Its word, and whether that is only the last that was heard."""
         return self.word if self.is_heard else tr("{status} (last reported)", status=self.word)
 

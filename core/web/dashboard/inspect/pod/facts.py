@@ -31,7 +31,7 @@ STEPS = ("PodScheduled", "PodReadyToStartContainers", "Initialized", "Containers
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """A condition on the way to work. `message` says what it waits for; it last turned `age` seconds ago."""
+    """A condition on the way to work. `message` indicates what it waits for; it last turned `age` seconds ago."""
 
     type: str
     is_done: bool
@@ -52,7 +52,7 @@ class End:
 class Container:
     """
     state      waiting, running or terminated, as its kubelet last reported it; `age` seconds for a running one
-    reason     of that state, and `message` what more is said of it
+    reason     of that state, and `message` its details
     ended      its last end, if it had one
     is_made    whether its node has it, so that it can be opened
     log        its last lines;  files  what it was given: both only while its kubelet is heard

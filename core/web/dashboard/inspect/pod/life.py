@@ -1,6 +1,6 @@
 """A pod's life as a line: what happened to it, and between two events how long it waited, and for what.
 
-It is read off the versions of its object, each of which says who wrote it and when; and of its Events when its images were
+It is read off the versions of its object, which record who wrote it and when; and of its Events when its images were
 there. What is older than these the object's own stamps tell.
 """
 
@@ -21,8 +21,8 @@ from core.web.dashboard.templatetags.formatting import lasting
 
 VERSIONS = 200
 FIRST_SHOWN, LAST_SHOWN = 5, 9  # events; what is between them is counted
-WORTH_TELLING = 0.05  # seconds
-RESTS = "CrashLoopBackOff"  # said by the wait before the next start
+SHOWN_WAIT_MIN = 0.05  # seconds
+RESTS = "CrashLoopBackOff"  # shown by the wait before the next start
 
 
 class Turn(NamedTuple):
@@ -51,7 +51,7 @@ ORDER = (CREATED, SCHEDULED, SANDBOX, PULLED)
 
 
 class Lived(NamedTuple):
-    """It happened `age` seconds ago; `wait` says how long the time before was, and what it went by with."""
+    """It happened `age` seconds ago; `wait` indicates how long the time before was, and what it went by with."""
 
     age: float
     what: str
@@ -73,7 +73,7 @@ NO_LIFE = Life()
 
 
 class Happened(NamedTuple):
-    """By the revision that told of it; `turn` is its kind."""
+    """By the revision that recorded it; `turn` is its kind."""
 
     revision: int
     age: float
@@ -115,7 +115,7 @@ def _own(versions: Sequence[Version]) -> list[State]:
 
 
 def _born(first: State, age_of: Callable[[str | None], float | None]) -> Iterator[Happened]:
-    """Who made it; when the version that says so is forgotten, only when."""
+    """Who made it; when the version that records it is compacted, only when."""
     version, obj = first
     if version.version <= 1:
         yield Happened(version.revision, version.age, tr("created by {who}", who=writer(version.actor).name), CREATED)
@@ -140,14 +140,14 @@ def _pulled(
         revision = min(revision_of(event), next(starts, revision_of(event)))
         before = min((version.age for version, _ in states if version.revision < revision), default=0.0)
         after = max((version.age for version, _ in states if version.revision >= revision), default=0.0)
-        told = age_of(first_seen(event)) or 0.0
+        reported_age = age_of(first_seen(event)) or 0.0
         is_there = "already present" in event.get("message", "")
         what = tr("image already present") if is_there else tr("image pulled")
-        yield Happened(revision, max(after, min(before, told)), what, PULLED)
+        yield Happened(revision, max(after, min(before, reported_age)), what, PULLED)
 
 
 def _turns(before: Obj, after: Obj, version: Version) -> Iterator[tuple[str, Turn]]:
-    """What a version says that the one before did not."""
+    """What a version shows that the one before did not."""
     if node_of(after) and not (before and node_of(before)):
         yield tr("scheduled to {node}", node=node_of(after)), SCHEDULED
     if _became(before, after, "PodReadyToStartContainers"):
@@ -197,7 +197,7 @@ def _is_probed(pod: Obj) -> bool:
 
 
 def _runs(pod: Obj) -> bool:
-    """Whether all its containers do: else it is told that one ended."""
+    """Whether all its containers do: otherwise the panel shows that one ended."""
     return all("running" in (report.get("state") or {}) for report in container_statuses(pod).values())
 
 
@@ -216,15 +216,15 @@ def _line(found: Sequence[Happened]) -> Iterator[Lived]:
     last = None
     for one in found:
         passed = max(0.0, last - one.age) if last is not None else 0.0
-        told = one.turn.waited and passed >= WORTH_TELLING
-        yield Lived(one.age, one.what, one.turn.tone, tr(one.turn.waited, time=lasting(passed)) if told else "")
+        shows_wait = one.turn.waited and passed >= SHOWN_WAIT_MIN
+        yield Lived(one.age, one.what, one.turn.tone, tr(one.turn.waited, time=lasting(passed)) if shows_wait else "")
         last = one.age
 
 
 def _pieces(states: Sequence[State]) -> list[Piece]:
     """Its STATUS as kubectl has it, and whether Services send to it; seconds before now, as negative numbers."""
-    said = [(-version.age, *_word(obj)) for version, obj in states]
-    runs = [(next(run)[0], word, tone) for (word, tone), run in groupby(said, key=lambda one: one[1:])]
+    statuses = [(-version.age, *_word(obj)) for version, obj in states]
+    runs = [(next(run)[0], word, tone) for (word, tone), run in groupby(statuses, key=lambda one: one[1:])]
     ends = [start for start, *_ in runs[1:]] + [0.0]
     pieces = []
     for (start, word, tone), end in zip(runs, ends, strict=True):

@@ -39,10 +39,10 @@ def _strip(name: str, looked: list[Check], period: float, now: float) -> Strip:
         )
         for at, one in enumerate(looked, LOOKS_SHOWN - len(looked))
     )
-    return strip(name, marks, 0.0, LOOKS_SHOWN)._replace(said=said(looked, period, now))
+    return strip(name, marks, 0.0, LOOKS_SHOWN)._replace(description=description(looked, period, now))
 
 
-def said(looked: list[Check], period: float, now: float) -> str:
+def description(looked: list[Check], period: float, now: float) -> str:
     """The same in words."""
     failed = [one for one in looked if not one.has_succeeded]
     every = tr("runs every {seconds:g} s", seconds=period)

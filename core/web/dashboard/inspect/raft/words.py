@@ -1,4 +1,4 @@
-"""What the Raft panel says about the group and about each message."""
+"""The Raft panel's sentences about the group and about each message."""
 
 from collections.abc import Mapping
 from typing import Any

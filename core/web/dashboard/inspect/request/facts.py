@@ -27,7 +27,7 @@ class PolicyVerdict:
 
 @dataclass(frozen=True, slots=True)
 class Stage:
-    """What a stage said of a request, and who of it. `left` and `share` say when it began and how long it took, in percent
+    """A stage's verdict, and who gave it. `left` and `share` indicate when it began and how long it took, in percent
     of the whole."""
 
     name: str
@@ -51,13 +51,13 @@ def stages(request: RequestAnswered) -> list[Stage]:
     begun, total = 0, max(1, request.micros)
     for name, run in groupby(request.stages, key=lambda line: line.stage):
         lines = list(run)
-        said = quoted if name == trace.Stage.AUTHORIZATION else retold  # the reason is in RBAC's own words
+        render = quoted if name == trace.Stage.AUTHORIZATION else retold  # the reason is in RBAC's own words
         micros = sum(line.micros for line in lines)
         found.append(
             Stage(
                 name=name,
                 verdict="; ".join(retold(line.verdict) for line in lines),
-                who="; ".join(said(line.who) for line in lines if line.who),
+                who="; ".join(render(line.who) for line in lines if line.who),
                 is_refusal=name == request.refused,
                 micros=micros,
                 left=round(100 * begun / total, 2),

@@ -10,7 +10,7 @@ MARGIN = 3.0  # wall seconds after which a request that waits too long is taken 
 
 
 def label(stage: Stage) -> str:
-    """The stage, and what of its verdict is told at once: how somebody was known, and where the way ended."""
+    """The stage, and what of its verdict is shown at once: how somebody was known, and where the way ended."""
     name = term(stage.name)
     if stage.is_refusal:
         return tr("{stage}: rejected", stage=name)
@@ -18,7 +18,7 @@ def label(stage: Stage) -> str:
 
 
 def subject(request: Request) -> str:
-    """Namespace and name of what it is about, as far as it says them: who creates may leave the name to the server."""
+    """Namespace and name of what it is about, as far as it has them: a creator may leave the name to the server."""
     return "/".join(filter(None, (request.event.namespace, request.event.name)))
 
 

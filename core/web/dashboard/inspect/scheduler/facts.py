@@ -31,7 +31,7 @@ class Waiting:
 
 @dataclass(frozen=True, slots=True)
 class Scheduler:
-    """`waiting` are the pods without a node, `depths` how many of them are in which queue, and `queues` says where the first
+    """`waiting` are the pods without a node, `depths` how many of them are in which queue, and `queues` where the first
     are; `tried` is the last decision about the first one, if there was any."""
 
     state: str
@@ -67,7 +67,7 @@ def read(view: ClusterView) -> Scheduler:
 
 
 def queues(view: ClusterView, pods: Sequence[Obj]) -> tuple[Waiting, ...]:
-    """Where these pods wait. Who is in back-off is told while somebody looks."""
+    """Where these pods wait. Back-off is journaled only while a dashboard is open."""
     rests = {past.event.pod: past.event.until - view.now for past in reversed(view.journal(BackedOff, most=RESTS))}
     left = {key: rests.get(key, 0.0) for key in (str(key_of(pod)) for pod in pods)}
     return tuple(

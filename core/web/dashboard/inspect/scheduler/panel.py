@@ -40,7 +40,7 @@ def scheduler(view: ClusterView, subject: str) -> Panel:
             "last": last,
             "last_work": None if last else last_work.of_component(view, view.part(facts.SCHEDULER)),
             "board": last and board(last.event),
-            "says": last and decided(last.event, board(last.event)).text,
+            "decision_text": last and decided(last.event, board(last.event)).text,
             "decisions": found.decisions[1:],
         },
     )

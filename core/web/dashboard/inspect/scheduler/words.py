@@ -75,7 +75,7 @@ def why(scheduler: Scheduler) -> Why:
 
 
 def at_work(scheduler: Scheduler) -> Why:
-    """About the first pod that waits; what was decided on others says nothing of it."""
+    """About the first pod that waits; what was decided on others does not apply to it."""
     if not scheduler.waiting:
         return well(
             tr(

@@ -93,7 +93,7 @@ def service(obj: Obj, slices: Iterable[Obj], deaf: tuple[str, ...] = ()) -> Serv
 
 
 def endpoint(entry: Obj, namespace: str) -> Endpoint:
-    """Of one entry of a slice. Readiness that is not told counts as ready, as the API has it."""
+    """Of one entry of a slice. Readiness that is not set counts as ready, as the API has it."""
     return Endpoint(
         address=", ".join(entry.get("addresses") or ()),
         is_ready=(entry.get("conditions") or {}).get("ready") is not False,

@@ -19,16 +19,16 @@ class Line(NamedTuple):
     """A line of the event log. `at` is a fixed cluster time, for the sake of screen readers. `address` links to it."""
 
     at: str
-    say: str
+    text: str
     address: str
 
 
 def lines(view: ClusterView, lived: float) -> list[Line]:
     """The newest first. `lived`: the cluster's age in seconds."""
-    told = [(past.age, sentence(past.event)) for past in view.journal(*SENTENCES, most=LINES_SHOWN)]
-    told += [(view.now - happened_at(event), sentence(reported(event))) for event in view.objects.all("events")]
-    told.sort(key=lambda row: row[0])
-    return [Line(clock(lived - ago), say, time_link(lived - ago, 0)) for ago, say in told[:LINES_SHOWN]]
+    rows = [(past.age, sentence(past.event)) for past in view.journal(*SENTENCES, most=LINES_SHOWN)]
+    rows += [(view.now - happened_at(event), sentence(reported(event))) for event in view.objects.all("events")]
+    rows.sort(key=lambda row: row[0])
+    return [Line(clock(lived - ago), text, time_link(lived - ago, 0)) for ago, text in rows[:LINES_SHOWN]]
 
 
 def with_ids(shown: Sequence[Line]) -> list[tuple[str, Line]]:
@@ -39,7 +39,7 @@ def with_ids(shown: Sequence[Line]) -> list[tuple[str, Line]]:
 def _ids(shown: Sequence[Line]) -> Iterator[str]:
     equal: Counter[int] = Counter()
     for line in shown:
-        checksum = crc32(f"{line.at} {line.say}".encode())
+        checksum = crc32(f"{line.at} {line.text}".encode())
         equal[checksum] += 1
         yield f"log-{checksum:x}-{equal[checksum]}"
 

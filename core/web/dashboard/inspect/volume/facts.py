@@ -28,7 +28,7 @@ from core.web.dashboard.inspect.silence import unreachable_nodes
 class Place:
     """A machine that has the volume, gets it or loses it.
 
-    is_mounted   its kubelet says that it uses it;  is_heard  and would correct that
+    is_mounted   its kubelet reports that it uses it;  is_heard  and would correct that
     name         of the VolumeAttachment
     """
 

@@ -32,7 +32,7 @@ def why(storage: Storage) -> Why:
 
 
 def unused(storage: Storage) -> Why:
-    """A volume that no claim has; of one in trouble what was said of it last, by whoever acts on it."""
+    """A volume that no claim has; of one in trouble the latest Event about it."""
     phase = storage.volume_phase
     if phase in UNUSED:
         return well(tr(UNUSED[phase]))
@@ -42,7 +42,7 @@ def unused(storage: Storage) -> Why:
 
 
 def used(storage: Storage) -> Why:
-    """A claim with its volume; what another lacks says `core/analysis/why/claim.py`."""
+    """A claim with its volume; `core/analysis/why/claim.py` explains what another lacks."""
     if storage.grows_to:
         return well(
             tr(

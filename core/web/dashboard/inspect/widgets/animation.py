@@ -22,11 +22,11 @@ class Keyframe(NamedTuple):
     """What is seen while a sentence is read. `light`: the subjects of what takes part; `flights`: dots that fly
     together, one flight after the other."""
 
-    say: str
+    caption: str
     light: tuple[str, ...] = ()
     flights: tuple[tuple[Dot, ...], ...] = ()
 
 
-def animation_data(say: str, acts: Iterable[Keyframe]) -> str:
+def animation_data(caption: str, acts: Iterable[Keyframe]) -> str:
     """The value of `data-play`: the sentence in large, and the acts."""
-    return json.dumps([say, list(acts)], ensure_ascii=False, separators=(",", ":"))
+    return json.dumps([caption, list(acts)], ensure_ascii=False, separators=(",", ":"))

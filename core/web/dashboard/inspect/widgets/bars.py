@@ -35,8 +35,8 @@ class Bar(NamedTuple):
 def bar(name: str, room: int, *, asked: int | None = None, used: float | None = None) -> Bar:
     """`room` is all there is, or may be used; amounts in millicores, bytes or pieces."""
     amounts = {marked("{amount} requested"): asked, marked("{amount} used"): used}
-    told = [tr(what, amount=written(name, amount)) for what, amount in amounts.items() if amount is not None]
-    words = tr("{amounts}, out of {room}", amounts=", ".join(told), room=written(name, room))
+    parts = [tr(what, amount=written(name, amount)) for what, amount in amounts.items() if amount is not None]
+    words = tr("{amounts}, out of {room}", amounts=", ".join(parts), room=written(name, room))
     return Bar(name, words, share(asked, room), share(used, room))
 
 

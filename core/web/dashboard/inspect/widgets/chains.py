@@ -16,7 +16,7 @@ class Step(NamedTuple):
     depth          how many chains lead here
     chain, end     see `Way`; of a chain with one end in it, both
     left, width    in percent of all packets
-    says           the share in words, and the die that makes it
+    share_text     the share in words, and the die that makes it
     is_taken       whether the packet that is looked at went this way
     """
 
@@ -25,7 +25,7 @@ class Step(NamedTuple):
     end: str
     left: float
     width: float
-    says: str
+    share_text: str
     rule: str
     is_taken: bool
 
@@ -40,21 +40,21 @@ def steps(tables: Mapping[str, Table], address: str, taken: Container[str] = ())
     table = tables.get("nat")
     if table is None or not address:
         return []
-    return list(_told(ways(table, SERVICES, lambda rule: f" {address}/32 " in rule.text), taken, 0))
+    return list(_steps(ways(table, SERVICES, lambda rule: f" {address}/32 " in rule.text), taken, 0))
 
 
-def _told(found: Iterable[Way], taken: Container[str], depth: int) -> Iterator[Step]:
+def _steps(found: Iterable[Way], taken: Container[str], depth: int) -> Iterator[Step]:
     for way in found:
         only = way.below[0] if len(way.below) == 1 and way.below[0].end else None
         share = way.share or 0.0
         end = (only or way).end.removeprefix("DNAT ")
         left = min(100 * way.before, 100 - LEAST)
-        yield Step(depth, way.chain, end, left, max(LEAST, 100 * share), _says(way), way.rule, way.rule in taken)
+        yield Step(depth, way.chain, end, left, max(LEAST, 100 * share), _share_text(way), way.rule, way.rule in taken)
         if only is None:
-            yield from _told(way.below, taken, depth + 1)
+            yield from _steps(way.below, taken, depth + 1)
 
 
-def _says(way: Way) -> str:
+def _share_text(way: Way) -> str:
     if way.share is None:
         return tr("recent clients (session affinity)")
     share = tr("{percent:.0f} % of connections", percent=100 * way.share)

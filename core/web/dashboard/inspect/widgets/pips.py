@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 ROW = 10
-MOST = 2 * ROW  # more cannot be told apart: then the numbers say it
+MOST = 2 * ROW  # more cannot be distinguished, so numbers replace them
 
 
 class Pip(NamedTuple):

@@ -15,12 +15,12 @@ LEAST = 4.0  # of what was so for a moment only
 
 
 class Piece(NamedTuple):
-    """One state from `start` to `end`, in seconds. `say` describes it, including its duration."""
+    """One state from `start` to `end`, in seconds. `text` describes it, including its duration."""
 
     start: float
     end: float
     tone: str
-    say: str
+    text: str
 
 
 class Segment(NamedTuple):
@@ -29,7 +29,7 @@ class Segment(NamedTuple):
     x: float
     width: float
     tone: str
-    say: str
+    text: str
 
     @property
     def height(self) -> int:
@@ -47,20 +47,22 @@ class Strip(NamedTuple):
 
     name: str
     stretches: tuple[Segment, ...]
-    said: str
+    description: str
 
 
 def strip(name: str, pieces: Iterable[Piece], since: float, until: float) -> Strip:
     """What was so between two times; what ended before is left out."""
     scale = WIDTH / max(until - since, 0.01)
     shown = [piece for piece in pieces if piece.end > since or piece.end == until]
-    return Strip(name, tuple(_stretch(piece, since, scale) for piece in shown), "; ".join(piece.say for piece in shown))
+    return Strip(
+        name, tuple(_stretch(piece, since, scale) for piece in shown), "; ".join(piece.text for piece in shown)
+    )
 
 
 def _stretch(piece: Piece, since: float, scale: float) -> Segment:
     x, end = (max(0.0, moment - since) * scale for moment in (piece.start, piece.end))
     width = max(end - x, LEAST)
-    return Segment(round(min(x, WIDTH - width), 1), round(width, 1), piece.tone, piece.say)
+    return Segment(round(min(x, WIDTH - width), 1), round(width, 1), piece.tone, piece.text)
 
 
 def window_seconds(turns: Sequence[float], oldest: float) -> float:

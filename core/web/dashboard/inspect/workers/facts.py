@@ -38,7 +38,7 @@ class Driver:
 @dataclass(frozen=True, slots=True)
 class Crew:
     """
-    broker      what Redis says of itself and its queues; None when it does not answer
+    broker      what Redis reports about itself and its queues; None when it does not answer
     swept       wall seconds since the last sweep, if one was seen
     pids        process → its number, of those that run on this machine
     watched     those of them that the supervisor starts again

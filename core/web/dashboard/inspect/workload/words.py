@@ -16,7 +16,7 @@ def tally(workload: Workload) -> str:
 
 
 def is_lacking(workload: Workload) -> bool:
-    """Whether what is there is not what is wanted; why, says `core/analysis/why/rollout.py`."""
+    """Whether the actual state differs from the desired one. `core/analysis/why/rollout.py` explains why."""
     if workload.schedule or workload.is_suspended:
         return False
     is_old = workload.resource == "deployments.apps" and workload.updated < workload.want
