@@ -131,14 +131,16 @@ test('a component or member that stops is seen to have stopped', () => {
   assert.deepEqual([componentState(after, 'scheduler'), member(after, 'etcd-1').state], ['stopped', 'paused']);
 });
 
-test('a loop that fails is known by its process, node and name; a role that fails is the failure of all it drives', () => {
+test('a loop that fails is known by its process, node and name; a worker that fails is the failure of every process', () => {
   const row = (component, node, loop) => ({ component, node, loop, error: 'KeyError' });
   const before = start();
-  const state = follow(before, { failures: [row('controller-manager', '', 'deployment'), row('nodes', '', '')] });
+  const state = follow(before, { failures: [row('controller-manager', '', 'deployment'), row('kubelet', 'worker-1', 'pods')] });
   assert.ok(failureOf(state, 'controller-manager', '', 'deployment'));
   assert.ok(failureOf(state, 'kubelet', 'worker-1'));
   assert.equal(failureOf(state, 'controller-manager', '', 'replicaset'), undefined);
   assert.equal(failureOf(state, 'scheduler'), undefined);
+  const undriven = follow(before, { failures: [row('worker', '', '')] });
+  assert.ok(failureOf(undriven, 'scheduler') && failureOf(undriven, 'kubelet', 'worker-1'));
   assert.ok(changed(before, state).has('controllers') && changed(before, state).has('nodes'));
 });
 
