@@ -6,13 +6,10 @@ import io
 
 import pytest
 from django.test import Client
-from django.urls import reverse
 
 from core.kubernetes.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
-from core.lib.kube.leniencies import GUARD_RAILS
 from core.models import Assignment, AssignmentWork, Course, Enrollment, HomeFile
 from core.simulator.engine.lifecycle import kubeconfigs
-from core.teaching.classes.enrollment import roster
 from core.teaching.classes.student_work import runs
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.game_days.session import GameDaySession
@@ -70,12 +67,10 @@ def test_the_kubeconfig_in_the_data_folder_is_an_instructors():
     assert f"token: {INSTRUCTOR_PREFIX}" in kubeconfigs.keep(AssignmentWork.objects.get().cluster).read_text()
 
 
-def test_an_assignment_keeps_the_grading_rules_of_a_built_in_exercise():
+def test_an_assignment_has_the_objective_of_its_game_day():
     Assignment.objects.update(kind="game-day", lab="losing-a-node", edition="2f1a4656")
     cluster = runs.open_run(Assignment.objects.get(), Enrollment.objects.get(name="Student 2")).cluster
-    assert cluster.allows(GUARD_RAILS["nodes"])
     session = LabSession(cluster.run, lab_named("losing-a-node"))
     session.go_on()
     objective = GameDaySession(session).step.objective
-    assert (objective.percent, objective.cpu_millis) == (85, 0)
-    assert "the assignment is from an earlier release" in Client().get(reverse("lab", args=[cluster.name])).text
+    assert (objective.percent, objective.cpu_millis) == (93, 800)
