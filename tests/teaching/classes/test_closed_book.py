@@ -2,12 +2,10 @@
 
 import asyncio
 import re
-from importlib import import_module
 
 import pytest
 from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
-from django.apps import apps
 from django.contrib.auth.models import AnonymousUser
 from django.test import Client
 from django.urls import reverse
@@ -153,13 +151,10 @@ def test_a_pause_keeps_the_work_closed_until_the_class_ends(running, wall_clock)
     assert not running.is_closed()
 
 
-def test_an_earlier_exam_closes_only_lessons_until_the_teacher_chooses(running):
+def test_an_open_book_exam_leaves_the_lessons_open(running):
     subject = next(each for each in subjects_of("why-three") if each.lab == "why-three")
-    lesson, notice = f"/learn/steps/why-three/{subject.step}/", "students can open their homework"
-    import_module("core.migrations.0059_open_book_exams").mark_earlier_exams(apps, None)
-    assert (running.is_closed(), running.browser.get(lesson).status_code) == (False, 403)
-    assert notice in running.configure("")
-    assert notice not in running.configure("open-book", is_open_book="on")
+    lesson = f"/learn/steps/why-three/{subject.step}/"
+    running.configure("open-book", is_open_book="on")
     assert (running.is_closed(), running.browser.get(lesson).status_code) == (False, 200)
     running.configure("open-book")
     assert running.is_closed()
