@@ -12,6 +12,8 @@ from core.models import Assignment, Course, Exam, ExamTask, FrozenSubmission, La
 from core.simulator.engine.history import forks
 from core.teaching.classes.enrollment import roster
 from core.teaching.classes.student_work import runs
+from core.teaching.drills.baseline import regressions
+from core.teaching.drills.changes.machines import watched_settings
 from core.teaching.drills.session import DrillSession
 from core.teaching.drills.verdict import Check
 from core.teaching.exams import grading
@@ -70,7 +72,8 @@ def test_the_cluster_of_the_task_keeps_running_with_the_kit(commit):
 
 
 @each_release
-def test_an_assigned_drill_of_the_first_release_passes_in_old_and_new_runs():
+def test_an_assigned_drill_of_the_first_release_gets_the_same_verdict_in_old_and_new_runs():
+    """Its webhook has no caBundle, so its own repair breaks no guard rail, but cannot make the webhook work."""
     old = LabRun.objects.get(lab="own-webhook")
     forks.go_back(old.cluster)
     assignment = Assignment.objects.get(lab="own-webhook")
@@ -79,8 +82,12 @@ def test_an_assigned_drill_of_the_first_release_passes_in_old_and_new_runs():
         session = DrillSession(lab_run, lab_of(lab_run))
         with VirtualCluster.restore(state_of(lab_run.cluster)) as copy:
             copy.play(session.drill.scripts.repairs[0])
-            assert Check(copy, session.expectations()).run().problems == ()
-    assert "webhook-certificates" in Client().get(f"/class/{assignment.code}/assignments/{assignment.pk}/").text
+            current = watched_settings(copy, session.drill.lab.beginning.objects)
+            assert regressions(session.expectations().baseline, current) == set()
+            assert "x509" in copy.shell("sleep 60; kubectl create configmap test")[0]
+            verdict = Check(copy, session.expectations()).run()
+            assert (verdict.stage, verdict.problems[0]) == ("now", "A ConfigMap cannot be created.")
+    assert Client().get(f"/class/{assignment.code}/assignments/{assignment.pk}/").status_code == 200
 
 
 @pytest.mark.parametrize("release", RELEASE_0_3)
