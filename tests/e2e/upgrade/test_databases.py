@@ -161,7 +161,7 @@ def test_an_old_class_is_a_class_with_one_assignment():
 
 
 @pytest.mark.parametrize("release", ["c56fe23"])
-def test_a_file_with_unconverted_rows_is_imported():
+def test_a_file_with_unconverted_rows_is_imported(monkeypatch):
     """6d0b96d3 left the objects and the journal of a c56fe23 folder as they were, and exported them so."""
     cluster = Cluster.objects.get(name="shop")
     checkpoint = take(cluster)
@@ -170,6 +170,7 @@ def test_a_file_with_unconverted_rows_is_imported():
         for model in (ClusterObject, Revision, JournalEntry):
             rows = original.execute(f"SELECT * FROM {model._meta.db_table} WHERE cluster_id = ?", [cluster.pk])
             checkpoint.parts[model] = Table(tuple(column[0] for column in rows.description), tuple(rows))
+    monkeypatch.setattr("core.simulator.engine.history.clusterfile.writing.VERSION", 1)
     file = write(checkpoint, Header("shop"))
     with pytest.raises(BadFile):
         examine(read(io.BytesIO(file))[1])
