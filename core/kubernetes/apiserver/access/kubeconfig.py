@@ -11,7 +11,6 @@ from collections.abc import Sequence
 from django.db import transaction
 
 from core.lib.kube.go import yaml
-from core.lib.kube.leniencies import SERVER_KUBECONFIGS
 from core.lib.kube.requests import ADMIN, MASTERS
 from core.models import ApiToken, Cluster
 from core.models.turns import turn
@@ -58,8 +57,7 @@ def issue_token(
 def kubeconfig(cluster: Cluster, user: str, groups: Sequence[str], server_url: str, ca_pem: bytes, now: float) -> str:
     """Return a kubeconfig with a new token. `user` may be one of KNOWN_USERS; `server_url` omits the cluster's path."""
     username, known_groups = KNOWN_USERS.get(user, (user, ()))
-    is_instructor = not cluster.allows(SERVER_KUBECONFIGS)
-    token = issue_token(cluster, username, tuple(groups) or known_groups, now, is_instructor=is_instructor)
+    token = issue_token(cluster, username, tuple(groups) or known_groups, now, is_instructor=True)
     return kubeconfig_with(cluster, user, token, server_url, ca_pem)
 
 
