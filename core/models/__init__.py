@@ -20,6 +20,7 @@
 - `WatchedCommand` is a command that a student's teammates and the staff can read. `Projection` shows them to the room.
 - `AttemptedValue` is a value that a user has tried to write to a Secret.
 - `UpgradeStep` is a conversion of stored data that a migration has requested.
+- `FormerVersion` has the hashes of a converted exercise. `ExerciseProof` has the steps that fail since an upgrade.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
 `limits.py` sets the resource limits of one cluster. `cluster_ownership.py` finds its class, student or team.
@@ -82,7 +83,7 @@ from core.models.staff import Upload
 from core.models.states import ProxyMode, State
 from core.models.submissions import FrozenSubmission, latest_submission
 from core.models.trials import ChaosExperiment, Prediction, TimedFault
-from core.models.upgrades import UpgradeStep
+from core.models.upgrades import ExerciseProof, FormerVersion, UpgradeStep
 from core.models.watched_commands import Projection, WatchedCommand
 from core.models.webhooks import WebhookCall
 
@@ -128,9 +129,11 @@ __all__ = [
     "EtcdMember",
     "Exam",
     "ExamTask",
+    "ExerciseProof",
     "ExperimentRun",
     "Failure",
     "Fault",
+    "FormerVersion",
     "FrozenSubmission",
     "GradeChange",
     "Home",

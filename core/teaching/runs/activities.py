@@ -21,7 +21,13 @@ from django.utils.module_loading import import_string
 from core.lib.language import marked
 from core.models import Assignment, AssignmentWork, Cluster, LabRun, OtherCluster
 from core.models.turns import turn
-from core.teaching.exercise_format.loading.registry import UnknownLab, current_folders, lab_catalog, lab_named
+from core.teaching.exercise_format.loading.registry import (
+    UnknownLab,
+    current_folders,
+    lab_catalog,
+    lab_named,
+    pinned_folders,
+)
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.model.requirements import check_installed
 from core.teaching.kinds import paths_of
@@ -216,6 +222,12 @@ class LabActivity(Activity):
 def activities() -> dict[str, Activity]:
     """Return every kind, by the name that is stored."""
     return {activity.kind: activity for activity in (import_string(path)() for path in KINDS)}
+
+
+def assigned_folders(assignment: Assignment) -> dict[str, Path]:
+    """Return the pinned folder of each exercise that the assignment uses."""
+    used = activities()[assignment.kind].exercise_names(assignment, assignment.edition)
+    return {name: folder for name, folder in pinned_folders(assignment.edition).items() if name in used}
 
 
 def assigned_points(run: LabRun, lab: Lab, assignment: Assignment) -> tuple[float, float]:

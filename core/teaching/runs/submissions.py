@@ -88,7 +88,7 @@ def read_submission(file: BinaryIO) -> Submission:
     examine(checkpoint := upgrade_nodes(checkpoint))
     (cluster,) = checkpoint.cluster
     with suppress(UnknownLab):
-        lab = as_submitted(lab_named(lab.name, cluster["seed"]), str(edition))
+        lab = as_submitted(lab.name, cluster["seed"], str(edition))
     known = {step.id: step for step in lab.steps}
     for step_id in steps.keys() & known.keys():
         if not _can_be(known[step_id], steps[step_id], cluster["revision"], cluster["journal_seq"]):

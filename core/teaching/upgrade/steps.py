@@ -9,7 +9,15 @@ from importlib import import_module
 from core.lib.instance.progress import Progress
 from core.models import UpgradeStep
 
-ORDER = ("pinned_exercises", "stored_exercises", "exam_points", "missing_scores", "course_totals", "cluster_access")
+ORDER = (
+    "stored_exercises",
+    "pinned_exercises",
+    "exercise_proofs",
+    "exam_points",
+    "missing_scores",
+    "course_totals",
+    "cluster_access",
+)
 
 
 def run_pending_steps(progress: Progress) -> None:

@@ -3,6 +3,7 @@
 import lzma
 import shutil
 import sqlite3
+import zipfile
 from contextlib import closing
 
 import pytest
@@ -35,8 +36,14 @@ def migrated(tmp_path_factory, django_db_blocker):
 
 
 @pytest.fixture
-def migrated_database(release, migrated, tmp_path, django_db_blocker, monkeypatch):
-    """A private copy of the migrated database of `release`, before its upgrade steps."""
+def migrated_database(release, migrated, tmp_path, django_db_blocker, monkeypatch, settings):
+    """A private copy of the migrated database of `release` and of its exercises, before its upgrade steps."""
+    settings.DATA_DIR = tmp_path / "data"
+    settings.DATA_DIR.mkdir(exist_ok=True)
+    if (backup := FIXTURES / f"{release.removesuffix('-backup.zip')}-backup.zip").exists():
+        with zipfile.ZipFile(backup) as archive:
+            exercises = [name for name in archive.namelist() if name.startswith(("editions/", "labs/"))]
+            archive.extractall(settings.DATA_DIR, exercises)
     path = shutil.copy(migrated(release), tmp_path / "copy.sqlite3")
     monkeypatch.setattr(
         servers, "_servers", {}

@@ -65,11 +65,9 @@ def test_a_new_learner_needs_the_new_labs(topic):
 
 
 @pytest.mark.parametrize("release", ["209844bf"])
-def test_a_stored_course_keeps_its_weeks_and_editions_when_its_topics_are_assigned_again(database, settings, tmp_path):
-    settings.DATA_DIR = tmp_path / "data"
+def test_a_stored_course_keeps_its_weeks_and_editions_when_its_topics_are_assigned_again(database):
     rows = Assignment.objects.order_by("pk").values_list("lab", "edition", "week__number", "opens", "due")
     stored, assigned = list(rows.all()), [topic for topic in topics() if topic.week <= 4]
-    pinning.pin_missing()
     assign_topics(Course.objects.get(), assigned, date(2026, 10, 12))
     assert list(rows.all()) == stored
 

@@ -186,7 +186,7 @@ def test_a_task_submission_keeps_its_partial_credit():
     call_command("lab", "grade", str(path), stdout=output)
     assert "2 of 3" in output.getvalue()
     assert "3 of 4" in output.getvalue()
-    assert OTHER_EDITION in output.getvalue()  # the goals had no names in that release
+    assert OTHER_EDITION not in output.getvalue()  # the task of that release grades it
 
 
 def output_of(*arguments):

@@ -2,7 +2,6 @@
 
 import csv
 import io
-import zipfile
 
 import pytest
 from django.test import Client
@@ -27,20 +26,13 @@ from tests.support.upgrade.gradebooks import released_columns
 
 RELEASE_0_2 = ["a43662dc", "a43662dc-backup.zip"]
 RELEASE_0_3 = ["2f1a4656", "2f1a4656-backup.zip"]
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("database")]
 each_release = pytest.mark.parametrize("release", [*RELEASE_0_2, *RELEASE_0_3])
 
 
 @pytest.fixture
 def commit(release):
     return release.removesuffix("-backup.zip")
-
-
-@pytest.fixture(autouse=True)
-def started(database, commit, settings, tmp_path):
-    settings.DATA_DIR = tmp_path / "data"
-    with zipfile.ZipFile(FIXTURES / f"{commit}-backup.zip") as backup:
-        backup.extractall(settings.DATA_DIR, [name for name in backup.namelist() if name.startswith("editions/")])
 
 
 @each_release

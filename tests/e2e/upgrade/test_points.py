@@ -2,7 +2,6 @@
 
 import csv
 import io
-import zipfile
 
 import pytest
 from django.test import Client
@@ -25,10 +24,7 @@ def exported():
 
 
 @pytest.mark.parametrize("release", ["aea12f78", "a43662dc", "2f1a4656"])
-def test_scoring_again_changes_no_grade(release, settings, tmp_path):
-    settings.DATA_DIR = tmp_path / "data"
-    with zipfile.ZipFile(FIXTURES / f"{release}-backup.zip") as backup:
-        backup.extractall(settings.DATA_DIR, [name for name in backup.namelist() if name.startswith("editions/")])
+def test_scoring_again_changes_no_grade(release):
     step_checks.check_active()
     for work in AssignmentWork.objects.all():
         scores.record(work)

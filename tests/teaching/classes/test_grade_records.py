@@ -6,7 +6,6 @@ import pytest
 
 from core.models import Cluster, Course, GradeChange
 from core.simulator.engine.creation import clusters
-from core.teaching.classes.assigning import pinning
 from core.teaching.classes.grading import gradebook
 from core.teaching.exercise_format.loading import registry
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder
@@ -31,7 +30,6 @@ def test_changed_built_in_lab_keeps_its_edition_until_a_regrade(
     work.open()
     work.do("answer", "etcd")
     write_lab(home, upgraded)
-    pinning.pin_missing()
     assert "out of 7" in work.configure("collect")
     assert work.exported() == ("5", "7", "handed in")
     assert "The files have changed" in work.configure("")

@@ -8,17 +8,18 @@ from django.contrib.auth.models import User
 from django.urls import reverse
 
 from core.journal.actors import STUDENT
-from core.models import ArchivedRun, Assignment, AssignmentWork, Cluster, GradeChange, LabRun
+from core.lib.instance.progress import Progress
+from core.models import ArchivedRun, Assignment, AssignmentWork, Cluster, GradeChange, LabRun, UpgradeStep
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.faults import act
-from core.teaching.classes.assigning import pinning
 from core.teaching.classes.class_settings import courses
 from core.teaching.classes.enrollment import roster
 from core.teaching.classes.grading import scores
 from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.registry import editions_folder
 from core.teaching.labs.views import session_of
+from core.teaching.upgrade import pinned_exercises
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder, in_hours
 from tests.support.teaching.labs.custom_lab import home, write_lab
 
@@ -74,7 +75,7 @@ def test_assignment_of_an_earlier_release_is_pinned(folder):
     work.open()
     for model in (Assignment, LabRun):
         model.objects.update(edition="")
-    pinning.pin_missing()
+    pinned_exercises.run(UpgradeStep(data={"assignments": [work.number]}), Progress(print))
     shutil.rmtree(folder)
     assert "Correct." in work.do("answer", "etcd")
 

@@ -34,4 +34,4 @@ def test_each_lab_keeps_its_steps_points_and_answer_keys(released):
 
 def test_a_submission_is_graded_by_the_goals_of_its_release(released):
     for lab in released:
-        assert as_submitted(lab_named(lab.name), lab.edition).steps == lab.steps, lab.name
+        assert as_submitted(lab.name, 0, lab.edition).steps == lab.steps, lab.name

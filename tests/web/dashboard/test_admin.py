@@ -36,9 +36,11 @@ from core.models import (
     EtcdMember,
     Exam,
     ExamTask,
+    ExerciseProof,
     ExperimentRun,
     Failure,
     Fault,
+    FormerVersion,
     FrozenSubmission,
     GradeChange,
     Home,
@@ -208,6 +210,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         - CAMPUS
         - {Projection, Review, TeamMember, WatchedCommand}  # personal data without a page
         - {AttemptedValue}  # only the filter reads them
+        - {ExerciseProof, FormerVersion}  # only an upgrade adds rows
         - {UpgradeStep}  # a running instance has none
         - {OtherCluster}  # a join table
         - {ArchivedRun, FrozenSubmission, GradeChange, Week}  # the pages of a class show them, and nobody may edit them

@@ -1,16 +1,14 @@
 """Gives each assignment an edition of its exercises. `core.teaching.exercise_format.loading.editions` keeps the files."""
 
-import logging
 from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
 
 from django.db import transaction
-from django.db.models import Q
 
-from core.lib.kube.leniencies import FIRST_RELEASE
 from core.lib.language import tr
-from core.models import ArchivedRun, Assignment, FrozenSubmission, LabRun, LiveDrill
+from core.lib.releases import NUMBERS
+from core.models import ArchivedRun, Assignment, FormerVersion, FrozenSubmission, LabRun, LiveDrill
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.exercise_format.loading import editions
@@ -18,7 +16,6 @@ from core.teaching.exercise_format.loading.curriculum import ORDER
 from core.teaching.exercise_format.loading.loader import lab_name
 from core.teaching.exercise_format.loading.registry import (
     UnknownLab,
-    current_folders,
     is_unchanged_built_in,
     lab_named,
     pinned_folders,
@@ -27,8 +24,6 @@ from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.runs.activities import activities
 from core.teaching.runs.points import scale_of
 from core.web.common.errors import BadRequest
-
-logger = logging.getLogger(__name__)
 
 
 def current_edition(kind: str, name: str) -> str:
@@ -54,7 +49,17 @@ def changed_folders(assignment: Assignment) -> dict[str, tuple[Path | None, Path
 def _differs(pinned: Path | None, current: Path) -> bool:
     if pinned is None:
         return True
-    return not is_unchanged_built_in(pinned) and editions.files_of(pinned) != editions.files_of(current)
+    if is_unchanged_built_in(pinned) or editions.files_of(pinned) == editions.files_of(current):
+        return False
+    return not _is_conversion(pinned, current)
+
+
+def _is_conversion(pinned: Path, current: Path) -> bool:
+    """Return whether an upgrade has made the pinned files from the current ones, as in a folder that `--labs` names."""
+    versions = FormerVersion.objects.filter(exercise=lab_name(pinned))
+    if not versions.exists():
+        return False
+    return versions.filter(files=editions.name_of([pinned]), former_files=editions.name_of([current])).exists()
 
 
 def has_earlier_points(assignment: Assignment) -> bool:
@@ -89,9 +94,15 @@ def newest_edition(assignment: Assignment) -> str:
 
 def update(assignment: Assignment, kept: Collection[str] = ()) -> None:
     """Move the assignment and its runs to the current edition, except for exercises that are `kept` or gone."""
-    pinned = {name: folder for name, folder in pinned_folders(assignment.edition).items() if name in kept}
+    pinned = pinned_folders(assignment.edition)
+
+    def source_of(current: Path) -> Path:
+        name = lab_name(current)
+        stays = name in pinned and (name in kept or _is_conversion(pinned[name], current))
+        return pinned[name] if stays else current
+
     if sources := activities()[assignment.kind].assigned_sources(assignment):
-        _move(assignment, [pinned.get(lab_name(folder), folder) for folder in sources])
+        move(assignment, [*map(source_of, sources)])
 
 
 def first_release_of(assignment: Assignment) -> str:
@@ -99,30 +110,21 @@ def first_release_of(assignment: Assignment) -> str:
     if assignment.first_release or assignment.lab not in ORDER:
         return assignment.first_release
     with suppress(UnknownLab):
-        return lab_named(assignment.lab, edition=assignment.edition).release or FIRST_RELEASE
+        return lab_named(assignment.lab, edition=assignment.edition).release or NUMBERS[0]
     return ""
 
 
-def _move(assignment: Assignment, sources: list[Path]) -> None:
-    edition = _pin(sources)
+def move(assignment: Assignment, sources: list[Path]) -> None:
+    """Move the assignment and its runs to an edition of these folders. Raises BadRequest."""
+    # The name of a converted edition is not the hash of its files.
+    is_same = editions.name_of(sources) == editions.name_of(pinned_folders(assignment.edition).values())
+    edition = assignment.edition if is_same else _pin(sources)
     assignment.first_release = first_release_of(assignment)
     with turn(), transaction.atomic():
         assignment.edition, assignment.scale = edition, {}
         assignment.save(update_fields=["edition", "scale", "first_release"])
         LabRun.objects.filter(cluster__student__classroom=assignment).update(edition=edition)
         LabRun.objects.filter(cluster__other_students__classroom=assignment).update(edition=edition)
-
-
-def pin_missing() -> None:
-    """Pin the added exercises of assignments from a release that had no editions."""
-    for assignment in Assignment.objects.filter(Q(edition="", scale={}) | Q(kind="exam", release=FIRST_RELEASE)):
-        used = activities()[assignment.kind].exercise_names(assignment, assignment.edition)
-        try:
-            pinned = {name: folder for name, folder in pinned_folders(assignment.edition).items() if name in used}
-            if missing := current_folders(used - pinned.keys()):
-                _move(assignment, [*pinned.values(), *missing.values()])
-        except (BadRequest, OSError) as error:
-            logger.warning("Cannot pin assignment %s: %s", assignment.pk, error)
 
 
 def delete_unused() -> None:

@@ -9,6 +9,7 @@ import re
 import tarfile
 import tempfile
 import zipfile
+import zlib
 from collections.abc import Collection, Iterable
 from contextlib import suppress
 from hashlib import sha256
@@ -27,7 +28,9 @@ from core.teaching.parsing.translations import FILES
 PARTS = (CARD, LESSON, *(name for each in formats().values() for name in each.files), *FILES.values())
 EMPTY_EDITION = "empty"  # selects the current built-in exercises, without the added ones
 FILE_MAX = 4 << 20  # bytes; no exercise reads a larger file
-OWN_FOLDER = re.compile(r"[0-9a-f]{32}|\.(new|old)-.+")  # the data folder can be one that the user had before
+NAME = re.compile(r"[0-9a-f]{32}")
+OWN_FOLDER = re.compile(rf"{NAME.pattern}|\.(new|old)-.+")  # the data folder can be one that the user had before
+SALT = "2"  # a converted edition keeps its name, which its original files must not get again
 GRACE = 3600.0  # wall seconds for which a new edition is kept without an assignment
 
 
@@ -47,7 +50,7 @@ def pin(folders: Iterable[Path]) -> str:
     name, now = _digest(files), WallClock().wall()
     with turn():
         if files and not Edition.objects.filter(name=name).update(pinned=now):
-            Edition.objects.bulk_create([Edition(name=name, archive=_pack(files), pinned=now)], ignore_conflicts=True)
+            Edition.objects.bulk_create([Edition(name=name, archive=pack(files), pinned=now)], ignore_conflicts=True)
     unpack(name)
     return name
 
@@ -56,8 +59,8 @@ def unpack(edition: str) -> list[Path]:
     """Return the folders that contain the edition's exercises. That of a lost edition does not exist."""
     homes = [editions_folder() / name for name in edition.split("+") if name not in ("", EMPTY_EDITION)]
     for home in homes:
-        if not home.is_dir() and (files := _stored_files(home.name)):
-            _write(files, home)
+        if not home.is_dir() and (files := stored_files(home.name)):
+            write(files, home)
     return homes
 
 
@@ -77,7 +80,8 @@ def delete_unused(used: Collection[str], now: float) -> None:
                 folder.rename(Path(trash) / folder.name)  # so that a crash leaves no partial edition
 
 
-def _pack(files: dict[Path, bytes]) -> bytes:
+def pack(files: dict[Path, bytes]) -> bytes:
+    """Return a zip file with these contents, by path."""
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as archive:
         for path, content in files.items():
@@ -85,19 +89,24 @@ def _pack(files: dict[Path, bytes]) -> bytes:
     return packed.getvalue()
 
 
-def _stored_files(name: str) -> dict[Path, bytes]:
+def stored_files(name: str) -> dict[Path, bytes]:
+    """Return the files of an edition, or none if it is lost or damaged."""
     if name in ARCHIVED:
         with tarfile.open(RELEASED_ARCHIVE) as released:
             members = ((each.name, released.extractfile(each)) for each in released if each.name.startswith(name))
             return {Path(path).relative_to(name): file.read() for path, file in members if file}
     if (stored := Edition.objects.filter(name=name).first()) is None:
         return {}
-    with zipfile.ZipFile(io.BytesIO(stored.archive)) as archive:
-        inside = [path for path in archive.namelist() if {"", ".."}.isdisjoint(path.split("/"))]
-        return {Path(path): archive.read(path) for path in inside}
+    try:
+        with zipfile.ZipFile(io.BytesIO(stored.archive)) as archive:
+            inside = [path for path in archive.namelist() if {"", ".."}.isdisjoint(path.split("/"))]
+            return {Path(path): archive.read(path) for path in inside}
+    except zipfile.BadZipFile, zlib.error:
+        return {}
 
 
-def _write(files: dict[Path, bytes], target: Path) -> None:
+def write(files: dict[Path, bytes], target: Path) -> None:
+    """Create the folder `target` with all the files, or not at all."""
     target.parent.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(prefix=".new-", dir=target.parent) as temporary:
         fresh = Path(temporary) / target.name
@@ -125,4 +134,4 @@ def _is_part(path: Path, folder: Path) -> bool:
 
 def _digest(files: dict[Path, bytes]) -> str:
     hashes = sorted((str(path), sha256(content).hexdigest()) for path, content in files.items())
-    return sha256(repr(hashes).encode()).hexdigest()[:32] if files else EMPTY_EDITION
+    return sha256(f"{SALT}{hashes}".encode()).hexdigest()[:32] if files else EMPTY_EDITION

@@ -19,8 +19,8 @@ from django.http import Http404
 
 from core.kubernetes.runtime.descriptions.configmaps import name_in
 from core.lib.language import phrase, tr
-from core.lib.releases import COMMITS
-from core.teaching.catalog import ARCHIVED, CATALOG, RELEASED
+from core.models import FormerVersion
+from core.teaching.catalog import ARCHIVED, CATALOG, released_digests
 from core.teaching.exercise_format.loading.curriculum import ORDER
 from core.teaching.exercise_format.loading.editions import EMPTY_EDITION as EMPTY_EDITION
 from core.teaching.exercise_format.loading.editions import PARTS as PARTS
@@ -154,17 +154,21 @@ def practice_edition(name: str) -> str:
     return pin(current_folders([name]).values()) if name in ORDER else ""
 
 
-def as_submitted(lab: Lab, digest: str) -> Lab:
-    """Return the version of a built-in lab that grades a submission, which names its `Lab.edition` as `digest`.
+def as_submitted(name: str, seed: int, digest: str) -> Lab:
+    """Return the version that grades a submission, which names its `Lab.edition` as `digest`. Raises UnknownLab.
 
-    Up to 0.4.0, releases kept the steps and only corrected them, so the labs of 0.4.0 grade all those submissions.
+    The result has that digest if it is that version, even after a conversion. Otherwise, it is the current version.
     """
-    if lab.edition == digest or lab.name not in ORDER:
+    lab = lab_named(name, seed)
+    if lab.edition == digest:
         return lab
+    if FormerVersion.objects.filter(exercise=name, digest=lab.edition, former_digest=digest).exists():
+        return replace(lab, edition=digest)
     for commit in reversed(ARCHIVED):
-        if lab_named(lab.name, edition=commit).edition == digest:
-            return lab_named(lab.name, edition=COMMITS["0.4.0"] if commit in RELEASED else commit)
-    return lab
+        if released_digests()[commit].get(name) == digest:
+            return replace(lab_named(name, seed, commit), edition=digest)
+    converted = (lab_named(name, seed, commit) for commit in reversed(ARCHIVED) if name in released_digests()[commit])
+    return next((each for each in converted if each.edition == digest), lab)
 
 
 def is_current(lab: Lab) -> bool:

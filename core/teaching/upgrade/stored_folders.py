@@ -1,0 +1,68 @@
+"""Converts a temporary copy of stored exercises in place, and records the hashes that they had."""
+
+import logging
+import re
+from hashlib import sha256
+from pathlib import Path
+
+from core.models import FormerVersion
+from core.models.turns import turn
+from core.teaching.exercise_format.loading import editions
+from core.teaching.exercise_format.loading.images import description_files
+from core.teaching.exercise_format.loading.loader import CARD, LESSON, lab_name
+from core.teaching.exercise_format.loading.registry import list_exercises
+from core.teaching.parsing.fields import BadLab, text_of
+from core.teaching.upgrade.conversion import TEXT_SUFFIXES, convert_exercise, to_utf8
+
+logger = logging.getLogger(__name__)
+
+RELEASE_LINE = re.compile(r"^release:.*\n?", re.MULTILINE)
+
+
+def convert_folders(home: Path) -> bool:
+    """Convert each exercise in `home`, and return whether any has changed."""
+    changed = [folder for folder in list_exercises(home, "") if _convert_folder(folder)]
+    return bool(changed)
+
+
+def pack_folder(home: Path) -> bytes:
+    """Return a zip file with everything in a folder."""
+    files = sorted(path for path in home.rglob("*") if path.is_file())
+    return editions.pack({path.relative_to(home): path.read_bytes() for path in files})
+
+
+def _convert_folder(folder: Path) -> bool:
+    """An exercise that cannot be converted is only re-encoded. Its proof then shows the teacher what fails."""
+    former_files = editions.name_of([folder])
+    original = {path.as_posix(): content for path, content in editions.files_of(folder).items()}
+    encoded = {path: to_utf8(each) if path.lower().endswith(TEXT_SUFFIXES) else each for path, each in original.items()}
+    try:
+        converted = convert_exercise(folder.name, original)
+    except Exception as error:  # no file may stop the upgrade
+        logger.warning("Cannot convert the exercise %s: %s", folder.name, error)
+        converted = encoded
+    if converted == original:
+        return False
+    _replace_files(folder, original, encoded)
+    former_digest = _digest(folder)
+    _replace_files(folder, encoded, converted)
+    hashes = {"files": editions.name_of([folder]), "digest": _digest(folder), "former_digest": former_digest}
+    with turn():
+        FormerVersion.objects.update_or_create({"exercise": lab_name(folder), **hashes}, former_files=former_files)
+    return True
+
+
+def _replace_files(folder: Path, before: dict[str, bytes], after: dict[str, bytes]) -> None:
+    for path in before.keys() - after.keys():
+        (folder / path).unlink()
+    for path, content in after.items() - before.items():
+        (folder / path).write_bytes(content)
+
+
+def _digest(folder: Path) -> str:
+    """Return `Lab.edition` without loading the exercise, which may fail before its conversion."""
+    try:
+        card, *others = map(text_of, (folder / CARD, folder / LESSON, *description_files(folder)))
+    except BadLab:
+        return ""
+    return sha256("".join([RELEASE_LINE.sub("", card, count=1), *others]).encode()).hexdigest()[:12]
