@@ -56,4 +56,5 @@ KINDS = {
     "game-day-report": Kind(_APPLICATION, 3, _WARM_SCHEMAS, REPORT_CPU_MAX),
     "report": Kind("core.web.reports.work.report", 4, _WARM_SCHEMAS, REPORT_CPU_MAX, can_refuse=True),
     "background-check": Kind(_EXERCISE, 5, _WARM_EXERCISES),
+    "background-proof": Kind(_EXERCISE, 5, _WARM_EXERCISES, PROOFS_CPU_MAX),
 }

@@ -8,6 +8,7 @@
     waiting_line/     the line for new clusters while the server is over capacity
     submissions/      frozen copies of the work that was handed in, and their review
     grading/          scores, totals, the gradebook and its export, manual grades and their history
+    waivers/          proving stored exercises after an upgrade, and the points for steps that no longer work
     console/          the instructor's live view of the class, its actions, and requests for help
     faults/           the faults that an instructor adds to the clusters of a class
     watching/         who reads a student's commands: teammates, the staff and the room

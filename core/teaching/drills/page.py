@@ -56,6 +56,7 @@ def column_context(session: DrillSession) -> dict[str, Any]:
         "difficulty": say(DIFFICULTIES[drill.card.difficulty]),
         "presentation": _presentation(session),
         "result": result,
+        "waived": [kind for kind, record in session.run.steps.items() if record.get("is_waived")],
         "backups": [f"~{to_text(path)}" for path in session.record(Ticket.kind).backups],
         "ticket": html(say(drill.ticket.text), _pictures(session)),
         "hints": [html(say(hint), _pictures(session)) for hint in drill.ticket.hints[: result.hints]],

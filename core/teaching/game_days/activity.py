@@ -10,6 +10,7 @@ from core.teaching.game_days.starting import start_game_day
 from core.teaching.runs.activities import Choice, LabActivity, assign_cluster
 from core.teaching.runs.class_images import with_class_images
 from core.teaching.runs.points import maximum_of
+from core.teaching.runs.waivers import can_start
 
 
 class GameDayActivity(LabActivity):
@@ -28,6 +29,9 @@ class GameDayActivity(LabActivity):
         edition = work.classroom.edition
         if (lab := lab_named(name, edition=edition)).experiment is None:
             raise UnknownLab(name)
+        if not can_start(name, edition):
+            super().start(name, work, seed, cluster_name)
+            return
         run = start_game_day(with_class_images(lab, work), work.classroom_id, cluster_name, edition)
         assign_cluster(work, run.cluster)
 

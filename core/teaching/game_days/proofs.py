@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.jobs.protocol import JobStalled
 from core.teaching.drills import jobs
 from core.teaching.exercise_format.loading.loader import LESSON, read_lab
 from core.teaching.exercise_format.model.lab import Lab
@@ -86,13 +87,16 @@ def prove(folder: Path, seed: int, most: int | None = None, others: Sequence[Cla
         return
     untouched = NAIVE._replace(spends=ANY) if isinstance(lab.experiment, Resilience) else NAIVE
     for claim in (untouched, *claims[:most], *others):
-        yield from _check(claim, state, lab)
+        yield from check_claim(claim, state, lab)
 
 
-def _check(claim: Claim, state: Checkpoint, lab: Lab) -> Iterator[Note]:
+def check_claim(claim: Claim, state: Checkpoint, lab: Lab) -> Iterator[Note]:
+    """Yield the result of one design in the cluster `state`, and its problem if it has one."""
     try:
         designed = jobs.play(state, claim.script) if claim.script.commands else state
         result = _measure(designed, state, lab)
+    except JobStalled:
+        raise
     except jobs.JobFailed as error:
         yield Note(str(error))
         return

@@ -127,7 +127,9 @@ def start_lab(lab: Lab) -> LabRun:
 @require_GET
 def lab_page(request: HttpRequest, name: str) -> HttpResponse:
     """Show the dashboard with the lab beside it."""
-    return render_page(request, _viewed_session(request, name))
+    session = _viewed_session(request, name)
+    session.take_waivers()
+    return render_page(request, session)
 
 
 @in_a_lane
@@ -191,6 +193,7 @@ def do(request: HtmxHttpRequest, name: str, action_name: str) -> HttpResponse:
             actions[action_name](session, form.cleaned_data["answer"])
         except (BadAnswer, CheckpointGone) as error:
             problem = session.lab.translations.say(error.args[0])
+    session.take_waivers()
     if request.htmx:
         return column(request, session, problem)
     return render_page(request, session, problem) if problem else redirect("lab", name)

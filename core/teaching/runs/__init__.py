@@ -5,6 +5,7 @@
     result                          how the runs of a kind of exercise count
     setup_runner                    runs the set-up of a step
     points, written_answers         what a run has earned, and the answers that an instructor grades
+    waivers                         the points of a step that an upgrade has made impossible
     progress, attempts, first_try   a visitor's progress in every kind of exercise
     activities, start_lock          what a class can assign, and the lock around a start
     policy, downloads               what an assignment allows

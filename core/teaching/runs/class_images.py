@@ -6,6 +6,7 @@ from core.kubernetes.runtime.descriptions.configmaps import CLASS, shared_config
 from core.lib.kube.objects import Obj
 from core.models import AssignmentWork, Course
 from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.runs.waivers import can_start, with_empty_cluster
 from core.terminal.kits.attachment import kit_configmaps
 
 
@@ -16,9 +17,14 @@ def class_configmaps(course: Course, *, is_exercise: bool = False) -> list[Obj]:
 
 
 def with_class_images(lab: Lab, work: AssignmentWork | None) -> Lab:
-    """Return the exercise with the class's ConfigMaps as its first objects, if it is a student's work."""
+    """Return the exercise with the class's ConfigMaps as its first objects, if it is a student's work.
+
+    If an upgrade has broken its own objects or its set-up, it has neither, so that the student can still get its points.
+    """
     if work is None:
         return lab
+    if not can_start(lab.name, work.classroom.edition):
+        lab = with_empty_cluster(lab)
     return with_class_configmaps(lab, work.classroom.course)
 
 

@@ -34,6 +34,7 @@ OTHER_EDITION = "the lab has changed since this submission; it was graded agains
 NOT_SHOWN = "“{title}” is recorded as passed, but the cluster's history does not confirm it"
 NOT_GRADED = "“{title}” has a written answer that you have not graded; `lab grade --csv` prints it"
 SUPPLIED = "“{title}” was supplied by the lab, so it earns no points"
+WAIVED = "“{title}” no longer worked after an upgrade, so it earns its points"
 NOT_KEPT = "“{title}” cannot be verified, because the file does not contain its history"
 NO_EFFECTS = "“{title}” cannot be verified, because the file does not contain the effects of an instructor's fault"
 
@@ -103,6 +104,8 @@ def _with_points(row: Row, step: Step, submission: Submission) -> Row:
     record, is_trusted = submission.steps.get(step.id, {}), submission.origin != Origin.CHANGED
     if record.get("has_earlier_pass") and not row.passed:
         note = "" if submission.origin == Origin.SEALED else NOT_KEPT.format(title=step.title)
+        if record.get("is_waived") and not note:
+            note = WAIVED.format(title=step.title)
         row = replace(row, passed=is_trusted, note=note)
     awarded = record.get("awarded") if is_trusted else None
     counted = {"given": record.get("given"), "has_earlier_pass": row.passed, "awarded": awarded}

@@ -43,6 +43,7 @@ from core.teaching.runs.policy import CLOSED, Policy, policy_of_cluster
 from core.teaching.runs.record_store import is_blocked, store_changes, store_restore, with_work
 from core.teaching.runs.records import Fact, Record, has_passed, record_of
 from core.teaching.runs.result import hidden_parts
+from core.teaching.runs.waivers import waive_steps
 from core.teaching.scripts.internal_errors import needing_every_object
 from core.terminal.workstation.home import history_of
 from core.terminal.workstation.task_files import home_revision, learner_files, learner_home_id
@@ -51,7 +52,7 @@ __all__ = ["CheckpointGone", "Fact", "LabSession", "Record", "is_revealed", "rec
 
 ANSWERS_MAX = 20  # that a step keeps for a regrade
 LASTING_FIELDS = (  # of a record, which *Start over* keeps
-    *("tries", "hints", "kept", "first", "setup", "earlier_setups", "gains", "answers"),
+    *("tries", "hints", "kept", "first", "setup", "earlier_setups", "gains", "answers", "is_waived"),
     *("is_supplied", "was_supplied", "revealed", "prepared", "supplied_files", "backups", "work_changes", "old_files"),
 )
 
@@ -151,6 +152,11 @@ class LabSession:
         if paths := {from_text(goal.path): goal.path for goal in goals if isinstance(goal, FileGoal)}:
             old = {paths[path]: file.mtime for path, file in read().items() if path in paths}
             self._keep(self.step, replace(self._own(), old_files=old))
+
+    def take_waivers(self) -> None:
+        """Take the points of the visited steps that an upgrade has made impossible."""
+        if not self.is_read_only:
+            waive_steps(self.run, WallClock().wall())
 
     def refresh(self) -> None:
         """Discard the cached view of the cluster."""

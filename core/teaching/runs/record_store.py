@@ -53,7 +53,10 @@ def store_check_result(run: LabRun, step_id: str, checkpoint_id: int, result: di
 
 def is_blocked(run: LabRun, step: Step) -> bool:
     """Return whether the cluster lacks the work of the step that this one names in `after`."""
-    return isinstance(step, ActStep) and step.after in run.steps and not record_of(run.steps[step.after]).has_work()
+    if not isinstance(step, ActStep) or step.after not in run.steps:
+        return False
+    needed = record_of(run.steps[step.after])
+    return not (needed.has_work() or needed.is_waived)
 
 
 def with_work(run: LabRun, record: Record, has_work: bool) -> Record:

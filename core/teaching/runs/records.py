@@ -40,6 +40,7 @@ class Record:
     files    of a ticket: what the set-up puts into the home directory `home`; of a repair: that directory after an exam,
              or for a queued check
     has_earlier_pass  the step was passed before the student started over
+    is_waived         an upgrade has made the step impossible, so it counts as passed earlier
     passing_answer    the answer that passed, if the student has changed it since
     answered the wall-clock time of the last written answer or check, or of the start of the first passing experiment
     answers  of a step that a regrade judges again: the wall-clock time and the value of each distinct answer
@@ -110,6 +111,7 @@ class Record:
     old_files: dict[str, float] = field(default_factory=dict)
     backups: list[str] = field(default_factory=list)
     comparison: dict[str, Any] = field(default_factory=dict)
+    is_waived: bool = False
 
     def has_work(self, checkpoint: float = inf) -> bool:
         """Return whether the step is done in the cluster, or in the checkpoint with this ID."""

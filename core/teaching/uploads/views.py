@@ -28,6 +28,7 @@ from core.teaching.exercise_format.loading.private_uploads import visible
 from core.teaching.exercise_format.loading.registry import drill_catalog, lab_catalog, uploads_folder
 from core.teaching.labs.forms import UploadForm
 from core.teaching.parsing.translations import FILES
+from core.teaching.runs.waivers import proofs_of
 from core.web.common.access import staff
 from core.web.common.access.visitor import visitor_of
 from core.web.common.pages import waits_for_job
@@ -65,14 +66,16 @@ def labs(request: HttpRequest) -> HttpResponse:
     if "file" in request.FILES:
         return demos.list_page(request, status, problems=problems)
     drills, packs = drill_catalog().labs, []
+    own_folders: dict[str, Path] = {}
     for pack in sorted(uploads_folder().glob("[!.]*")):
         if not (role := role_of(user, pack.name)):
             continue
-        folders = sorted(pack.iterdir())
+        folders = sorted(pack.glob("[!.]*"))
+        own_folders |= {lab_name(folder): folder for folder in folders if folder.is_dir()}
         own_drills = [drills[name] for name in map(lab_name, folders) if name in drills]
         packs.append((pack.name, [folder.name for folder in folders], own_drills, role >= staff.StaffRole.CO_TEACHER))
     context = {"packs": packs, "problems": problems, "broken": visible(request, lab_catalog().problems)}
-    return render(request, "labs/own.html", context, status=status)
+    return render(request, "labs/own.html", context | {"proofs": proofs_of(own_folders)}, status=status)
 
 
 def _install(request: HttpRequest, file: IO[bytes], path: Path) -> None:

@@ -24,8 +24,9 @@ from core.teaching.classes.lookup import course_to_edit
 from core.teaching.exams import class_draws
 from core.teaching.exercise_format.loading.private_uploads import check_visible, hidden_from, visible
 from core.teaching.exercise_format.loading.registry import lab_catalog, lab_named
-from core.teaching.runs.activities import Activity, Choice, activities
+from core.teaching.runs.activities import Activity, Choice, activities, assigned_folders
 from core.teaching.runs.policy import holds_debriefs
+from core.teaching.runs.waivers import proofs_of
 from core.teaching.topics.topics import topics
 from core.web.common.access import staff
 from core.web.common.access.visitor import visitor_of
@@ -243,6 +244,7 @@ def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpRes
         "has_public_tasks": assignment.kind == "exam" and exam_settings.has_public_tasks(assignment),
         "has_manual_grades": assignment.students.exclude(override=None).exists(),
         "is_held": holds_debriefs(assignment, WallClock().wall()),
+        "proofs": proofs_of(assigned_folders(assignment)),
         "regrade_refusal": (refusal := pinning.regrade_refusal(assignment)),
         "preview": None if refusal else edition_preview.preview_of(assignment),
         "history": grade_views.history(assignment.changes.all(), course.time_zone),

@@ -1,0 +1,40 @@
+"""What the proof of a stored exercise finds."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from core.teaching.exercise_format.model.step import Step
+
+PROBLEM_MAX = 1000  # characters; a problem can quote the output of a command
+
+
+class Failure(NamedTuple):
+    """`problem` starts with a file and a line, if it has them. `step` is empty if the exercise cannot be proven."""
+
+    problem: str
+    step: str = ""
+    title: str = ""
+    is_waived: bool = False
+
+    @classmethod
+    def of(cls, step: Step, problem: object, *, is_waived: bool) -> Failure:
+        """Return the failure of a step."""
+        return cls(str(problem)[:PROBLEM_MAX], step.id, step.title, is_waived)
+
+
+class Outcome(NamedTuple):
+    """The result of a proof. It has passed if there are no failures."""
+
+    failures: tuple[Failure, ...] = ()
+    can_start: bool = True
+
+
+def unproven(reason: object) -> Outcome:
+    """Return the outcome for an exercise that cannot be played."""
+    return Outcome((Failure(str(reason)[:PROBLEM_MAX]),))
+
+
+def impossible(steps: Iterable[Step], problem: object, *, can_start: bool = True) -> Outcome:
+    """Return the outcome that waives each of these steps that has points."""
+    failures = tuple(Failure.of(step, problem, is_waived=True) for step in steps if step.points)
+    return Outcome(failures or unproven(problem).failures, can_start)

@@ -1,0 +1,86 @@
+"""Gives a student the points of a step that an upgrade has made impossible. `classes.waivers` finds those steps.
+
+A student gets the points on reaching the step while the work is still open, so finished work keeps its grade. The record
+stores them as an earlier pass, which every score, submission and regrade already counts.
+"""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from pathlib import Path
+from typing import NamedTuple
+
+from django.db import transaction
+
+from core.models import ExamTask, ExerciseProof, LabRun
+from core.models.turns import turn
+from core.teaching.exercise_format.loading import editions
+from core.teaching.exercise_format.loading.registry import pinned_folders
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.runs.policy import policy_of_cluster
+from core.teaching.runs.records import gains_of, has_passed
+from core.teaching.runs.result import is_finished, lab_of
+
+
+class Proofs(NamedTuple):
+    """What `labs/proofs.html` shows: the names of the exercises that wait for their proof, and the failed proofs."""
+
+    waiting: list[str]
+    failed: list[ExerciseProof]
+
+
+def proofs_of(folders: Mapping[str, Path]) -> Proofs:
+    """Return the proofs of these exercises, which are given by name."""
+    named = ExerciseProof.objects.filter(exercise__in=list(folders)).order_by("exercise")
+    proofs = [proof for proof in named if proof.files == editions.name_of([folders[proof.exercise]])]
+    return Proofs([each.exercise for each in proofs if not each.failures], [each for each in proofs if each.failures])
+
+
+def failed_proof(name: str, edition: str) -> ExerciseProof | None:
+    """Return the proof of a pinned exercise, if it has failed."""
+    failed = ExerciseProof.objects.filter(exercise=name).exclude(state=ExerciseProof.State.WAITING)
+    if not edition or not failed.exists():
+        return None
+    folder = pinned_folders(edition, name).get(name)
+    return failed.filter(files=editions.name_of([folder])).first() if folder else None
+
+
+def can_start(name: str, edition: str) -> bool:
+    """Return False if a proof has shown that the first cluster of a pinned exercise cannot be created."""
+    proof = failed_proof(name, edition)
+    return proof is None or proof.can_start
+
+
+def with_empty_cluster(lab: Lab) -> Lab:
+    """Return the exercise without its objects and a drill's set-up, so that a student can open it."""
+    lab = replace(lab, beginning=replace(lab.beginning, objects=()))
+    if lab.drill is None:
+        return lab
+    scripts = replace(lab.drill.scripts, setup=replace(lab.drill.scripts.setup, commands=()))
+    return replace(lab, drill=replace(lab.drill, scripts=scripts))
+
+
+def waive_steps(run: LabRun, now: float) -> None:
+    """Waive the failed steps that a student has reached, if the work is open at the wall-clock time `now`.
+
+    A task of an exam counts as a whole, so it is dropped. The caller updates the score of an exam that has ended.
+    """
+    if not run.cluster.guest or (proof := failed_proof(run.lab, run.edition)) is None:
+        return
+    with turn(), transaction.atomic():
+        row = LabRun.objects.select_for_update().get(pk=run.pk)
+        records = [record for step_id, record in row.steps.items() if step_id in proof.waived_steps]
+        unpassed = [record for record in records if not has_passed(record)]
+        if not unpassed or not _is_open(row, now, proof.upgraded):
+            return
+        for record in unpassed:
+            record |= {"is_waived": True, "gains": [*gains_of(record), [now, 1.0]], "has_earlier_pass": True}
+        ExamTask.objects.filter(run=row).update(is_dropped=True)
+        row.save(update_fields=["steps"])
+    run.steps = row.steps
+
+
+def _is_open(run: LabRun, now: float, upgraded: float) -> bool:
+    if task := ExamTask.objects.filter(run=run).select_related("exam").defer("state").first():
+        return task.exam.ended is None or task.exam.ended > now
+    has_ended = run.moved < upgraded and is_finished(run, lab_of(run))
+    return not has_ended and not policy_of_cluster(run.cluster).is_closed(now)

@@ -1,0 +1,204 @@
+"""A stored exercise that fails its proof shows its teacher the step, and costs its students no points."""
+
+import io
+import shutil
+
+import pytest
+from django.urls import reverse
+
+from core.models import Assignment, AssignmentWork, Exam, ExamTask, ExerciseProof, GradeChange, LabRun
+from core.teaching.classes.waivers import job
+from core.teaching.classes.waivers.drill_proofs import prove_game_day, prove_variant
+from core.teaching.classes.waivers.failures import Outcome
+from core.teaching.classes.waivers.lab_proof import prove_lab
+from core.teaching.exams import ending
+from core.teaching.exercise_format.loading.registry import GAME_DAYS, current_folders, list_exercises, uploads_folder
+from core.teaching.runs.grading import grade
+from core.teaching.scripts import checks
+from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned
+from tests.support.teaching.labs.custom_lab import CARD
+from tests.support.upgrade.clusters import FIXTURES
+from tests.support.upgrade.stored_exercises import upgrade, write_upload
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+NEVER = "---\nkind: act\ntitle: Never\npoints: 3\nwants: [{that: 'false', say: It happens.}]\n---\n"
+LESSON = NEVER + GOAL.replace("points:", "after: Never\npoints:") + QUESTION
+SOLUTION = "> begin\n> next\n> kill scheduler\n> next\n> answer etcd\n"
+STEP_NOTICE = "This step no longer works after an upgrade, so you get its points and can go on."
+DRILL_NOTICE = "This exercise no longer works after an upgrade, so you get its points."
+WEBHOOK_DRILL = FIXTURES / "aea12f78-webhook-drill"
+OWN_SELECTOR = """---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: once}
+spec:
+  selector: {matchLabels: {app: once}}
+  template:
+    metadata: {labels: {app: once}}
+    spec: {restartPolicy: Never, containers: [{name: once, image: busybox}]}
+"""
+
+
+@pytest.fixture(autouse=True)
+def data(settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+
+
+def upload_lab(lesson=LESSON, solution=SOLUTION, card=CARD):
+    return write_upload({"lab.yaml": card, "lesson.md": lesson} | ({"solution.txt": solution} if solution else {}))
+
+
+def upload_drill(old="", new="", source=WEBHOOK_DRILL):
+    folder = shutil.copytree(source, uploads_folder() / "own" / "mine")
+    scripts = (folder / "scripts.txt").read_text()
+    assert old in scripts
+    (folder / "scripts.txt").write_text(scripts.replace(old, new))
+    return folder
+
+
+def prove_all():
+    for _ in range(ExerciseProof.objects.count()):
+        job.prove_next()
+
+
+def teachers_page(work):
+    return " ".join(work.teacher.get(f"{work.base}assignments/{work.number}/").text.split())
+
+
+def summary(outcome):
+    return [(each.step, each.problem.partition(": ")[0], each.is_waived) for each in outcome.failures]
+
+
+def test_the_teacher_sees_the_step_and_a_student_gets_its_points():
+    upload_lab()
+    work = Assigned()
+    upgrade()
+    assert "still being checked after the upgrade: mine" in teachers_page(work)
+    prove_all()
+    for page in (teachers_page(work), work.teacher.get(reverse("own-labs")).text):
+        assert "the solution of mine fails in the step “Never”" in page
+        assert "solution.txt:2:" in page
+    url = work.open()
+    assert STEP_NOTICE in work.browser.get(url).text
+    assert STEP_NOTICE in work.do("over")
+    assert STEP_NOTICE not in work.do("on")
+    assert work.exported()[:2] == ("3", "10")
+    graded = grade(io.BytesIO(work.browser.get(f"{url}hand-in").content))
+    assert [row.points for row in graded.rows] == [3, 0, 0]
+
+
+@pytest.mark.parametrize(("has_worked", "is_closed"), [(True, False), (False, False), (False, True)])
+def test_earlier_work_gets_the_points_only_if_it_continues_after_the_upgrade(has_worked, is_closed):
+    upload_lab()
+    work = Assigned()
+    url = work.open()
+    Assignment.objects.update(closes=1 if is_closed else None)
+    upgrade()
+    if has_worked:
+        work.do("on")
+    prove_all()
+    assert AssignmentWork.objects.get().points == (3 if has_worked else 0)
+    assert [each.detail for each in GradeChange.objects.exclude(student=None)] == ["0/10 → 3/10"] * has_worked
+    work.browser.get(url)
+    assert AssignmentWork.objects.get().points == (0 if is_closed else 3)
+
+
+def test_a_lab_whose_objects_are_refused_opens_and_gives_its_points():
+    upload_lab(card=CARD + OWN_SELECTOR)
+    work = Assigned()
+    upgrade()
+    prove_all()
+    assert "the API server rejected an object" in teachers_page(work)
+    assert STEP_NOTICE in work.browser.get(work.open()).text
+    work.do("on")
+    work.do("on")
+    assert work.exported() == ("10", "10", "handed in")
+
+
+def test_a_lab_without_a_solution_is_reported_and_one_that_passes_is_not():
+    upload_lab(QUESTION, solution="")
+    write_upload({"lab.yaml": CARD, "lesson.md": QUESTION, "solution.txt": "> answer etcd\n"}, folder="other")
+    work = Assigned()
+    upgrade()
+    prove_all()
+    assert "mine could not be checked after the upgrade, so try it yourself. It has no solution" in teachers_page(work)
+    assert [(each.exercise, each.waived_steps) for each in ExerciseProof.objects.all()] == [("mine", set())]
+
+
+def test_a_corrected_upload_has_no_waiver():
+    folder = upload_lab()
+    upgrade()
+    prove_all()
+    (folder / "solution.txt").write_text("> begin\n")
+    work = Assigned()
+    assert "fails in the step" not in teachers_page(work)
+    assert STEP_NOTICE not in work.browser.get(work.open()).text
+
+
+SLOW = NEVER.replace("'false'", "\"objects.pods.exists(p, p.status.phase == 'Succeeded')\"")
+SLEEP = "> kubectl run once --image=busybox --restart=Never -- sleep 60\n> next\n"
+BAD_SETUP = GOAL.replace("points:", "setup: |\n  > kubectl get pod missing\npoints:")
+
+
+@pytest.mark.parametrize(
+    ("lesson", "solution", "failures"),
+    [
+        (LESSON, SOLUTION, [("Never", "solution.txt:2", True)]),
+        (GOAL, "> members\nother output\n> kill scheduler\n> next\n", [("Kill", "solution.txt:1", False)]),
+        (SLOW + QUESTION, f"{SLEEP}> answer etcd\n", [("Never", "solution.txt:2", False)]),
+        (QUESTION + NEVER, "> answer wrong\n> next\n", [("Name it", "solution.txt:1", False)]),
+        (NEVER, "> members\n", [("Never", "lesson.md:3", True)]),
+        (QUESTION + BAD_SETUP, "> answer etcd\n> next\n> kill scheduler\n", [("Kill", "lesson.md:12", True)]),
+    ],
+    ids=["impossible", "output", "slower", "answer", "last", "set-up"],
+)
+def test_only_an_impossible_step_is_waived(lesson, solution, failures):
+    assert summary(prove_lab(upload_lab(lesson, solution))) == failures
+
+
+@pytest.mark.parametrize(
+    ("old", "new"), [("", ""), ("> run 10s", "> kubectl get pod missing")], ids=["leniency", "set-up"]
+)
+def test_a_drill_that_no_longer_works_gives_its_points(old, new):
+    upload_drill(old, new)
+    work = Assigned("drill/mine")
+    upgrade()
+    prove_all()
+    assert "scripts.txt:" in teachers_page(work)
+    page = work.browser.get(work.open()).text
+    assert "no longer works after an upgrade" in page
+    waived = {step for step, record in LabRun.objects.get().steps.items() if record["is_waived"]}
+    assert waived == ({"cause", "repair"} if old else {"repair"})
+    assert work.exported()[0] == ("2" if old else "1")
+
+
+def test_a_drill_without_its_symptom_is_waived_as_a_whole():
+    outcome = prove_variant(upload_drill("failed calling webhook\n> kubectl rollout", "other\n> kubectl rollout"), 1)
+    assert summary(outcome) == [("cause", "scripts.txt:18", True), ("repair", "scripts.txt:18", True)]
+
+
+def test_built_in_exercises_pass():
+    assert prove_variant(current_folders(["service-unreachable"])["service-unreachable"], 1) == Outcome()
+    assert prove_game_day(list_exercises(GAME_DAYS, "")[0]) == Outcome()
+
+
+@pytest.mark.parametrize("when", ["before the upgrade", "before the proof", "after the proof"])
+def test_an_exam_gives_the_points_of_a_task_that_cannot_be_set_up(when):
+    upload_drill("> run 10s", "> kubectl get pod missing")
+    work = Assigned("drill/mine")
+    Assignment.objects.update(kind="exam", lab="cka-short", exam_tasks=["mine"])
+
+    def sit():
+        work.open()
+        if run := LabRun.objects.first():
+            assert DRILL_NOTICE in work.browser.get(reverse("lab", args=[run.cluster.name])).text
+        ending.end(Exam.objects.get())
+        checks.wait(run.pk if run else 0)
+
+    events = [upgrade, prove_all]
+    events.insert(["before the upgrade", "before the proof", "after the proof"].index(when), sit)
+    for event in events:
+        event()
+    maximum = ExamTask.objects.get().maximum
+    assert AssignmentWork.objects.get().points == (0 if when == "before the upgrade" else maximum)
