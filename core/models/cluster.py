@@ -8,7 +8,6 @@ from django.db import connection, models, transaction
 from django.db.models import QuerySet
 
 from core.lib.kube.cluster_options import NO_OPTIONS, ClusterOptions, parse_options
-from core.lib.kube.leniencies import Leniency
 from core.lib.language import noted
 from core.models import limits
 from core.models.fields import JSONField
@@ -67,13 +66,6 @@ class Cluster(models.Model):
     layout = models.CharField(max_length=16, choices=Layout, default=Layout.MANAGED)
     without = models.CharField(
         max_length=64, blank=True, default="", help_text="the add-ons that it lacks, separated by commas"
-    )
-    leniencies = models.CharField(  # noqa: DJ001
-        max_length=1000,
-        null=True,
-        blank=True,
-        default="",
-        help_text="behavior of earlier releases, separated by commas; null: the next start selects it",
     )
     option_fields = JSONField(default=dict, blank=True)
     seed = models.BigIntegerField(default=0)
@@ -205,15 +197,6 @@ class Cluster(models.Model):
     def options(self) -> ClusterOptions:
         """The optional settings that the cluster was created with."""
         return parse_options(self.option_fields) if self.option_fields else NO_OPTIONS
-
-    @property
-    def leniency_names(self) -> frozenset[str]:
-        """The leniencies that the cluster keeps for its exercise (`core.lib.kube.leniencies`)."""
-        return frozenset(filter(None, (self.leniencies or "").split(",")))
-
-    def allows(self, leniency: Leniency) -> bool:
-        """Return whether the cluster has a leniency."""
-        return leniency.name in self.leniency_names
 
     @property
     def stands(self) -> bool:
