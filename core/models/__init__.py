@@ -13,7 +13,8 @@
 - `WebhookCall` and `AuditBatch` carry a call of an admission webhook and audit events to the worker that runs the nodes.
 - `ImageRecord` holds the images that a learner builds.
 - `campus.py` has the logins through OpenID Connect and LTI, and the outbox of scores.
-- `GradeChange` is the history of grades. `ArchivedRun` is the result of a run whose cluster was deleted.
+- `GradeChange` and `TotalChange` are the history of grades.
+- `ArchivedRun` is the result of a run whose cluster was deleted.
 - `Review` keeps *Continue* from offering the same review twice.
 - `FrozenSubmission` is a copy of the work that a student has handed in. `StudentCommand` logs commands for it.
 - `LiveDrill`, `Team` and `TeamMember` are a drill that a class handles in teams.
@@ -67,7 +68,7 @@ from core.models.faults import (
     wire_of,
 )
 from core.models.fields import adapt_text
-from core.models.grades import ArchivedRun, GradeChange, Review
+from core.models.grades import ArchivedRun, GradeChange, Review, TotalChange
 from core.models.homes import Home, HomeFile, StudentHome
 from core.models.images import ImageRecord
 from core.models.journal import JournalEntry
@@ -170,6 +171,7 @@ __all__ = [
     "Team",
     "TeamMember",
     "TimedFault",
+    "TotalChange",
     "UpgradeStep",
     "Upload",
     "UserCommand",

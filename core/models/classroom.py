@@ -23,8 +23,8 @@ class Course(Staffed):
     time_zone = models.CharField(max_length=64, default="UTC", help_text="IANA name; dates are entered and shown in it")
     is_roster_only = models.BooleanField(default=False, help_text="nobody can join by choosing a name")
     is_weighted = models.BooleanField(default=True, help_text="it is graded by week; otherwise its total sums points")
-    has_earlier_grading = models.BooleanField(
-        default=False, help_text="as in 0.4.0, work counts once it opens, a week sums points, and no 0 is sent"
+    has_unconfirmed_totals = models.BooleanField(
+        default=False, help_text="an upgrade has changed its grades, so no score goes to a platform"
     )
     images = JSONField(default=dict, blank=True, help_text="last part of an image's name → its description")
     holds_scores = models.BooleanField(default=False, help_text="after a restore, no score goes to a platform")
@@ -58,11 +58,6 @@ class Course(Staffed):
 
     def __str__(self) -> str:
         return self.name or self.code
-
-    @property
-    def shows_percent(self) -> bool:
-        """Whether pages show a student's total as a percentage."""
-        return self.is_weighted or not self.has_earlier_grading
 
     @staticmethod
     def normalize_code(typed: str) -> str:

@@ -60,6 +60,27 @@ class GradeChange(models.Model):
         return f"{self.action} in {self.week or self.assignment}"
 
 
+class TotalChange(models.Model):
+    """The entry in a student's grade history for an upgrade that has changed the class's grading rules."""
+
+    class Cause(models.TextChoices):
+        NOT_DUE = "not-due", marked("Work that is neither due nor finished no longer counts.")
+        FINISHED = "finished", marked("Finished work counts even before it opens.")
+        MINUTES = "minutes", marked("The exercises of a week count by their minutes instead of their points.")
+        MISSED = "missed", marked("Missing work gets 0 instead of no grade.")
+        UNOPENED = "unopened", marked("A learning platform gets no grade for unfinished work that has not opened.")
+
+    enrollment = models.OneToOneField(Enrollment, on_delete=models.CASCADE, related_name="total_change")
+    time = models.FloatField(help_text="wall-clock seconds")
+    before = JSONField(help_text="the fields of `week_grades.Total`")
+    after = JSONField(help_text="like `before`")
+    grades = JSONField(default=list, help_text="week number or title, and both percentages, of each changed grade")
+    causes = JSONField(default=list, help_text="values of `Cause`")
+
+    def __str__(self) -> str:
+        return f"changed total of {self.enrollment}"
+
+
 class ArchivedRun(models.Model):
     """The records of a `LabRun` without its cluster. It belongs to a student, to a user, or else to the local user."""
 

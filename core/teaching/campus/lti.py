@@ -119,6 +119,8 @@ def setup_problems(provider: IdentityProvider, launch: Launch) -> list[str]:
         problems.append(
             tr("this class was restored from a backup, and sends no scores until you decide on its Campus page")
         )
+    if launch.target.course.has_unconfirmed_totals:
+        problems.append(tr("this class sends no scores until you confirm the new totals in its gradebook"))
     try:
         access_token(provider, WallClock().wall())
     except EndpointError as error:

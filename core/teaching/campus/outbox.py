@@ -36,7 +36,16 @@ def scores_of(course: Course) -> QuerySet[OutgoingScore]:
 
 
 def enqueue(course: Course) -> None:
-    """Put every grade that has changed into the outbox."""
+    """Put every grade that has changed into the outbox.
+
+    Unconfirmed grades stay out. Otherwise, a 0 that the instructor excuses before confirming would become a withdrawal,
+    which clears a grade that was entered on the platform.
+    """
+    if not course.has_unconfirmed_totals:
+        _enqueue(course)
+
+
+def _enqueue(course: Course) -> None:
     stored = {(each.link_id, each.identity_id): each for each in scores_of(course)}
     links, now = maximum_grades.graded_links(course), WallClock().wall()
     book = gradebook.read(course, now)
@@ -54,8 +63,11 @@ def enqueue(course: Course) -> None:
 
 
 def resume(course: Course, *, overwrite: bool) -> None:
-    """End the hold after a restore. Either send all scores, or count them as sent, so that only later changes go out."""
-    enqueue(course)
+    """End the hold after a restore. Either send all scores, or count them as sent, so that only later changes go out.
+
+    This choice covers unconfirmed grades too, because they come from the same restored data.
+    """
+    _enqueue(course)
     with turn(), transaction.atomic():
         if Course.objects.filter(pk=course.pk, holds_scores=True).update(holds_scores=False):
             fields = {"retry_at": 0} if overwrite else {"retry_at": None, "accepted_hand_in": F("handed_in")}
@@ -63,7 +75,7 @@ def resume(course: Course, *, overwrite: bool) -> None:
 
 
 def _differs(score: OutgoingScore, stored: OutgoingScore | None) -> bool:
-    """A score from an earlier release gets its date only with its next change, so an upgrade sends nothing."""
+    """A score that was sent without a date gets one only with its next change, because sending replaces a grade."""
     if stored is None or stored.points is None:
         return score.points is not None
     if _as_shown(score) != _as_shown(stored):
@@ -119,6 +131,12 @@ def linkable_units(book: gradebook.Gradebook) -> dict[Assignment | Week, week_gr
     return {unit.source: unit for unit in units}
 
 
+def is_sent(unit: week_grades.Unit, grade: week_grades.UnitGrade, now: float) -> bool:
+    """Return whether a link to the unit carries this grade. Otherwise, the platform shows none."""
+    is_visible = grade.counts or unit.is_open(now)
+    return is_visible and grade.percent is not None
+
+
 def _current_scores(book: gradebook.Gradebook, links: list[ResourceLink], now: float) -> Iterator[OutgoingScore]:
     course = book.course
     people = list(Identity.objects.filter(enrollment__course=course))
@@ -129,8 +147,7 @@ def _current_scores(book: gradebook.Gradebook, links: list[ResourceLink], now: f
         if unit and row and link.takes_score_of(person):
             grade = week_grades.grade_in(unit, row, now)
             score = OutgoingScore(link=link, identity=person, maximum=grade.maximum, retry_at=0)
-            is_visible = grade.counts or unit.is_open(now) or course.has_earlier_grading
-            if is_visible and score.maximum and grade.points is not None:
+            if is_sent(unit, grade, now):
                 score.points = grade.points
                 score.handed_in = _hand_in_of_week(grade.grades) if unit.week else _hand_in_of(grade.grades[0])
             yield score
@@ -154,7 +171,8 @@ def _deliver(platform: IdentityProvider, began: float) -> float:
     A platform that does not answer, or asks for a pause, ends the round. A refused score holds back no other.
     """
     due, token = OutgoingScore.objects.filter(link__provider=platform, retry_at__lte=began), ""
-    due = due.filter(identity__enrollment__course__holds_scores=False)
+    sending = Course.objects.filter(holds_scores=False, has_unconfirmed_totals=False)
+    due = due.filter(identity__enrollment__course__in=sending)
     for score in list(due.select_related("link__assignment", "link__week", "identity").order_by("failures", "pk")):
         if (now := WallClock().wall()) > began + ROUND_SECONDS:
             break

@@ -32,7 +32,17 @@ def public_key_of(platform: IdentityProvider) -> str:
 @register.simple_tag
 def has_held_scores(course: Course) -> bool:
     """Return whether a restored class has a link whose scores wait for the instructor's decision."""
-    return course.holds_scores and ResourceLink.in_course(course.pk).exclude(line_item="").exists()
+    return course.holds_scores and _has_graded_links(course)
+
+
+@register.simple_tag
+def has_unconfirmed_scores(course: Course) -> bool:
+    """Return whether the class has a link whose scores wait until the instructor confirms the new totals."""
+    return course.has_unconfirmed_totals and _has_graded_links(course)
+
+
+def _has_graded_links(course: Course) -> bool:
+    return ResourceLink.in_course(course.pk).exclude(line_item="").exists()
 
 
 @register.simple_tag

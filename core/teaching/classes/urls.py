@@ -87,7 +87,7 @@ urlpatterns = [
     route(f"{ASSIGNMENT}/tasks/", exam_views.tasks, "exam-tasks", TEACH, "grades/#assign-an-exam"),
     route(f"{CLASS}/grading", exam_views.grading, "exam-grading", ASSISTANTS_READ),
     route(f"{CLASS}/gradebook/", gradebook_views.page, "gradebook", ASSISTANTS_READ, "grades/#the-gradebook"),
-    route(f"{CLASS}/gradebook/rules/", gradebook_views.rules, "grading-rules", TEACH, WEEKS_HELP),
+    route(f"{CLASS}/gradebook/confirm", gradebook_views.confirm_totals, "confirm-totals", TEACH),
     route(f"{CLASS}/gradebook.csv", gradebook_views.export, "gradebook-csv", ASSISTANTS_READ),
     route(f"{RUN}/", gradebook_views.run, "student-run", ASSISTANTS_READ),
     route(

@@ -74,7 +74,7 @@ others:
      nothing-here, api-docs, api-openapi, learn, learn-continue, learn-step, learn-topic, labs, own-labs, link,
      exercise-link, drills, challenge, demos, classes, new-poll, new-live-drill, watching-status, watching-notice,
      live-fault-form, class-fault-fields, class-settings, class-images, class-kit, class-campus, assign-topics, weights,
-     week, assignment, exam-tasks, grading-rules, import-roster, access-words, add-student, join, join-class, my-labs,
+     week, assignment, exam-tasks, confirm-totals, import-roster, access-words, add-student, join, join-class, my-labs,
      live-drill, live-invitation, live-team, ballot, word, oidc-login, oidc-callback, lti-login, lti-launch, lti-keys,
      campus-enter, campus list, campus oidc, campus lti, campus key, campus hold, campus remove, doctor, drill list,
      drill check, install_clients, instructor, kit check, kit attach, lab check, lab messages]

@@ -31,5 +31,5 @@ def test_a_score_stays_sent_and_an_account_loses_only_its_unfilled_id(tmp_path, 
         call_command("migrate", verbosity=0)
         score = OutgoingScore.objects.get()
         assert (score.points, score.retry_at, score.accepted_hand_in) == (5, None, 0)
-        assert score.link.assignment.course.has_earlier_grading
+        assert score.link.assignment.course.has_unconfirmed_totals
         assert (score.identity.basis, score.identity.enrollment.student_id) == (Identity.Basis.PROOF, "")

@@ -40,7 +40,7 @@ def test_clusters_keep_running():
     assert cluster.members.filter(state="stopped").count() == 1
 
 
-def test_the_gradebook_is_unchanged():
+def test_the_exported_points_are_unchanged():
     released = list(csv.DictReader(io.StringIO((FIXTURES / "aea12f78-gradebook.csv").read_text("utf-8-sig"))))
     assert [row["Name"] for row in released] == ["Student 1", "Student 2"]
     assert float(released[0]["Total points"]) > 0

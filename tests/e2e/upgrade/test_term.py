@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
+from core.lib.instance.progress import Progress
 from core.models import AssignmentWork, Course, DemoRun, Enrollment, Exam, LabRun
 from core.teaching.classes.grading import scores
 from core.teaching.classes.student_work import runs
@@ -23,6 +24,7 @@ from core.teaching.drills.verdict import Check
 from core.teaching.runs.result import lab_of
 from core.teaching.scripts.virtual_cluster import VirtualCluster, state_of
 from core.teaching.upgrade.demo_conversion import convert_demo
+from core.teaching.upgrade.steps import run_pending_steps
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 
@@ -32,6 +34,22 @@ each_release = pytest.mark.parametrize("release", ["4cfee4b9", "209844bf", "7cd8
 UNROUNDED = {"8.86": "8.87", "10.77": "10.78", "15.96": "15.95", "28.9": "28.91", "48.65": "48.66"}
 """The percentages that a release computed from rounded points, each with its exact value."""
 
+TODAYS_RULES = [
+    [
+        ["57.31", "73.08", "100", "50", "10.2", ""],
+        ["27.88", "55.77", "", "", "", ""],
+        ["18.29", "23.08", "excused", "", "18.29", ""],
+        ["0", "", "", "", "", ""],
+    ],
+    [
+        ["48.61", "73.08", "100", "50", "10.2", ""],
+        ["13.94", "55.77", "", "", "", ""],
+        ["3.76", "23.08", "excused", "", "18.29", ""],
+        ["0", "", "", "", "", ""],
+    ],
+]
+"""The short export of the class of 0.4.0 in each period. `test_course_totals.py` checks its released figures."""
+
 
 @pytest.fixture
 def term(release):
@@ -39,9 +57,10 @@ def term(release):
 
 
 @pytest.fixture(autouse=True)
-def started(database, term, settings, tmp_path):
+def started(migrated_database, term, settings, tmp_path):
     settings.DATA_DIR = tmp_path / "data"
     stop_wall_clock().time = term["grades"][0]["time"]
+    run_pending_steps(Progress(print))
 
 
 def rows_of(text, query):
@@ -68,6 +87,18 @@ def corrected(rows, *, is_extension_running):
     return rows
 
 
+def with_todays_rules(released, figures):
+    """Replace the totals and the week grades. The points in the detailed exports stay as they were released."""
+    exports = dict(released["exports"])
+    for query in [each for each in exports if "by=week" in each]:
+        separator, mark = (";", ",") if "semicolon" in query else (",", ".")
+        rows = [["", f"Student {number}", *cells] for number, cells in enumerate(figures, 1)]
+        lines = [separator.join(row).replace(".", mark) for row in rows]
+        exports[query] = "\n".join([exports[query].splitlines()[0], *lines])
+    totals = [f"{round(float(cells[0]), 1):g}" for cells in figures]
+    return released | {"exports": exports, "totals": totals}
+
+
 def check_gradebook(released, *, is_extension_running):
     """An export can have more columns, but only after the released ones."""
     url = f"/class/{Course.objects.get().code}/gradebook"
@@ -81,8 +112,10 @@ def check_gradebook(released, *, is_extension_running):
 @each_release
 @pytest.mark.parametrize("period", [0, 1], ids=["mid-term", "after-the-term"])
 @pytest.mark.parametrize("scores_again", [False, True])
-def test_the_totals_and_the_exports_keep_their_figures(term, period, scores_again):
+def test_the_totals_and_the_exports_keep_their_figures(release, term, period, scores_again):
     released = term["grades"][period]
+    if release == "4cfee4b9":
+        released = with_todays_rules(released, TODAYS_RULES[period])
     if scores_again:
         for work in AssignmentWork.objects.all():
             scores.record(work)

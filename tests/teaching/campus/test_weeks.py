@@ -71,7 +71,7 @@ def test_a_skipped_week_is_0_without_a_submission_until_it_is_extended_or_excuse
 
 
 def test_a_week_has_the_sum_and_the_time_of_its_last_point(platform, week):
-    Course.objects.update(has_earlier_grading=True)
+    Course.objects.update(is_weighted=False)
     first, second = week.assignments.all()
     launch(platform, week)
     grade(first, 5, DUE - 600)

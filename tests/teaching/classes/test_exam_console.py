@@ -95,8 +95,9 @@ def test_the_gradebook_averages_the_grades_that_count(exam, client):
     enroll(exam, "Cy", is_excused=True, **graded(4))
     enroll(exam, "Di")
     assert rows_at(client, f"/class/{exam.code}/gradebook/")[-1] == "Average 62.5% 2.5 2 grades"
-    exam.course.has_earlier_grading = True
-    exam.course.save()
-    assert rows_at(client, f"/class/{exam.code}/gradebook/")[-1] == "Average 41.7% 2.5 2 grades"
+    exam.due = 600
+    exam.save()
+    AssignmentWork.objects.filter(enrollment__name="Di").delete()  # an exam that is running does not count
+    assert rows_at(client, f"/class/{exam.code}/gradebook/")[-1] == "Average 41.7% 1.67 3 grades"
     AssignmentWork.objects.all().delete()
-    assert rows_at(client, f"/class/{exam.code}/gradebook/")[-1] == "Average 0% –"
+    assert rows_at(client, f"/class/{exam.code}/gradebook/")[-1] == "Average 0% 0 4 grades"

@@ -1,46 +1,17 @@
-"""When work counts toward the total, what a platform gets for it, and the switch from the rules of 0.4.0."""
-
-import csv
-import io
+"""When work counts toward the total, and what a platform gets for it."""
 
 import pytest
 
-from core.models import Assignment, Course, Enrollment, GradeChange
-from core.teaching.campus import outbox
+from core.models import Assignment, Course
 from core.teaching.classes import dates
-from core.teaching.classes.assigned_exams import exam_settings
 from core.teaching.classes.assigning import assignments
 from core.teaching.classes.class_settings import courses
 from core.teaching.classes.console import progress
-from core.teaching.classes.grading.grade_history import Reason
-from tests.support.teaching.campus.course_total import PlatformGradebook, resend_form
-from tests.support.teaching.classroom.assignments import Assigned
+from tests.support.teaching.campus.course_total import resend_form
+from tests.support.teaching.campus.linked_class import Linked
 from tests.support.teaching.classroom.exam_attempts import graded
 
 pytestmark = pytest.mark.django_db(transaction=True)
-
-
-class Linked(Assigned):
-    def __init__(self, clock, monkeypatch):
-        super().__init__("lab/basics-pods")
-        self.clock, self.ada, self.lab = clock, Enrollment.objects.get(), Assignment.objects.get()
-        self.platform = PlatformGradebook(monkeypatch)
-        self.platform.connect(self.ada)
-        self.platform.link(self.lab)
-        self.platform.follow_recipe(self.teacher.get(f"{self.base}campus/").text)
-
-    def sent_after(self, seconds):
-        self.clock.advance(seconds)
-        outbox.deliver_due()
-        return self.platform.total("Ada")
-
-    def row(self, query=""):
-        return next(csv.DictReader(io.StringIO(self.teacher.get(f"{self.base}gradebook.csv?format=plain{query}").text)))
-
-    def add_exam(self, **dates):
-        exam = assignments.add(self.lab.course, "exam", "cka-short", assignments.Schedule(**dates))
-        exam_settings.count_toward_total(exam, Reason("grace"))
-        return exam
 
 
 @pytest.fixture
@@ -78,31 +49,6 @@ def test_a_running_exam_does_not_count_and_both_exports_show_lateness(linked, is
         assert (row["Total (%)"], row["Total by the due dates (%)"]) == ("75", "25")
     assert "Total: 75%" in linked.browser.get("/me/labs/").text
     assert "<strong>75%" in linked.teacher.get(f"{linked.base}gradebook/").text
-
-
-def test_an_earlier_class_changes_only_when_its_teacher_switches(linked):
-    Course.objects.update(has_earlier_grading=True)
-    Assignment.objects.update(due=linked.clock.time - 600, weight=40)
-    sat, waiting = linked.add_exam(), linked.add_exam(title="Final")
-    sat.students.create(enrollment=linked.ada, override=90)
-    url = f"{linked.base}gradebook/rules/"
-    assert url in linked.teacher.get(f"{linked.base}gradebook/").text
-    page = linked.teacher.get(url).text
-    assert all(each in page for each in ("30% → 45%", "A: – → 0%", "This also applies to: Final."))
-    assert (linked.sent_after(4000), linked.platform.posted, linked.row()["Total (%)"]) == (None, 0, "30")
-    for _ in range(2):
-        assert url not in linked.teacher.post(url, follow=True).text
-    assert (linked.sent_after(15), linked.row()["Total (%)"]) == (0, "45")
-    assert list(Assignment.objects.filter(draw="taught")) == [waiting]
-    assert GradeChange.objects.filter(action="rules").count() == 3
-
-
-def test_the_switch_warns_of_an_exam_that_it_leaves_without_tasks(linked):
-    Course.objects.update(has_earlier_grading=True)
-    Assignment.objects.update(opens=linked.clock.time + 600)
-    linked.add_exam(title="Placement")
-    page = linked.teacher.post(f"{linked.base}gradebook/rules/", follow=True).text
-    assert "Placement: Too few tasks: the draw has 0 of 6." in page
 
 
 def set_weight(linked, weight):

@@ -27,9 +27,9 @@ ON_TIME = "Total by the due dates (%)"
 class Term(Assigned):
     """The ready-made course in its second week, and an exam that opens after it."""
 
-    def __init__(self, *, is_weighted=True, has_earlier_grading=False):
+    def __init__(self, *, is_weighted=True):
         super().__init__("exam/cka-short", opens=in_hours(2000), due=in_hours(2002))
-        Course.objects.update(is_weighted=is_weighted, has_earlier_grading=has_earlier_grading)
+        Course.objects.update(is_weighted=is_weighted)
         Assignment.objects.update(is_practice=False)
         assign(self, "all", datetime.now(UTC).date() - timedelta(days=9))
         self.ada = Enrollment.objects.get()
@@ -71,26 +71,27 @@ def earn(person, exercises, share=1):
     return total
 
 
-def test_the_total_of_an_earlier_class_counts_what_has_opened():
-    term = Term(has_earlier_grading=True)
+def test_the_total_weights_the_weeks_that_are_due_or_finished():
+    term = Term()
     first = earn(term.ada, week(1).assignments.all())
-    earn(term.ada, week(3).assignments.all())
-    assert term.total() == 50
+    earn(term.ada, week(3).assignments.all(), share=0.2)
+    assert term.total() == 60
     assert list(term.row())[2:] == ["Total (%)", *(f"Week {n} (%)" for n in range(1, 13)), "A (%)", ON_TIME]
     detailed = term.row("")
     assert (len(detailed), float(detailed["Total points"])) == (7 + 7 * Assignment.objects.count(), first)
     shares = re.findall(r">([\d.]+)%<", term.teacher.get(f"{term.base}assignments/").text)
     assert shares == ["5"] * 12 + ["40"]
     for _ in range(2):
-        term.post("assignments/weights", **{f"weight-week-{week(1).pk}": "15"})
-    assert term.total() == 75
-    assert term.teacher.get(f"{term.base}weeks/{week(1).pk}/").text.count("Weight 5 → 15") == 1
+        term.post("assignments/weights", **{f"weight-week-{week(1).pk}": "35"})
+    assert term.total() == 90
+    assert term.teacher.get(f"{term.base}weeks/{week(1).pk}/").text.count("Weight 5 → 35") == 1
     term.configure()  # the exam opens
-    assert term.total() == 25
-    term.edit(3, action="save")
-    term.grade(2, "excuse")
+    assert term.total() == 90
+    term.configure(due=in_hours(-1))
+    assert term.total() == 45
+    term.grade(3, "excuse")
     term.change("excuse")
-    assert (term.total(), term.row()["Week 2 (%)"]) == (100, "excused")
+    assert (term.total(), term.row()["Week 3 (%)"]) == (100, "excused")
 
 
 def test_a_weight_gets_the_obvious_reading_or_an_error_that_keeps_the_input():
@@ -124,7 +125,8 @@ def test_exercises_count_by_their_minutes_and_a_manual_grade_stays_as_typed():
 
 
 def test_one_action_changes_a_whole_week_and_covers_exercises_that_join_it():
-    term = Term(has_earlier_grading=True)
+    term = Term()
+    term.edit(2, action="save", due=in_hours(-1))
     maximum = earn(term.ada, week(1).assignments.all())
     works = AssignmentWork.objects.filter(classroom__week=week(1))
     for cents in (0, 1, 100 * maximum - 1, 100 * maximum, *random.Random(1).sample(range(int(100 * maximum)), 5)):
@@ -217,8 +219,8 @@ def test_an_instructor_builds_a_week_and_removing_an_exercise_loses_no_work():
 
 
 def test_the_switch_changes_no_date_or_grade_and_can_be_reversed():
-    term = Term(is_weighted=False, has_earlier_grading=True)
-    earn(term.ada, Assignment.objects.filter(due__lt=time.time()))
+    term = Term(is_weighted=False)
+    earn(term.ada, Assignment.objects.filter(due__lt=time.time()), share=0.5)
     dates = Assignment.objects.order_by("pk").values_list("opens", "due", "closes")
     before = term.row(""), list(dates.all())
     page = term.teacher.get(f"{term.base}assignments/").text
@@ -226,22 +228,21 @@ def test_the_switch_changes_no_date_or_grade_and_can_be_reversed():
     for _ in range(2):
         term.post("assignments/weights", grading="weeks")
         assert (Week.objects.count(), term.total()) == (12, 50)
-        assert [name for name, value in term.row("").items() if value != before[0][name]] == [
-            "Total maximum",
-            "Total (%)",
-        ]
+        assert [name for name, value in term.row("").items() if value != before[0][name]] == ["Total maximum"]
         term.post("assignments/weights", grading="points")
         assert (term.row(""), list(dates.all())) == before
         assert "topic-tiles" not in term.browser.get("/me/labs/").text
 
 
 def test_the_switch_keeps_the_shares_of_a_class_without_weeks():
-    term = Term(is_weighted=False, has_earlier_grading=True)
+    term = Term(is_weighted=False)
+    Course.objects.update(closed=time.time() - 600)  # so that missing work counts
     Assignment.objects.update(opens=None, due=None)
     earn(term.ada, Assignment.objects.filter(kind="exam"))
     before = term.row()["Total (%)"]
     term.post("assignments/weights", grading="weeks")
-    assert term.row()["Total (%)"] == before != "0"
+    assert term.row()["Total (%)"] == before
+    assert 0 < float(before) < 100
 
 
 def test_the_history_has_each_switch_once():

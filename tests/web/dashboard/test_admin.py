@@ -73,6 +73,7 @@ from core.models import (
     Team,
     TeamMember,
     TimedFault,
+    TotalChange,
     UpgradeStep,
     Upload,
     UserCommand,
@@ -208,7 +209,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         == set(MODELS)
         == set(apps.get_app_config(CoreConfig.name).get_models())
         - CAMPUS
-        - {Projection, Review, TeamMember, WatchedCommand}  # personal data without a page
+        - {Projection, Review, TeamMember, TotalChange, WatchedCommand}  # personal data without a page
         - {AttemptedValue}  # only the filter reads them
         - {ExerciseProof, FormerVersion}  # only an upgrade adds rows
         - {UpgradeStep}  # a running instance has none

@@ -75,7 +75,7 @@ def add(course: Course, kind: str, name: str, schedule: Schedule) -> Assignment:
         if row.assignments.count() >= ASSIGNMENTS_MAX:
             raise BadRequest(tr("a class can have at most {most} assignments", most=ASSIGNMENTS_MAX))
         is_exam = kind == "exam"
-        draw = Assignment.Draw.TAUGHT if is_exam and not row.has_earlier_grading else Assignment.Draw.STUDENT
+        draw = Assignment.Draw.TAUGHT if is_exam else Assignment.Draw.STUDENT
         assignment = row.assignments.create(
             **values,
             assigned=WallClock().wall(),

@@ -13,7 +13,7 @@ from core.simulator.engine.clock import WallClock
 from core.teaching.classes import dates, forms
 from core.teaching.classes.assigning import assignments, weeks
 from core.teaching.classes.class_settings import course_views
-from core.teaching.classes.grading import grade_views, gradebook, week_changes, week_grades
+from core.teaching.classes.grading import grade_views, gradebook, total_changes, week_changes, week_grades
 from core.teaching.classes.grading.grade_labels import work_of
 from core.teaching.classes.grading.week_labels import overview_of
 from core.teaching.classes.lookup import course_to_edit
@@ -94,6 +94,7 @@ def grade(request: HtmxHttpRequest, code: str, number: int, week_id: int) -> Htt
         "week": labels,
         "values": {"due": dates.as_field(labels.grade.extension, course.time_zone), **request.POST.dict()},
         "history": grade_views.history(changes, course.time_zone),
+        "total_change": total_changes.change_of(enrollment),
         "exercises": titles.items(),
         "problem": problem,
     }

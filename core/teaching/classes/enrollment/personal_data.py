@@ -13,7 +13,7 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.clusterfile import BadFile
 from core.teaching.classes.assigning import assignments
 from core.teaching.classes.console import answers
-from core.teaching.classes.grading import gradebook
+from core.teaching.classes.grading import gradebook, total_changes
 from core.teaching.classes.live_drills.teams import memberships_of
 from core.teaching.classes.room.own_polls import votes_of
 from core.teaching.classes.submissions import contents
@@ -49,6 +49,7 @@ def export(enrollment: Enrollment) -> dict[str, Any]:
         "joined": enrollment.joined,
         "seen": enrollment.seen,
         "assignments": [_assignment(work) for work in enrollment.students.order_by("classroom")],
+        "total_change": total_changes.export(enrollment),
         "answers": [row | {"assignment": title} for title, rows in answers_of(enrollment) for row in rows],
         "campus_accounts": list(enrollment.identities.values("subject", issuer=F("provider__issuer"))),
         "grades_sent_to": grade_recipients(enrollment),

@@ -18,7 +18,7 @@ from core.teaching.classes import dates
 from core.teaching.classes.assigned_exams import exam_corrections
 from core.teaching.classes.assigning import assignments, pinning
 from core.teaching.classes.forms import GradeChangeForm
-from core.teaching.classes.grading import grade_changes
+from core.teaching.classes.grading import grade_changes, total_changes
 from core.teaching.classes.grading.grade_history import Reason, assignment_of
 from core.teaching.classes.grading.grade_labels import work_of
 from core.teaching.classes.lookup import course_to_edit
@@ -61,6 +61,7 @@ def page(request: HttpRequest, code: str, number: int, assignment_id: int) -> Ht
         "attempts": [(exam, [_task_row(task) for task in exam.tasks.defer("state")]) for exam in graded],
         "ended_exam": graded.filter(attempt=work.grade.work.attempt).first(),
         "holds_debrief": work.policy.holds_debrief(WallClock().wall()),
+        "total_change": total_changes.change_of(enrollment),
         "history": history(changes, course.time_zone),
     }
     return render(request, "classroom/grade.html", context)

@@ -1,24 +1,21 @@
-"""The gradebook: its page, its CSV file, its rules, and the links to the runs."""
+"""The gradebook: its page, its CSV file, the confirmation of changed totals, and the links to the runs."""
 
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_GET, require_http_methods
+from django.views.decorators.http import require_GET, require_POST
 
 from core.lib.language import ENGLISH, language, speaking, tr
 from core.lib.language.speech import decimal
-from core.models import AssignmentWork, Course
+from core.models import AssignmentWork
 from core.simulator.engine.clock import WallClock
 from core.teaching.classes import dates
 from core.teaching.classes.assigned_exams import exam_results
-from core.teaching.classes.assigning import assignments
-from core.teaching.classes.grading import grade_views, gradebook, gradebook_csv, grading_rules, scores, week_grades
+from core.teaching.classes.grading import gradebook, gradebook_csv, total_changes, week_grades
 from core.teaching.classes.grading.grade_labels import Cells
-from core.teaching.classes.grading.gradebook import Gradebook
 from core.teaching.classes.lookup import course_to_edit, course_to_read
 from core.teaching.classes.student_work import runs
-from core.teaching.exams import class_draws
 from core.web.common.access import staff
 from core.web.common.access.visitor import EDITING, visitor_of
 from core.web.common.security import HtmxHttpRequest
@@ -29,13 +26,14 @@ from core.web.dashboard.templatetags.navigation import configures
 @require_GET
 def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
     """Show the gradebook, or with `?week=ID` the exercises of one week."""
-    book, now = _read(course_to_read(code)), WallClock().wall()
+    now = WallClock().wall()
+    book = gradebook.read(course_to_read(code), now)
     units = week_grades.units_of(book)
     week = next((each for each in units if each.week and str(each.week.pk) == request.GET.get("week")), None)
     if week:
         units = week.parts
     is_weighted = book.course.is_weighted and not week
-    shows_percent = book.course.shows_percent and not week
+    shows_percent = not week
     cells = Cells(book)
     rows, totals, table = [], [], []
     for row in book.rows:
@@ -62,6 +60,7 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
         "averages": [(unit, gradebook.average(values[index] for values in table)) for index, unit in enumerate(units)],
         "can_act": configures(visitor_of(request), book.course),
         "grading": list(exam_results.grading(book.course)),
+        "total_changes": total_changes.unconfirmed_in(book),
         "usual_format": _usual_format(),
     }
     return render(request, "classroom/gradebook.html", context)
@@ -79,34 +78,21 @@ def export(request: HtmxHttpRequest, code: str) -> HttpResponse:
         return HttpResponse(message, "text/plain; charset=utf-8", 400)
     dialect = gradebook_csv.DIALECTS[name]
     is_short = request.GET.get("by") == "week"
+    now = WallClock().wall()
     with speaking(language() if dialect.is_for_excel else ENGLISH):
         write = gradebook_csv.write_by_week if is_short else gradebook_csv.write
-        text = write(_read(course), dialect, WallClock().wall())
+        text = write(gradebook.read(course, now), dialect, now)
     filename = f"{course.code}-{'weeks' if is_short else 'gradebook'}.csv"
     headers = {"Content-Disposition": f'attachment; filename="{filename}"'}
     return HttpResponse(text, "text/csv; charset=utf-8", headers=headers)
 
 
-@never_cache
-@require_http_methods(["GET", "POST"])
-def rules(request: HtmxHttpRequest, code: str) -> HttpResponse:
-    """Preview the current grading rules in a class from an earlier release, or switch to them."""
+@require_POST
+def confirm_totals(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Confirm the totals that an upgrade has changed."""
     course = course_to_edit(request, code)
-    if request.method == "POST":
-        grading_rules.switch(course, grade_views.reason_of(request))
-        messages.info(request, tr("Your changes are saved."))
-        for exam in course.assignments.filter(kind="exam"):
-            class_draws.refresh(exam)
-            if shortage := class_draws.shortage(exam):
-                messages.warning(request, f"{assignments.choice_of(exam).title}: {shortage}")
-    elif course.has_earlier_grading:
-        scores.record_missing()
-        context = {
-            "course": course,
-            "rows": grading_rules.preview(course.pk, WallClock().wall()),
-            "exams": [assignments.choice_of(exam).title for exam in grading_rules.exams_to_redraw(course)],
-        }
-        return render(request, "classroom/grading-rules.html", context)
+    total_changes.confirm(course)
+    messages.info(request, tr("The new totals are confirmed."))
     return redirect("gradebook", course.code)
 
 
@@ -123,11 +109,6 @@ def run(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
     if work.frozen_submissions.exists():
         return redirect("review-run", course.code, number)
     return redirect("student", course.code, work.enrollment_id)
-
-
-def _read(course: Course) -> Gradebook:
-    scores.record_missing()
-    return gradebook.read(course, WallClock().wall())
 
 
 def _usual_format() -> str:

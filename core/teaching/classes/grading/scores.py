@@ -164,12 +164,6 @@ def _last_answered(run: LabRun) -> float:
     return max((record.get("answered") or 0.0 for record in run.steps.values()), default=0.0)
 
 
-def record_missing() -> None:
-    """Store the scores of runs from a release that stored none."""
-    for work in AssignmentWork.objects.filter(maximum=None).exclude(cluster=None).select_related("classroom"):
-        record(work)
-
-
 def _score_of(work: AssignmentWork) -> Score | None:
     try:
         return activities()[work.classroom.kind].score(work)

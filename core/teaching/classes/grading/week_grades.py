@@ -32,8 +32,7 @@ class Unit:
     @property
     def counts_minutes(self) -> bool:
         """Whether its exercises count by their minutes. Otherwise, they count by their points."""
-        course = self.source.course
-        return self.week is not None and course.is_weighted and not course.has_earlier_grading
+        return self.week is not None and self.source.course.is_weighted
 
     @property
     def column(self) -> Column:
@@ -162,11 +161,7 @@ def grade_in(unit: Unit, row: Row, now: float) -> UnitGrade:
             on_time += factor * (grade.points_on_time or 0)
         if own_maximum and is_due:
             is_due = is_due_or_finished(grade, column.assignment, now)
-    course = unit.source.course
-    if course.has_earlier_grading:
-        counts, is_missed = unit.is_open(now) or not course.is_weighted, False
-    else:
-        counts, is_missed = is_due, is_due and maximum > 0 and not has_result
+    is_missed = is_due and maximum > 0 and not has_result
     return UnitGrade(
         [grade for _, grade, _, _ in parts],
         without_noise(points) if has_result or is_missed else None,
@@ -174,7 +169,7 @@ def grade_in(unit: Unit, row: Row, now: float) -> UnitGrade:
         without_noise(on_time),
         is_excused=bool(unit.columns) and not parts,
         is_manual=0 < manual_maximum == maximum,
-        counts=counts and maximum > 0,
+        counts=is_due and maximum > 0,
         is_missed=is_missed,
     )
 

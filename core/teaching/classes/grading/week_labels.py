@@ -7,7 +7,7 @@ from datetime import date
 from core.models import Enrollment
 from core.simulator.engine.clock import WallClock
 from core.teaching.classes import dates
-from core.teaching.classes.grading import week_grades
+from core.teaching.classes.grading import total_changes, week_grades
 from core.teaching.classes.grading.grade_labels import WorkLabels
 from core.teaching.classes.grading.gradebook import Gradebook, Row
 from core.teaching.classes.grading.week_grades import Unit, UnitGrade
@@ -33,11 +33,12 @@ class WeekLabels:
 
 @dataclass(frozen=True, slots=True)
 class Overview:
-    """The weeks that have exercises, the work outside them, and the total in percent."""
+    """The weeks that have exercises, the work outside them, the total in percent, and its change by an upgrade."""
 
     weeks: Sequence[WeekLabels]
     others: Sequence[WorkLabels]
     total: float | None
+    total_change: total_changes.ChangeLabels | None
 
     def week_with(self, week_id: int | None) -> WeekLabels | None:
         """Return the week with this ID, or None."""
@@ -73,4 +74,4 @@ def overview_of(enrollment: Enrollment, works: Sequence[WorkLabels]) -> Overview
     ]
     others = [work for work in works if not (course.is_weighted and work.column.assignment.week_id)]
     total = week_grades.total_of(units, grades)
-    return Overview(weeks, others, total.percent if course.shows_percent else None)
+    return Overview(weeks, others, total.percent, total_changes.change_of(enrollment))

@@ -591,17 +591,17 @@ def test_staff_of_an_upload(visit: Visit, album_machine: Machine) -> None:
     teacher.judge("labs/staff.html")
 
 
-def test_the_preview_of_the_grading_rules(visit: Visit, album_machine: Machine) -> None:
+def test_the_notice_of_changed_totals(visit: Visit, album_machine: Machine) -> None:
     teacher = visit("laptop")
     teacher.page.goto("class/")
     teacher.page.select_option("[name=lab]", "why-three")
     teacher.press("form:has([name=lab]) button", ".typed-code")
     code = teacher.page.inner_text(".typed-code")
     with closing(sqlite3.connect(album_machine.data / DATABASE, timeout=60, isolation_level=None)) as database:
-        database.execute("UPDATE core_course SET has_earlier_grading = 1 WHERE code = ?", [code])
+        database.execute("UPDATE core_course SET has_unconfirmed_totals = 1 WHERE code = ?", [code])
     teacher.page.goto(f"class/{code}/gradebook/")
-    teacher.press("[href$='/gradebook/rules/']", ".weights-footer")
-    teacher.judge("classroom/grading-rules.html")
+    teacher.see(".unconfirmed-totals")
+    teacher.judge("the notice of changed totals")
 
 
 def test_waiting_in_line(visit: Visit, album_machine: Machine) -> None:
