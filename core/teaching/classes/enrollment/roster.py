@@ -23,7 +23,7 @@ NAME_MAX = 40  # characters of a name that a student chooses
 TYPED_MAX = 10 * NAME_MAX  # characters before normalization
 STUDENTS_MAX = 200
 ACCESS_WORDS = 6  # too many combinations to try, so wrong guesses need not lock out the student
-SHORT_ACCESS_WORDS = 4  # from earlier releases
+ACCESS_WORDS_MIN = 4  # the length of the shortest stored access words; a recovery word is shorter
 
 ID_TAKEN = marked("{name} already has the student ID {id}")
 CLOSED = marked("the class {code} has ended, so new students cannot join")
@@ -147,7 +147,7 @@ def needs_access_word(course: Course, name: str) -> bool:
 
 
 def _has_access_word(enrollment: Enrollment) -> bool:
-    return len(enrollment.word.split()) >= SHORT_ACCESS_WORDS
+    return len(enrollment.word.split()) >= ACCESS_WORDS_MIN
 
 
 def _limits(enrollment: Enrollment, browser: str) -> list[tuple[Tries, object]]:

@@ -22,7 +22,7 @@ def delete_orphans() -> None:
     numbers = [match[1] for cluster in unowned.filter(guest=False) if (match := re.match(NAME, cluster.name))]
     for work in AssignmentWork.objects.filter(pk__in=numbers):
         runs.delete_interrupted(work)
-    for cluster in unowned.filter(guest=True, name__regex=f"{NAME}$"):  # copies that an earlier release made
+    for cluster in unowned.filter(guest=True, name__regex=f"{NAME}$"):  # no student's row refers to it
         if _came_from_a_join(cluster):
             clusters.delete(cluster)
     delete_clusters_without_team()

@@ -62,7 +62,7 @@ def join(request: HtmxHttpRequest, code: str = "") -> HttpResponse:
             fields = forms.JoinForm.read({"code": code} | request.POST.dict())
             code, name = fields["code"], fields["name"]
             enrollment = _admit(request, code, name, fields["word"])
-            if "notice" in request.POST:  # a script, or a form of an earlier release, has not shown it
+            if "notice" in request.POST:  # a script has not shown it
                 notice.explain(enrollment)
             return _enter(request, enrollment)
         except (BadRequest, NotJoined) as error:
