@@ -26,10 +26,13 @@ KEEPS_RUNNING = """# Watch
 
 > cluster --members 1 --workers 1 --pause-scenes no
 
+> speed 1
 > layout terminal
 > run 5s
 > open sharing/
 > kubectl run web --image=nginx
+> run 0s
+> level internals
 # Watch the Pod start.
 
 > layout editor
@@ -41,14 +44,19 @@ LONG = """# Long
 
 > cluster --members 1 --workers 1 --pause-scenes yes
 
+> run 0s
+> speed 1
 > kubectl create deployment web --image=nginx -o yaml
 > kubectl get service kubernetes -o yaml
 > open node/worker-1
+> run 10s
+> level internals
 # Two objects.
 
 > kill node/worker-1
 > kubectl get service kubernetes -o yaml
 > open node/worker-1
+> run 10s
 # The node is off.
 """
 QUESTIONS = """# Questions

@@ -33,7 +33,7 @@ def in_solution(folder, lines):
 
 
 def in_demo(folder, lines):
-    with VirtualDemo(parse_script(Path("a.txt"), demo_text(lines, options=""))) as demo:
+    with VirtualDemo(parse_script(Path("a.txt"), demo_text(lines))) as demo:
         try:
             list(demo.steps())
         except DemoFailed as error:

@@ -72,9 +72,8 @@ def live_scenes(database: Any) -> list[Responses]:
         VirtualDemo(EVERY_VIEW) as demo,
     ):
         for _ in filter(None, demo.steps()):
-            context = caption_context(demo.playback) | {
-                "end": 0
-            }  # a snapshot has no events that the caption could wait for
+            # A snapshot has no events that the caption could wait for.
+            context = caption_context(demo.playback) | {"end": 0}
             level, parts = context["presentation"].level, context["presentation"].parts
             paths = ["showing/", "snapshot.json?compact", "timeline.json", "outlook.json"]
             paths += [f"inspect/{context['opens']}", f"part?name={''.join(parts)}", f"matrix.json?name={level}"]
