@@ -56,6 +56,7 @@ def changed(linked):
 def test_the_gradebook_shows_the_change_until_it_is_confirmed(changed):
     assert recorded() == (30, 45, ["not-due", "missed"])
     page = changed.teacher.get(f"{changed.base}gradebook/").text
+    assert "Students with a changed grade: 1." in page
     shown = (NOTICE, ">30%<", ">45%<", "<strong>45%", "A: – → 0%", "neither due nor finished no longer counts.")
     assert [each for each in shown if each not in page] == []
     for _ in range(2):
