@@ -123,7 +123,6 @@ DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.comm
     "demo_scripts": "core.teaching.demos.script_registry.offered",
     "exercise_fragment": "core.teaching.links.access.exercise_fragment",
     "expected_failures": "core.teaching.labs.withheld_incidents.expected_failures",
-    "graded_baseline": "core.teaching.game_days.own_application.session.graded_baseline",
     "has_hidden_cause": "core.teaching.labs.withheld_incidents.has_hidden_cause",
     "has_open_prediction": "core.teaching.labs.withheld_incidents.has_open_prediction",
     "holds_download": "core.teaching.runs.downloads.holds_download",

@@ -114,9 +114,7 @@ class Assignment(models.Model):
         default=False, help_text="students cannot have a lab's steps done for them"
     )
     requires_campus_login = models.BooleanField(default=False, help_text="a word does not open this exam")
-    is_open_book = models.BooleanField(
-        null=True, default=False, help_text="an exam leaves other work open; null for an earlier exam, which does too"
-    )
+    is_open_book = models.BooleanField(default=False, help_text="an exam leaves other work open")
     attempts = models.PositiveSmallIntegerField(default=1, help_text="the number of runs that a student can start")
     answer_attempts = models.PositiveSmallIntegerField(null=True, help_text="for each question; null for no limit")
     extra_minutes = models.PositiveSmallIntegerField(default=0, help_text="added to every student's exam")
@@ -124,17 +122,11 @@ class Assignment(models.Model):
     draw = models.CharField(max_length=8, choices=Draw, default=Draw.STUDENT)
     drawn_tasks = JSONField(default=list, blank=True, help_text="name, domain and points of each task of the class")
     drawn_topics = JSONField(default=list, blank=True, help_text="the names of the topics that the class's draw used")
-    drawn_subjects = JSONField(null=True, blank=True, help_text="like `drawn_topics`; null for a draw of 0.5.0")
+    drawn_subjects = JSONField(null=True, blank=True, help_text="like `drawn_topics`; null before the draw")
     dropped_tasks = JSONField(default=list, blank=True, help_text="the names of the exam tasks that earn all points")
     exam_minutes = models.PositiveSmallIntegerField(null=True, help_text="an exam's time limit; null for the default")
-    has_earlier_exam_rules = models.BooleanField(
-        default=False, help_text="an exam has the draw and the equal points of 0.2.0, and no home directory of its own"
-    )
     edition = models.CharField(max_length=48, blank=True, default="", help_text="the pinned copy of its exercises")
     scale = JSONField(default=dict, blank=True, help_text="step id → points, if an earlier release stored them")
-    release = models.CharField(
-        max_length=16, blank=True, default="", help_text="the earlier release whose grading rules it keeps"
-    )
     first_release = models.CharField(
         max_length=16, blank=True, default="", help_text="the release of a lab's first edition, if that was replaced"
     )

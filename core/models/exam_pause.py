@@ -1,9 +1,8 @@
 """Whether a cluster belongs to an exam that takes no work now. Pages, terminals and the Kubernetes API all ask here."""
 
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 
 from core.models.drills import Exam, ExamTask
-from core.models.homes import StudentHome
 from core.models.prepared import prepared
 
 TASK_INFIX = "-task-"  # in the name of every task's cluster
@@ -38,9 +37,7 @@ def is_home_locked(home_id: int, wall: float) -> bool:
 
 @prepared
 def _open_exams(home_id: int) -> QuerySet[Exam]:
-    students = StudentHome.objects.filter(home=home_id).values("student")
-    uses_home = Q(home=home_id) | Q(home=None, student__enrollment__in=students)
-    return Exam.objects.filter(uses_home, tasks__outcome=ExamTask.Outcome.OPEN).distinct()
+    return Exam.objects.filter(home=home_id, tasks__outcome=ExamTask.Outcome.OPEN).distinct()
 
 
 @prepared

@@ -21,7 +21,7 @@ class RunningExam(NamedTuple):
     pk: int
     work_id: int
     assignment_id: int
-    is_open_book: bool | None
+    is_open_book: bool
 
 
 def running_exams(enrollment_ids: Iterable[int], wall: float) -> tuple[RunningExam, ...]:
@@ -38,7 +38,7 @@ def closing_exam(exams: Sequence[RunningExam], work_id: int | None = None) -> Ru
     """Return the exam that closes this work, or by default all other work. No exam closes another that is running."""
     if any(exam.work_id == work_id for exam in exams):
         return None
-    return next((exam for exam in exams if exam.is_open_book is False), None)
+    return next((exam for exam in exams if not exam.is_open_book), None)
 
 
 def is_closed_by_exam(cluster_id: int, wall: float) -> bool:

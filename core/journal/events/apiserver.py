@@ -66,7 +66,7 @@ class WatchDelivered(JournalEvent):
 @dataclass(frozen=True, slots=True)
 class Relisted(JournalEvent):
     """The components relisted everything that they watch, at `revision`. `found` is the number of objects that
-    differed from their cache. Each relist has two entries, whose `role` is `control-plane` and `nodes`.
+    differed from their cache. `role` is that of the process, `worker`.
     """
 
     kind = "relist"

@@ -347,3 +347,4 @@
 - This goal is still open. It depends on {target} in the {kind} {name}.
 - The {kind} {name} has {target} set to “{found}”, and this goal is still open.
 - '{who} applied “{verb} {target}” to all clusters'
+- "Unavailable, although the users' requests may not show it: {names}."

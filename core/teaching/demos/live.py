@@ -80,7 +80,7 @@ class LivePlayback(Playback):
         def pause(seconds: float) -> None:
             nonlocal has_resumed
             if time.monotonic() > deadline:
-                raise NotEnded(f"{WAIT_MAX} s", ShellResult("", 1))
+                raise NotEnded(f"{WAIT_MAX} s")
             if is_paused and seconds and not has_resumed:
                 has_resumed = True
                 self.driver.pace(1)

@@ -19,7 +19,7 @@ from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.guard_rails import POLICIES, PROBES, SCALED, WORKLOADS, GuardRails, pod_spec, reference
 from core.teaching.drills.path_output import contains
 from core.teaching.drills.script import SCRIPTS, Script
-from core.teaching.drills.setup import BrokenCluster, set_up_drill
+from core.teaching.drills.setup import BrokenCluster, set_up
 from core.teaching.drills.shortcuts import weakening_shortcuts
 from core.teaching.drills.steps import Clue
 from core.teaching.drills.untouched_run import CHAIN_SECONDS, open_outage
@@ -57,7 +57,7 @@ def prove(folder: Path, seed: int) -> Iterator[Note]:
             raise BadLab(CARD, 1, "this is a lab, not a drill; a drill has a 'domain'")
         drill = DrillLab(lab)
         yield from (Note(str(problem)) for problem in (*lab.translations.problems, *_omissions(drill)))
-        broken = set_up_drill(lab.beginning, drill.scripts, seed, START)
+        broken = set_up(lab.beginning, drill.scripts.setup, seed, START)
         expectations = cached_expectations(drill, broken)
         broken = broken._replace(files=drill.files_for_learner(broken.files or {}))
         yield Note("\n".join(["== setup", *broken.transcript]), False)
@@ -75,7 +75,7 @@ def prove_repair(folder: Path, seed: int) -> Iterator[Note]:
     drill = DrillLab(read_lab(folder, seed=seed))
     if not drill.scripts.repairs:
         raise BadLab(SCRIPTS, 1, "add a `== repair: NAME` section")
-    broken = set_up_drill(drill.lab.beginning, drill.scripts, seed, START)
+    broken = set_up(drill.lab.beginning, drill.scripts.setup, seed, START)
     expectations = cached_expectations(drill, broken)
     broken = broken._replace(files=drill.files_for_learner(broken.files or {}))
     yield from _attempt(drill, broken, expectations, Script(SCRIPTS, name=UNTOUCHED), must_pass=False)

@@ -9,7 +9,7 @@ from core.teaching.drills.access.snapshot import take_snapshot
 from core.teaching.drills.baseline import ACCESS, VERSIONS, Setting
 from core.teaching.drills.changes.machines import watched_settings
 from core.teaching.drills.changes.snapshot import encode_versions, snapshot_of
-from core.teaching.drills.script import DrillScripts, Script
+from core.teaching.drills.script import Script
 from core.teaching.exercise_format.model.lab import Beginning
 from core.teaching.goals.home_files import provided_files
 from core.teaching.scripts.virtual_cluster import ScriptFailed, VirtualCluster
@@ -77,11 +77,6 @@ def create_objects(cluster: VirtualCluster, beginning: Beginning) -> None:
             raise ScriptFailed(f"lab.yaml: the API server rejected an object: {errors[0].message}")
         cluster.run(0)
     cluster.run(BEFORE)
-
-
-def set_up_drill(beginning: Beginning, scripts: DrillScripts, seed: int, start: float) -> BrokenCluster:
-    """Run the set-up of a drill. Raises ScriptFailed."""
-    return set_up(beginning, scripts.setup, seed, start)
 
 
 def play(state: Checkpoint, script: Script) -> Checkpoint:

@@ -107,7 +107,7 @@ def start_drill(
     except IntegrityError:  # another process has taken the name
         run = create_run(lab, broken, cluster_name or lab.name, edition)
     if home_id:
-        provide_files(run, home_id, is_for_exam=exam is not None)
+        provide_files(run, home_id)
     forks.activate(run.cluster, Continued("drill", run.cluster.name))
     return run
 

@@ -57,8 +57,7 @@ class Expression:
             raise BadExpression(f"an expression can have at most {LENGTH_MAX} characters, not {len(self.text)}")
         for name, parent in self.program.tree.free_variables():
             is_listed = parent is not None and parent.kind is Kind.MACRO and parent.value in ("filter", "map")
-            # Released labs can have a map in parentheses here.
-            if parent and is_listed and name.value in MAPS and ")" not in self.text[name.at : parent.at]:
+            if is_listed and name.value in MAPS:
                 raise BadExpression(NO_ORDER.format(map=name.value))
         for resource in self.resources:
             stored_name(resource)

@@ -71,7 +71,6 @@ class Problem(NamedTuple):
     entry: Entry | None = None
     effect: Effect = Effect.ALWAYS
     fails_on_kubernetes: bool = False
-    is_advisory: bool = False
 
     @property
     def verdict(self) -> Verdict:

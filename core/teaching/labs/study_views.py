@@ -28,8 +28,6 @@ def lab_step(request: HtmxHttpRequest, lab: str, step: str) -> HttpResponse:
     visitor = visitor_of(request)
     if visitor.enrollment is None and Permission.MAKE not in visitor.rights():
         return refusal(request, visitor)
-    if any(exam.is_open_book is None for exam in visitor.exams):  # an earlier exam closes only these steps
-        return render(request, "learn/step.html", {"is_in_exam": True}, status=403)
     if not any((each.lab, each.step) == (lab, step) for each in subjects_of(lab)):
         raise Http404
     item = progress_of(visitor).item(LAB, lab)

@@ -41,7 +41,7 @@ logger = logging.getLogger(__name__)
 RecordFields = dict[str, Any]
 
 ABOUT = "check"  # marks the checkpoint of an unfinished check
-SETTLE = Script("", 1, (Exchange(1, "settle", [], [], is_current=True),))
+SETTLE = Script("", 1, (Exchange(1, "settle", [], []),))
 WAIT_FOR_CLIENT = f"kubectl wait pod/{CLIENT} -n {CLIENT_NAMESPACE} --for=condition=Ready --timeout=60s"
 OUTPUT = noted("The last check got this output: {verbatim}")
 NO_OUTPUT = noted("The last check found that this goal was not met.")

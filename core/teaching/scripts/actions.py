@@ -57,9 +57,8 @@ class ActionFailed(Exception):
 class NotEnded(ActionFailed):
     """A shell line has reached a limit."""
 
-    def __init__(self, limit: str, result: ShellResult) -> None:
+    def __init__(self, limit: str) -> None:
         super().__init__(f"the command did not end within the limit of {limit}")
-        self.result = result
 
 
 @dataclass
@@ -80,7 +79,6 @@ class ActionContext:
     commands: str = ""
     status: int = 0
     variables: dict[str, str] = field(default_factory=dict)
-    is_current: bool = False
 
     def workstation(self) -> ScriptShell:
         """Return the script's workstation."""
@@ -220,7 +218,7 @@ def _shell(line: str, given: str) -> Do:
         result = context.run_line(context.substitute(line), filled(given, context.known))
         context.status, context.variables = result.status, context.workstation().variables
         if limit := context.workstation().limit:
-            raise NotEnded(limit, result)
+            raise NotEnded(limit)
         return result
 
     return do

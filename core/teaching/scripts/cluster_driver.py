@@ -5,9 +5,7 @@ from typing import TYPE_CHECKING
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.errors import ApiError
-from core.lib.language import tr
-from core.linux.kernel.encoding import to_text
-from core.linux.kernel.inodes import FILE, Tree
+from core.linux.kernel.inodes import Tree
 from core.models import Cluster
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints, forks
@@ -15,25 +13,12 @@ from core.simulator.engine.injection import dispatch
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.loop import clock_changes, control
 from core.simulator.faults import NothingToDo, UnknownTarget
-from core.terminal.kubectl.cli.arguments import Command, Manifest
-from core.terminal.kubectl.cli.grammar import parse_command
-from core.terminal.kubectl.cli.inputs import with_manifests
-from core.terminal.kubectl.cli.invocation import Failed, told
-from core.terminal.kubectl.cli.line import NO_SHELL, Refused, read
+from core.terminal.kubectl.cli.invocation import told
 from core.terminal.kubectl.client import Client
 from core.terminal.workstation.script_shell import ScriptShell
 
 if TYPE_CHECKING:
     from core.analysis.by_hand.model import Action
-
-DECLINES = ("Error", "error")
-"""The prefixes of output that reports an error."""
-SHELL_VERBS = ("exec", "debug", "cp", "config", "kustomize")
-SHELL_FLAGS = frozenset({"kustomize", "from-file", "from-env-file", "cert", "key", "stdin", "attach"})
-
-
-class NeedsShell(Exception):
-    """A kubectl command has not run, because it needs the workstation."""
 
 
 class Declined(Exception):
@@ -61,27 +46,6 @@ class ClusterDriver:
     def client(self) -> Client:
         """Return the API client that the script uses. Raises ApiError."""
         return Client.of(self.cluster, self.login)
-
-    def kubectl(self, typed: str, text: str, files: Tree | None = None) -> str:
-        """Run the built-in kubectl and return its output up to the first wait. Raises Declined or NeedsShell."""
-        from core.terminal.kubectl.cli.verbs.table import perform  # importing all verbs would delay the start
-
-        printed = ""
-        try:
-            command = _with_files(parse_command(read(typed).words[1:], text), files or {})
-            for piece in perform(self.client(), command):
-                if piece is None:
-                    break
-                if not isinstance(piece, str):
-                    raise NeedsShell
-                printed += piece
-        except (Refused, Failed, ApiError) as error:
-            if str(error) == tr(NO_SHELL):
-                raise NeedsShell from None
-            raise Declined(told(error)) from None
-        if printed.startswith(DECLINES):
-            raise Declined(printed)
-        return printed
 
     def do_by_hand(self, action: Action) -> str:
         """Perform an action of a role that is taken over, and return its message. Raises Declined."""
@@ -153,24 +117,3 @@ class ClusterDriver:
     def current_speed(self) -> float:
         """Return the virtual seconds that pass in a second while the clock runs."""
         return Cluster.read(self.cluster.pk).speed
-
-
-def _with_files(command: Command, files: Tree) -> Command:
-    """Read the plain files of `-f` and `--patch-file`. Raises NeedsShell for any other use of the workstation."""
-
-    def content(path: str) -> str:
-        inode = files.get(f"/{path}")
-        if inode is None or inode.kind != FILE:
-            raise NeedsShell
-        return to_text(inode.data)
-
-    if command.verb in SHELL_VERBS or SHELL_FLAGS & command.flags.keys():
-        raise NeedsShell
-    if path := command.value("patch-file"):
-        command = command.with_flags({"patch-file": [], "patch": [content(path)]})
-    paths = command.listed("filename")
-    if paths in ([], ["-"]):
-        return command
-    if command.text and not any(f"/{path}" in files for path in paths):
-        return command  # the input lines stand for the file
-    return with_manifests(command, [Manifest(path, content(path)) for path in paths])

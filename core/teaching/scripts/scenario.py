@@ -23,7 +23,6 @@ class Exchange:
     command: str
     given: list[str]
     expected: list[str]
-    is_current: bool = False  # whether its script names release 0.5.0 or a later one
 
 
 def parse(text: str) -> list[Exchange]:

@@ -1,8 +1,5 @@
 """Parses the scripts of set-ups, solutions, repairs and designs. `virtual_cluster.py` runs them."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
-from contextvars import ContextVar
 from dataclasses import dataclass, replace
 
 from core.teaching.parsing.problems import BadLab, Problems
@@ -11,10 +8,6 @@ from core.teaching.scripts.scenario import Exchange, parse, with_marked_input, w
 
 ACTIONS = frozenset(WORDS.keys() - {"$", "file"})
 """The first words of the commands that do not run in the shell."""
-ONE_LANGUAGE = "0.5.0"
-
-_release = ContextVar("release", default="")
-
 NO_COMMAND = "expected a command that starts with `> `"
 
 
@@ -27,16 +20,6 @@ class Script:
     commands: tuple[Exchange, ...] = ()
     name: str = ""
     fails: str = ""
-
-
-@contextmanager
-def written_for(release: str) -> Iterator[None]:
-    """Give the scripts that are read in this block the meanings of the release that their exercise names."""
-    token = _release.set(release)
-    try:
-        yield
-    finally:
-        _release.reset(token)
 
 
 def read_script(place: str, text: str, line: int = 1) -> Script:

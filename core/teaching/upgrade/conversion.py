@@ -34,6 +34,8 @@ FIRST_WITH_CHECKED_TARGETS = "0.6.0"
 OBSOLETE_FILE = "guessed-leniencies.txt"
 TEXT_SUFFIXES = (".yaml", ".md", ".txt", ".po", ".toml")
 RELEASE_FIELD = re.compile(r"""^["']?release["']? *: *["']?([\d.]+)""", re.MULTILINE)
+UNREAD_FIELD = re.compile(r"^sentences:.*\n?(?:[ -](?!--).*\n?)*", re.MULTILINE)
+MAP_IN_PARENTHESES = re.compile(r"(?<![\w.])\((objects|parts|roles|answers)\)(?=\.(?:filter|map)\()")
 EARLIER_ENCODINGS = (
     (codecs.BOM_UTF32_LE, "utf-32"),  # begins like the mark of UTF-16, so it comes first
     (codecs.BOM_UTF32_BE, "utf-32"),
@@ -54,6 +56,8 @@ def convert_exercise(folder_name: str, files: Files) -> Files:
     release = found[1] if (found := RELEASE_FIELD.search(card)) else ""
     is_drill = re.search(rf"^{DrillFormat.marker}:", card, re.MULTILINE)
     formats()  # registers the kinds of step
+    exercise.rewrite(CARD, lambda text: UNREAD_FIELD.sub("", text) if UNREAD_FIELD.search(card) else text)
+    exercise.rewrite(LESSON, lambda text: MAP_IN_PARENTHESES.sub(r"dyn(\1)", text))
     try:
         if not is_at_least(release, FIRST_WITH_TODAYS_SCRIPTS):
             _convert_scripts(exercise)

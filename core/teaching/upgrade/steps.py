@@ -16,7 +16,6 @@ ORDER = (
     "exam_points",
     "missing_scores",
     "course_totals",
-    "cluster_access",
 )
 
 

@@ -10,9 +10,8 @@ from core.linux.kernel.inodes import DIRECTORY, Inode, Tree
 from core.models import LabRun
 from core.terminal.workstation.backups import exceeds_quota, free_directory
 from core.terminal.workstation.home import kubeconfig_path
-from core.terminal.workstation.task_files import are_used_by_exam, learner_home
+from core.terminal.workstation.task_files import learner_home
 
-USED_BY_EXAM = noted("A running exam uses one of this lab’s files. Try again after the exam.")
 FULL = noted("Your home directory is full. Delete some files, and try again.")
 
 
@@ -37,8 +36,6 @@ def supply_files(run: LabRun, files: Tree, earlier: Mapping[str, str]) -> Suppli
     own = home.files()
     paths = {*files, *earlier, kubeconfig_path(run.cluster)}
     changed = {path for path in paths if _digest(own.get(path)) != _digest(files.get(path))}
-    if are_used_by_exam(changed, home.id):
-        raise FilesRefused(USED_BY_EXAM)
     directory = free_directory(own)
     backups = []
     for path in sorted(changed & own.keys()):

@@ -5,14 +5,13 @@ In a team's run, `homes` has the id of each member's. `backups` has the new path
 """
 
 from base64 import b64decode, b64encode
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 
 from django.db import transaction
-from django.db.models import Q
 
 from core.linux.kernel.encoding import from_bytes, to_bytes
 from core.linux.kernel.inodes import DIRECTORY, Inode, Tree
-from core.models import AssignmentWork, Cluster, Exam, ExamTask, Home, LabRun, StudentHome, Team
+from core.models import AssignmentWork, Cluster, Exam, Home, LabRun, StudentHome, Team
 from core.models.cluster_ownership import ownership_of
 from core.models.turns import turn
 from core.terminal.workstation.backups import changed_files, is_same
@@ -84,38 +83,9 @@ def overwritten_paths(files: Tree, home_id: int) -> list[str]:
     return sorted(path for path in files.keys() & own.keys() if not is_same(files[path], own[path]))
 
 
-def are_used_by_exam(paths: Collection[str], home_id: int) -> bool:
-    """Return whether a task of a running exam has put one of these paths into the home directory."""
-    if not paths:
-        return False
-    students = StudentHome.objects.filter(home=home_id).values("student")
-    tasks = ExamTask.objects.filter(Q(exam__student=None) | Q(exam__student__enrollment__in=students))
-    runs = LabRun.objects.filter(exam_task__in=tasks.filter(outcome=ExamTask.Outcome.OPEN))
-    tickets = (run.steps[TICKET] for run in runs)
-    return any(each.get("home") == home_id and each.get("files", {}).keys() & paths for each in tickets)
-
-
-def are_used_by_other_exam(files: Tree, exam: Exam, home_id: int | None) -> bool:
-    """Return whether another running exam of the learner has one of these files, or gets it with the first terminal."""
-    paths = {path for path, inode in files.items() if inode.kind != DIRECTORY}
-    if not paths:
-        return False
-    people = [each.student_id for each in StudentHome.objects.filter(home=home_id or 0)]
-    people += [exam.student.enrollment_id] if exam.student else []
-    tasks = ExamTask.objects.filter(Q(exam__student=None) | Q(exam__student__enrollment__in=people))
-    runs = LabRun.objects.filter(exam_task__in=tasks.filter(outcome=ExamTask.Outcome.OPEN).exclude(exam=exam))
-    return any(paths & run.steps[TICKET].get("files", {}).keys() and _home_of(run) == home_id for run in runs)
-
-
-def provide_files(run: LabRun, home_id: int | None = None, *, is_for_exam: bool = False) -> None:
-    """Write the set-up's files. A student who has no home directory yet gets them with the first terminal.
-
-    Only a task of a running exam replaces the files of one. `is_for_exam` marks a run that is about to become such a task.
-    """
+def provide_files(run: LabRun, home_id: int | None = None) -> None:
+    """Write the set-up's files. A student who has no home directory yet gets them with the first terminal."""
     if (home_id := home_id or _home_of(run)) is None:
-        return
-    is_for_exam = is_for_exam or ExamTask.objects.filter(run=run, outcome=ExamTask.Outcome.OPEN).exists()
-    if not is_for_exam and are_used_by_exam(run.steps[TICKET].get("files", ()), home_id):
         return
     with turn(), transaction.atomic():
         run.steps = LabRun.objects.select_for_update().get(pk=run.pk).steps
@@ -193,7 +163,7 @@ def _provide_to_member(run: LabRun, team: Team, home_id: int) -> None:
     """A student gets the files once in a live drill, so that a change of team overwrites no work."""
     files = run.steps[TICKET].get("files")
     is_member = StudentHome.objects.filter(home=home_id, student__memberships__team=team).exists()
-    if not files or not is_member or are_used_by_exam(files, home_id):
+    if not files or not is_member:
         return
     with turn(), transaction.atomic():
         run.steps = LabRun.objects.select_for_update().get(pk=run.pk).steps

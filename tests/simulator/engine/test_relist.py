@@ -15,7 +15,7 @@ pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
 def found(world: World) -> list[int]:
     """How many objects each re-list found changed, of the control plane's."""
-    return [entry.event.found for entry in reversed(newest(world.cluster.pk, [Relisted], 20, role="control-plane"))]
+    return [entry.event.found for entry in reversed(newest(world.cluster.pk, [Relisted], 20))]
 
 
 def scale_behind_everybody(world: World, replicas: int) -> None:

@@ -9,7 +9,6 @@ about: Of nothing.
 minutes: 1
 concepts: []
 misconceptions: []
-sentences: []
 members: 1
 workers: 0
 """

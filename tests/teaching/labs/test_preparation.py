@@ -334,10 +334,9 @@ def test_credentials_belong_to_the_learners_cluster(start):
     [
         (None, "nothing has changed"),
         ((prepared_state, "asdict", None), "nothing has changed"),
-        ((supplied_files, "are_used_by_exam", lambda *_: True), "A running exam"),
         ((supplied_files, "HOME_BYTES", 1), "is full"),
     ],
-    ids=["solution", "crash", "exam", "quota"],
+    ids=["solution", "crash", "quota"],
 )
 def test_failure_changes_nothing(start, monkeypatch, patch, message):
     learner = start(SAVE, END, **({} if patch else {"Save": "> echo private"}))

@@ -7,6 +7,7 @@ import pytest
 from core.teaching.authoring.solutions.proofs import prove
 from core.teaching.catalog import CATALOG
 from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.parsing.problems import BadLab
 from core.teaching.scripts.comparison import has_words
 from core.teaching.upgrade.conversion import convert_exercise
 from core.teaching.upgrade.script_conversion import convert_script
@@ -128,6 +129,14 @@ def test_script_of_a_built_in_drill_stays_unless_it_is_a_copy_with_another_name(
     files = files_in(CATALOG / "drills/37-service-unreachable")
     assert convert_exercise("37-service-unreachable", files) == files
     assert b"Failed to connect..." in convert_exercise("own", files)["scripts.txt"]
+
+
+def test_field_and_expression_that_only_an_earlier_release_accepted(tmp_path):
+    write_steps(tmp_path, task("(roles).filter(name, true).size() == 1"), sentences=["One", "Two"], workers=2)
+    with pytest.raises(BadLab, match=r"(?s)unknown field 'sentences'.*roles"):
+        read_lab(tmp_path)
+    lab = read_lab(converted(tmp_path))
+    assert (lab.beginning.workers, lab.steps[0].wants[0].that.text) == (2, "dyn(roles).filter(name, true).size() == 1")
 
 
 def test_lesson_without_steps_cannot_be_converted():

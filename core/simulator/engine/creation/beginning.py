@@ -10,20 +10,13 @@ from core.simulator.engine.creation.node_pools import first_machines, first_pool
 
 @dataclass(frozen=True, slots=True)
 class Beginning:
-    """The initial cluster of a lab or demo.
-
-    leniencies    the names of those that the cluster keeps (`core.lib.kube.leniencies`)
-    alternatives  the sets to try next, if a drill does not show its symptom with those
-    without       the add-ons that it lacks
-    """
+    """The initial cluster of a lab or demo. `without` names the add-ons that it lacks."""
 
     members: int
     workers: int
     profile: str
     objects: tuple[Obj, ...]
     layout: str = "managed"
-    leniencies: frozenset[str] = frozenset()
-    alternatives: tuple[frozenset[str], ...] = ()
     options: ClusterOptions = NO_OPTIONS
     without: tuple[str, ...] = ()
 

@@ -48,7 +48,7 @@ EVERY = 300.0  # virtual seconds
 
 
 def repair_bootstrap(server: ApiServer) -> None:
-    """Create the bootstrap objects that an older cluster lacks. Without a quorum, this waits for the next start."""
+    """Create the missing bootstrap objects, as an API server does. Without a quorum, this waits for the next start."""
     server.cache.catch_up()
     lacking = [*mending(server.cache.get), *_unrecorded(server)]
     if lacking:
@@ -56,7 +56,7 @@ def repair_bootstrap(server: ApiServer) -> None:
 
 
 def _unrecorded(server: ApiServer) -> Iterator[Request]:
-    """Addresses that Services got before there were objects for them."""
+    """Like the repair controller of the API server, create the missing IPAddress of each Service."""
     for service in server.cache.all("services"):
         address = clusterips.address_of(service)
         if address and server.cache.get(IP_ADDRESSES, "", address) is None:

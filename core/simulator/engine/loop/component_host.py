@@ -23,8 +23,6 @@ from core.simulator.engine.loop.queues import Queues
 from core.simulator.engine.loop.slow_writes import SlowWrites
 from core.simulator.engine.loop.units import Units
 
-RELISTED_BY = ("control-plane", "nodes")  # the journal has an entry for the components of each
-
 
 class ComponentHost(NodeHost):
     """Holds the running control loops of a cluster, and gives each loop its informers and other dependencies."""
@@ -50,8 +48,7 @@ class ComponentHost(NodeHost):
         self.server.cache.reread()
         self.server.group.clear_caches()
         found = self.informers.relist() + self.lapses.relist()
-        for role in RELISTED_BY:
-            self.notes.record(Relisted(role, self.informers.revision, found))
+        self.notes.record(Relisted("worker", self.informers.revision, found))
         self.resync()
 
     def resync(self) -> None:

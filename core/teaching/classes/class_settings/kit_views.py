@@ -82,7 +82,7 @@ def _sections(report: Report) -> list[dict[str, Any]]:
     """Return a section for each kind, with a row for each problem, the most frequent one first."""
     places: dict[findings.Problem, list[Finding]] = {}
     for finding in report.findings:
-        key = finding.problem._replace(effect=findings.Effect.ALWAYS, is_advisory=False)
+        key = finding.problem._replace(effect=findings.Effect.ALWAYS)
         places.setdefault(key, []).append(finding)
     sections = []
     for kind, title in SECTIONS.items():

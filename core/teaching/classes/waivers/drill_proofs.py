@@ -11,7 +11,7 @@ from core.teaching.classes.waivers.failures import Failure, Outcome, impossible,
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.proofs import cached_expectations, seeds_to_prove
 from core.teaching.drills.script import Script
-from core.teaching.drills.setup import BrokenCluster, set_up_drill
+from core.teaching.drills.setup import BrokenCluster, set_up
 from core.teaching.drills.verdict import Check, Expectations
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.model.requirements import needs_server
@@ -38,7 +38,7 @@ def prove_variant(folder: Path, seed: int) -> Outcome:
     """In a job: run the set-up and the symptom, and then the repairs until one passes."""
     drill = DrillLab(lab := read_lab(folder, seed=seed))
     try:
-        broken = set_up_drill(lab.beginning, drill.scripts, seed, START)
+        broken = set_up(lab.beginning, drill.scripts.setup, seed, START)
     except ScriptFailed as error:
         return impossible(lab.steps, error, can_start=False)
     try:

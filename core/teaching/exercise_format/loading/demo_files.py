@@ -7,8 +7,8 @@ from typing import IO
 from zlib import crc32
 
 from core.teaching.exercise_format.loading.loader import PLACE, folder_slug
-from core.teaching.exercise_format.loading.release_guess import SCRIPT_FILES
 
+SCRIPT_FILES = ("scripts.txt", "solution.txt", "designs.txt")  # of an exercise
 STEM_MAX = 35  # characters, so that `demo-STEM` fits into the name of an upload
 HEAD_SIZE = 8192  # bytes
 SIGNATURE = re.compile(rb"(?im)(?:^|\r)\W{0,4}>\W{0,4}(?:cluster\W{0,8}(?:--|$)|clu\w+\W+(?:members|workers|release) )")

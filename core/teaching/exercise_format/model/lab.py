@@ -31,7 +31,6 @@ class Lab:
     name       the folder's name, without its leading number
     about      a one-sentence description
     minutes    the estimated duration
-    sentences  rows of docs/reference/concepts.md, which the labs of earlier releases list; nothing displays them
     fog        components that are hidden during every diagnose step
     edition    a hash of `lab.yaml` and `lesson.md`; translations and `release` do not affect it
     drill      a `drills.drill.Drill` if the lab is a drill, whose texts and objects are then those of one seed
@@ -51,7 +50,6 @@ class Lab:
     minutes: int
     concepts: tuple[str, ...]
     misconceptions: tuple[Misconception, ...]
-    sentences: tuple[str, ...]
     fog: tuple[str, ...]
     beginning: Beginning
     steps: tuple[Step, ...]

@@ -12,7 +12,6 @@ from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.processing.pipeline import decide
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube.errors import ApiError
-from core.lib.kube.leniencies import Allows, allows_nothing
 from core.lib.kube.objects import Obj
 from core.lib.kube.registry import Registry
 from core.lib.kube.requests import ADMIN, Request
@@ -45,9 +44,9 @@ class _Unlocked(Batch):
 class Server:
     """`heard` is called with each change, once it is made."""
 
-    def __init__(self, heard: Callable[[Change], None], allows: Allows = allows_nothing) -> None:
+    def __init__(self, heard: Callable[[Change], None]) -> None:
         switched = {ServiceAccount.name: False}  # there is nobody to make accounts
-        cluster = SimpleNamespace(admission=switched, etcd={}, limits=ALONE, guest=False, allows=allows)
+        cluster = SimpleNamespace(admission=switched, etcd={}, limits=ALONE, guest=False)
         self._transaction = SimpleNamespace(cluster=cluster, now=START, revision=0)
         cache = _Nothing(0)
         self._batch = _Unlocked(cast("Any", self._transaction), cache, Authorizer(cache), AdmissionCache(cache), seed=1)

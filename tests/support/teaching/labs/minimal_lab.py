@@ -5,7 +5,6 @@ about: Of nothing.
 minutes: 1
 concepts: []
 misconceptions: []
-sentences: []
 """
 STEP = """---
 kind: act
