@@ -86,8 +86,7 @@ class Command(ClusterCommand):
             problems = found.problems
         elif is_script(folder):
             try:
-                for warning in play_script(JobClient(KIND), folder, None, lambda scene: None).decode().splitlines():
-                    self.stderr.write(f"warning: {warning}", style_func=str)
+                play_script(JobClient(KIND), folder, None, lambda scene: None)
             except JobFailed as error:
                 self.stdout.write(str(error))
                 return False

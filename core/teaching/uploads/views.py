@@ -125,8 +125,7 @@ def _check_demo(request: HttpRequest, path: Path) -> str:
     if name in script_files() or others + scripts_in(path.parent, name) != [path]:
         return NAME_TAKEN.format(file=path.name, name=name)
     try:
-        for warning in play_for(request, path).decode().splitlines()[:WARNINGS_MAX]:
-            messages.warning(request, tr("Warning: {problem}", problem=warning))
+        play_for(request, path)
     except JobFailed as error:
         return retold(str(error))
     return ""
