@@ -1,6 +1,7 @@
 """A stored exercise that fails its proof shows its teacher the step, and costs its students no points."""
 
 import io
+import re
 import shutil
 
 import pytest
@@ -12,7 +13,14 @@ from core.teaching.classes.waivers.drill_proofs import prove_game_day, prove_var
 from core.teaching.classes.waivers.failures import Outcome
 from core.teaching.classes.waivers.lab_proof import prove_lab
 from core.teaching.exams import ending
-from core.teaching.exercise_format.loading.registry import GAME_DAYS, current_folders, list_exercises, uploads_folder
+from core.teaching.exercise_format.loading.registry import (
+    GAME_DAYS,
+    current_folders,
+    lab_named,
+    list_exercises,
+    pinned_folders,
+    uploads_folder,
+)
 from core.teaching.runs.grading import grade
 from core.teaching.scripts import checks
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned
@@ -179,6 +187,8 @@ def test_a_drill_without_its_symptom_is_waived_as_a_whole():
 
 
 def test_built_in_exercises_pass():
+    assert prove_lab(current_folders(["basics-deployments"])["basics-deployments"]) == Outcome()
+    assert prove_lab(pinned_folders("4cfee4b9")["why-three"]) == Outcome()
     assert prove_variant(current_folders(["service-unreachable"])["service-unreachable"], 1) == Outcome()
     assert prove_game_day(list_exercises(GAME_DAYS, "")[0]) == Outcome()
 
@@ -202,3 +212,17 @@ def test_an_exam_gives_the_points_of_a_task_that_cannot_be_set_up(when):
         event()
     maximum = ExamTask.objects.get().maximum
     assert AssignmentWork.objects.get().points == (0 if when == "before the upgrade" else maximum)
+
+
+def test_a_game_day_whose_objects_are_refused_opens_and_gives_its_points():
+    folder = shutil.copytree(list_exercises(GAME_DAYS, "")[0], uploads_folder() / "own" / "mine")
+    card = re.sub(r"(?m)^release:.*\n", "", (folder / "lab.yaml").read_text())
+    (folder / "lab.yaml").write_text(card + OWN_SELECTOR)
+    work = Assigned("game-day/mine")
+    upgrade()
+    prove_all()
+    assert work.browser.get(work.open()).status_code == 200
+    for _ in lab_named("mine").steps:
+        work.do("on")
+    points, maximum, _ = work.exported()
+    assert points == maximum != "0"
