@@ -52,7 +52,10 @@ def has_words(output: str, line: str) -> bool:
     """Like `_contains`, but compare whole words, and allow for what differs between runs."""
     patterns = (GENERATED, IN_TABLE) if TABLE_ROW.search(line) else (GENERATED,)
     line, rows = " ".join(line.split()), [" ".join(row.split()) for row in output.splitlines()]
-    if _has_in_order(" ".join(output.split()), [line]) or any(_has_in_order(row, line.split(ANY_TEXT)) for row in rows):
+    whole = " ".join(output.split())
+    can_span_rows = ANY_TEXT not in line.strip(".")  # otherwise, its parts could match unrelated rows
+    texts = [whole] if can_span_rows else rows
+    if _has_in_order(whole, [line]) or any(_has_in_order(text, line.split(ANY_TEXT)) for text in texts):
         return True
     for pattern in patterns:
         line, rows = pattern.sub("*", line), [pattern.sub("*", row) for row in rows]

@@ -23,7 +23,7 @@ from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.game_days.proofs import DESIGNS
 from core.teaching.parsing.problems import BadLab, Problems
 from core.teaching.parsing.sections import split_card
-from core.teaching.upgrade.lesson_conversion import add_earlier_defaults, convert_setups, remove_unknown_targets
+from core.teaching.upgrade.lesson_conversion import add_earlier_defaults, convert_scripts, remove_unknown_targets
 from core.teaching.upgrade.script_conversion import convert_script, convert_solution
 
 Files = dict[str, bytes]
@@ -60,10 +60,7 @@ def convert_exercise(folder_name: str, files: Files) -> Files:
     exercise.rewrite(LESSON, lambda text: MAP_IN_PARENTHESES.sub(r"dyn(\1)", text))
     try:
         if not is_at_least(release, FIRST_WITH_TODAYS_SCRIPTS):
-            _convert_scripts(exercise)
-        if not is_at_least(release, FIRST_WITH_TODAYS_SCRIPTS) and not is_drill:
-            exercise.rewrite(LESSON, convert_setups)
-            exercise.rewrite(LESSON, lambda text: add_earlier_defaults(text, exercise.read()))
+            (_convert_drill if is_drill else _convert_lab)(exercise)
         if not is_at_least(release, FIRST_WITH_CHECKED_TARGETS) and "targets:" in exercise.text(LESSON):
             exercise.rewrite(LESSON, lambda text: remove_unknown_targets(text, exercise.read()))
     except (BadLab, IndexError) as error:  # a lesson can have more steps than the loader reads
@@ -122,7 +119,14 @@ class _Exercise:
         return any(path.is_file() and path.read_bytes() == self.files[self._path(name)] for path in originals)
 
 
-def _convert_scripts(exercise: _Exercise) -> None:
+def _convert_drill(exercise: _Exercise) -> None:
     exercise.rewrite(SCRIPTS, convert_script)
+    exercise.rewrite(LESSON, lambda text: convert_scripts(text, "script"))
+
+
+def _convert_lab(exercise: _Exercise) -> None:
+    """A game day is a lab with designs."""
     exercise.rewrite(DESIGNS, convert_script)
     exercise.rewrite(SOLUTION, lambda text: convert_solution(text, COMMANDS))
+    exercise.rewrite(LESSON, lambda text: convert_scripts(text, "setup"))
+    exercise.rewrite(LESSON, lambda text: add_earlier_defaults(text, exercise.read()))

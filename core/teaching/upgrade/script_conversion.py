@@ -35,7 +35,7 @@ class Edges(NamedTuple):
     last: re.Pattern[str]
 
 
-WORD_EDGES = Edges(re.compile(r"[\w{]"), re.compile(r"[\w}]"))  # braces belong to a variable
+WORD_EDGES = Edges(re.compile(r"[\w{<]"), re.compile(r"[\w}>]"))  # brackets belong to a variable
 SYMPTOM_EDGES = Edges(re.compile(r"[A-Z]"), re.compile(r"[^\W\d]"))
 """A check fails while the symptom remains. So `BackOff` can end a word, but `10/10` is not the symptom `0/1`."""
 

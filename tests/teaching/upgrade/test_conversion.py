@@ -57,6 +57,7 @@ def with_solution(folder, lines):
         (with_setup, "> echo fine; ls none\nfine"),
         (with_setup, "> cat; ls none # fails\n| fine\nfine"),
         (with_setup, "> echo unfinished\nfinish"),
+        (with_setup, "> echo one; echo two\nne tw"),
         (with_setup, "> kubectl get nodes --watch\nworker-1"),
         (with_solution, "> $ A=1\n| B=2\n> $ echo $A$B\n12"),
         (with_solution, "> $ cat <<EOF; ls none\n| fine\n| EOF\nfine"),
@@ -90,6 +91,23 @@ def test_sections_and_commands_without_output_stay_as_they_are():
 def test_symptom_does_not_match_the_output_after_a_repair(symptom, before, after):
     expected = convert_script(f"== symptom\n> kubectl get pods\n{symptom}").splitlines()[-1]
     assert (has_words(before, expected), has_words(after, expected)) == (True, False)
+
+
+def test_scripts_of_a_drills_goals_are_converted_with_their_variables():
+    lesson = """---
+kind: repair
+wants:
+  - say: {{app}} fehlt für Grüße
+    script: |
+      > cat {{app}}
+      <random>
+    and:
+      - {say: No, script: "> cd {{app}}"}
+---
+"""
+    files = convert_exercise("own", {"lab.yaml": b"domain: storage\n", "lesson.md": lesson.encode()})
+    expected = lesson.replace("cat {{app}}", "cat {{app}} || true").replace("<random>", "...<random>...")
+    assert files["lesson.md"].decode() == expected.replace("cd {{app}}", "( cd {{app}} )")
 
 
 def test_setup_in_quotes_is_converted(tmp_path):
