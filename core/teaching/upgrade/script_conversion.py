@@ -36,7 +36,7 @@ class Edges(NamedTuple):
 
 
 WORD_EDGES = Edges(re.compile(r"[\w{<]"), re.compile(r"[\w}>]"))  # brackets belong to a variable
-SYMPTOM_EDGES = Edges(re.compile(r"[A-Z]"), re.compile(r"[^\W\d]"))
+SYMPTOM_EDGES = Edges(re.compile(r"[A-Z]"), WORD_EDGES.last)
 """A check fails while the symptom remains. So `BackOff` can end a word, but `10/10` is not the symptom `0/1`."""
 
 
