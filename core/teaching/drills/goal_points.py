@@ -14,7 +14,7 @@ TOO_LATE = marked("Met after the points were final")
 CHANGED_GOALS = marked("The points of the goals have changed since the start")
 NOT_CHECKED = marked("The task could not be checked")
 CORRECTION = marked("Correction by the instructor")
-DROPPED = marked("The instructor dropped this task")
+DROPPED = marked("This task was dropped")
 ROUNDING = 0.015  # a score that was rounded twice can be off by a hundredth
 
 
