@@ -68,8 +68,6 @@ def pin_released_editions(apps, schema_editor):
         assignment.edition = with_release(assignment.edition, commits[0])
         assignment.save(update_fields=["edition"])
         runs.update(edition=assignment.edition)
-        if commits[0] != RELEASED[-1]:  # the next start selects those of the restored exercise
-            rows("Cluster").filter(run__in=runs).update(leniencies=None)
         submissions = rows("FrozenSubmission").filter(student__classroom=assignment)
         for edition in set(submissions.values_list("edition", flat=True)):
             submissions.filter(edition=edition).update(edition=with_release(edition, RELEASED[-1]))

@@ -102,7 +102,7 @@ class DrillRules(Result):
         if not is_drill(run):
             return None
         steps = (Broken.instead(1, UNAVAILABLE.format(name=run.lab)),)
-        return Lab(run.lab, run.lab, "", 0, (), (), (), (), Beginning(0, 0, "", ()), steps, "")
+        return Lab(run.lab, run.lab, "", 0, (), (), (), Beginning(0, 0, "", ()), steps, "")
 
     def needs_seal(self, step: Step) -> bool:
         """The diagnosis and the repair do."""

@@ -172,7 +172,8 @@ def _prevent_settling(scenes: list[Paragraph], *, pauses: bool) -> None:
         scenes[0].insert(0, NO_WAIT)
     speed = 1.0
     for scene in scenes:
-        speed = float([speed, *scene.arguments("speed")][-1])
+        if speeds := scene.arguments("speed"):
+            speed = float(speeds[-1])
         ends = [index + 1 for index, word in enumerate(scene.words) if word in TURNS]
         later = scene.words[ends[-1] :] if ends else []
         if not ends or not set(later).isdisjoint(WAITS):

@@ -4,6 +4,7 @@ import shutil
 from datetime import UTC, datetime
 from importlib import import_module
 from types import SimpleNamespace
+from unittest.mock import patch
 
 import pytest
 from django.apps import apps
@@ -35,12 +36,13 @@ PROBES, OTHER = "add-health-probes", "publish-a-web-server"
 
 def upgrade(release, **stored):
     """Migrate the assignment as `release` stored it. The releases after the first arrived at hours 10, 20 and 30."""
-    Assignment.objects.update(**{"release": release, "edition": "", **stored})
+    Assignment.objects.update(**{"edition": "", **stored})
     recorder = MigrationRecorder(connection)
     recorder.ensure_schema()
     for name, hour in zip(migration.FIRST_MIGRATIONS, (10, 20, 30), strict=True):
         recorder.migration_qs.update_or_create(app="core", name=name, defaults={"applied": at_hour(hour)})
-    migration.pin_released_editions(apps, SimpleNamespace(connection=connection))
+    with patch.object(Assignment, "release", release, create=True):  # a later migration drops that column
+        migration.pin_released_editions(apps, SimpleNamespace(connection=connection))
     return Assignment.objects.get()
 
 

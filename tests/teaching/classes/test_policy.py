@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from core.journal.actors import STUDENT
 from core.lib.instance.progress import Progress
+from core.lib.kube.requests import Request
 from core.models import ArchivedRun, Assignment, AssignmentWork, Cluster, GradeChange, LabRun, UpgradeStep
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
@@ -20,6 +21,7 @@ from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.registry import editions_folder
 from core.teaching.labs.views import session_of
 from core.teaching.upgrade import pinned_exercises
+from core.terminal.kubectl.client import Client
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder, in_hours
 from tests.support.teaching.labs.custom_lab import home, write_lab
 
@@ -225,7 +227,7 @@ def test_assigned_lab_does_not_show_the_expected_answer(home):
     assigned = work.open()
     work.browser.get(assigned)
     for cluster in Cluster.objects.all():  # a reason appears only after an action
-        act(cluster, "kill", "scheduler", by=STUDENT, now=WallClock().now)
+        Client.of(cluster, STUDENT).send(Request("create", "namespaces", body={"metadata": {"name": "default-walru"}}))
     assert "walrus" in work.teacher.get(practice).text
     page = work.browser.get(assigned).text
     assert "It is down." in page

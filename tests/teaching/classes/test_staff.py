@@ -1,18 +1,17 @@
 """Owners, co-teachers and assistants, at every route of a class and in its students' clusters."""
 
 import re
-from itertools import product
-
 from importlib import import_module
+from itertools import product
 
 import pytest
 from django.apps import apps
-from core.lib.instance.paths import ROOT
 from django.contrib import admin
 from django.contrib.auth.models import User
 from django.test import Client
 from django.urls import resolve, reverse
 
+from core.lib.instance.paths import ROOT
 from core.models import Assignment, AssignmentWork, Cluster, Course, DrillEvent, Enrollment, EtcdMember, Exam, LabRun
 from core.simulator.engine.history import forks
 from core.teaching.classes.class_settings import courses
