@@ -21,7 +21,7 @@ unexport LEDGER
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run site setup wheel check-wheels check-exercises test test-long durations test-system test-selected test-browsers test-tools test-fast scenarios soak soak-tests histories compare compare-faults compare-nodes lint lint-js node format types bench bench-ui bench-class bench-lesson bench-overload bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures incidents scenes check clean
+.PHONY: help run setup-run site setup wheel check-wheels test test-long durations test-system test-selected test-browsers test-tools test-fast scenarios soak soak-tests histories compare compare-faults compare-nodes lint lint-js node format types bench bench-ui bench-class bench-lesson bench-overload bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures incidents scenes check clean
 
 ##@ Run
 
@@ -146,9 +146,6 @@ soak-tests: test-tools ## run the soak without the histories
 
 histories: setup ## run seeded histories of whole clusters with random faults: a range (HISTORIES=0-999), or one seed step by step
 	@$(PY) -m tests.support.histories $(HISTORIES) $(OPTIONS) $(WITH_LEDGER)
-
-check-exercises: setup ## upload and play the shipped exercises of each release (all, or COMMITS="…"); not part of CI
-	@$(PY) -m tests.support.upgrade.exercises $(COMMITS) $(OPTIONS)
 
 compare: setup ## compare API responses and kubectl sequences with a real, disposable cluster (PEER=its kubeconfig)
 	@PATH="$(abspath $(VENV))/test-tools/bin:$$PATH" $(PY) -m tests.support.compare "$(or $(PEER),$(error Set PEER to the path of a kubeconfig))" $(OPTIONS)
