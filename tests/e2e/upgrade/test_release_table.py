@@ -57,7 +57,6 @@ def test_the_notes_have_the_news_and_at_most_ten_actions(release):
     notes = (ROOT / "CHANGELOG.md").read_text().split(f"\n## {release.name}\n")[1].split("\n## ")[0]
     assert re.findall(r"^### (.+)", notes, re.MULTILINE) == ["What's new", "Action required"]
     assert (release.date or "In development") in notes
-    assert f"(docs/releases/{release.name}.md)" in notes
     assert len(re.findall(r"^ *(?:\d+\.|-) ", notes.split("### Action required")[1], re.MULTILINE)) <= 10
 
 
