@@ -8,8 +8,7 @@ import re
 from collections.abc import Callable
 
 from core.kubernetes.apiserver.verbs.effectless import TABLE, shown
-from core.lib.kube.leniencies import LENIENCIES
-from core.lib.releases import NUMBERS, RELEASES
+from core.lib.releases import RELEASES
 from core.teaching.expressions.variables import VARIABLES
 from core.web.dashboard.api.operations import OPERATIONS
 from tests.support.compare.faults import outcomes
@@ -88,12 +87,6 @@ def scripts(text: str) -> str:
     return section(text, "script commands", script_commands.as_table())
 
 
-def leniencies(text: str) -> str:
-    """docs/releases/leniencies.md with each leniency."""
-    rows = (f"| `{each.name}` | {', '.join(filter(each.is_of, NUMBERS))} | {each.description} |" for each in LENIENCIES)
-    return section(text, "leniencies", "\n".join(("| Name | Releases | Effect |", "|---|---|---|", *rows)))
-
-
 def releases(text: str) -> str:
     """docs/upgrading.md with each release and its formats."""
     header = "|Release|Commit|Date|Migration|`.cvz`|Backup|Report|"
@@ -133,7 +126,6 @@ WRITTEN: dict[str, Callable[[str], str]] = {
     "docs/reference/glossary.md": glossary.as_document,
     "docs/reference/labs.md": labs,
     "docs/reference/scripts.md": scripts,
-    "docs/releases/leniencies.md": leniencies,
     "docs/upgrading.md": releases,
     "docs/internals/comparisons.md": comparisons,
     "docs/reference/resilience.md": resilience,

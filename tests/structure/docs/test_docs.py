@@ -77,7 +77,7 @@ def test_only_the_release_notes_and_the_upgrade_page_name_a_release():
     notes = ROOT / "docs" / "upgrading.md"
     names = re.findall(r"^\| ([^|]+) \| [0-9a-f]{7,} \|", notes.read_text(), re.MULTILINE)
     release = re.compile(rf"(?<![\w.])({'|'.join(map(re.escape, names))})\b")
-    allowed = {notes, ROOT / "CHANGELOG.md", *(ROOT / "docs" / "releases").glob("*.md")}
+    allowed = {notes, ROOT / "CHANGELOG.md"}
     allowed.add(ROOT / "docs/reference/accuracy.md")  # a blind result describes one release
     found = {path: release.findall(CODE.sub("", path.read_text())) for path in DOCUMENTS if path not in allowed}
     assert {path: named for path, named in found.items() if named} == {}
@@ -141,9 +141,10 @@ def test_examples_can_be_applied(path):
     World(workers=0).apply(path)
 
 
-def test_decisions_are_numbered_without_gaps():
+def test_each_decision_has_its_own_number():
+    """A deleted decision leaves a gap, because pages and docstrings cite the others by number."""
     numbers = [int(path.name[:4]) for path in sorted((ROOT / "docs" / "decisions").glob("[0-9]*.md"))]
-    assert numbers == list(range(1, len(numbers) + 1))
+    assert numbers == sorted(set(numbers))
 
 
 @pytest.mark.parametrize("path", DOCUMENTS, ids=lambda path: str(path.relative_to(ROOT)))

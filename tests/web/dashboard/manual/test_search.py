@@ -81,7 +81,7 @@ def test_no_text_is_syntax(index: SearchIndex, text: str) -> None:
 
 def test_decisions_and_release_notes_come_last() -> None:
     sections = found(search_index(), "postgresql", 1000)
-    are_last = [section.startswith(("decisions/", "releases/", "changelog/")) for section in sections]
+    are_last = [section.startswith(("decisions/", "changelog/")) for section in sections]
     assert are_last == sorted(are_last)
     assert set(are_last) == {False, True}
 
