@@ -61,7 +61,7 @@ def naming_refusals() -> Iterator[None]:
         raise
 
 
-class Said:
+class RefusalLog:
     """What a process has said of it: one warning when it begins, one line when it is over."""
 
     def __init__(self) -> None:

@@ -18,9 +18,11 @@ def with_titles_of(text: str, cluster: Cluster) -> str:
     if not isinstance(text, Phrase):
         return text
     if OWN_STATE in text:
-        return text.said(retold)
+        return text.translated(retold)
     lab = lab_catalog().labs.get(cluster.run.lab) if hasattr(cluster, "run") else None
-    return text.said((lambda step_id: lab.translations.say(lab.title_of(step_id))) if lab else partial(_act, cluster))
+    return text.translated(
+        (lambda step_id: lab.translations.say(lab.title_of(step_id))) if lab else partial(_act, cluster)
+    )
 
 
 def _act(cluster: Cluster, name: str) -> str:

@@ -87,7 +87,7 @@ class Reference(NamedTuple):
     @property
     def message(self) -> str:
         """The reason in the reader's language."""
-        return self.reason.said() if self.reason else ""
+        return self.reason.translated() if self.reason else ""
 
     @property
     def is_problem(self) -> bool:

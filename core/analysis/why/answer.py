@@ -106,7 +106,7 @@ class Next(NamedTuple):
     subject: str
 
     @property
-    def said(self) -> str:
+    def sentence(self) -> str:
         """`In 4 min 48 s: the scheduler tries it again.`"""
         if self.after is None:
             return sentence(self.text)

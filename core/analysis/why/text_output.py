@@ -22,4 +22,4 @@ def lines(subject: str, chain: Chain) -> Iterator[str]:
     if chain.clauses and chain.advice:
         yield f"  What to do: {chain.advice}"
     for step in chain.next:
-        yield f"  → {step.said}"
+        yield f"  → {step.sentence}"

@@ -84,7 +84,7 @@ class Pull:
 
 
 @dataclass(frozen=True, slots=True)
-class Said:
+class RecordedEvent:
     """The time of the last recorded event, and how many of its kind were recorded in a row."""
 
     at: float
@@ -124,7 +124,7 @@ class Sandbox:
     ready_at: float
     stopped_at: float | None = None
     pulls: dict[str, Pull] = field(default_factory=dict)
-    said: dict[str, Said] = field(default_factory=dict)
+    said: dict[str, RecordedEvent] = field(default_factory=dict)
     evicted: Eviction | None = None
     is_removed: bool = False
     allocated: dict[str, Row] | None = None
@@ -144,9 +144,9 @@ class Sandbox:
     def from_row(cls, row: Row) -> Self:
         """The value that was written as `row`."""
         pulls = {name: Pull(**pull) for name, pull in row["pulls"].items()}
-        said = {topic: Said(**told) for topic, told in row["said"].items()}
+        events = {topic: RecordedEvent(**told) for topic, told in row["said"].items()}
         evicted = Eviction(**row["evicted"]) if row.get("evicted") else None
-        return cls(**{**row, "pulls": pulls, "said": said, "evicted": evicted})
+        return cls(**{**row, "pulls": pulls, "said": events, "evicted": evicted})
 
 
 @dataclass(frozen=True, slots=True)

@@ -25,7 +25,7 @@ VERSION = f"v{RELEASE}.0"
 """The Kubernetes that all of this behaves like, and whose schema it follows."""
 
 REFERENCE = "#/$defs/"
-SAID_BESIDE: dict[str, Definition] = {
+SCHEMA_ADDITIONS: dict[str, Definition] = {
     # the conditions of `apps` are the only ones whose definitions leave out what Go's structs always write
     f"io.k8s.api.apps.v1.{kind}Condition": {"required": ["type", "status"]}
     for kind in ("DaemonSet", "Deployment", "ReplicaSet", "StatefulSet")
@@ -78,7 +78,7 @@ class Definitions(Mapping[str, Definition]):
     def __getitem__(self, name: str) -> Definition:
         definition = self._unpacked.get(name)
         if definition is None:
-            definition = self._unpacked[name] = orjson.loads(self._packed[name]) | SAID_BESIDE.get(name, {})
+            definition = self._unpacked[name] = orjson.loads(self._packed[name]) | SCHEMA_ADDITIONS.get(name, {})
         return definition
 
     def __iter__(self) -> Iterator[str]:

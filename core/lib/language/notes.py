@@ -148,11 +148,13 @@ def _cast(mould: Mould, values: dict[str, str], code: str, depth: int) -> str:
     else:
         message = catalogue(code).pgettext(NOTED, mould.one)
 
-    def said(place: str) -> str:
+    def translated_value(place: str) -> str:
         value = values[place]
         if place in mould.numbers:
             return decimal(value)
         is_note = place == WORD or (place != VERBATIM and " " in value)
         return _retold(value, code, depth - 1) if is_note else value
 
-    return "".join(before + (said(place) if place else "") for before, place, _, _ in Formatter().parse(message))
+    return "".join(
+        before + (translated_value(place) if place else "") for before, place, _, _ in Formatter().parse(message)
+    )

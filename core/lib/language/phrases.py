@@ -28,10 +28,10 @@ class Phrase(str):
         values = {name: value[:length] if type(value) is str else value for name, value in self.values.items()}
         return _made(self[:length], self.forms, values)
 
-    def said(self, quoted: Callable[[str], str] = str) -> str:
+    def translated(self, quoted: Callable[[str], str] = str) -> str:
         """In the language that is spoken now; `quoted` translates each Quote in it."""
         values = {
-            name: value.said(quoted)
+            name: value.translated(quoted)
             if isinstance(value, Phrase)
             else quoted(value)
             if isinstance(value, Quote)

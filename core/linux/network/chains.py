@@ -56,7 +56,7 @@ def ways(
     for rule in table.chains.get(chain, ()):
         if not concerns(rule) or not _leads(table, rule):
             continue
-        chance = float(said[1]) if (said := CHANCE.search(rule.text)) else None
+        chance = float(match[1]) if (match := CHANCE.search(rule.text)) else None
         takes = None if REMEMBERED in rule.text else left * (1.0 if chance is None else chance)
         is_chain = rule.target in table.chains
         found.append(

@@ -66,7 +66,7 @@ def unexplained_notices(view: ClusterView, address: str) -> Iterator[Notice]:
 
 def _incident_fields(view: ClusterView, incident: Incident) -> dict[str, Any]:
     chain = explanation_of(view, incident.problems[0])
-    explanation = {"steps": [clause.text for clause in chain.clauses], "next": [step.said for step in chain.next]}
+    explanation = {"steps": [clause.text for clause in chain.clauses], "next": [step.sentence for step in chain.next]}
     story = story_fields(view, story_of(view, incident))
     return incident_fields(view, incident, may_read_values=True) | explanation | {"story": story}
 

@@ -44,12 +44,12 @@ class Command(ClusterCommand):
         cluster, verb = outside_drill(options["name"]), options["verb"]
         with command_errors(InvalidExperiment, NothingToDo):
             if verb == "stop":
-                said = chaos.stop(cluster, by=author(cluster, WHO))
+                output = chaos.stop(cluster, by=author(cluster, WHO))
             elif verb == "start":
-                said = chaos.start(cluster, self.text(options["experiment"]), by=author(cluster, WHO))
+                output = chaos.start(cluster, self.text(options["experiment"]), by=author(cluster, WHO))
             else:
-                said = self.overview(cluster)
-        self.stdout.write(said)
+                output = self.overview(cluster)
+        self.stdout.write(output)
 
     def text(self, experiment: str | None) -> str:
         """Return the text of a built-in experiment or of a file."""

@@ -202,7 +202,7 @@ def _story_lines(view: ClusterView, incident: Incident) -> Iterator[str]:
         yield f"  Users: {story.user_impact}"
     if story.still_works:
         yield f"  {story.still_works}"
-    yield from (f"  → {each.seen_from(view.now).said}" for each in story.next)
+    yield from (f"  → {each.seen_from(view.now).sentence}" for each in story.next)
     yield "  Affected:"
     yield from (f"    {problem.subject.rstrip('/')}: {problem.symptom}" for problem in incident.problems)
 

@@ -15,16 +15,16 @@ def impair(act: Act) -> str:
     peer, amount = impairment.parse(act.peer)
     if peer:
         links.check_link(act, peer)
-    said = {"fault": impairment.describe(amount), "place": impairment.place(act.target, peer)}
+    values = {"fault": impairment.describe(amount), "place": impairment.place(act.target, peer)}
     active = Fault.open(act.cluster.pk).filter(_placed(impairment, act.target, peer))
     if active.filter(amount=amount).exists():
-        raise NothingToDo(noted("{place} already has {fault}", **said))
+        raise NothingToDo(noted("{place} already has {fault}", **values))
     active.update(healed=act.now)
     Fault.objects.create(
         cluster=act.cluster, kind=impairment.kind, target=act.target, peer=peer, amount=amount, since=act.now
     )
     act.transaction.transport.load()
-    return impairment.injected.format(**said)
+    return impairment.injected.format(**values)
 
 
 def clear(act: Act) -> str:

@@ -182,10 +182,10 @@ def turn_member(act: Act) -> str:
     member.set_state(turn.result)
     act.record_state(turn.result)
     if act.verb == "restart" and member.hard_state.blank:
-        return f"{_said(act)}; {wordings.WIPED_RESTART}"
+        return f"{_quorum_message(act)}; {wordings.WIPED_RESTART}"
     if static_pods.is_static(act) and (note := static_pods.after(act)):
-        return f"{_said(act)}; {note}"
-    return _said(act)
+        return f"{_quorum_message(act)}; {note}"
+    return _quorum_message(act)
 
 
 def wipe_member(act: Act) -> str:
@@ -197,10 +197,10 @@ def wipe_member(act: Act) -> str:
     if member in remember and len(remember) - 1 < needed(len(voters)):
         raise act.refuse(wordings.LAST_COPIES)
     member.wipe()
-    return _said(act)
+    return _quorum_message(act)
 
 
-def _said(act: Act) -> str:
+def _quorum_message(act: Act) -> str:
     left = wordings.members_left(act.transaction.quorum_state())
     return f"{wordings.PAST[act.verb].format(target=act.target)}: {left}"
 
@@ -229,7 +229,7 @@ def turn_component(act: Act) -> str:
     row.save(update_fields=["state", "since", "starts"])
     act.record_state(turn.result)
     if row.kind == "node" and static_pods.follow_machine(act, row.node):
-        return _said(act)
+        return _quorum_message(act)
     message = wordings.PAST[act.verb].format(target=act.target)
     if is_in_daemon_set and act.verb == "kill":
         return static_pods.RESTARTS.format(target=act.target, node=row.node)

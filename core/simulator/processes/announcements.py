@@ -67,13 +67,13 @@ class Announcer:
 
 def to_message(announcements: list[Announcement], sender: str) -> dict[str, Any]:
     """Return the message for the group. The layer carries only plain values."""
-    plain = [said._asdict() | {"resources": sorted(said.resources)} for said in announcements]
+    plain = [each._asdict() | {"resources": sorted(each.resources)} for each in announcements]
     return {"type": MOVED, "sender": sender, "announcements": plain}
 
 
 def from_message(message: dict[str, Any]) -> list[Announcement]:
     """Return the announcements in a message of another process."""
-    return [Announcement(**said | {"resources": frozenset(said["resources"])}) for said in message["announcements"]]
+    return [Announcement(**each | {"resources": frozenset(each["resources"])}) for each in message["announcements"]]
 
 
 async def listen(me: str) -> None:
@@ -90,8 +90,8 @@ async def listen(me: str) -> None:
     while True:
         message = await layer.receive(channel)  # the layer joins again by itself after Redis was away
         if message.get("type") == MOVED and message["sender"] != me:  # one's own listeners were told at the commit
-            for said in from_message(message):
-                notify_listeners(said)
+            for announcement in from_message(message):
+                notify_listeners(announcement)
         elif message.get("type") == SUBJECT_CHANGED and message["sender"] != me:
             changes.deliver(message["subject"])
 

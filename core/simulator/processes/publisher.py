@@ -31,12 +31,12 @@ class Publisher:
         self._sending = threading.Lock()
         self._thread: threading.Thread | None = None
 
-    def put(self, said: Announcement, *, wake: bool) -> None:
+    def put(self, announcement: Announcement, *, wake: bool) -> None:
         """Say it soon, together with what else is said of the cluster until then. Never waits for anybody."""
         with self._changed:
-            if (before := self._pending.get(said.cluster_id)) is not None:
-                said, wake = merged(before[0], said), before[1] or wake
-            self._pending[said.cluster_id] = said, wake
+            if (before := self._pending.get(announcement.cluster_id)) is not None:
+                announcement, wake = merged(before[0], announcement), before[1] or wake
+            self._pending[announcement.cluster_id] = announcement, wake
             if self._thread is None:
                 self._thread = threading.Thread(target=self._run, name="publisher", daemon=True)
                 self._thread.start()

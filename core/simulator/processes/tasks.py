@@ -18,7 +18,7 @@ from django.utils.module_loading import import_string
 from core.lib.instance.broker import SWEEP_EVERY
 from core.models import Cluster, IdentityProvider, RoleState, WebhookCall
 from core.models.prepared import prepared
-from core.models.refusals import NotWritable, Said
+from core.models.refusals import NotWritable, RefusalLog
 from core.models.store import store
 from core.models.unit_of_work import WriteConflict
 from core.simulator.engine.clock import wall_time
@@ -36,7 +36,7 @@ from core.simulator.processes.watchdog import Watchdog
 logger = logging.getLogger(__name__)
 
 REFUSED_EVERY = 2.0  # wall seconds between attempts while the database takes no writes
-said = Said()
+refusal_log = RefusalLog()
 
 backoffs = ClusterBackoffs()
 timers: Timers = import_string(settings.WAKEUPS["timers"])(lambda cluster_ids: line().wake_all(cluster_ids))
@@ -102,7 +102,7 @@ def drive_cluster(cluster_id: int, frames: list[Frame]) -> None:
     else:
         driven = run_slice(driver)
         finish(driver, driven.next_due, busy=driven.busy)
-    said.taken()
+    refusal_log.taken()
     if is_first:
         backoffs.end(cluster_id)
 
@@ -127,7 +127,7 @@ def handling_errors(cluster_id: int, frames: list[Frame] | None) -> Iterator[Non
     except NotWritable as error:
         let_go(cluster_id)
         timers.set(cluster_id, REFUSED_EVERY)
-        said.refused(error)
+        refusal_log.refused(error)
     except Exception as error:
         # Whatever went wrong, what is in memory may be half done: the next drive starts from the database.
         let_go(cluster_id)

@@ -58,8 +58,8 @@ class Wakeups:
         if monotonic() < self._away_until:
             return
         try:
-            self.placement.wake(said.cluster_id for said, wakes in commits if wakes)
-            self._announcer.send([said for said, _ in commits])
+            self.placement.wake(announcement.cluster_id for announcement, wakes in commits if wakes)
+            self._announcer.send([announcement for announcement, _ in commits])
         except Exception as error:  # the publisher's thread has to survive it
             self._away(error)
 

@@ -165,7 +165,7 @@ class ScenePlayer(RunState):
 
     def _judge(self, action: ScriptAction, result: ShellResult, context: ActionContext, record: dict[str, Any]) -> str:
         """Return why the scene has to stop, or else add any warning to `record`."""
-        exchange = Exchange(action.line, action.typed, [], action.said.splitlines())
+        exchange = Exchange(action.line, action.typed, [], action.expected_output.splitlines())
         message = unexpected(exchange, result, context.known, DEMO_WORDS)
         if self.is_check or result.status:
             return message

@@ -222,24 +222,24 @@ def _attempt(
             return
         check, began = Check(cluster, expectations), process_time()
         verdict = check.run()
-    said = " ".join((STAGES[verdict.stage], *verdict.problems)) if verdict.problems else "The check passes."
-    said = " ".join([said, *(each.detail for each in check.refused if each.detail), *verdict.notes])
+    summary = " ".join((STAGES[verdict.stage], *verdict.problems)) if verdict.problems else "The check passes."
+    summary = " ".join([summary, *(each.detail for each in check.refused if each.detail), *verdict.notes])
     details = ["# {}: found {!r}, expected {!r}".format(*each.mismatch) for each in verdict.failures if each.mismatch]
     details += [f"# {each.reason}" for each in verdict.failures if each.reason]
     details += [f"# The check took {process_time() - began:.1f} s of CPU."] if drill.card.is_outage else []
-    yield _transcript(script, cluster, f"# {said} Points: {verdict.earned} of {verdict.maximum}.", *details)
+    yield _transcript(script, cluster, f"# {summary} Points: {verdict.earned} of {verdict.maximum}.", *details)
     where = f"{script.place}:{script.line}: {script.name}"
     if must_pass and check.ignores_symptom:
         yield Note(f"{NOT_PROVEN} the symptom remains after {script.name}, so no check tests it", False)
     if must_pass == bool(verdict.problems):
-        yield Note(f"{where} must {'pass' if must_pass else 'fail'}. {said}")
+        yield Note(f"{where} must {'pass' if must_pass else 'fail'}. {summary}")
     elif script.name == UNTOUCHED and verdict.earned:
         numbers = ", ".join(str(number) for number, is_met in enumerate(verdict.met, 1) if is_met)
         yield Note(f"{where} must earn no points, but it meets these goals: {numbers}. Give them 'needs'.")
     elif script.name == UNTOUCHED and drill.card.is_outage and list(check.failures) == [len(verdict.met) - 1]:
         yield Note(f"{where} must fail an earlier goal than the last, or the page says that the service is restored.")
-    elif script.fails not in said and not check.protection.notices:  # an undone shortcut never reaches its goal
-        yield Note(f"{where} must fail with {script.fails!r}. {said}")
+    elif script.fails not in summary and not check.protection.notices:  # an undone shortcut never reaches its goal
+        yield Note(f"{where} must fail with {script.fails!r}. {summary}")
 
 
 def standard_shortcuts(drill: DrillLab) -> Iterator[Script]:

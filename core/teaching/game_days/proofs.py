@@ -100,12 +100,12 @@ def check_claim(claim: Claim, state: Checkpoint, lab: Lab) -> Iterator[Note]:
     except jobs.JobFailed as error:
         yield Note(str(error))
         return
-    where, said = f"{DESIGNS}:{max(claim.script.line - 1, 1)}: {claim.name}", _summary(result)
-    yield Note(f"{where}: {said}", False)
+    where, summary = f"{DESIGNS}:{max(claim.script.line - 1, 1)}: {claim.name}", _summary(result)
+    yield Note(f"{where}: {summary}", False)
     if result.is_met != claim.is_met:
-        yield Note(f"{where} must {'meet' if claim.is_met else 'miss'} the objective. {said}")
+        yield Note(f"{where} must {'meet' if claim.is_met else 'miss'} the objective. {summary}")
     elif result.spent not in claim.spends:
-        yield Note(f"{where} spends less or more of the budget than it must. {said}")
+        yield Note(f"{where} spends less or more of the budget than it must. {summary}")
 
 
 def _measure(state: Checkpoint, first: Checkpoint, lab: Lab) -> Result | ApplicationResult:

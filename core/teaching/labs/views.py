@@ -355,8 +355,8 @@ def _predictions(session: LabSession, state: StepState, began: Mark) -> dict[str
             places["facts_before_question"].insert(0, row)
     for untested in state.untested:
         is_below = question is None or untested.question is question
-        said = untested.question.answer.tell(untested.given, session.lab.translations.say)
-        places["new_facts" if is_below else "facts_before_question"].append((untested, said, ""))
+        guess_text = untested.question.answer.tell(untested.given, session.lab.translations.say)
+        places["new_facts" if is_below else "facts_before_question"].append((untested, guess_text, ""))
     return places
 
 

@@ -74,7 +74,7 @@ class Translations:
 
     def say(self, text: str) -> str:
         """An author's text, or a phrase of ours about one, in the language that is spoken now."""
-        return text.said(self.say) if isinstance(text, Phrase) else self.texts.get(language(), {}).get(text, text)
+        return text.translated(self.say) if isinstance(text, Phrase) else self.texts.get(language(), {}).get(text, text)
 
 
 class Translated(Protocol):

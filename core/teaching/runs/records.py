@@ -167,7 +167,7 @@ class Fact:
         return self.question.answer.is_met(self.given, self.truth.value)
 
     @property
-    def said(self) -> str:
+    def guess_text(self) -> str:
         """The guess in words."""
         return self.question.answer.tell(self.given)
 

@@ -138,9 +138,9 @@ def _origin(file: BinaryIO, run: dict[str, Any]) -> Origin:
 
 def _seal(first: bytes, rest: Iterable[bytes]) -> str:
     """Return the HMAC of the whole file except the seal itself."""
-    said = orjson.loads(first)
-    said["run"].pop("seal", None)
-    digest = sha256(orjson.dumps(said))
+    header = orjson.loads(first)
+    header["run"].pop("seal", None)
+    digest = sha256(orjson.dumps(header))
     for line in rest:
         digest.update(line)
     return salted_hmac(SALT, digest.hexdigest(), algorithm="sha256").hexdigest()

@@ -114,15 +114,15 @@ Words = Mapping[str, Callable[[str, str], Do]]
 class ScriptAction:
     """One command of a script.
 
-    typed   the command line
-    said    the output that the script expects
-    given   its input lines
-    word    the name of the command, which is `$` for a shell line
+    typed             the command line
+    expected_output   the output that the script expects
+    given             its input lines
+    word              the name of the command, which is `$` for a shell line
     """
 
     line: int
     typed: str
-    said: str
+    expected_output: str
     do: Do
     given: str = ""
     word: str = "$"

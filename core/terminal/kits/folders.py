@@ -79,7 +79,7 @@ def read_zip(file: IO[bytes]) -> Folder:
     except BadFiles:
         raise
     except UnicodeDecodeError as error:
-        raise BadFiles(name_problem(error).said()) from None
+        raise BadFiles(name_problem(error).translated()) from None
     except ZIP_ERRORS:
         raise BadFiles(tr(NOT_A_ZIP)) from None
 

@@ -15,7 +15,7 @@ from django_htmx.http import reswap
 from core.lib.language import tr
 from core.web.common import body_limits
 from core.web.common.body_limits import BodyLimit
-from core.web.common.notifications import said
+from core.web.common.notifications import with_notification
 from core.web.common.security import HtmxHttpRequest
 
 REFUSAL = "body_refusal"  # key in the scope
@@ -65,5 +65,7 @@ def _response(request: HtmxHttpRequest, refusal: Refusal) -> HttpResponse:
     if request.path_info.startswith(JSON_ROUTES):
         return JsonResponse({"error": message}, status=refusal.status)
     if request.htmx:
-        return said(reswap(HttpResponse(message, "text/plain; charset=utf-8", refusal.status), "none"), message, "bad")
+        return with_notification(
+            reswap(HttpResponse(message, "text/plain; charset=utf-8", refusal.status), "none"), message, "bad"
+        )
     return render(request, "hosting/refused.html", {"message": message}, status=refusal.status)

@@ -8,6 +8,6 @@ from core.lib.language import retold
 NOTIFICATION_EVENT = "said"  # the name of the htmx event; its detail is {message, tone}
 
 
-def said(response: HttpResponse, message: str, tone: str = "ok") -> HttpResponse:
+def with_notification(response: HttpResponse, message: str, tone: str = "ok") -> HttpResponse:
     """Add the event that makes the page show `message`. `tone` is `ok`, `wait` or `bad`."""
     return trigger_client_event(response, NOTIFICATION_EVENT, {"message": retold(message), "tone": tone})

@@ -173,7 +173,7 @@ def outlook_fields(view: ClusterView, found: Sequence[Incident] | None = None) -
     is_advice = outlook.seconds is None
     if is_advice and needs_no_repair(view, outlook.subject):
         return fields
-    fields["next"] = outlook.next.said
+    fields["next"] = outlook.next.sentence
     if outlook.seconds is None or view.is_past:
         return fields
     fields |= {"event": outlook.next.text, "due": view.now + outlook.seconds}

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from core.kubernetes.apiserver.verbs.effectless import said, shown
+from core.kubernetes.apiserver.verbs.effectless import no_effect_warnings, shown
 from core.lib.kube.definitions import REFERENCE, definition_name, definitions
 from tests.support.fields.table import CASES, KINDS, ROWS, FieldPath, choices_in, object_of
 
@@ -50,7 +50,7 @@ VARIED = {
 def warnings_for(kind: str, path: tuple[str, ...], value="any") -> list[str]:
     for step in reversed(path):
         value = [value] if step == "*" else {step: value}
-    return said(ROWS[kind].name, value, None)
+    return no_effect_warnings(ROWS[kind].name, value, None)
 
 
 def silent_fields(kind: str, definition: str = "", path: tuple[str, ...] = ()) -> Iterator[str]:

@@ -6,7 +6,7 @@ import re
 import pytest
 import yaml
 
-from core.kubernetes.apiserver.verbs.effectless import said
+from core.kubernetes.apiserver.verbs.effectless import no_effect_warnings
 from core.lib.kube.definitions import RELEASE
 from core.lib.kube.missing_kinds import MISSING
 from core.lib.kube.settings import feature_gates
@@ -63,7 +63,7 @@ def test_each_named_field_gets_a_warning():
         obj = "any"
         for step in reversed(re.findall(r"\w+|\*", path)):
             obj = [obj] if step == "*" else {step: obj}
-        assert said(resource, obj, None)[0].startswith(f"{path} is stored but has no effect")
+        assert no_effect_warnings(resource, obj, None)[0].startswith(f"{path} is stored but has no effect")
 
 
 def test_each_named_kind_is_refused():

@@ -8,7 +8,7 @@ import pytest
 from django.db import OperationalError, connection
 
 from core.models import Cluster
-from core.models.refusals import FULL, READ_ONLY, NotWritable, Said, naming_refusals, refusal
+from core.models.refusals import FULL, READ_ONLY, NotWritable, RefusalLog, naming_refusals, refusal
 from core.models.turns import turn
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -87,7 +87,7 @@ def test_other_errors_stay_what_they_are():
 
 
 def test_it_is_said_once_and_its_end_too(caplog):
-    said = Said()
+    said = RefusalLog()
     for _ in range(3):
         said.refused(NotWritable(READ_ONLY))
     said.taken()

@@ -9,8 +9,8 @@ from core.kubernetes.runtime.records import (
     Container,
     KubeletStart,
     Pull,
+    RecordedEvent,
     Rules,
-    Said,
     Sandbox,
     State,
     StoredImage,
@@ -46,7 +46,9 @@ def container(key: str = "c", pod: str = "default/web", config: Config = CONFIG,
     "record",
     [
         sandbox(),
-        sandbox(pulls={"c": Pull("ngnix", 1.0, 2.0, 3, "ErrImagePull", "no")}, said={"c back-off": Said(1.0, 2)}),
+        sandbox(
+            pulls={"c": Pull("ngnix", 1.0, 2.0, 3, "ErrImagePull", "no")}, said={"c back-off": RecordedEvent(1.0, 2)}
+        ),
         container(),
         container(config=FULL, started_at=10.0, exits_at=15.0, code=1, reason="Error", grace=30.0, replaced=True),
         StoredImage("nginx", "nginx@sha256:a", 9, 0.0, 2.0, (StoredLayer("sha256:a", 4, 1.0),)),

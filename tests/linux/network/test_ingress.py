@@ -1,6 +1,6 @@
 import pytest
 
-from core.kubernetes.apiserver.verbs.effectless import said
+from core.kubernetes.apiserver.verbs.effectless import no_effect_warnings
 from core.lib.kube.ingresses import ANNOTATION_PREFIX, INGRESS_CLASSES, INGRESSES, REWRITE_TARGET
 from core.linux.network.ingress import Backend, Proxy, page
 from core.linux.network.objects import ListedObjects
@@ -87,7 +87,9 @@ def test_class(name, controller, expected):
 
 
 def test_only_an_annotation_without_effect_draws_a_warning():
-    (warning,) = said(INGRESSES, ingress(annotations={REWRITE_TARGET: "/", f"{ANNOTATION_PREFIX}limit-rps": "5"}), None)
+    (warning,) = no_effect_warnings(
+        INGRESSES, ingress(annotations={REWRITE_TARGET: "/", f"{ANNOTATION_PREFIX}limit-rps": "5"}), None
+    )
     assert warning.startswith("metadata.annotations[nginx.ingress.kubernetes.io/limit-rps] is stored but has no effect")
 
 

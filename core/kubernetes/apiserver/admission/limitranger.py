@@ -44,13 +44,13 @@ class LimitRanger(Plugin):
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
         """Set the default requests and limits of a Pod's containers, and list them in an annotation."""
-        said = []
+        defaulted = []
         for limit_range in batch.all("limitranges", attempt.namespace):
             if attempt.row.name == "pods" and attempt.obj is not None:
-                said += _set_defaults(attempt.obj["spec"], limit_range)
-        if not said or attempt.obj is None:
+                defaulted += _set_defaults(attempt.obj["spec"], limit_range)
+        if not defaulted or attempt.obj is None:
             return None
-        text = SET + "; ".join(said)
+        text = SET + "; ".join(defaulted)
         meta = attempt.obj["metadata"]
         meta["annotations"] = (meta.get("annotations") or {}) | {ANNOTATION: text}
         return noted("set: {verbatim}", verbatim=text.removeprefix(SET))
@@ -86,7 +86,7 @@ def _set_defaults(spec: dict[str, Any], limit_range: Obj) -> list[str]:
         limits |= (item.get("max") or {}) | (item.get("default") or {})
         requests |= (item.get("min") or {}) | (item.get("default") or item.get("max") or {})
         requests |= item.get("defaultRequest") or {}
-    said = []
+    defaulted = []
     for kind, container in _containers(spec):
         resources = container.get("resources") or {}
         own_limits, own_requests = dict(resources.get("limits") or {}), dict(resources.get("requests") or {})
@@ -100,8 +100,8 @@ def _set_defaults(spec: dict[str, Any], limit_range: Obj) -> list[str]:
         }
         for side, names in (("request", new_requests), ("limit", new_limits)):
             if names:
-                said.append(f"{', '.join(names)} {side} for {kind} {container.get('name')}")
-    return said
+                defaulted.append(f"{', '.join(names)} {side} for {kind} {container.get('name')}")
+    return defaulted
 
 
 def with_defaults(pod: Obj, ranges: Iterable[Obj]) -> Obj:

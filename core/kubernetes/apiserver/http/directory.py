@@ -87,8 +87,8 @@ class Directory:
 
     def missing(self, name: str) -> NotFound:
         """Return the NotFound error for an unknown cluster. It lists the existing ones, unless logins are required."""
-        said = Cluster.unknown(name, tells_others=not requires_login())
-        return NotFound(said, details={"name": name, "kind": "clusters"})
+        message = Cluster.unknown(name, tells_others=not requires_login())
+        return NotFound(message, details={"name": name, "kind": "clusters"})
 
     def _renewed(self, entry: Entry) -> Entry | None:
         """Return the entry with a fresh row, or None if more than that may have changed."""

@@ -132,14 +132,14 @@ def check_fields(row: Resource, request: Request, obj: Obj) -> None:
     """
     unknown = conform(row, obj)
     mode = request.options.get("fieldValidation") or "Warn"
-    said = strict_errors(request.duplicates, unknown, request.field_order) if unknown or request.duplicates else []
-    if not said or mode == "Ignore":
+    problems = strict_errors(request.duplicates, unknown, request.field_order) if unknown or request.duplicates else []
+    if not problems or mode == "Ignore":
         return
     if mode == "Strict":
         raise BadRequest(
-            WRONG_KIND.format(kind=row.kind, version=row.version, wanted=row.kind) + STRICT + ", ".join(said)
+            WRONG_KIND.format(kind=row.kind, version=row.version, wanted=row.kind) + STRICT + ", ".join(problems)
         )
-    request.warnings += said
+    request.warnings += problems
 
 
 def without_nulls(value: Any) -> Any:

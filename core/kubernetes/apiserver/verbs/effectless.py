@@ -238,7 +238,7 @@ def _values(obj: Obj | None, row: Silent) -> list[Any]:
     return [value for value in _found(obj, row.path) if value not in row.unless]
 
 
-def said(resource: str, new: Obj, old: Obj | None) -> list[str]:
+def no_effect_warnings(resource: str, new: Obj, old: Obj | None) -> list[str]:
     """Return a warning for each field of `new` that the simulator ignores, unless it is unchanged from `old`."""
     sentences = []
     present = set(_present(new, _tree_of(resource))) if resource in BY_RESOURCE else ()

@@ -315,7 +315,7 @@ def _needs_rewrite(row: Resource, request: Request, batch: Batch, obj: Obj) -> b
 def _warn(row: Resource, request: Request, batch: Batch, new: Obj, old: Obj | None) -> None:
     """Warn an external client of fields that have no effect, and of more pods than the cluster may have."""
     if not request.is_component:
-        request.warnings += effectless.said(row.name, new, old)
+        request.warnings += effectless.no_effect_warnings(row.name, new, old)
         request.warnings += podlimit.warnings(row.name, new, batch.transaction.cluster.limits.pods)
 
 

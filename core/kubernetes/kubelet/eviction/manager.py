@@ -29,7 +29,7 @@ from core.kubernetes.kubelet.eviction.thresholds import (
 from core.kubernetes.kubelet.stats import NEVER, NodeStats, node_stats, peak_stats
 from core.kubernetes.runtime.cri import Runtime
 from core.kubernetes.runtime.oci import pid_of
-from core.kubernetes.runtime.records import Eviction, Pressures, Said, State
+from core.kubernetes.runtime.records import Eviction, Pressures, RecordedEvent, State
 from core.kubernetes.runtime.specs import process_of
 from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj, key_of
@@ -182,7 +182,7 @@ class EvictionManager:
         """Record an Evicted Event and mark the Pod's sandbox, so that the Pod's worker terminates it."""
         self.events.warning(pod, EVICTED, eviction.message)
         sandbox = self.disk.sandboxes.of_pod(str(key_of(pod)))[-1]
-        self.disk.sandboxes.put(replace(sandbox, evicted=eviction, said={**sandbox.said, EVICTED: Said(now)}))
+        self.disk.sandboxes.put(replace(sandbox, evicted=eviction, said={**sandbox.said, EVICTED: RecordedEvent(now)}))
 
     def _oom_kill(self, candidates: list[Candidate], stats: NodeStats, now: float) -> list[Obj]:
         """Kill the container with the highest OOM score, as the kernel would. Return a list with its Pod, if any."""

@@ -7,7 +7,7 @@ from enum import StrEnum
 from core.kubernetes.runtime.built.registry import EMPTY_REGISTRY, Registry
 from core.kubernetes.runtime.descriptions.configmaps import nothing_found
 from core.kubernetes.runtime.disk import Disk
-from core.kubernetes.runtime.records import Container, Said, Sandbox, State, StoredImage
+from core.kubernetes.runtime.records import Container, RecordedEvent, Sandbox, State, StoredImage
 from core.kubernetes.runtime.systemd.records import DEFAULT_SETTINGS, Settings
 from core.kubernetes.runtime.volumes import Content
 from core.lib.kube.objects import Obj, key_of
@@ -60,14 +60,14 @@ class ContainerInfo:
 class SyncContext:
     """A read-only snapshot of a Pod and its state on the node, from which the kubelet plans its next actions.
 
-    containers    init containers and sidecars, then main containers, then ephemeral containers
-    images        the node's images, by full name
-    said          the Events that were already recorded for the Pod, by deduplication key
-    find          looks up an API object that the Pod refers to
-    content       returns a volume's files by its key, or None if they are unknown
-    tokens        the ServiceAccount tokens for projected volumes, by `volume/path`
-    has_room      returns whether the cluster can store that many more bytes of files
-    find_shared   reads the namespace that holds the cluster's image descriptions
+    containers        init containers and sidecars, then main containers, then ephemeral containers
+    images            the node's images, by full name
+    recorded_events   the Events that were already recorded for the Pod, by deduplication key
+    find              looks up an API object that the Pod refers to
+    content           returns a volume's files by its key, or None if they are unknown
+    tokens            the ServiceAccount tokens for projected volumes, by `volume/path`
+    has_room          returns whether the cluster can store that many more bytes of files
+    find_shared       reads the namespace that holds the cluster's image descriptions
     """
 
     pod: Obj
@@ -76,7 +76,7 @@ class SyncContext:
     sandbox: Sandbox | None
     containers: tuple[ContainerInfo, ...]
     images: Mapping[str, StoredImage]
-    said: Mapping[str, Said]
+    recorded_events: Mapping[str, RecordedEvent]
     find: Find
     services: Callable[[], Iterable[Obj]]
     content: Callable[[str], Content | None]
@@ -118,7 +118,7 @@ class SyncContext:
 
     def has_event(self, topic: str, at: float) -> bool:
         """Return whether an Event with the deduplication key `topic` was recorded for the time `at` or later."""
-        return topic in self.said and self.said[topic].at >= at
+        return topic in self.recorded_events and self.recorded_events[topic].at >= at
 
     def is_current(self, container: Container) -> bool:
         """Return whether a container instance belongs to the Pod's current sandbox."""
@@ -131,14 +131,14 @@ def sync_context(
     now: float,
     find: Find,
     services: Callable[[], Iterable[Obj]],
-    said: Mapping[str, Said] | None = None,
+    early_events: Mapping[str, RecordedEvent] | None = None,
     content: Callable[[str], Content | None] = lambda volume: None,
     tokens: Mapping[str, str] | None = None,
     has_room: Callable[[int], bool] = lambda size: True,
     find_shared: Find = nothing_found,
     address_error: Callable[[], str] = lambda: "",
 ) -> SyncContext:
-    """Build a Pod's `SyncContext` from the node's disk. `said` has the Events recorded before it had a sandbox."""
+    """Build a Pod's `SyncContext` from the node's disk. `early_events` has the Events recorded before it had a sandbox."""
     uid, key, spec = runtime_uid(pod), str(key_of(pod)), pod["spec"]
     sandbox: Sandbox | None = None
     for each in disk.sandboxes.of_pod(key):
@@ -161,7 +161,7 @@ def sync_context(
         sandbox=sandbox,
         containers=tuple(infos),
         images=disk.images.records,
-        said=sandbox.said if sandbox is not None else said or {},
+        recorded_events=sandbox.said if sandbox is not None else early_events or {},
         find=find,
         services=services,
         content=content,

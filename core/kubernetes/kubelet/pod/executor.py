@@ -33,7 +33,7 @@ from core.kubernetes.kubelet.pod.rules.termination import loses_containers
 from core.kubernetes.runtime.cri import Runtime
 from core.kubernetes.runtime.descriptions.configmaps import refuses_unknown_images
 from core.kubernetes.runtime.images import INVALID_IMAGE_NAME, PullError, find_description, require_known
-from core.kubernetes.runtime.records import Container, Pull, Said, Sandbox, State
+from core.kubernetes.runtime.records import Container, Pull, RecordedEvent, Sandbox, State
 from core.kubernetes.runtime.signals import signal_named
 from core.kubernetes.runtime.tasks import START_ERROR
 
@@ -46,7 +46,7 @@ class Executor:
         self.disk = runtime.disk
         self.addresses = addresses
         self.events = events
-        self._early_events: dict[str, tuple[str, Mapping[str, Said]]] = {}
+        self._early_events: dict[str, tuple[str, Mapping[str, RecordedEvent]]] = {}
         """The UID and the recorded Events of each Pod without a sandbox. After a restart, these Events repeat."""
 
     def execute(self, sync: SyncContext, action: Action) -> None:
@@ -91,10 +91,10 @@ class Executor:
                 if container.state(sync.now) is State.EXITED and not container.is_removed:
                     self.disk.containers.put(replace(container, is_removed=True))
 
-    def early_events(self, key: str, uid: str) -> Mapping[str, Said]:
+    def early_events(self, key: str, uid: str) -> Mapping[str, RecordedEvent]:
         """Return the Events that were recorded for a Pod before it had a sandbox, by deduplication key."""
-        known, said = self._early_events.get(key, ("", {}))
-        return said if known == uid else {}
+        known, events = self._early_events.get(key, ("", {}))
+        return events if known == uid else {}
 
     def forget(self, key: str) -> None:
         """Drop a Pod's in-memory Event history, because it now has a sandbox or was deleted."""
@@ -112,11 +112,11 @@ class Executor:
             return
         known = self.early_events(sync.key, sync.uid) if sync.sandbox is None else self._sandbox(sync).said
         times = known[action.topic].times if action.topic in known else 0
-        said = {**known, action.topic: Said(action.at, times + 1)}
+        events = {**known, action.topic: RecordedEvent(action.at, times + 1)}
         if sync.sandbox is None:
-            self._early_events[sync.key] = (sync.uid, said)
+            self._early_events[sync.key] = (sync.uid, events)
         else:
-            self.disk.sandboxes.put(replace(self._sandbox(sync), said=said))
+            self.disk.sandboxes.put(replace(self._sandbox(sync), said=events))
 
     def _create_sandbox(self, sync: SyncContext) -> None:
         """Create a Pod's sandbox. Remove any stopped one, and keep only the latest instance of each of its containers."""
@@ -162,8 +162,10 @@ class Executor:
             sandbox = self.disk.sandboxes.put(replace(sandbox, applied=applied))
         if sandbox.pulls or sandbox.said:
             pulls = {name: pull for name, pull in sandbox.pulls.items() if name != action.container}
-            said = {topic: said for topic, said in sandbox.said.items() if topic.partition(" ")[0] != action.container}
-            self.disk.sandboxes.put(replace(sandbox, pulls=pulls, said=said))
+            events = {
+                topic: event for topic, event in sandbox.said.items() if topic.partition(" ")[0] != action.container
+            }
+            self.disk.sandboxes.put(replace(sandbox, pulls=pulls, said=events))
 
     def _start_container(self, sync: SyncContext, name: str) -> None:
         started = self.runtime.start_container(self._container(sync, name), sync.now)

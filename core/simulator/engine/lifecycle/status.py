@@ -191,14 +191,14 @@ def failure_text(failure: Status) -> str:
     """Which loop fails, at what, since when, when it is tried again: one sentence for terminal and page."""
     where = "/".join(filter(None, (failure["component"], failure["node"])))
     if not failure["loop"]:
-        said = marked("{where} has not been running since {since}")
+        template = marked("{where} has not been running since {since}")
     elif not failure["key"]:
-        said = marked("{loop} ({where}) has not been running since {since}")
+        template = marked("{loop} ({where}) has not been running since {since}")
     elif failure["keys"] > 1:
-        said = marked("{loop} ({where}) has been failing on {key} and {more} more since {since}")
+        template = marked("{loop} ({where}) has been failing on {key} and {more} more since {since}")
     else:
-        said = marked("{loop} ({where}) has been failing on {key} since {since}")
+        template = marked("{loop} ({where}) has been failing on {key} since {since}")
     since, again = timestamp(failure["since"]), timestamp(failure["next_try"])
-    what = tr(said, loop=failure["loop"], where=where, key=failure["key"], more=failure["keys"] - 1, since=since)
+    what = tr(template, loop=failure["loop"], where=where, key=failure["key"], more=failure["keys"] - 1, since=since)
     message = marked("{what}: {error}; attempts: {tries}, next retry at {again}")
     return tr(message, what=what, error=failure["error"], tries=failure["tries"], again=again)

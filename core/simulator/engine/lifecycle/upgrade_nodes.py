@@ -198,8 +198,8 @@ def _status_of(pod: Obj, record: Container) -> Obj:
 
 def _has_failed_lately(sync: SyncContext, info: ContainerInfo, kind: str) -> bool:
     period = (info.spec.get(f"{kind}Probe") or {}).get("periodSeconds") or prober.PERIOD
-    said = sync.said.get(f"{info.name} {kind}")
-    return (said.at if said is not None else -inf) >= sync.now - 2 * period
+    event = sync.recorded_events.get(f"{info.name} {kind}")
+    return (event.at if event is not None else -inf) >= sync.now - 2 * period
 
 
 def _groups(disk: Disk, adoptees: list[Adoptee]) -> Iterator[_Group]:

@@ -160,7 +160,7 @@ def _answer(player: Player, argument: str, given: list[str]) -> ShellResult:
 
 def _facts(player: Player, argument: str, given: list[str]) -> ShellResult:
     lines = [
-        f"{fact.question.name}: {'right' if fact.is_met else 'wrong'}: said {fact.said}; was {fact.was}"
+        f"{fact.question.name}: {'right' if fact.is_met else 'wrong'}: said {fact.guess_text}; was {fact.was}"
         for fact in player.session.facts()
     ]
     return _printed("\n".join(lines))

@@ -101,9 +101,9 @@ def perform(course: Course, name: str, arguments: Arguments, by: str) -> str:
     )
     record_action(course, message, arguments.seen)
     if isinstance(action, CourseAction):
-        said = last_action(course)
+        previous = last_action(course)
         action.run(course, arguments)
-        return said
+        return previous
     result = action.run(current_of(course), arguments)
     if not isinstance(result, Outcome):
         return result or last_action(course)

@@ -96,7 +96,7 @@ def poll_of(step: Step, question: Question, records: list[dict[str, Any]], shown
     first = [(question.answer.tell(value), value) for value in map(_first, kept)]
     counts, firsts = Counter(text for text, _ in given), Counter(text for text, _ in first)
     offered = list(question.answer.choices.values()) if isinstance(question.answer, Choice) else []
-    words = [*offered, *(said for said, _ in (counts | firsts).most_common() if said not in offered)]
+    words = [*offered, *(wording for wording, _ in (counts | firsts).most_common() if wording not in offered)]
     labels = {each: say(each) for each in offered}
     labels |= {text: question.answer.tell(value, say) for text, value in dict(given + first).items()}
     bars = tuple(Bar(labels[each], counts[each], firsts[each], each in truths) for each in words)

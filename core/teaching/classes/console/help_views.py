@@ -16,7 +16,7 @@ from core.teaching.classes.lookup import course_with, enrollment_in, find_work
 from core.teaching.labs.forms import parse_index
 from core.web.common.errors import BadRequest
 from core.web.common.forms import UNKNOWN_ACTION, Choice, CommandForm
-from core.web.common.notifications import said
+from core.web.common.notifications import with_notification
 from core.web.common.security import HtmxHttpRequest
 
 ASKED = marked("Your instructor can now see that you need help.")
@@ -46,7 +46,7 @@ def ask_for_help(request: HtmxHttpRequest, code: str) -> HttpResponse:
         help_requests.withdraw(requester)
         return _button(request, requester)
     help_requests.ask(requester)
-    return said(_button(request, requester), tr(ASKED))
+    return with_notification(_button(request, requester), tr(ASKED))
 
 
 def _requester(enrollment: Enrollment, assignment_id: str) -> Requester | None:

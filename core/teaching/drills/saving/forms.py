@@ -74,8 +74,8 @@ class DrillForm(forms.Form):
         }
         super().__init__(data, initial=initial)
         choices = {
-            "domain": {key: label.said() for key, label in DOMAINS.items()},
-            "difficulty": {key: label.said() for key, label in DIFFICULTIES.items()},
+            "domain": {key: label.translated() for key, label in DOMAINS.items()},
+            "difficulty": {key: label.translated() for key, label in DIFFICULTIES.items()},
             "object": {"": "…"} | {name: name for name in found.suspects},
             "healthy": {key: each.label for key, each in self.suggestions.items()},
             "allow": exceptions(found),

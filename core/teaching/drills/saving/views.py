@@ -120,7 +120,7 @@ def _install(request: HttpRequest, found: Capture, form: DrillForm) -> bool:
     except JobStalled as error:
         form.add_error(None, retold(str(error)))
     except OSError as error:
-        form.add_error(None, NOT_WRITTEN.format(why=error.strerror).said())
+        form.add_error(None, NOT_WRITTEN.format(why=error.strerror).translated())
     return not form.errors
 
 

@@ -20,7 +20,7 @@ from core.teaching.exercise_format.steps.write import Write
 from core.teaching.exercise_format.worlds.world import Want, World
 from core.teaching.parsing.translations import Text
 
-SAID: dict[type, tuple[str, ...]] = {
+TRANSLATABLE_FIELDS: dict[type, tuple[str, ...]] = {
     Lab: ("title", "about", "concepts", "misconceptions", "steps", "outcomes"),
     Misconception: ("belief",),
     Step: ("title", "text", "hints", "result", "if_skipped"),
@@ -46,7 +46,7 @@ def texts_of(lab: Lab) -> list[Text]:
 
 @cache
 def _fields() -> dict[type, tuple[str, ...]]:
-    return SAID | {owner: names for each in formats().values() for owner, names in each.texts.items()}
+    return TRANSLATABLE_FIELDS | {owner: names for each in formats().values() for owner, names in each.texts.items()}
 
 
 def _texts(value: object, step: str, name: str) -> Iterator[Text]:

@@ -68,13 +68,13 @@ class Diagnose(Step):
             return (Finding(NOT_IT.format(target=given), StepStatus.WRONG),)
         part = context.view.parts.get(target)
         runs = part is not None and part.state == State.RUNNING and not context.teacher.faults.has_repaired(target)
-        said = MENDED if runs else BROKEN
+        message = MENDED if runs else BROKEN
         if self.peer:
             runs = runs and not self._lasts(context, target)
-            said = CLEARED if runs else LASTS
+            message = CLEARED if runs else LASTS
         return (
             Finding(FOUND.format(target=target), StepStatus.PASSED),
-            Finding(said, StepStatus.PASSED if runs else StepStatus.OPEN),
+            Finding(message, StepStatus.PASSED if runs else StepStatus.OPEN),
         )
 
     def _lasts(self, context: CelContext, target: str) -> bool:

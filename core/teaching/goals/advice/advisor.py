@@ -64,7 +64,7 @@ class Advisor:
         self.context = replace(context, namespace=getattr(self.step, "namespace", ""))
         self.is_fogged, self.is_puzzle = bool(run.fog), bool(run.fog) or self.step.is_puzzle
         self.targets, self.has_mistake = _targets(self.step), False
-        self.said: set[str] = set()
+        self.shown_texts: set[str] = set()
         self.commands: Commands | None = None
         hints = self.step.hints[: run.steps.get(self.step.id, {}).get("hints", 0)]
         self.lesson = "\n".join((self.step.text, *hints, *(goal.say for goal in getattr(self.step, "wants", ()))))
@@ -123,7 +123,7 @@ class Advisor:
             except Exception as error:  # an unreadable object must not hide the other goals
                 unreadable.report(error, f"the feedback for the step {self.step.id}")
                 continue
-            broken, parts = broken or references, self._unsaid(parts)
+            broken, parts = broken or references, self._not_yet_shown(parts)
             if advice := joined(parts):
                 public = joined([each for each in parts if each.is_stated_in(goal.say)])
                 result[index] = replace(finding, reason=advice.text, public_reason=public.text if public else "")
@@ -147,9 +147,9 @@ class Advisor:
             parts += self.behavior.meaning(goal.that if isinstance(goal, Must) else None, _requested(self.step), parts)
         return (self.commands.reasons(goal, self.changed) if self.commands else []) + parts, references
 
-    def _unsaid(self, parts: Sequence[Advice]) -> list[Advice]:
-        new = list({each.text: each for each in parts if each.text not in self.said}.values())
-        self.said.update(each.text for each in new)
+    def _not_yet_shown(self, parts: Sequence[Advice]) -> list[Advice]:
+        new = list({each.text: each for each in parts if each.text not in self.shown_texts}.values())
+        self.shown_texts.update(each.text for each in new)
         return new
 
     def _cause(self, goal: Must | FileGoal, is_last: bool) -> Advice | None:

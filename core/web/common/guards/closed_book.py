@@ -10,7 +10,7 @@ from core.lib.language import marked, tr
 from core.models.running_exams import RunningExam, closing_exam
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import Visitor
-from core.web.common.notifications import said
+from core.web.common.notifications import with_notification
 from core.web.common.policies import route_policy
 from core.web.common.security import HtmxHttpRequest
 
@@ -36,5 +36,5 @@ def refusal(request: HtmxHttpRequest, exam: RunningExam) -> HttpResponse:
     if request.path_info.startswith("/api/"):
         return JsonResponse({"error": f"{why}: {url}"}, status=HTTPStatus.FORBIDDEN)
     if request.htmx:
-        return said(HttpResponse(why, "text/plain; charset=utf-8", HTTPStatus.FORBIDDEN), why, "wait")
+        return with_notification(HttpResponse(why, "text/plain; charset=utf-8", HTTPStatus.FORBIDDEN), why, "wait")
     return render(request, "dashboard/closed-book.html", {"why": why, "exam_url": url}, status=HTTPStatus.FORBIDDEN)

@@ -8,7 +8,7 @@ from django_htmx.http import reswap
 from core.analysis.readmodel.secrecy import BUTTONS, CLOSED, EXPLANATIONS, TERMINAL_ONLY
 from core.lib.language import retold
 from core.models import LabRun
-from core.web.common.notifications import said
+from core.web.common.notifications import with_notification
 from core.web.common.policies import route_policy
 from core.web.common.security import HtmxHttpRequest
 
@@ -28,5 +28,5 @@ def refusal(request: HtmxHttpRequest, found: ResolverMatch | None) -> HttpRespon
     if request.path_info.startswith("/api/"):
         return JsonResponse({"error": why, "changed": False}, status=CONFLICT)
     if request.htmx:
-        return said(reswap(HttpResponse(why, "text/plain; charset=utf-8", CONFLICT), "none"), why, "wait")
+        return with_notification(reswap(HttpResponse(why, "text/plain; charset=utf-8", CONFLICT), "none"), why, "wait")
     return render(request, "drills/closed.html", {"why": why, "name": found.kwargs["name"]}, status=CONFLICT)

@@ -20,7 +20,7 @@ from core.simulator.engine.clock import WallClock
 from core.web.common.access.student_sessions import enrollments_of, has_campus_login, session_digest
 from core.web.common.access.visitor import Visitor
 from core.web.common.guards.permissions import CLUSTERS
-from core.web.common.notifications import said
+from core.web.common.notifications import with_notification
 from core.web.common.policies import route_policy
 from core.web.common.security import HtmxHttpRequest
 
@@ -61,7 +61,7 @@ def refusal(request: HtmxHttpRequest) -> HttpResponse:
     if request.path_info.startswith("/api/"):
         return JsonResponse({"error": why}, status=HTTPStatus.FORBIDDEN)
     if request.htmx:
-        return said(HttpResponse(why, "text/plain; charset=utf-8", HTTPStatus.FORBIDDEN), why, "wait")
+        return with_notification(HttpResponse(why, "text/plain; charset=utf-8", HTTPStatus.FORBIDDEN), why, "wait")
     return render(request, "campus/required.html", {"why": why}, status=HTTPStatus.FORBIDDEN)
 
 

@@ -35,7 +35,7 @@ from core.web.common.guards import (
 )
 from core.web.common.guards.permissions import CLUSTERS, required
 from core.web.common.guards.responses import conflict
-from core.web.common.notifications import said
+from core.web.common.notifications import with_notification
 from core.web.common.policies import route_policy
 from core.web.common.routes import route_of
 from core.web.common.security import HtmxHttpRequest
@@ -112,7 +112,7 @@ def refusal(request: HtmxHttpRequest, visitor: Visitor) -> HttpResponse:
     if request.path_info.startswith("/api/"):
         return JsonResponse({"error": why}, status=401 if is_stranger else 403)
     if request.htmx:
-        return said(HttpResponse(why, "text/plain", 403), why, "wait")
+        return with_notification(HttpResponse(why, "text/plain", 403), why, "wait")
     if is_stranger:
         return redirect(f"{reverse(settings.LOGIN_URL)}?next={quote(request.get_full_path())}")
     own = visitor.work.cluster if visitor.work else None

@@ -50,7 +50,7 @@ def linked(view: ClusterView, chain: Chain, here: str) -> tuple[tuple[Reason, ..
         Reason(one.text, one.verdict, label(one.evidence, last), link(one.evidence, started), one.evidence.what)
         for one, last in zip(chain.clauses, before, strict=False)
     )
-    steps = ((step.said, Evidence(step.subject)) for step in chain.next)
+    steps = ((step.sentence, Evidence(step.subject)) for step in chain.next)
     return tuple(clauses), tuple(Reason(text, "next", label(proof), link(proof, started)) for text, proof in steps)
 
 

@@ -73,7 +73,7 @@ def _explanation_at(
     answers = {}
     for address, explanation in chains.items():
         reasons = [{"verdict": clause.verdict, "text": clause.text} for clause in explanation.clauses]
-        upcoming = [{"verdict": "next", "text": step.said} for step in explanation.next]
+        upcoming = [{"verdict": "next", "text": step.sentence} for step in explanation.next]
         answers[address] = {"question": explanation.question, "reasons": [*reasons, *upcoming]}
     fields = {"at": at, "caption": caption, "health": health, "answers": answers, "documents": documents_of(view)}
     return fields, {problem.subject for problem in overdue}
@@ -86,7 +86,7 @@ def _caption(view: ClusterView, found: list[Incident]) -> dict[str, Any]:
     caption: dict[str, Any] = {"subject": outlook.subject, "headline": outlook.headline, "detail": outlook.detail}
     if outlook.next and outlook.seconds is not None:
         return caption | {"event": outlook.next.text, "due": view.now + outlook.seconds}
-    return caption | {"next": outlook.next.said if outlook.next else ""}
+    return caption | {"next": outlook.next.sentence if outlook.next else ""}
 
 
 def _unhealthy(history: Document, at: float) -> Iterator[str]:

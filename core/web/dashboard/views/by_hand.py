@@ -12,7 +12,7 @@ from core.models import Cluster
 from core.web.common.access.visitor import visitor_of
 from core.web.common.errors import REFUSALS, refusal
 from core.web.common.found import cluster_named
-from core.web.common.notifications import said
+from core.web.common.notifications import with_notification
 from core.web.common.security import HtmxHttpRequest, ViewFunction
 from core.web.dashboard.actions import person
 from core.web.dashboard.views.commands import changed, command
@@ -57,7 +57,7 @@ def act(request: HtmxHttpRequest, name: str) -> HttpResponse:
 
     cluster = cluster_named(name)
     message = perform_action(cluster, request.POST, visitor_of(request))
-    return said(changed(request, cluster), message)
+    return with_notification(changed(request, cluster), message)
 
 
 @command
@@ -67,4 +67,4 @@ def hand_back(request: HtmxHttpRequest, name: str) -> HttpResponse:
 
     cluster = cluster_named(name)
     message = hand_back_all(cluster, by=person(request))
-    return said(changed(request, cluster), message)
+    return with_notification(changed(request, cluster), message)

@@ -25,7 +25,7 @@ from core.terminal.kubectl.target import Target
 from core.web.common.errors import REFUSALS, refusal
 from core.web.common.forms import ForkForm, ObjectActionForm, PluginForm, ResetForm, SpeedForm
 from core.web.common.found import cluster_named
-from core.web.common.notifications import said
+from core.web.common.notifications import with_notification
 from core.web.common.security import HtmxHttpRequest, ViewFunction
 from core.web.dashboard.actions import (
     break_or_heal,
@@ -59,7 +59,7 @@ def command(view: Callable[..., HttpResponse]) -> ViewFunction:
                 raise  # a form that was sent without JavaScript gets the 404 page
             problem, status, _ = refusal(error)
             refused = reswap(HttpResponse(retold(problem), "text/plain; charset=utf-8", status), "none")
-            return said(refused, problem, "wait" if status == 409 else "bad")
+            return with_notification(refused, problem, "wait" if status == 409 else "bad")
 
     return commanded
 
@@ -69,7 +69,7 @@ def fault(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Inject a fault or recover from one."""
     cluster = cluster_named(name)
     message = break_or_heal(cluster, request.POST, by=person(request))
-    return said(changed(request, cluster), message)
+    return with_notification(changed(request, cluster), message)
 
 
 @command
@@ -80,7 +80,7 @@ def clock(request: HtmxHttpRequest, name: str, action: str) -> HttpResponse:
         turn_clock(cluster, "pause", {}, by=person(request))
     message = turn_clock(cluster, action, SpeedForm.read(request.POST), by=person(request))
     response = changed(request, cluster)
-    return response if action in (STEP, SKIP) else said(response, message)  # the page shows these itself
+    return response if action in (STEP, SKIP) else with_notification(response, message)  # the page shows these itself
 
 
 @command
@@ -88,7 +88,7 @@ def reset(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Restore a checkpoint. No confirmation is needed, because the current state is saved first."""
     cluster = cluster_named(name)
     message = put_back(cluster, ResetForm.read(request.POST)["to"], by=person(request))
-    return said(changed(request, cluster), message)
+    return with_notification(changed(request, cluster), message)
 
 
 @command
@@ -105,7 +105,7 @@ def keep(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Save a checkpoint."""
     cluster = cluster_named(name)
     checkpoints.keep_by_hand(cluster)
-    return said(changed(request, cluster), tr("checkpoint saved"))
+    return with_notification(changed(request, cluster), tr("checkpoint saved"))
 
 
 @command
@@ -113,7 +113,7 @@ def admission(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Enable or disable an admission plugin."""
     cluster = cluster_named(name)
     message = switch_plugin(cluster, PluginForm.read(request.POST), by=person(request))
-    return said(changed(request, cluster), message)
+    return with_notification(changed(request, cluster), message)
 
 
 @command
@@ -123,7 +123,7 @@ def act_on_object(request: HtmxHttpRequest, name: str) -> HttpResponse:
     verb, target, to = ObjectActionForm.read(request.POST).values()
     client = Client.of(cluster, person(request))
     message = ACTIONS[verb](client, Target.at(target, client.registry), to)
-    return said(changed(request, cluster), message)
+    return with_notification(changed(request, cluster), message)
 
 
 @command
@@ -132,7 +132,7 @@ def delete(request: HtmxHttpRequest, name: str) -> HttpResponse:
     delete_cluster(cluster_named(name))
     message = tr("cluster {name} was deleted", name=name)
     if request.htmx:
-        return said(cards(request), message)
+        return with_notification(cards(request), message)
     messages.info(request, message)
     return redirect("home")
 

@@ -29,7 +29,7 @@ from core.simulator.jobs import positions
 from core.simulator.processes.shared_state import shared
 from core.terminal.kubectl.client import Client
 from core.web.common.found import cluster_named
-from core.web.common.notifications import said
+from core.web.common.notifications import with_notification
 from core.web.common.pages import is_connected, waits_for_job
 from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.actions import person
@@ -109,7 +109,7 @@ def apply(request: HtmxHttpRequest, name: str) -> HttpResponse:
     finally:
         shared().release(claim)
     message = tr("You applied the fix. The cluster can take a moment to recover.")
-    return said(HttpResponse(message), message)
+    return with_notification(HttpResponse(message), message)
 
 
 def _cipher(cluster: Cluster) -> keys.Cipher:

@@ -13,7 +13,7 @@ from core.terminal.kubectl.client import Client
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
-from core.web.common.notifications import said
+from core.web.common.notifications import with_notification
 from core.web.common.pages import is_connected, waits_for_job
 from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.actions import break_or_heal, person
@@ -51,7 +51,7 @@ def try_cause(request: HtmxHttpRequest, name: str) -> HttpResponse:
     check_copies_work(view)
     text = result_text(request_test(view, incident, is_connected))
     response = HttpResponse(escape(text))
-    return said(response, text) if "notify" in request.GET else response
+    return with_notification(response, text) if "notify" in request.GET else response
 
 
 @command
@@ -78,4 +78,4 @@ def undo_cause(request: HtmxHttpRequest, name: str) -> HttpResponse:
             refusals.append(error)
     if not cause.resource and len(refusals) == len(actions):
         raise refusals[0]
-    return said(changed(request, cluster), tr("Undone: {change}", change=cause.summary))
+    return with_notification(changed(request, cluster), tr("Undone: {change}", change=cause.summary))

@@ -7,7 +7,7 @@ from core.lib.language import marked, tr
 from core.web.common.access import links
 from core.web.common.forms import ShareForm
 from core.web.common.found import cluster_named
-from core.web.common.notifications import said
+from core.web.common.notifications import with_notification
 from core.web.common.security import HtmxHttpRequest, embeddable
 from core.web.dashboard.views.commands import changed, command
 from core.web.dashboard.views.dashboard import context_of
@@ -20,7 +20,7 @@ def share(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Create or revoke the link (`forms.ShareForm`)."""
     cluster, verb = cluster_named(name), ShareForm.read(request.POST)["verb"]
     (links.share if verb == "begin" else links.take_back)(cluster)
-    return said(changed(request, cluster), tr(MESSAGES[verb]))
+    return with_notification(changed(request, cluster), tr(MESSAGES[verb]))
 
 
 def embedded_dashboard(request: HttpRequest, name: str) -> HttpResponse:

@@ -11,7 +11,7 @@ from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.web.common.access.visitor import visitor_of
 from core.web.common.forms import PredictionForm
 from core.web.common.found import cluster_named
-from core.web.common.notifications import said
+from core.web.common.notifications import with_notification
 from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.actions import control_experiment, fault_in, person
 from core.web.dashboard.inspect.fault.panel import fault
@@ -42,7 +42,7 @@ def experiment(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Start or stop a chaos experiment, or guess what a blind drill broke."""
     cluster = cluster_named(name)
     message = control_experiment(cluster, request.POST, by=person(request))
-    return said(changed(request, cluster), message)
+    return with_notification(changed(request, cluster), message)
 
 
 @require_GET

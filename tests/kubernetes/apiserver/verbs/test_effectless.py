@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from core.kubernetes.apiserver.verbs.effectless import KINDS, TABLE, TEMPLATES, rows_of, said, shown
+from core.kubernetes.apiserver.verbs.effectless import KINDS, TABLE, TEMPLATES, no_effect_warnings, rows_of, shown
 from core.lib.apimachinery.defaults.groups import csidriver
 from core.lib.apimachinery.validation.services import HINTS
 from core.lib.kube.definitions import REFERENCE, definition_name, definitions
@@ -102,11 +102,11 @@ def pod(**spec: object) -> Obj:
 
 def test_only_what_is_new_is_said() -> None:
     before, after = pod(), pod(hostUsers=False)
-    assert said("pods", before, None) == []
-    assert said("pods", after, before) == [
+    assert no_effect_warnings("pods", before, None) == []
+    assert no_effect_warnings("pods", after, before) == [
         "spec.hostUsers is stored but has no effect in this simulator: simulated nodes do not have this feature"
     ]
-    assert said("pods", after, after) == []
+    assert no_effect_warnings("pods", after, after) == []
 
 
 @pytest.mark.parametrize(
@@ -119,7 +119,7 @@ def test_only_what_is_new_is_said() -> None:
     ],
 )
 def test_a_field_that_the_code_names_but_does_not_apply_gets_a_warning(resource: str, obj: Obj, path: str) -> None:
-    assert [warning.split()[0] for warning in said(resource, obj, None)] == [path]
+    assert [warning.split()[0] for warning in no_effect_warnings(resource, obj, None)] == [path]
 
 
 @pytest.mark.parametrize("kind", ["External", "Object", "Pods"])
@@ -128,16 +128,18 @@ def test_a_metric_that_needs_an_adapter_gets_a_warning(kind: str) -> None:
     on_cpu = {"spec": {"minReplicas": 1, "metrics": [{"type": "Resource"}]}}
     on_other = {"spec": {"minReplicas": 1, "metrics": [{"type": kind}]}}
     to_zero = {"spec": on_other["spec"] | {"minReplicas": 0}}
-    (warning,) = said(resource, on_other, None)
+    (warning,) = no_effect_warnings(resource, on_other, None)
     assert "no metrics adapter" in warning
-    assert said(resource, on_other, on_cpu) == said(resource, to_zero, on_other) == [warning]
-    assert said(resource, on_cpu, None) == said(resource, to_zero, to_zero) == []
+    assert (
+        no_effect_warnings(resource, on_other, on_cpu) == no_effect_warnings(resource, to_zero, on_other) == [warning]
+    )
+    assert no_effect_warnings(resource, on_cpu, None) == no_effect_warnings(resource, to_zero, to_zero) == []
 
 
 def test_the_defaults_of_a_csi_driver_get_no_warning() -> None:
     driver: Obj = {"metadata": {"name": "a"}}
     csidriver(driver)
-    assert said(CSI_DRIVERS, driver, None) == []
+    assert no_effect_warnings(CSI_DRIVERS, driver, None) == []
 
 
 @pytest.mark.parametrize("resource", TEMPLATES)
@@ -147,4 +149,4 @@ def test_templates_are_looked_into(resource: str) -> None:
     for step in TEMPLATES[resource]:
         part = part.setdefault(step, {})
     part["spec"] = {"hostUsers": False}
-    assert len(said(resource, obj, None)) == 1
+    assert len(no_effect_warnings(resource, obj, None)) == 1

@@ -80,7 +80,7 @@ def test_a_denial_has_the_status_of_the_response(status, ending, code):
 
 
 def test_a_configuration_gets_a_warning_that_tls_is_simulated():
-    (warning,) = effectless.said(VALIDATING_WEBHOOKS, {"webhooks": [hook("")]}, None)
+    (warning,) = effectless.no_effect_warnings(VALIDATING_WEBHOOKS, {"webhooks": [hook("")]}, None)
     assert "TLS is simulated" in warning
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.plan import plan
-from core.kubernetes.runtime.records import Pull, Said
+from core.kubernetes.runtime.records import Pull, RecordedEvent
 from tests.support.kubernetes.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
 HERE = sandbox()
@@ -60,13 +60,15 @@ def test_what_is_next_on_the_way_to_running(seen: SyncContext, steps: list[str])
     ("said", "now", "steps"),
     [
         pytest.param({}, NOW, ["say FailedMount"], id="told-at-once"),
-        pytest.param({"mount": Said(NOW, 1)}, NOW, [f"wait 0.5 s, because {MISSING}"], id="the-first-pause"),
-        pytest.param({"mount": Said(NOW, 1)}, NOW + 0.5, ["say FailedMount"], id="tried-again"),
-        pytest.param({"mount": Said(NOW, 4)}, NOW, [f"wait 4 s, because {MISSING}"], id="pauses-double"),
-        pytest.param({"mount": Said(NOW, 20)}, NOW, [f"wait 122 s, because {MISSING}"], id="up-to-two-minutes"),
+        pytest.param({"mount": RecordedEvent(NOW, 1)}, NOW, [f"wait 0.5 s, because {MISSING}"], id="the-first-pause"),
+        pytest.param({"mount": RecordedEvent(NOW, 1)}, NOW + 0.5, ["say FailedMount"], id="tried-again"),
+        pytest.param({"mount": RecordedEvent(NOW, 4)}, NOW, [f"wait 4 s, because {MISSING}"], id="pauses-double"),
+        pytest.param(
+            {"mount": RecordedEvent(NOW, 20)}, NOW, [f"wait 122 s, because {MISSING}"], id="up-to-two-minutes"
+        ),
     ],
 )
-def test_volumes_come_first(said: dict[str, Said], now: float, steps: list[str]) -> None:
+def test_volumes_come_first(said: dict[str, RecordedEvent], now: float, steps: list[str]) -> None:
     assert told(plan(look(pod(spec=CONFIG_MAP, volumeMounts=MOUNTS), said=said, now=now))) == steps
 
 
@@ -80,7 +82,7 @@ def image(pull: Pull | None = None, **more: object) -> SyncContext:
     return look(wanted, sandbox=sandbox(pulls={"c": pull} if pull else {}, said=SAID))
 
 
-SAID = {"c pull failed": Said(NOW - 5), "c pull back-off": Said(NOW - 5)}
+SAID = {"c pull failed": RecordedEvent(NOW - 5), "c pull back-off": RecordedEvent(NOW - 5)}
 
 
 def failed(at: float, reason: str = "ErrImagePull", failures: int = 1, name: str = "redis:7") -> Pull:
@@ -144,12 +146,12 @@ NEEDS = {"env": [{"name": "L", "valueFrom": {"configMapKeyRef": {"name": "levels
         pytest.param(NEEDS, {}, ["say Pulled", "say Failed"], id="told"),
         pytest.param(
             NEEDS,
-            {"c cannot be created": Said(NOW - 2)},
+            {"c cannot be created": RecordedEvent(NOW - 2)},
             ['wait 10 s, because configmap "levels" not found'],
             id="waited-for",
         ),
         pytest.param(
-            NEEDS, {"c cannot be created": Said(NOW - 12)}, ["say Pulled", "say Failed"], id="looked-for-again"
+            NEEDS, {"c cannot be created": RecordedEvent(NOW - 12)}, ["say Pulled", "say Failed"], id="looked-for-again"
         ),
         pytest.param({"securityContext": {"runAsNonRoot": True}}, {}, ["say Pulled", "say Failed"], id="not-allowed"),
     ],

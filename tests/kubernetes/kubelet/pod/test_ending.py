@@ -6,7 +6,7 @@ from core.kubernetes.kubelet.pod.actions import StopContainer
 from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.plan import plan
 from core.kubernetes.kubelet.pod.rules.termination import termination_of
-from core.kubernetes.runtime.records import Container, Said
+from core.kubernetes.runtime.records import Container, RecordedEvent
 from tests.support.kubernetes.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
 DELETED = {"deletionTimestamp": "1970-01-01T00:16:40Z", "deletionGracePeriodSeconds": 30}
@@ -116,7 +116,9 @@ def test_a_pod_that_is_too_old_says_so_before_it_is_over() -> None:
         "say DeadlineExceeded",
         "stop the Pod sandbox, because the Pod exceeded activeDeadlineSeconds",
     ]
-    said = look(pod(spec=old, status={"startTime": "1970-01-01T00:15:00Z"}), said={"DeadlineExceeded": Said(0.0)})
+    said = look(
+        pod(spec=old, status={"startTime": "1970-01-01T00:15:00Z"}), said={"DeadlineExceeded": RecordedEvent(0.0)}
+    )
     assert told(plan(said)) == []
 
 

@@ -4,12 +4,12 @@ import pytest
 
 from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.plan import next_action
-from core.kubernetes.runtime.records import Pull, Said
+from core.kubernetes.runtime.records import Pull, RecordedEvent
 from tests.support.kubernetes.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
 HERE = sandbox()
 LOOPS = container(ended=NOW - 4, code=1, attempt=2, backoff=40.0, reported=True)
-REFUSED, TOLD = Pull("No Name", NOW, NOW, 1, "InvalidImageName", "no"), {"c pull failed": Said(NOW)}
+REFUSED, TOLD = Pull("No Name", NOW, NOW, 1, "InvalidImageName", "no"), {"c pull failed": RecordedEvent(NOW)}
 BACK_OFF = "wait 36 s, because backing off for 40s because container c has exited 3 times"
 
 
@@ -23,7 +23,9 @@ BACK_OFF = "wait 36 s, because backing off for 40s because container c has exite
             id="what-is-told-on-the-way-is-left-out",
         ),
         pytest.param(
-            look(None, LOOPS, sandbox=HERE, said={"c back-off": Said(NOW - 4)}), [BACK_OFF], id="what-is-waited-for"
+            look(None, LOOPS, sandbox=HERE, said={"c back-off": RecordedEvent(NOW - 4)}),
+            [BACK_OFF],
+            id="what-is-waited-for",
         ),
         pytest.param(
             look(pod(spec={"activeDeadlineSeconds": 500}), LOOPS, sandbox=HERE), [BACK_OFF], id="the-earliest-of-two"

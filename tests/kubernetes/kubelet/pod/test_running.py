@@ -4,7 +4,7 @@ import pytest
 
 from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.plan import plan
-from core.kubernetes.runtime.records import Container, Said
+from core.kubernetes.runtime.records import Container, RecordedEvent
 from core.linux.kernel.state import TaskState
 from tests.support.kubernetes.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
@@ -15,7 +15,7 @@ EXIT = {"cluster-viz.dev/exit-after": "200"}
 
 
 def running(
-    *containers: Container, said: dict[str, Said] | None = None, now: float = NOW, **more: object
+    *containers: Container, said: dict[str, RecordedEvent] | None = None, now: float = NOW, **more: object
 ) -> SyncContext:
     return look(pod(**more), *(containers or (container(),)), sandbox=sandbox(), said=said, now=now)
 
@@ -65,7 +65,9 @@ def test_what_is_done_under_a_running_process(seen: SyncContext, steps: list[str
     assert told(plan(seen)) == steps
 
 
-def probed(kind: str, success: bool, *, said: dict[str, Said] | None = None, grace: float | None = None) -> SyncContext:
+def probed(
+    kind: str, success: bool, *, said: dict[str, RecordedEvent] | None = None, grace: float | None = None
+) -> SyncContext:
     """A container that has run for 100 s with one probe, whose latest check has just settled its result."""
     history = [[NOW * 1e6, "success" if success else "failure"]]
     report = {"first": (NOW - 100) * 1e6, "success": success, "history": history, "message": ""}
@@ -89,17 +91,17 @@ def probed(kind: str, success: bool, *, said: dict[str, Said] | None = None, gra
             id="not-ready",
         ),
         pytest.param(
-            probed("readiness", False, said={"c readiness": Said(NOW)}),
+            probed("readiness", False, said={"c readiness": RecordedEvent(NOW)}),
             ["wait 10 s, because the readiness probe of container c runs again"],
             id="not-ready-as-told",
         ),
         pytest.param(
-            probed("liveness", False, said={"c liveness": Said(NOW)}),
+            probed("liveness", False, said={"c liveness": RecordedEvent(NOW)}),
             ["say Killing", "stop container c, because its liveness probe failed"],
             id="not-alive",
         ),
         pytest.param(
-            probed("startup", False, said={"c startup": Said(NOW)}),
+            probed("startup", False, said={"c startup": RecordedEvent(NOW)}),
             ["say Killing", "stop container c, because its startup probe failed"],
             id="never-started",
         ),
@@ -115,7 +117,7 @@ def test_what_follows_from_a_probe(seen: SyncContext, steps: list[str]) -> None:
 
 
 def ended(
-    *, policy: str = "Always", image: str = "nginx:1.27", said: dict[str, Said] | None = None, **more
+    *, policy: str = "Always", image: str = "nginx:1.27", said: dict[str, RecordedEvent] | None = None, **more
 ) -> SyncContext:
     """A container that ended 5 s ago with code 1, after 95 s; its sidecar-less pod has another that runs."""
     two = [{"name": "c", "image": image}, {"name": "other", "image": "nginx:1.27"}]
@@ -143,7 +145,7 @@ def again(why: str) -> list[str]:
             id="back-off",
         ),
         pytest.param(
-            ended(said={"c back-off": Said(NOW - 5)}, attempt=3, backoff=40.0),
+            ended(said={"c back-off": RecordedEvent(NOW - 5)}, attempt=3, backoff=40.0),
             ["wait 35 s, because backing off for 40s because container c has exited 4 times"],
             id="back-off-as-told",
         ),

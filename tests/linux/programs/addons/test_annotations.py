@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.apiserver.verbs.effectless import said
+from core.kubernetes.apiserver.verbs.effectless import no_effect_warnings
 from core.lib.kube.ingresses import ANNOTATION_PREFIX, INGRESS_CLASSES, INGRESSES
 from core.linux.kernel.load.branches import branches
 from core.linux.programs.http import Request
@@ -143,7 +143,7 @@ def test_a_canary_gets_its_weight_and_a_session_stays_on_its_side(world):
 
 
 def test_an_invalid_value_draws_a_warning():
-    warnings = said(INGRESSES, annotated("canary=true canary-weight=30%"), None)
+    warnings = no_effect_warnings(INGRESSES, annotated("canary=true canary-weight=30%"), None)
     assert warnings == [f"annotation {ANNOTATION_PREFIX}canary-weight contains invalid value"]
 
 

@@ -14,7 +14,7 @@ def told(chain: Chain | None) -> str:
     if chain is None:
         return ""
     clauses = " ".join(f"[{one.verdict}] {one.text}" for one in chain.clauses)
-    return " ".join([chain.question, clauses, *(f"→ {step.said}" for step in chain.next)])
+    return " ".join([chain.question, clauses, *(f"→ {step.sentence}" for step in chain.next)])
 
 
 def assert_is_the_same_in_german(chain: Chain, german: Chain | None) -> None:
@@ -27,7 +27,7 @@ def assert_is_the_same_in_german(chain: Chain, german: Chain | None) -> None:
     texts = [
         german.question,
         *(f"{one.text} {one.evidence.what}" for one in german.clauses),
-        *(step.said for step in german.next),
+        *(step.sentence for step in german.next),
     ]
     assert required_translations(filter(is_english, texts)) == []
 

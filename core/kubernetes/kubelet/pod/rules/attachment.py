@@ -47,7 +47,7 @@ def wait_for_attach(sync: SyncContext) -> Iterator[Action]:
     awaited = [volume for volume, claim in claims.items() if volume not in unusable and _is_awaited(sync, claim)]
     if not unusable and not awaited:
         return
-    started, last = (sync.pod.get("status") or {}).get("startTime"), sync.said.get("attach")
+    started, last = (sync.pod.get("status") or {}).get("startTime"), sync.recorded_events.get("attach")
     if unusable:
         due = last.at + RETRY if last else sync.now
     else:

@@ -79,7 +79,7 @@ def _pull_if_needed(sync: SyncContext, info: ContainerInfo, why: str) -> Iterato
 
 def _report_never_pull(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
     message, topic = NEVER.format(image=info.spec["image"]), f"{info.name} is never pulled"
-    last = sync.said.get(topic)
+    last = sync.recorded_events.get(topic)
     if last is None or sync.now >= last.at + pull_delay(1):
         yield EmitEvent("Warning", "ErrImageNeverPull", message, topic=topic, at=sync.now, container=info.name)
         yield EmitEvent("Warning", "Failed", ERROR.format(reason="ErrImageNeverPull"), info.name)

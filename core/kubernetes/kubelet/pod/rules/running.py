@@ -43,5 +43,7 @@ def notices(sync: SyncContext) -> Iterator[Action]:
     for info in sync.containers:
         if info.record is not None and info.record.task is not None and info.record.task.notices:
             topic = f"{info.name} notices"
-            for text in info.record.task.notices[sync.said[topic].times if topic in sync.said else 0 :]:
+            for text in info.record.task.notices[
+                sync.recorded_events[topic].times if topic in sync.recorded_events else 0 :
+            ]:
                 yield EmitEvent("Warning", "NotSimulated", to_text(text), info.name, topic, sync.now)

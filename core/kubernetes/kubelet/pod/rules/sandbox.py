@@ -62,7 +62,7 @@ def sandbox_error(sync: SyncContext) -> str:
 
 
 def _report(sync: SyncContext, message: str) -> Action:
-    reported = sync.said.get(FAILED)
+    reported = sync.recorded_events.get(FAILED)
     if reported is None or sync.now >= reported.at + CONFIG_RETRY:
         return EmitEvent("Warning", FAILED, message, topic=FAILED, at=sync.now)
     return Wait(reported.at + CONFIG_RETRY, message)

@@ -44,7 +44,7 @@ def create(sync: SyncContext, info: ContainerInfo, why: str = WANTED) -> Iterato
 def _report_create_error(sync: SyncContext, info: ContainerInfo, refused: Refused) -> Iterator[Action]:
     """Yield the Events for a container that cannot be created, or a wait until the next retry."""
     topic = f"{info.name} cannot be created"
-    last = sync.said.get(topic)
+    last = sync.recorded_events.get(topic)
     if last is None or sync.now >= last.at + CONFIG_RETRY:
         yield EmitEvent("Normal", "Pulled", pulled_text(sync, info), info.name)
         yield EmitEvent("Warning", "Failed", ERROR.format(why=refused), info.name, topic, sync.now)

@@ -68,7 +68,7 @@ def check_mounts(sync: SyncContext) -> Iterator[Action]:
 
 
 def _report(sync: SyncContext, why: str, *others: str) -> Iterator[Action]:
-    failed = sync.said.get("mount")
+    failed = sync.recorded_events.get("mount")
     due = sync.now if failed is None else failed.at + retry_delay(failed.times)
     if sync.now >= due:
         yield EmitEvent("Warning", "FailedMount", why, topic="mount", at=sync.now)

@@ -106,8 +106,8 @@ class _Lines:
 def read(file: Source) -> tuple[Header, Checkpoint]:
     """Parse the whole file. Raises BadFile. `consistency.py` checks how the rows relate to each other."""
     lines = _Lines(unpacked(file))
-    header, time, said = _header(first := lines.next())
-    cluster = _cluster(lines, said, time)
+    header, time, cluster_fields = _header(first := lines.next())
+    cluster = _cluster(lines, cluster_fields, time)
     parts: dict[type[Model], Table] = {}
     while not lines.at_end:
         model, fields, count = _opening(lines, lines.next())
@@ -153,20 +153,20 @@ def unpacked(file: Source) -> Iterator[bytes]:
 # -- What the lines say -------------------------------------------------------------------------------------------------
 
 
-def _header(said: Any) -> tuple[Header, float, Mapping[str, Any]]:
-    if not isinstance(said, dict) or said.get("format") != FORMAT:
+def _header(document: Any) -> tuple[Header, float, Mapping[str, Any]]:
+    if not isinstance(document, dict) or document.get("format") != FORMAT:
         raise BadFile(NO_FILE)
-    version = said.get("version")
+    version = document.get("version")
     if type(version) is not int or version < 1:
         raise BadFile(NO_FILE)
     if version > VERSION:
         raise BadFile(NEWER.format(found=version, known=VERSION))
-    name, about, time, cluster = (said.get(key) for key in ("name", "about", "time", "cluster"))
+    name, about, time, cluster = (document.get(key) for key in ("name", "about", "time", "cluster"))
     if not all(isinstance(text, str) and len(text) <= TEXT_MAX for text in (name, about)):
         raise BadFile(noted("line 1: name and about must be strings of at most {most} characters", most=TEXT_MAX))
     if not isinstance(time, float) or not isinstance(cluster, dict):
         raise BadFile(noted("line 1: the header lacks the time or the cluster data"))
-    run = said.get("run")
+    run = document.get("run")
     if not isinstance(run, dict | None):
         raise BadFile(noted("line 1: the lab run data must be an object"))
     removed = {field for field, removal in REMOVED_IN.items() if version < removal}
@@ -174,22 +174,26 @@ def _header(said: Any) -> tuple[Header, float, Mapping[str, Any]]:
     return Header(str(name), str(about), run), time, kept
 
 
-def _cluster(lines: _Lines, said: Mapping[str, Any], time: float) -> Table:
+def _cluster(lines: _Lines, cluster_fields: Mapping[str, Any], time: float) -> Table:
     """The cluster's own row: what the file says of it, and for the rest what a new one has."""
-    _check_fields(lines, said, fields_of_the_cluster())
+    _check_fields(lines, cluster_fields, fields_of_the_cluster())
     known = {name: taker(name, field) for name, field in fields_of_the_cluster().items()}
     row = {str(field.column): _default(field) for field in Cluster._meta.concrete_fields if not field.primary_key}
     row |= {"clock_base": time, "clock_anchor": time, "started": time}
     row |= {"created_at": Cluster._meta.get_field("created_at").get_db_prep_save(timezone.now(), connection)}
-    row |= {name: _value(lines, name, known[name], said[name]) for name in OF_THE_CLUSTER if name in said}
+    row |= {
+        name: _value(lines, name, known[name], cluster_fields[name])
+        for name in OF_THE_CLUSTER
+        if name in cluster_fields
+    }
     return Table(tuple(row), (tuple(row.values()),))
 
 
-def _opening(lines: _Lines, said: Any) -> tuple[type[Model], list[str], int]:
+def _opening(lines: _Lines, document: Any) -> tuple[type[Model], list[str], int]:
     """The line before a part: which it is, its fields, and how many rows follow."""
-    if not isinstance(said, dict) or said.keys() != {"part", "fields", "rows"}:
+    if not isinstance(document, dict) or document.keys() != {"part", "fields", "rows"}:
         raise lines.wrong(noted("expected the start of a section"))
-    name, fields, count = said["part"], said["fields"], said["rows"]
+    name, fields, count = document["part"], document["fields"], document["rows"]
     if not isinstance(name, str) or name not in PARTS:
         raise lines.wrong(
             noted("unknown section {name!r}; valid sections: {names}", name=str(name)[:40], names=", ".join(PARTS))

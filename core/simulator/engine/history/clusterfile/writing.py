@@ -45,7 +45,7 @@ def opening(checkpoint: Checkpoint, header: Header) -> bytes:
     """The first line."""
     (row,) = rows_of(checkpoint.cluster, fields_of_the_cluster())
     cluster = dict(zip(fields_of_the_cluster(), row, strict=True))
-    said = {
+    document = {
         "format": FORMAT,
         "version": VERSION,
         "name": header.name,
@@ -53,7 +53,7 @@ def opening(checkpoint: Checkpoint, header: Header) -> bytes:
         "time": checkpoint.time,
         "cluster": cluster,
     }
-    return orjson.dumps(said if header.run is None else said | {"run": header.run}, option=NEWLINE)
+    return orjson.dumps(document if header.run is None else document | {"run": header.run}, option=NEWLINE)
 
 
 def parts(checkpoint: Checkpoint) -> Iterator[bytes]:

@@ -9,7 +9,7 @@ from core.kubernetes.kubelet.pod.context import SyncContext, sync_context
 from core.kubernetes.kubelet.pod.plan import plan
 from core.kubernetes.runtime.cri import Runtime
 from core.kubernetes.runtime.disk import Disk
-from core.kubernetes.runtime.records import Config, Container, Said, Sandbox
+from core.kubernetes.runtime.records import Config, Container, RecordedEvent, Sandbox
 from core.kubernetes.runtime.volumes import Content
 from core.lib.kube.objects import Obj
 from tests.support.kubernetes.kubelet.pods import make_pod
@@ -52,7 +52,7 @@ def look(
     now: float = NOW,
     sandbox: Sandbox | None = None,
     images: tuple[str, ...] = (IMAGE, "busybox"),
-    said: Mapping[str, Said] | None = None,
+    said: Mapping[str, RecordedEvent] | None = None,
     objects: Mapping[tuple[str, str], Obj] | None = None,
 ) -> SyncContext:
     """At the pod `of` on a node that has these containers and images. `said` is noted on the sandbox, if there is one."""
