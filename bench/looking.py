@@ -38,7 +38,7 @@ def figures(machine: Machine) -> Iterator[tuple[str, float]]:
         threading.Thread(target=breathe, args=[demo], daemon=True).start()
         yield "pictures_100_cpu_percent", cpu_percent(machine, SECONDS)
     machine.manage("cluster", "speed", "demo", "60")
-    eventually(lambda: (told := picture().json())["now"] - told["started"] > AGE, 120, 2)
+    eventually(lambda: (snapshot := picture().json())["now"] - snapshot["started"] > AGE, 120, 2)
     machine.manage("cluster", "speed", "demo", "1")
     yield "scrub_max_ms", 1000 * max(seconds(picture(at=AGE * (one + 1) / MOMENTS)) for one in range(MOMENTS))
 

@@ -13,7 +13,7 @@ from django.db.models import Max, Min, QuerySet, TextField
 from django.db.models.fields.json import KT
 from django.db.models.functions import Cast
 
-from core.journal.events import KINDS, UNTOLD, Before
+from core.journal.events import KINDS, SERVER_ONLY_KINDS, Before
 from core.journal.events.base import JournalEvent
 from core.journal.packing import unpack
 from core.models import JournalEntry
@@ -77,7 +77,7 @@ def of_kinds(cluster_id: int, seq: int, kinds: Iterable[str]) -> list[Entry[Any]
 
 
 def _sent_after(cluster_id: int, seq: int) -> QuerySet[JournalEntry, Any]:
-    rows = JournalEntry.objects.filter(cluster_id=cluster_id, seq__gt=seq).exclude(kind__in=UNTOLD)
+    rows = JournalEntry.objects.filter(cluster_id=cluster_id, seq__gt=seq).exclude(kind__in=SERVER_ONLY_KINDS)
     return rows.order_by("seq").values_list(*COLUMNS)
 
 

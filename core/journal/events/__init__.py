@@ -64,7 +64,7 @@ __all__ = [
     "JOURNALED",
     "KINDS",
     "SAMPLES",
-    "UNTOLD",
+    "SERVER_ONLY_KINDS",
     "AdmissionSwitched",
     "BackedOff",
     "Before",
@@ -139,5 +139,5 @@ KINDS = {event.kind: event for event in JOURNALED}
 SAMPLES = (UsageSampled.kind, RequestSampled.kind, FailuresCounted.kind, CallTyped.kind)
 """The kinds that hold measurements. Each has its own size limit."""
 
-UNTOLD = [event.kind for event in JOURNALED if event.server_only]
+SERVER_ONLY_KINDS = [event.kind for event in JOURNALED if event.server_only]
 """The kinds that are never sent to the browser."""

@@ -502,7 +502,7 @@ class ApiServer:
         if waiting is None or not waiting.entry:
             return
         with self.group.transaction() as transaction:
-            record_end_of_wait(transaction, waiting.told, waiting)
+            record_end_of_wait(transaction, waiting.last_event, waiting)
         self._publish(transaction)
 
     def _finish(self, transaction: Transaction, decisions: Sequence[Decision], again: Sequence[Decision]) -> None:

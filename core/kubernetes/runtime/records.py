@@ -144,7 +144,7 @@ class Sandbox:
     def from_row(cls, row: Row) -> Self:
         """The value that was written as `row`."""
         pulls = {name: Pull(**pull) for name, pull in row["pulls"].items()}
-        events = {topic: RecordedEvent(**told) for topic, told in row["said"].items()}
+        events = {topic: RecordedEvent(**event) for topic, event in row["said"].items()}
         evicted = Eviction(**row["evicted"]) if row.get("evicted") else None
         return cls(**{**row, "pulls": pulls, "said": events, "evicted": evicted})
 

@@ -52,8 +52,8 @@ def required(field: str, detail: str = "") -> Cause:
 
 def invalid_value(field: str, value: Any, detail: str) -> Cause:
     """The field has a value that cannot be; `detail` says what it must be."""
-    told = "Invalid value" if value is OMITTED else f"Invalid value: {shown(value)}"
-    return Cause(field, "FieldValueInvalid", _with(told, detail))
+    text = "Invalid value" if value is OMITTED else f"Invalid value: {shown(value)}"
+    return Cause(field, "FieldValueInvalid", _with(text, detail))
 
 
 def not_supported(field: str, value: Any, supported: Iterable[str]) -> Cause:

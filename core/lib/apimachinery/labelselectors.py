@@ -25,7 +25,7 @@ NOWHERE = "<nil>"  # Go's path of a fault that is in no field
 TOKENS: Final = re.compile(r"==|!=|[=!(),<>]|[^ \t\r\n=!(),<>]+")
 SIGNS: Final = frozenset(("==", "!=", *"=!(),<>", ""))  # tokens that are no identifiers; '' is the end of the text
 OPERATORS: Final = {"in": "In", "notin": "NotIn", "=": "In", "==": "In", "!=": "NotIn", ">": "Gt", "<": "Lt"}
-OPERATORS_TOLD = "in, notin, =, ==, !=, gt, lt"
+EXPECTED_OPERATORS = "in, notin, =, ==, !=, gt, lt"
 
 
 class Requirement(NamedTuple):
@@ -89,7 +89,7 @@ def _requirement(tokens: _Tokens, expected: str) -> Requirement:
         return Requirement(key, "DoesNotExist" if is_absent else "Exists")
     sign = tokens.take()
     if sign not in OPERATORS:
-        raise _bad(FOUND.format(found=sign, expected=OPERATORS_TOLD))
+        raise _bad(FOUND.format(found=sign, expected=EXPECTED_OPERATORS))
     values = _values(tokens) if sign in ("in", "notin") else _value(tokens)
     if causes := list(_value_causes(key, OPERATORS[sign], sorted(values))):
         raise _bad(aggregate(causes))

@@ -103,16 +103,16 @@ class PatchType(StrEnum):
 class Waiting:
     """That a request is asked again for a while before it is answered; filled by the API server that is asked.
 
-    seconds   wall seconds after which it is answered whatever comes; 0: for as long as whoever asks likes
-    began     virtual time of its first try
-    entry     number of the journal entry that told that it waits; 0 when nobody watched
-    told      how its last try was answered
+    seconds      wall seconds after which it is answered whatever comes; 0: for as long as whoever asks likes
+    began        virtual time of its first try
+    entry        number of the journal entry that told that it waits; 0 when nobody watched
+    last_event   how its last try was answered
     """
 
     seconds: float = 0.0
     began: float | None = None
     entry: int = 0
-    told: Any = None
+    last_event: Any = None
 
 
 @dataclass(slots=True)

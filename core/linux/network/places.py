@@ -168,7 +168,7 @@ class Places:
         self.result.is_sticky |= kernel.has_noted
         if self.is_traced:
             rules, dice = tuple(rule.text for rule in outcome.matched), tuple(kernel.dice)
-            self.hop(node.name, f"{table} {chain}", _told(outcome), outcome.packet, rules=rules, dice=dice)
+            self.hop(node.name, f"{table} {chain}", _describe_outcome(outcome), outcome.packet, rules=rules, dice=dice)
         return outcome
 
     def hop(self, node: str, place: str, text: str, packet: Packet, **more: Any) -> None:
@@ -207,7 +207,7 @@ def route(node: Node, target: Node | None, destination: str) -> str:
     return f"{target.pod_cidr} via {target.address} dev eth0"
 
 
-def _told(outcome: Outcome) -> str:
+def _describe_outcome(outcome: Outcome) -> str:
     deciding = [rule for rule in outcome.matched if rule.target in ("DNAT", "REDIRECT", "MASQUERADE", DROP, REJECT)]
     if not deciding:
         return noted("no rule changes the packet")

@@ -14,7 +14,7 @@ returned, ahead      whether a detour has just ended, and how many scenes a jump
 
 from typing import Any
 
-from core.journal.events import UNTOLD
+from core.journal.events import SERVER_ONLY_KINDS
 from core.lib.language import retold, tr
 from core.models import Cluster, DemoRun, JournalEntry
 from core.simulator.engine.injection.dispatch import VERBS
@@ -158,7 +158,7 @@ class RunState:
         Return 0 if the presenter has paused the clock, because the diagram plays nothing then.
         """
         cluster = Cluster.read(self.row.cluster_id)
-        entries = JournalEntry.objects.filter(cluster=cluster).exclude(kind__in=UNTOLD)
+        entries = JournalEntry.objects.filter(cluster=cluster).exclude(kind__in=SERVER_ONLY_KINDS)
         newest = entries.order_by("-seq").values_list("seq", flat=True).first()
         return 0 if (cluster.paused and not self.is_held) or newest is None else newest
 

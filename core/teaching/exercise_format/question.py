@@ -65,12 +65,12 @@ def read_question(fields: Fields) -> Question:
     if len(words) != 1:
         fields.report(f"a question needs exactly one of these fields: {', '.join(ANSWERS)}")
     answer = next(iter([READERS[word](fields) for word in words]), Choice({}))
-    is_told = not isinstance(answer, Order)
+    needs_truth = not isinstance(answer, Order)
     question = Question(
         fields.take("name", str, "answer"),
         fields.take("ask", str),
         answer,
-        fields.expression("truth") if is_told else None,
+        fields.expression("truth") if needs_truth else None,
         fields.expression("when") if fields.has("when") else None,
         fields.expression("shown") if fields.has("shown") else None,
         {key_of(key): str(value) for key, value in fields.take("misled", dict, {}).items()},

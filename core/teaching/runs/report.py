@@ -35,10 +35,10 @@ HEAD = ("file", "student", "lab", "passed", "correct predictions", "attempts", "
 def overview(grades: Sequence[tuple[str, Grade]]) -> str:
     """A line a file, and below it what there is to know about it."""
     lines = columns([HEAD, *(summed(name, grade) for name, grade in grades)])
-    told = [next(lines)]
+    output = [next(lines)]
     for (_, grade), line in zip(grades, lines, strict=True):
-        told += [line, f"  {grade.origin}", *(f"  {note}" for note in grade.notes)]
-    return "\n".join(told)
+        output += [line, f"  {grade.origin}", *(f"  {note}" for note in grade.notes)]
+    return "\n".join(output)
 
 
 def summed(name: str, grade: Grade) -> tuple[str, ...]:
@@ -60,11 +60,11 @@ def side_by_side(one: tuple[str, Grade], other: tuple[str, Grade]) -> str:
     theirs = {row.id: row for row in other[1].rows}
     mine = {row.id: row for row in one[1].rows}
     head = ("step", one[0], "attempts", "hints", "time", other[0], "attempts", "hints", "time")
-    rows = [(row.title, *_told(mine.get(key)), *_told(theirs.get(key))) for key, row in (mine | theirs).items()]
+    rows = [(row.title, *_cells(mine.get(key)), *_cells(theirs.get(key))) for key, row in (mine | theirs).items()]
     return "\n".join(columns([head, *rows]))
 
 
-def _told(row: Row | None) -> tuple[str, str, str, str]:
+def _cells(row: Row | None) -> tuple[str, str, str, str]:
     if row is None or not row.begun:
         return "", "", "", ""
     guess = {True: ", correct", False: ", incorrect", None: ""}[row.right]

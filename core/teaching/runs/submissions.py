@@ -93,13 +93,13 @@ def read_submission(file: BinaryIO) -> Submission:
     for step_id in steps.keys() & known.keys():
         if not _can_be(known[step_id], steps[step_id], cluster["revision"], cluster["journal_seq"]):
             raise BadFile(IMPOSSIBLE.format(title=known[step_id].title))
-    told = "".join(
+    printable_name = "".join(
         letter for letter in student[:NAME_MAX] if letter.isprintable()
     )  # a terminal obeys some that are not
     kept = {step_id: steps[step_id] for step_id in known if step_id in steps}
     if not kept:
         raise BadFile(UNREADABLE)
-    return Submission(lab, str(edition), told, kept, checkpoint, _origin(file, header.run))
+    return Submission(lab, str(edition), printable_name, kept, checkpoint, _origin(file, header.run))
 
 
 def _can_be(step: Step, kept: Any, revision: int, seq: int) -> bool:

@@ -13,7 +13,7 @@ from core.simulator.engine.injection import dispatch
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.loop import clock_changes, control
 from core.simulator.faults import NothingToDo, UnknownTarget
-from core.terminal.kubectl.cli.invocation import told
+from core.terminal.kubectl.cli.invocation import error_text
 from core.terminal.kubectl.client import Client
 from core.terminal.workstation.script_shell import ScriptShell
 
@@ -56,7 +56,7 @@ class ClusterDriver:
         try:
             return perform(self.look(), action, self.client())
         except ApiError as error:
-            raise Declined(told(error)) from None
+            raise Declined(error_text(error)) from None
         except BadAction as error:
             raise Declined(f"error: {error}") from None
 

@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from core.lib.kube.edits import changed_fields
 
-UNTOLD = frozenset({"managedFields", "resourceVersion"})
+IGNORED_FIELDS = frozenset({"managedFields", "resourceVersion"})
 """Fields that differ whenever anything does."""
 
 
@@ -20,6 +20,6 @@ class Difference(NamedTuple):
 def differences(before: Any, after: Any) -> Iterator[Difference]:
     """From the top. What one side lacks is told as a whole."""
     for path, old, new in changed_fields(before, after):
-        if UNTOLD.isdisjoint(path):
+        if IGNORED_FIELDS.isdisjoint(path):
             text = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in path)
             yield Difference(text.removeprefix("."), old, new)

@@ -63,25 +63,25 @@ def fields(type_name: str, schemas: dict[str, Any]) -> Iterator[tuple[str, dict[
     """Yield the fields of one type. An object type that has no name is added to `schemas` under its path."""
     definition = schemas[type_name]
     required = definition.get("required", ())
-    for name, told in definition.get("properties", {}).items():
-        inner = told.get("items") or told.get("additionalProperties") or told
+    for name, field_schema in definition.get("properties", {}).items():
+        inner = field_schema.get("items") or field_schema.get("additionalProperties") or field_schema
         inner = inner if isinstance(inner, dict) else {}
-        field: dict[str, Any] = {"t": type_of(told), "d": told.get("description", "")}
+        field: dict[str, Any] = {"t": type_of(field_schema), "d": field_schema.get("description", "")}
         if "properties" in inner:
             field["r"] = f"{type_name}/{name}"
             schemas[field["r"]] = inner
         elif reference := next(iter(openapi.references(inner, openapi.V3)), ""):
             field["r"] = reference
-        if told.get("enum"):
-            field["e"] = told["enum"]
+        if field_schema.get("enum"):
+            field["e"] = field_schema["enum"]
         if name in required:
             field["q"] = True
         yield name, field
 
 
-def type_of(told: dict[str, Any]) -> str:
+def type_of(field_schema: dict[str, Any]) -> str:
     """`object` for whatever refers to a type of its own."""
-    return str(told.get("type", "object"))
+    return str(field_schema.get("type", "object"))
 
 
 def shortened(prose: str) -> str:

@@ -9,7 +9,7 @@ from core.lib.kube.errors import Unavailable
 from core.lib.kube.objects import condition
 from core.lib.kube.resources import LEASES
 from core.teaching.exercise_format.loading.registry import CATALOGUE
-from core.terminal.kubectl.cli.invocation import told
+from core.terminal.kubectl.cli.invocation import error_text
 from tests.support.teaching.labs import words
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -46,7 +46,7 @@ def test_the_terminal_reports_a_dead_api_server_as_the_lesson_quotes_it():
     student("kill apiserver")
     with pytest.raises(Unavailable) as raised:
         Directory(lambda name: student.world.host.server).find(student.world.cluster.name)
-    assert f"`{told(raised.value).partition(':')[0]}`" in student.text
+    assert f"`{error_text(raised.value).partition(':')[0]}`" in student.text
 
 
 def test_without_the_api_server_the_leaders_restart_and_then_carry_on():

@@ -175,7 +175,7 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
         verbs = subresources.verbs_needed(asked.incoming, path.subresource, verb)
         return connect(asked, request, partial(_open_stream, asked, user), verbs)
     try:
-        told = bodies.decode_into(request, row, asked.incoming)
+        decode_warnings = bodies.decode_into(request, row, asked.incoming)
     except ApiError as error:
         server.record_response(request, error, Stage.DECODE)
         record_unreadable(cluster.pk, request, asked.incoming.body)
@@ -183,15 +183,17 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
         raise
     server.client_clock.convert_request(request, server.offset(cluster))
     if request.is_read:
-        return respond(asked, request, row, told, asked.entry.batcher.read(request))
-    return Write(asked.entry, request, partial(respond, asked, request, row, told))
+        return respond(asked, request, row, decode_warnings, asked.entry.batcher.read(request))
+    return Write(asked.entry, request, partial(respond, asked, request, row, decode_warnings))
 
 
-def respond(asked: Asked, request: Request, row: Resource, told: Sequence[str], found: Obj | ApiError) -> Answer:
-    """Encode the API server's result, with the warnings `told` of decoding. Raises ApiError."""
+def respond(
+    asked: Asked, request: Request, row: Resource, decode_warnings: Sequence[str], found: Obj | ApiError
+) -> Answer:
+    """Encode the API server's result, with the `decode_warnings`. Raises ApiError."""
     if isinstance(found, ApiError):
         if not isinstance(found, NotAuthorized):
-            found.warnings = (*deprecation_warnings(row), *told, *request.warnings)
+            found.warnings = (*deprecation_warnings(row), *decode_warnings, *request.warnings)
         raise found
     server = asked.entry.server
     now = server.read_clock(asked.entry.cluster)
@@ -204,7 +206,7 @@ def respond(asked: Asked, request: Request, row: Resource, told: Sequence[str], 
         raise BadRequest(BAD_INCLUDE.format(include=include))
     content = shown(found, asked.form, row, now.client_time, include, many=asked.verb in OF_MANY)
     response = of_object(content, asked.form, code=request.code, pretty=asked.pretty)
-    response.headers += warnings((*deprecation_warnings(row), *told, *request.warnings))
+    response.headers += warnings((*deprecation_warnings(row), *decode_warnings, *request.warnings))
     return response
 
 

@@ -90,8 +90,8 @@ class WatchStream:
                 if now >= bookmark:
                     yield self.line(self.watch.bookmark())
                     bookmark = self._next_bookmark(now, last_call)
-                told = await follower.wait(max(0.0, min(POLL, end - now, bookmark - now)))
-                if told or loop.time() - now >= POLL:
+                notified = await follower.wait(max(0.0, min(POLL, end - now, bookmark - now)))
+                if notified or loop.time() - now >= POLL:
                     await tail.catch_up(self.readers)
         finally:
             self.server.watches.discard(self.watch)

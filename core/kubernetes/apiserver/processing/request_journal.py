@@ -91,10 +91,12 @@ class RequestJournal:
         if waiting.began is None:
             waiting.began = transaction.now
         if trace.is_recorded or waiting.entry:
-            waiting.told = trace.journal_event()
+            waiting.last_event = trace.journal_event()
         if trace.is_recorded and not waiting.entry:
             seconds = waiting.seconds if isinstance(answer, StoreTimeout) else min(CONTROLLER_TIMEOUT, waiting.seconds)
-            transaction.record(replace(waiting.told, waits=reason, patience=seconds, code=0, message="", refused=""))
+            transaction.record(
+                replace(waiting.last_event, waits=reason, patience=seconds, code=0, message="", refused="")
+            )
             waiting.entry = transaction.cluster.journal_seq
         return False
 

@@ -95,8 +95,8 @@ def _excuse(row: Resource, pod: Obj, request: Request, batch: Batch) -> None:
     """Add the DisruptionTarget condition to a Pod that is being evicted."""
     status = pod.get("status") or {}
     conditions = with_condition(status.get("conditions"), disruption(timestamp(batch.now), REASON, EVICTING))
-    told = {**pod, "metadata": dict(pod["metadata"]), "status": status | {"conditions": conditions}}
-    batch.put(row, told, pod, request)
+    updated = {**pod, "metadata": dict(pod["metadata"]), "status": status | {"conditions": conditions}}
+    batch.put(row, updated, pod, request)
 
 
 def _refusal(why: str, retry_after: int | None = None) -> TooManyRequests:

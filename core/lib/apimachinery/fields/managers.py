@@ -168,19 +168,19 @@ def _claimed_by_nobody(live: Obj, schema: Definition, now: str) -> Shares:
 
 def _conflict(conflicts: Mapping[Author, Paths]) -> Conflict:
     ordered = sorted(conflicts.items(), key=lambda pair: pair[0].rank)
-    told: list[tuple[Author, Path]] = [(owner, path) for owner, paths in ordered for path in sorted(paths)]
+    owned_paths: list[tuple[Author, Path]] = [(owner, path) for owner, paths in ordered for path in sorted(paths)]
     causes = [
         {"reason": "FieldManagerConflict", "message": f"conflict with {owner.shown}", "field": text(path)}
-        for owner, path in told
+        for owner, path in owned_paths
     ]
-    if len(told) == 1:
-        message = ONE_CONFLICT.format(manager=told[0][0].shown, path=text(told[0][1]))
+    if len(owned_paths) == 1:
+        message = ONE_CONFLICT.format(manager=owned_paths[0][0].shown, path=text(owned_paths[0][1]))
     else:
         which = [
             "\n".join([f"conflicts with {owner.shown}:", *(f"- {text(path)}" for path in sorted(paths))])
             for owner, paths in ordered
         ]
-        message = CONFLICTS.format(count=len(told), which="\n".join(which))
+        message = CONFLICTS.format(count=len(owned_paths), which="\n".join(which))
     return Conflict(message, details={"causes": causes})
 
 

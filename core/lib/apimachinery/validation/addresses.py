@@ -46,17 +46,17 @@ def servicecidr(obj: Obj) -> Iterator[Cause]:
         yield required("spec.cidrs", RANGE_NEEDED)
         return
     if len(ranges) > 2:
-        yield invalid_value("spec", _told(ranges), TWO_VALUES)
+        yield invalid_value("spec", _rendered_spec(ranges), TWO_VALUES)
         return
     for index, value in enumerate(ranges):
         yield from checked(f"spec.cidrs[{index}]", value, formats.cidr)
     if len(ranges) == 2 and not any(map(formats.cidr, ranges)):
         one, other = (ipaddress.ip_network(value, strict=False).version for value in ranges)
         if one == other:
-            yield invalid_value("spec", _told(ranges), ONE_PER_FAMILY)
+            yield invalid_value("spec", _rendered_spec(ranges), ONE_PER_FAMILY)
 
 
-def _told(ranges: list[str]) -> Any:
+def _rendered_spec(ranges: list[str]) -> Any:
     return struct("ServiceCIDRSpec", {"cidrs": ranges})
 
 

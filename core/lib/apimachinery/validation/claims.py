@@ -108,11 +108,11 @@ def _sources_agree(spec: Obj, field: str) -> Iterator[Cause]:
     source, reference = spec.get("dataSource"), spec.get("dataSourceRef")
     if source is None or reference is None:
         return
-    told = Rendered("{}")  # what Go prints of a path, whose fields are its own affair
+    rendered = Rendered("{}")  # what Go prints of a path, whose fields are its own affair
     if reference.get("namespace"):
-        yield invalid_value(field, told, NAMESPACED_SOURCE)
+        yield invalid_value(field, rendered, NAMESPACED_SOURCE)
     elif any(source.get(name) != reference.get(name) for name in ("apiGroup", "kind", "name")):
-        yield invalid_value(field, told, SOURCES_DIFFER)
+        yield invalid_value(field, rendered, SOURCES_DIFFER)
 
 
 def claim_update(new: Obj, old: Obj) -> Iterator[Cause]:

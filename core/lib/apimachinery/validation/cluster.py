@@ -70,9 +70,9 @@ def node_update(new: Obj, old: Obj) -> Iterator[Cause]:
     """What other machines rely on is set once."""
     after, before = new.get("spec") or {}, old.get("spec") or {}
     before = before | {"podCIDRs": pod_cidrs(before)}  # release 0.5.0 could store two fields that disagree
-    for name, told in (("podCIDRs", "podCIDR"), ("providerID", "providerID")):
+    for name, name_in_error in (("podCIDRs", "podCIDR"), ("providerID", "providerID")):
         if before.get(name) and after.get(name) != before[name]:
-            yield forbidden(f"spec.{name}", SET_ONCE.format(name=told))
+            yield forbidden(f"spec.{name}", SET_ONCE.format(name=name_in_error))
 
 
 def node_status(new: Obj, old: Obj) -> Iterator[Cause]:
@@ -81,8 +81,8 @@ def node_status(new: Obj, old: Obj) -> Iterator[Cause]:
     addresses = (new.get("status") or {}).get("addresses") or []
     for index, address in enumerate(addresses):
         if address in addresses[:index]:
-            told = {"type": address.get("type", ""), "address": address.get("address", "")}
-            yield duplicate(f"status.addresses[{index}]", struct("NodeAddress", told))
+            fields = {"type": address.get("type", ""), "address": address.get("address", "")}
+            yield duplicate(f"status.addresses[{index}]", struct("NodeAddress", fields))
 
 
 def namespace(obj: Obj) -> Iterator[Cause]:

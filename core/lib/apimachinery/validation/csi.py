@@ -123,5 +123,8 @@ def _token_requests(requests: list[Obj], field: str) -> Iterator[Cause]:
 
 def csidriver_update(new: Obj, old: Obj) -> Iterator[Cause]:
     """Volumes are in use that rely on these."""
-    for name, told in (("attachRequired", "attachedRequired"), ("volumeLifecycleModes", "volumeLifecycleModes")):
-        yield from immutable(f"spec.{told}", new["spec"].get(name), old["spec"].get(name))
+    for name, name_in_error in (
+        ("attachRequired", "attachedRequired"),
+        ("volumeLifecycleModes", "volumeLifecycleModes"),
+    ):
+        yield from immutable(f"spec.{name_in_error}", new["spec"].get(name), old["spec"].get(name))

@@ -106,12 +106,12 @@ def selector(value: Any) -> Rendered:
     return Rendered(orjson.dumps(ordered).decode())
 
 
-def owners(told: Any) -> Rendered:
+def owners(value: Any) -> Rendered:
     """One OwnerReference or several: JSON names in Go's order. Those fields that are no pointers are never left out."""
-    if isinstance(told, list):
-        return Rendered(f"[{','.join(map(owners, told))}]")
-    fields = {name: told.get(name, "") for name in ("apiVersion", "kind", "name", "uid")}
-    return Rendered(orjson.dumps(fields | {name: told[name] for name in POINTERS if name in told}).decode())
+    if isinstance(value, list):
+        return Rendered(f"[{','.join(map(owners, value))}]")
+    fields = {name: value.get(name, "") for name in ("apiVersion", "kind", "name", "uid")}
+    return Rendered(orjson.dumps(fields | {name: value[name] for name in POINTERS if name in value}).decode())
 
 
 POINTERS = ("controller", "blockOwnerDeletion")

@@ -177,8 +177,8 @@ def _numbers(ports: list[Obj], kind: str) -> Iterator[Cause]:
     for index, port in enumerate(ports):
         key = (port.get("protocol", ""), port.get("port", 0))
         if key in used:
-            told = struct("ServicePort", {"protocol": key[0], "port": key[1]})
-            yield duplicate(f"spec.ports[{index}]", told)
+            rendered = struct("ServicePort", {"protocol": key[0], "port": key[1]})
+            yield duplicate(f"spec.ports[{index}]", rendered)
         used.add(key)
 
 

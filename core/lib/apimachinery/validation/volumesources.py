@@ -168,13 +168,13 @@ RULES: dict[str, Callable[[Obj, str], Iterator[Cause]]] = {
     "nfs": _nfs,
     "storageos": _storage_os,
 }
-TOLD_AS = {"gcePersistentDisk": "persistentDisk"}
+NAMES_IN_ERRORS = {"gcePersistentDisk": "persistentDisk"}
 """Sources that messages about their fields call otherwise."""
 
 
 def shared_source(kind: str, source: Obj, field: str) -> Iterator[Cause]:
     """The rules of a source of `kind` below `field`, the path of what has it."""
-    path = f"{field}.{TOLD_AS.get(kind, kind)}"
+    path = f"{field}.{NAMES_IN_ERRORS.get(kind, kind)}"
     if kind in RULES:
         yield from RULES[kind](source, path)
     elif kind in REQUIRED:

@@ -120,8 +120,8 @@ def daemonset(obj: Obj) -> Iterator[Cause]:
     if strategy.get("type") == "RollingUpdate":
         yield from _daemon_rolling(strategy.get("rollingUpdate") or {}, "spec.updateStrategy.rollingUpdate")
     elif strategy.get("type") != "OnDelete":
-        told = struct("DeploymentStrategy", strategy)  # of the same shape
-        yield not_supported("spec.updateStrategy", told, ("RollingUpdate", "OnDelete"))
+        rendered = struct("DeploymentStrategy", strategy)  # of the same shape
+        yield not_supported("spec.updateStrategy", rendered, ("RollingUpdate", "OnDelete"))
     yield from at_least_zero("spec.revisionHistoryLimit", spec.get("revisionHistoryLimit"))
 
 

@@ -29,7 +29,7 @@ class Reader:
     revision: int
 
     @property
-    def told(self) -> int:
+    def delivered(self) -> int:
         """Events since it began."""
         return max(0, self.revision - self.since)
 

@@ -133,7 +133,7 @@ def describe(result: StepResult) -> str:
     for finding in result.findings:
         lines.append(f"  {finding.standing}: {finding.say}")
         if finding.standing == StepStatus.WRONG:
-            lines += [f"    {line}" for line in finding.told]
+            lines += [f"    {line}" for line in finding.trace]
     return "\n".join(lines)
 
 

@@ -134,11 +134,11 @@ def table(
                     "student": work.name,
                     "step": say(step.heading),
                     "kind": step.kind,
-                    **_told(step, record, say),
+                    **_answer_fields(step, record, say),
                 }
 
 
-def _told(step: Step, record: dict[str, Any], say: Say) -> dict[str, Any]:
+def _answer_fields(step: Step, record: dict[str, Any], say: Say) -> dict[str, Any]:
     question: Question | None = getattr(step, "question", None)
     given, truth = record["given"], record.get("truth")
     tell: Callable[[Any], str] = partial(question.answer.tell, say=say) if question else str

@@ -19,10 +19,10 @@ class Stopped(Exception):
         self.line = line
 
     def __str__(self) -> str:
-        return str(self.told)
+        return str(self.message)
 
     @property
-    def told(self) -> str:
+    def message(self) -> str:
         """Where and why, as a phrase."""
         return phrase("line {line}: {why}", line=self.line, why=self.why) if self.line else self.why
 

@@ -44,14 +44,14 @@ class TraceLine(NamedTuple):
 class Finding:
     """One goal or message of a step, with its status.
 
-    `at` is the cluster time at which the status was decided, and `told` is the trace of a test scenario. `say` is a text of
+    `at` is the cluster time at which the status was decided, and `trace` is the trace of a test scenario. `say` is a text of
     the lab or a phrase, so a result does not depend on the reader's language. `reason` is a `noted` sentence.
     """
 
     say: str
     standing: StepStatus
     at: float | None = None
-    told: tuple[TraceLine, ...] = ()
+    trace: tuple[TraceLine, ...] = ()
     reason: str = field(default="", compare=False)
     is_for_author: bool = False  # it can quote the lab's source, so the students of a class do not see it
     output: str = ""  # a `noted` sentence about what a command or a request returned in the last check

@@ -71,10 +71,10 @@ def judged(table: Table, code: str) -> StepResult:
     try:
         program = read(code)
     except Stopped as stopped:
-        return StepResult.over((Finding(stopped.told, StepStatus.WRONG),))
+        return StepResult.over((Finding(stopped.message, StepStatus.WRONG),))
     findings = []
     for world in table.worlds:
-        problem, told = play(program, table.keys, world)
+        problem, trace = play(program, table.keys, world)
         say = phrase("{world}: {problem}", world=Quote(world.name), problem=problem) if problem else world.name
-        findings.append(Finding(say, StepStatus.WRONG if problem else StepStatus.PASSED, told=told))
+        findings.append(Finding(say, StepStatus.WRONG if problem else StepStatus.PASSED, trace=trace))
     return StepResult.over(tuple(findings))

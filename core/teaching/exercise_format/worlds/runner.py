@@ -41,7 +41,7 @@ class Played(NamedTuple):
     """The result of a scenario. `problem` is the unmet goal or the program's error, or "" after a pass."""
 
     problem: str
-    told: tuple[TraceLine, ...]
+    trace: tuple[TraceLine, ...]
 
 
 class _Broken(Exception):
@@ -55,10 +55,10 @@ def play(program: Program, keys: str, world: World) -> Played:
         playing.run()
         problem: str = Quote(playing.missing())
     except Stopped as stopped:
-        problem = stopped.told
+        problem = stopped.message
     except _Broken as broken:
         problem = Quote(broken)
-    return Played(problem, tuple(folded(playing.told)[-LINES_MAX:]))
+    return Played(problem, tuple(folded(playing.trace)[-LINES_MAX:]))
 
 
 def folded(lines: Iterable[TraceLine]) -> list[TraceLine]:
@@ -68,18 +68,18 @@ def folded(lines: Iterable[TraceLine]) -> list[TraceLine]:
         if line.text.endswith(IS_CALLED):
             calls.append([])
         calls[-1].append(line)
-    told = []
+    result = []
     for _, alike in groupby(calls, key=lambda call: [line[1:] for line in call]):
         first, *more = alike
-        told += first
+        result += first
         if more:
-            told.append(TraceLine(more[-1][0].at, 0, AS_BEFORE.format(count=len(more))))
-    return told
+            result.append(TraceLine(more[-1][0].at, 0, AS_BEFORE.format(count=len(more))))
+    return result
 
 
 class _Playing:
     def __init__(self, program: Program, keys: str, world: World) -> None:
-        self.told: deque[TraceLine] = deque(maxlen=KEPT_MAX)
+        self.trace: deque[TraceLine] = deque(maxlen=KEPT_MAX)
         self._world = world
         self._agenda: Agenda[Any] = Agenda(0.0)
         self._history: list[dict[str, Any]] = []
@@ -161,4 +161,4 @@ class _Playing:
             return False
 
     def _tell(self, text: Phrase, line: int) -> None:
-        self.told.append(TraceLine(self._agenda.now, line, text.cut(LETTERS_MAX)))
+        self.trace.append(TraceLine(self._agenda.now, line, text.cut(LETTERS_MAX)))

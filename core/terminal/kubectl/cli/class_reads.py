@@ -14,7 +14,7 @@ from django.conf import settings
 from core.lib.kube.errors import ApiError
 from core.models.exam_pause import is_in_locked_exam
 from core.terminal.kubectl.cli.arguments import Command
-from core.terminal.kubectl.cli.invocation import ErrorNotice, Failed, Notice, Output, TemplateFailed, told
+from core.terminal.kubectl.cli.invocation import ErrorNotice, Failed, Notice, Output, TemplateFailed, error_text
 from core.terminal.kubectl.cli.verbs.table import perform
 from core.terminal.kubectl.cli.verified_forms import Form, form_of, has_verified_arguments
 from core.terminal.kubectl.client import Client
@@ -82,5 +82,5 @@ def _collect(output: Output) -> list[str]:
     except TemplateFailed:  # kubectl adds a dump of its Go values
         raise Unverified from None
     except (Failed, ApiError) as error:
-        pieces.append(ErrorNotice(f"{told(error)}\n"))
+        pieces.append(ErrorNotice(f"{error_text(error)}\n"))
     return pieces

@@ -301,7 +301,7 @@ def raise_all(errors: Sequence[Exception]) -> None:
         raise Failed("\n".join(line.removeprefix("error: ") for line in lines))
 
 
-def told(error: Exception) -> str:
+def error_text(error: Exception) -> str:
     """Format a failure as kubectl prints it."""
     match error:
         case Invalid(details={"causes": [_, *more] as causes} as details):

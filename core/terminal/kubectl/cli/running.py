@@ -6,7 +6,7 @@ from collections.abc import Awaitable
 from core.lib.kube.errors import ApiError
 from core.lib.language import marked, tr
 from core.simulator.processes import load_monitor
-from core.terminal.kubectl.cli.invocation import Failed, told
+from core.terminal.kubectl.cli.invocation import Failed, error_text
 from core.terminal.kubectl.cli.line import Refused
 from core.terminal.kubectl.process import Process
 
@@ -34,7 +34,7 @@ async def report_failure(process: Process, work: Awaitable[int], prefix: str = "
     try:
         return await work
     except (Refused, Failed, ApiError) as error:
-        if message := told(error):
+        if message := error_text(error):
             message = prefix + message.removeprefix("error: ") if message.startswith("error: ") else message
             await process.write_error(f"{message}\n".encode(errors="replace"))
         return error.status if isinstance(error, Failed) else 1

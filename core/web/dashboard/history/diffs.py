@@ -14,7 +14,7 @@ from core.lib.kube.resources import REGISTRY
 from core.lib.kube.timerecord import without_record
 from core.lib.kube.wellknown import LAST_APPLIED
 from core.models import Cluster, Revision
-from core.terminal.kubectl.field_diff import UNTOLD
+from core.terminal.kubectl.field_diff import IGNORED_FIELDS
 from core.web.dashboard.comparing import HEARTBEATS
 from core.web.dashboard.history.objects import rows_with
 from core.web.dashboard.inspect.veil import SECRETS
@@ -22,7 +22,7 @@ from core.web.dashboard.inspect.versions.blame import parts_of
 
 FIELDS_MAX, VALUE_MAX = 60, 200
 HIDDEN = MASK
-SKIPPED = frozenset({*UNTOLD, *HEARTBEATS, LAST_APPLIED, "lastTransitionTime", "lastUpdateTime"})
+SKIPPED = frozenset({*IGNORED_FIELDS, *HEARTBEATS, LAST_APPLIED, "lastTransitionTime", "lastUpdateTime"})
 SHAREABLE = re.compile(
     r"status\.(?!.*(message|Path)$)|endpoints|ports|metadata\.(labels|generation|deletion|finalizers|ownerReferences)"
     r"|spec\.(replicas|m..Replicas|nodeName|unschedulable|paused|suspend|taints|selector|ports|strategy)"

@@ -79,7 +79,7 @@ def test_usual_mistake_fails_in_its_world(program: str, says: list[str]) -> None
 
 
 def test_what_it_did_is_told_line_by_line() -> None:
-    last = played(CHANCE).findings[5].told
+    last = played(CHANCE).findings[5].trace
     assert [(line.line, line.text) for line in last[:3]] == [
         (0, "reconcile('web') is called"),
         (2, "reads replicasets web"),
@@ -107,7 +107,7 @@ def test_mistake_in_the_program_is_said_with_its_line() -> None:
     ],
 )
 def test_api_server_refuses_as_the_real_one(pod: str, says: str) -> None:
-    told = played(f"def reconcile(key, api):\n    api.create('pods', {pod})").findings[0].told
+    told = played(f"def reconcile(key, api):\n    api.create('pods', {pod})").findings[0].trace
     assert says in told[1].text
 
 
@@ -147,7 +147,8 @@ def test_every_world_ends_after_limited_work(program: str) -> None:
     assert calls.count < 1_500_000 * len(STEP.table.worlds)
     assert verdict.standing == "wrong"
     assert all(
-        len(finding.told) <= 60 and all(len(line.text) <= 200 for line in finding.told) for finding in verdict.findings
+        len(finding.trace) <= 60 and all(len(line.text) <= 200 for line in finding.trace)
+        for finding in verdict.findings
     )
 
 

@@ -69,12 +69,12 @@ def test_api_servers_are_all_who_watch_the_store() -> None:
     panel = etcd(ClusterView.of(world.cluster), "")
     here, *others = panel.rows["readers"]
     assert [each.process for each in others] == ["worker"]
-    assert (here.process, here.prefix, here.told) == ("web", "/registry/", here.revision - here.since)
+    assert (here.process, here.prefix, here.delivered) == ("web", "/registry/", here.revision - here.since)
     assert (
         "Each process of this simulator contains one, which reads all changes in order." in panel.rows["about_readers"]
     )
     before = here.revision
     world.run(60)
     here, *_ = etcd(ClusterView.of(world.cluster), "").rows["readers"]
-    assert here.told == here.revision - here.since > 0
+    assert here.delivered == here.revision - here.since > 0
     assert here.revision > before

@@ -122,5 +122,5 @@ def with_enum(definition: str, field: str, schema: Schema) -> Schema:
     if not values:
         return schema
     lines = [f' - `"{value}"` {EXPLAINED.get((name, field, value), "")}'.rstrip() for value in values]
-    told = "\n".join([schema.get("description", ""), "", "Possible enum values:", *lines])
-    return schema | {"description": told, "enum": values}
+    description = "\n".join([schema.get("description", ""), "", "Possible enum values:", *lines])
+    return schema | {"description": description, "enum": values}

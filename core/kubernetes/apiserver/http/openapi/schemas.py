@@ -58,8 +58,8 @@ def schema_of(definitions: Schema, name: str, prefix: str) -> Schema:
     source = definitions[name]
     result: Schema = rewritten(source, prefix, GVK in source)
     for field, shown in result.get("properties", {}).items():
-        told = with_enum(name, field, shown)
-        result["properties"][field] = _with_default(name, field, told) if prefix == V3 else told
+        described = with_enum(name, field, shown)
+        result["properties"][field] = _with_default(name, field, described) if prefix == V3 else described
     return result
 
 

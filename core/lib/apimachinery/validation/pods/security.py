@@ -157,9 +157,9 @@ def _sysctls(spec: Obj, sysctls: list[Obj], field: str) -> Iterator[Cause]:
 
 def host_users(spec: Obj, field: str) -> Iterator[Cause]:
     """A pod with users of its own shares no other namespace with the host."""
-    for name, told in (("hostNetwork", "hostNetwork"), ("hostPID", "HostPID"), ("hostIPC", "HostIPC")):
+    for name, name_in_error in (("hostNetwork", "hostNetwork"), ("hostPID", "HostPID"), ("hostIPC", "HostIPC")):
         if spec.get(name):
-            yield forbidden(f"{field}.{told}", HOST_USERS)
+            yield forbidden(f"{field}.{name_in_error}", HOST_USERS)
 
 
 def system(spec: Obj, field: str) -> Iterator[Cause]:

@@ -216,10 +216,10 @@ def _projection(kind: str, source: Obj, path: str, field: str, paths: set[str]) 
         yield from _once(source.get("path"), paths, field, source.get("path"))
 
 
-def _once(path: str | None, paths: set[str], field: str, told: Any) -> Iterator[Cause]:
+def _once(path: str | None, paths: set[str], field: str, value: Any) -> Iterator[Cause]:
     if path:
         if path in paths:
-            yield invalid_value(field, told, SAME_PATH)
+            yield invalid_value(field, value, SAME_PATH)
         paths.add(path)
 
 

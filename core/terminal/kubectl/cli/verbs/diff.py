@@ -6,7 +6,7 @@ from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import LAST_APPLIED
 from core.lib.language import tr
-from core.terminal.kubectl.cli.invocation import Failed, Invocation, Output, raise_all, told
+from core.terminal.kubectl.cli.invocation import Failed, Invocation, Output, error_text, raise_all
 from core.terminal.kubectl.cli.verbs import applying
 from core.terminal.kubectl.manifest.serialization import LINES_MAX, TOO_LONG
 from core.terminal.kubectl.printers.formats import print_yaml, without_managed_fields
@@ -40,7 +40,7 @@ def diff(call: Invocation) -> Output:
             raise Failed(applying.ONLY_SERVER_SIDE)
         raise_all((yield from applying.for_each_document(call, compare)))
     except (Failed, ApiError) as error:
-        raise Failed(told(error), TROUBLE) from None
+        raise Failed(error_text(error), TROUBLE) from None
     if different:
         raise Failed("", DIFFERENT)
 
