@@ -24,8 +24,8 @@ def figures(machine: Machine) -> Iterator[tuple[str, float]]:
     eventually(lambda: "demo" in machine.manage("cluster", "list"), 60, 0.5)
     demo, url = machine.cluster("demo"), f"http://127.0.0.1:{machine.port}"
     eventually(lambda: len(demo.ready_pods()) == 4, 60, 0.2)
-    wish = {"verb": "kill", "target": "node/worker-1"}
-    yield "prediction_s", seconds(requests.post(f"{url}/api/clusters/demo/predictions", json=wish, timeout=120))
+    fault = {"verb": "kill", "target": "node/worker-1"}
+    yield "prediction_s", seconds(requests.post(f"{url}/api/clusters/demo/predictions", json=fault, timeout=120))
 
     def picture(**moment: float) -> requests.Response:
         return requests.get(f"{url}/clusters/demo/snapshot.json", moment, timeout=60)

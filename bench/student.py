@@ -32,8 +32,8 @@ class Student:
         began = time.monotonic()
         self.browser = Browser(url, source)
         self.browser.look(f"/join/{code}")
-        self.desk = self.browser.press("/join/", code=code, name=name, notice="shown")  # the path of the lab page
-        self.cluster = self.desk.split("/")[2]
+        self.lab_path = self.browser.press("/join/", code=code, name=name, notice="shown")  # the path of the lab page
+        self.cluster = self.lab_path.split("/")[2]
         self.join_seconds = time.monotonic() - began
         self.rollout_seconds = inf  # until a list showed all Pods of the first rollout as Ready
         self.api_seconds: list[float] = []
@@ -45,10 +45,10 @@ class Student:
 
     def open_lab_page(self, sockets: Sockets) -> None:
         """Go to the first checked step, download the kubeconfig, and follow the feed."""
-        self.browser.look(self.desk)
+        self.browser.look(self.lab_path)
         for _ in range(STEPS_BEFORE):
-            self.browser.press(f"{self.desk}do/on")
-        self.browser.look(f"{self.desk}step")
+            self.browser.press(f"{self.lab_path}do/on")
+        self.browser.look(f"{self.lab_path}step")
         self.kubeconfig = Kubeconfig(self.browser.look(f"/clusters/{self.cluster}/kubeconfig").text)
         self.kubectl = self.kubeconfig.connect()
         self.kubectl.headers["Accept-Encoding"] = "gzip"
@@ -97,7 +97,7 @@ class Student:
             try:
                 pods = self._request("GET", f"{NAMESPACE}/pods")["items"]
                 if (began := time.monotonic()) >= due or asked < max(self.writes.values()) + EAGER:
-                    self.browser.poll(f"{self.desk}step")
+                    self.browser.poll(f"{self.lab_path}step")
                     self.verdict_seconds.append(seconds := time.monotonic() - began)
                     asked, due = began, time.monotonic() + min(RARELY, (seconds - PROMPT) / STEP_SHARE)
                 if sum(is_ready(pod) for pod in pods if pod["metadata"]["name"].startswith("bench-")) < REPLICAS:

@@ -49,14 +49,14 @@ def log_options(pod: str, options: dict[str, Any], now: float, clock_offset: int
     )
 
 
-def container_meant(pod: Obj, wish: str) -> str:
-    """The container of `pod` that is called `wish`, or the only one if nothing is wished. Raises BadRequest."""
+def container_meant(pod: Obj, requested: str) -> str:
+    """The container of `pod` that is called `requested`, or the only one if that is empty. Raises BadRequest."""
     spec, name = pod["spec"], pod["metadata"]["name"]
     names = [each["name"] for each in (*containers_of(spec), *(spec.get("ephemeralContainers") or ()))]
-    if wish:
-        if wish not in names:
-            raise BadRequest(NOT_VALID.format(name=wish, pod=name))
-        return wish
+    if requested:
+        if requested not in names:
+            raise BadRequest(NOT_VALID.format(name=requested, pod=name))
+        return requested
     if len(spec["containers"]) == 1:
         return str(spec["containers"][0]["name"])
     raise BadRequest(NOT_NAMED.format(pod=name, names=" ".join(names)))

@@ -19,11 +19,11 @@ def test_class_goes_on_after_every_process_was_killed() -> None:
         student = Student(url, console.split("/")[2], "Ada")
         headers = {"X-CSRFToken": student.browser.cookies["csrftoken"]}
         for deed, answer in (("on", ""), ("answer", "waits")):
-            student.browser.post(f"{url}{student.desk}do/{deed}", {"answer": answer}, headers=headers, timeout=60)
+            student.browser.post(f"{url}{student.lab_path}do/{deed}", {"answer": answer}, headers=headers, timeout=60)
         teacher.press(f"{console}do/freeze")
         kill_all(machine)
         machine.start()
-        assert "checked" in student.browser.look(f"{student.desk}step").text
+        assert "checked" in student.browser.look(f"{student.lab_path}step").text
         assert "Your instructor has paused all clusters" in student.browser.look("/me/word").text
         page = teacher.look(console).text
         assert "Ada" in page

@@ -97,10 +97,10 @@ def _merge_label_keys(pod: Obj) -> None:
         _merge(constraint, "matchLabelKeys", "In", labels)
     affinity = spec.get("affinity") or {}
     for kind in ("podAffinity", "podAntiAffinity"):
-        wishes = affinity.get(kind) or {}
-        weighted = wishes.get("preferredDuringSchedulingIgnoredDuringExecution") or ()
+        rules = affinity.get(kind) or {}
+        weighted = rules.get("preferredDuringSchedulingIgnoredDuringExecution") or ()
         terms = [entry.get("podAffinityTerm") or {} for entry in weighted]
-        for term in (*(wishes.get("requiredDuringSchedulingIgnoredDuringExecution") or ()), *terms):
+        for term in (*(rules.get("requiredDuringSchedulingIgnoredDuringExecution") or ()), *terms):
             _merge(term, "matchLabelKeys", "In", labels)
             _merge(term, "mismatchLabelKeys", "NotIn", labels)
 

@@ -65,17 +65,17 @@ def _may_be_rescheduled(job: Obj) -> bool:
 
 def _rescheduled(was: Obj, wanted: Obj) -> Obj:
     """The old template with all the new one may say otherwise: where the pods go, and how much they ask."""
-    spec, wish = dict(was.get("spec") or {}), wanted.get("spec") or {}
-    take_over(spec, wish, ("nodeSelector", "tolerations", "schedulingGates"))
+    spec, desired_spec = dict(was.get("spec") or {}), wanted.get("spec") or {}
+    take_over(spec, desired_spec, ("nodeSelector", "tolerations", "schedulingGates"))
     affinity = dict(spec.get("affinity") or {})
-    take_over(affinity, wish.get("affinity") or {}, ("nodeAffinity",))
-    if affinity or "affinity" in wish:
+    take_over(affinity, desired_spec.get("affinity") or {}, ("nodeAffinity",))
+    if affinity or "affinity" in desired_spec:
         spec["affinity"] = affinity
     else:
         spec.pop("affinity", None)
     for kind in ("containers", "initContainers"):
-        if len(spec.get(kind) or ()) == len(wish.get(kind) or ()) and kind in spec:
-            pairs = zip(spec[kind], wish[kind], strict=True)
+        if len(spec.get(kind) or ()) == len(desired_spec.get(kind) or ()) and kind in spec:
+            pairs = zip(spec[kind], desired_spec[kind], strict=True)
             spec[kind] = [had | {"resources": want.get("resources") or {}} for had, want in pairs]
     meta = dict(was.get("metadata") or {})
     take_over(meta, wanted.get("metadata") or {}, ("labels", "annotations"))

@@ -69,9 +69,9 @@ def sent_by(by: str, execute: Execute) -> Execute:
     return lambda requests: execute([replace(request, cause=BY_INSTRUCTOR) for request in requests])
 
 
-def _signature(cluster_id: int, node: str, wish: Drain) -> str:
+def _signature(cluster_id: int, node: str, requested: Drain) -> str:
     """Return TEACHER if the drain is an instructor's. A student can write the annotation, so the journal must agree."""
-    if wish.by != TEACHER:
+    if requested.by != TEACHER:
         return ""
     entries = newest(cluster_id, [DrainChanged], 1, node=node)
     return TEACHER if any(_is_teachers(entry.event) for entry in entries) else ""
@@ -83,9 +83,9 @@ def _is_teachers(event: DrainChanged) -> bool:
 
 def drain(server: ApiServer, node: str, by: str = "") -> str:
     """Start a drain, and return a message. Raises ApiError if the node cannot be cordoned."""
-    wish = Drain(server.now(Cluster.read(server.cluster_id)), by)
+    requested = Drain(server.now(Cluster.read(server.cluster_id)), by)
     execute, signature = sent_by(by, server.execute), by if by == TEACHER else ""
-    _note(execute, node, wish, unschedulable=True)
+    _note(execute, node, requested, unschedulable=True)
     server.cache.catch_up()
     pods = [pod for pod in server.cache.all("pods") if node_of(pod) == node]
     wanted, stays = [pod for pod in pods if is_evictable(pod)], evict_pods(execute, pods)
@@ -94,7 +94,7 @@ def drain(server: ApiServer, node: str, by: str = "") -> str:
         _note(execute, node, None)
         turned.append(DrainChanged(node, "done", signature))
     elif stays:
-        _note(execute, node, wish._replace(stays=stays))
+        _note(execute, node, requested._replace(stays=stays))
         turned.append(held_up(node, stays, signature))
     _tell(server, *turned)
     gone = len(wanted) - len(stays)
@@ -145,22 +145,22 @@ class Drains:
         """Ask again who is still there; also when nobody answered."""
         self._awaited.discard(name)
         node = self._nodes.get("", name)
-        wish = Drain.of(node) if node is not None else None
-        if node is not None and wish is not None:
+        requested = Drain.of(node) if node is not None else None
+        if node is not None and requested is not None:
             with suppress(ApiError):
-                self._ask_again(name, wish, is_closed=bool(node["spec"].get("unschedulable")))
+                self._ask_again(name, requested, is_closed=bool(node["spec"].get("unschedulable")))
             self._wait_for(name)
 
-    def _ask_again(self, node: str, wish: Drain, *, is_closed: bool) -> None:
+    def _ask_again(self, node: str, requested: Drain, *, is_closed: bool) -> None:
         """Raises ApiError."""
         pods = [pod for pod in self._pods if node_of(pod) == node]
-        by = _signature(self._cluster_id, node, wish)
+        by = _signature(self._cluster_id, node, requested)
         execute = sent_by(by, self._execute)
         if not is_closed or not any(map(is_awaited, pods)):
             _note(execute, node, None)
             self._record(DrainChanged(node, "done" if is_closed else "given up", by))
-        elif (stays := evict_pods(execute, pods)) != wish.stays:
-            _note(execute, node, wish._replace(stays=stays))
+        elif (stays := evict_pods(execute, pods)) != requested.stays:
+            _note(execute, node, requested._replace(stays=stays))
             if stays:
                 self._record(held_up(node, stays, by))
 
@@ -215,9 +215,9 @@ def _tell(server: ApiServer, *turned: DrainChanged) -> None:
     server.execute((), record)
 
 
-def _note(execute: Execute, node: str, wish: Drain | None, **spec: Any) -> None:
+def _note(execute: Execute, node: str, requested: Drain | None, **spec: Any) -> None:
     """Write into the Node what is wanted of it. Raises ApiError."""
-    written = None if wish is None else orjson.dumps(wish._asdict()).decode()
+    written = None if requested is None else orjson.dumps(requested._asdict()).decode()
     body = {"metadata": {"annotations": {DRAIN: written}}, **({"spec": spec} if spec else {})}
     (answer,) = execute([Request("patch", "nodes", name=node, body=body, patch_type=PatchType.MERGE, user=ADMIN)])
     if isinstance(answer, ApiError):
