@@ -33,7 +33,7 @@ from core.journal.events import (
 )
 from core.journal.events.base import JournalEvent
 from core.journal.fault_verbs import fault_verb
-from core.lib.language import marked, retold, tr, trc, trn
+from core.lib.language import marked, tr, translate_noted, trc, trn
 
 ROLES = {
     "leader": marked("{member} became the leader in term {term}"),
@@ -61,7 +61,7 @@ def _with_actor(text: str, who: str) -> str:
 
 def actor_name(who: str) -> str:
     """Return an actor's name for display. A user name is unchanged, and a longer text, such as a title, is translated."""
-    name = retold(who) if " " in who else who
+    name = translate_noted(who) if " " in who else who
     return "the instructor" if name == "the teacher" else name  # grading matches on the stored value
 
 
@@ -111,7 +111,7 @@ def election_timeouts(event: Elected) -> str:
 def quorum(event: QuorumChanged) -> str:
     """Describe that etcd lost or regained quorum, with the numbers of running and required members."""
     alive = trn("{count} member running", "{count} members running", event.alive)
-    alive += ", ".join(retold(some) for some in event.but.split(", "))
+    alive += ", ".join(translate_noted(some) for some in event.but.split(", "))
     if event.has:
         return tr("etcd regained quorum: {alive}, {needed} needed", alive=alive, needed=event.needed)
     return tr("etcd lost quorum: {alive}, {needed} needed; writes are blocked", alive=alive, needed=event.needed)
@@ -156,10 +156,10 @@ def intervened(event: Intervened) -> str:
         return tr("the processes of {pod} were killed{by}", pod=event.target.removeprefix(POD), by=_by(event.by))
     is_manifest_edit = event.verb in ("enable", "hand-back") and event.by.startswith("root@")
     if is_manifest_edit:
-        return retold(event.message)
+        return translate_noted(event.message)
     if done := INSTEAD.get((event.verb, bool(event.peer)), fault_verb(event.verb).done):
         return tr(done, target=event.target, peer=event.peer, by=_by(event.by))
-    text = retold(event.message)
+    text = translate_noted(event.message)
     return tr("{what} (started by {who})", what=text, who=actor_name(event.by)) if event.by else text
 
 
@@ -180,7 +180,7 @@ def cache_repaired(event: CacheRepaired) -> str:
         target=event.target,
         resource=event.resource,
         key=event.key,
-        means=retold(event.by),
+        means=translate_noted(event.by),
     )
 
 
@@ -216,8 +216,10 @@ def lease_lost(event: LeaseLost) -> str:
 def experiment_changed(event: ExperimentChanged) -> str:
     """Describe the start or the end of a chaos experiment."""
     if event.runs:
-        return tr("the chaos experiment “{title}” was started{by}", title=retold(event.title), by=_by(event.by))
-    return tr("the chaos experiment “{title}” was stopped{by}", title=retold(event.title), by=_by(event.by))
+        return tr(
+            "the chaos experiment “{title}” was started{by}", title=translate_noted(event.title), by=_by(event.by)
+        )
+    return tr("the chaos experiment “{title}” was stopped{by}", title=translate_noted(event.title), by=_by(event.by))
 
 
 DRAINS = {
@@ -243,7 +245,7 @@ def switched(event: AdmissionSwitched) -> str:
 
 def etcd_changed(event: EtcdChanged) -> str:
     """Describe an etcd alarm, restore or etcdctl command, with the node on which it ran."""
-    return _with_actor(retold(event.message), event.by)
+    return _with_actor(translate_noted(event.message), event.by)
 
 
 SKIPPING = marked("the clock is skipping ahead")
@@ -259,7 +261,7 @@ def clock(event: ClockSet) -> str:
     if event.asleep is not None:
         return tr(SLEEP[event.asleep])
     if event.stepped:
-        return retold(event.did) or tr("the clock advanced one step")
+        return translate_noted(event.did) or tr("the clock advanced one step")
     if event.skip_to:
         return _with_actor(tr(SKIPPING), event.by)
     text = tr("the clock was paused") if event.paused else tr(RUNS_AT, speed=event.speed)

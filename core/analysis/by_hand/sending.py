@@ -16,7 +16,7 @@ from core.lib.kube.errors import ApiError, not_found
 from core.lib.kube.manual_roles import BY_HAND_AGENT
 from core.lib.kube.requests import Request
 from core.lib.kube.resources import REGISTRY
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.simulator.faults.manual_roles import NAMES
 from core.terminal.kubectl.client import Client
 
@@ -54,7 +54,7 @@ def perform(view: ClusterView, action: Action, client: Client) -> str:
     """
     _require_present(view)
     if (role := role_of(action)) not in view.manual_roles:
-        raise BadAction(tr("Take over {name} before you do its job.", name=retold(NAMES[role])))
+        raise BadAction(tr("Take over {name} before you do its job.", name=translate_noted(NAMES[role])))
     try:
         plan = plan_of(view.unfiltered or view, action)
     except ObjectMissing as missing:

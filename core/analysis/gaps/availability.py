@@ -20,7 +20,7 @@ from core.lib.kube.node_pools import NODE_POOLS
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import LEASES
 from core.lib.kube.times import is_timestamp, parse_timestamp
-from core.lib.language import capitalized, marked, retold, tr, trc
+from core.lib.language import capitalized, marked, tr, translate_noted, trc
 from core.lib.language.durations import span
 from core.models import DISABLED, wire_of
 from core.simulator.faults.controllers import loop_of
@@ -176,7 +176,7 @@ def _taken_over(view: ClusterView, part: Part, loop: str) -> Unavailability | No
     if role is None:
         return None
     return outage(view) or Unavailability(
-        FailurePoint.MANUAL_ROLE, retold(ROLE_NAMES[role]), TAKEN_OVER, None, role.target
+        FailurePoint.MANUAL_ROLE, translate_noted(ROLE_NAMES[role]), TAKEN_OVER, None, role.target
     )
 
 

@@ -19,7 +19,7 @@ from core.journal.terms import term
 from core.lib.impairments import ETCD, IMPAIRMENTS
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import is_finished, node_of
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import DISABLED, DRIFT, DROP, LOAD, State, cut_among
 
 CONTROL_PLANE = (APISERVER, "controller-manager", "scheduler")
@@ -48,11 +48,11 @@ def subject_of(target: str) -> str:
 def _etcd(view: ClusterView) -> Iterator[Problem]:
     etcd = view.status["etcd"]
     if not etcd["quorum"] or etcd.get("held") or etcd.get("slowdown"):
-        yield Problem(f"{ETCD}/", ETCD, retold(etcd["say"]), source=Source.CONTROL_PLANE, target=ETCD)
+        yield Problem(f"{ETCD}/", ETCD, translate_noted(etcd["say"]), source=Source.CONTROL_PLANE, target=ETCD)
     elif etcd["leader"] is None:
         has_fault = view.status["faults"] or etcd["together"] < etcd["total"]
         warn_at = view.now + (not has_fault)  # the first election of a new cluster is not a failure
-        yield Problem(f"{ETCD}/", ETCD, retold(etcd["say"]), warn_at, Source.CONTROL_PLANE, target=ETCD)
+        yield Problem(f"{ETCD}/", ETCD, translate_noted(etcd["say"]), warn_at, Source.CONTROL_PLANE, target=ETCD)
     for member in etcd["members"]:
         if any(absent(view, member)):
             name = member["name"]
@@ -100,7 +100,7 @@ def _fault(row: Mapping[str, Any]) -> Problem | None:
         return None
     if impairment := IMPAIRMENTS.get(kind):
         fault, place = impairment.describe(row["amount"]), impairment.place(target, peer)
-        symptom = tr("{fault} on {place}", fault=retold(fault), place=retold(place))
+        symptom = tr("{fault} on {place}", fault=translate_noted(fault), place=translate_noted(place))
     else:
         symptom = tr("partitioned from {peer}", peer=peer) if cut_among([row]) else tr(UNDO[kind].now)
     return Problem(subject_of(target), target, symptom, source=Source.FAULT, target=target, fault=kind)

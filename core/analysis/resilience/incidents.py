@@ -18,7 +18,7 @@ from core.journal.traffic import counted_between
 from core.lib.confidential import MASK
 from core.lib.kube.requests import ADMIN
 from core.lib.kube.resources import REGISTRY
-from core.lib.language import ENGLISH, LANGUAGES, noted, retold, speaking
+from core.lib.language import ENGLISH, LANGUAGES, noted, speaking, translate_noted
 from core.models import Cluster
 from core.simulator.jobs.runner import Runner
 
@@ -90,7 +90,7 @@ def _sentences(view: ClusterView, first: Problem) -> tuple[str, ...]:
 
 
 def _names_experiment(text: str) -> bool:
-    return EXPERIMENT in text or retold(EXPERIMENT) in text
+    return EXPERIMENT in text or translate_noted(EXPERIMENT) in text
 
 
 def view_of(runner: Runner) -> ClusterView:

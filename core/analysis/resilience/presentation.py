@@ -17,7 +17,7 @@ from core.analysis.resilience.results import (
     Row,
     Verdict,
 )
-from core.lib.language import decimal, language, marked, retold, tr, trn
+from core.lib.language import decimal, language, marked, tr, translate_noted, trn
 
 IMPACTS: dict[Impact, tuple[str, Literal["bad", "wait", "gone"]]] = {
     # impact: its word, its tone
@@ -118,7 +118,7 @@ def unavoidable(report: Report) -> list[str]:
     costs: dict[str, list[str]] = {}
     for finding in report.findings or ():
         if finding.impact == Impact.UNAVOIDABLE:
-            costs.setdefault(retold(finding.cost or finding.text), []).append(label_of(finding.workload))
+            costs.setdefault(translate_noted(finding.cost or finding.text), []).append(label_of(finding.workload))
     return [f"{', '.join(labels)}: {cost}" for cost, labels in costs.items()]
 
 
@@ -147,7 +147,7 @@ def _only_in(report: Report, other: Report, certain: str, uncertain: str) -> Ite
     for finding in chain(*avoidable(report).values()):
         if (finding.workload, finding.weakness) not in known:
             doubt = _doubt(finding, report, other)
-            yield tr(uncertain if doubt else certain, finding=f"{retold(finding.text)} {doubt}".strip())
+            yield tr(uncertain if doubt else certain, finding=f"{translate_noted(finding.text)} {doubt}".strip())
 
 
 def _doubt(finding: Finding, report: Report, other: Report) -> str:
@@ -181,7 +181,7 @@ def cell(row: Row) -> Cell:
 
 
 def _availability(row: Row) -> Cell:
-    reason = retold(row.reason)
+    reason = translate_noted(row.reason)
     outage = duration(row.figures) if row.figures.outage_s else ""
     match row.verdict:
         case Verdict.SURVIVED:
@@ -209,7 +209,7 @@ def translated(incident: Incident) -> Incident:
     """Return the incident with its sentences in the reader's language."""
     known = incident.translations.get(language(), {})
     texts = (incident.title, incident.cause, incident.advice, *incident.explanation)
-    title, cause, advice, *explanation = (known.get(text) or retold(text) for text in texts)
+    title, cause, advice, *explanation = (known.get(text) or translate_noted(text) for text in texts)
     return replace(incident, title=title, cause=cause, advice=advice, explanation=tuple(explanation))
 
 
@@ -219,7 +219,7 @@ def start_fix(report: Report) -> list[Assumption]:
         return []
     known = report.start_incident.translations.get(language(), {})
     notes = (*report.start_fix.changes, Assumption(report.start_fix.result))
-    return [replace(note, text=known.get(note.text) or retold(note.text)) for note in notes]
+    return [replace(note, text=known.get(note.text) or translate_noted(note.text)) for note in notes]
 
 
 def tried(advice: Advice) -> str:

@@ -1,6 +1,6 @@
 """The options and results of a resilience report, as immutable values.
 
-Sentences are stored in English (`noted`), and translated when they are shown (`retold`). A Service is written as
+Sentences are stored in English (`noted`), and translated when they are shown (`translate_noted`). A Service is written as
 `namespace/name`, and a workload as `Kind/namespace/name`. Times are virtual seconds since the start of the fault.
 """
 

@@ -7,7 +7,7 @@ from core.analysis.why.view import View
 from core.lib.impairments import IMPAIRMENTS, Links
 from core.lib.impairments.kinds import cpu_stress, dns_errors, dns_random, duplication, pod_failure
 from core.lib.impairments.links import Active, combined
-from core.lib.language import retold, tr, trc
+from core.lib.language import tr, translate_noted, trc
 
 HARMLESS_TO_PROBES = (dns_errors.DNS_ERRORS.kind, dns_random.DNS_RANDOM.kind, duplication.DUPLICATION.kind)
 STALLING = (cpu_stress.CPU_STRESS.kind, pod_failure.POD_FAILURE.kind)
@@ -19,8 +19,8 @@ def clauses(faults: Iterable[Active]) -> Iterator[Clause]:
         impairment = IMPAIRMENTS[fault.kind]
         text = tr(
             "An injected fault affects {place}: {fault}",
-            place=retold(impairment.place(fault.target, fault.peer)),
-            fault=retold(impairment.describe(fault.amount)),
+            place=translate_noted(impairment.place(fault.target, fault.peer)),
+            fault=translate_noted(impairment.describe(fault.amount)),
         )
         yield fails(text, f"impair/{fault.target}", trc("a proof", "its faults"))
 

@@ -10,7 +10,7 @@ from core.analysis.why.static_pods import causes, node_holding
 from core.analysis.why.view import View
 from core.journal.terms import term
 from core.lib.impairments import ETCD, IMPAIRMENTS
-from core.lib.language import retold, tr, trc, trn
+from core.lib.language import tr, translate_noted, trc, trn
 from core.models import DELAY, JITTER, LOSS, SLOW_DISK, State
 
 
@@ -23,7 +23,7 @@ def impairments(
         if fault["kind"] in kinds and {fault["target"], fault["peer"]} <= ends:
             kind = IMPAIRMENTS[fault["kind"]]
             place, what = kind.place(fault["target"], fault["peer"]), kind.describe(fault["amount"])
-            text = tr("A fault affects {place}: {what}", place=retold(place), what=retold(what))
+            text = tr("A fault affects {place}: {what}", place=translate_noted(place), what=translate_noted(what))
             address = f"{ETCD}/" if fault["target"] == ETCD else panel_of(fault["target"])
             yield fails(text, address, trc("a proof", "its faults"))
 

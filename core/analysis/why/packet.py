@@ -9,7 +9,7 @@ from core.analysis.why.subjects import PACKET, Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.journal.terms import term
-from core.lib.language import marked, retold, tr, trc
+from core.lib.language import marked, tr, translate_noted, trc
 from core.lib.language.durations import span
 from core.linux.network.objects import POLICIES
 from core.linux.network.places import FAULT
@@ -36,7 +36,7 @@ def place(walk: Walk, address: str) -> Iterator[Clause]:
         yield fails(tr("Nothing was sent: the sender's machine is not running"), address, trc("a proof", "its path"))
         return
     last = walk.hops[-1]
-    there = {"place": term(last.place), "what": retold(last.text)}
+    there = {"place": term(last.place), "what": translate_noted(last.text)}
     if last.node:
         text = tr("On {node} ({place}): {what}", node=last.node, **there)
     else:

@@ -11,7 +11,7 @@ from core.journal.events import RequestAnswered
 from core.journal.terms import term
 from core.kubernetes.apiserver.admission.verdicts import is_policy_line
 from core.kubernetes.apiserver.processing.trace import Stage
-from core.lib.language import marked, retold, tr, trc
+from core.lib.language import marked, tr, translate_noted, trc
 
 LOOKED_AT = 60  # entries, among which those from outside are few
 REFUSALS = {
@@ -42,7 +42,7 @@ def why(view: View, subject: Subject) -> Answer | None:
         refused = tr(
             "The request was rejected at the {stage} stage ({who}): {reason}",
             stage=term(event.refused),
-            who=retold(who),
+            who=translate_noted(who),
             reason=reason,
         )
     else:

@@ -25,7 +25,7 @@ from core.lib.kube.objects import Key, is_deleting, is_true
 from core.lib.kube.pods import is_finished, is_ready, node_of, serving_containers
 from core.lib.kube.podsummary import RUNNING, summary
 from core.lib.kube.storage import CLAIMS, claims_of, is_bound
-from core.lib.language import marked, retold, tr, trc
+from core.lib.language import marked, tr, translate_noted, trc
 from core.lib.language.durations import span
 from core.linux.kernel.errors import Errno
 
@@ -239,7 +239,7 @@ def kubelet_progress(view: View, pod: Subject, sync: SyncContext, symptom: Sympt
     names = {"node": sync.node, "object": pod.it}
     if not pending:
         return answer(symptom, waits(tr("The kubelet on {node} is starting {object}", **names), pod.address, tr(PLAN)))
-    text = tr("The kubelet on {node} is starting {object}: {what}", what=retold(pending[0].why), **names)
+    text = tr("The kubelet on {node} is starting {object}: {what}", what=translate_noted(pending[0].why), **names)
     later = after_wait(sync, pending[0], tr("the kubelet continues with the next step"))
     return answer(symptom, waits(text, pod.address, tr(PLAN)), then=later)
 
@@ -248,7 +248,7 @@ def not_created(view: View, pod: Subject, sync: SyncContext, refused: Wait, symp
     """Explain why the kubelet cannot create a container."""
     message = refused.message.partition(" (pod: ")[0]
     message = view.secrets.masked_output(pod.obj, message) if "SubPath" in message else message
-    reason = quoted(message) if message else retold(refused.why)
+    reason = quoted(message) if message else translate_noted(refused.why)
     text = tr("Container {name} cannot be created: {reason}", name=refused.container, reason=reason)
     again = tuple(after_wait(sync, refused, tr("the kubelet retries")))
     failure = fails(text, pod.address, "status.containerStatuses", message=message)

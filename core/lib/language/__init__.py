@@ -5,14 +5,14 @@ There are three kinds of text (see docs/internals/translating.md):
 - Text for the current reader is translated at once: `tr`, `trn` and `trc`. Use `marked` for a constant that is
   translated later.
 - Stored text is English, because any user may read it later. Write it with `noted` or `noted_n`, and translate it with
-  `retold`. Text that stays in memory, such as the result of a lab step, is a `phrase`.
+  `translate_noted`. Text that stays in memory, such as the result of a lab step, is a `phrase`.
 - Output of a real cluster (API errors, Events, kubectl and logs) is never translated, so that learners recognize it at
   work.
 
 The only I/O is reading each catalog once. Start with: `speech.py`.
 """
 
-from core.lib.language.notes import noted, noted_n, retold
+from core.lib.language.notes import noted, noted_n, translate_noted
 from core.lib.language.phrases import Phrase, Quote, phrase, phrase_n
 from core.lib.language.speech import ENGLISH, LANGUAGES, capitalized, decimal, language, marked, speaking, tr, trc, trn
 
@@ -29,9 +29,9 @@ __all__ = [
     "noted_n",
     "phrase",
     "phrase_n",
-    "retold",
     "speaking",
     "tr",
+    "translate_noted",
     "trc",
     "trn",
 ]

@@ -1,12 +1,12 @@
 """Words that are stored before their reader is known: a controller's note, what a fault did, the name of a checkpoint.
 
 They are stored in English, so that a cluster is the same byte for byte whoever works with it, and its file can be opened
-anywhere. A reader gets them `retold`: of the messages that are `noted` somewhere, the one is looked for that the text was
-made of, and its translation is filled with the same values. A text that fits none stays as it is.
+anywhere. A reader gets them from `translate_noted`: of the messages that are `noted` somewhere, the one is looked for that
+the text was made of, and its translation is filled with the same values. A text that fits none stays as it is.
 
 A place holds a name, a list of names or another note; in quotation marks or behind a colon it holds anything. Elsewhere only
 a message of several words takes any text, so that `deleted {name}` is not found in all that begins with "deleted". Notes
-that are joined by a semicolon, a colon or a comma are retold one by one.
+that are joined by a semicolon, a colon or a comma are translated one by one.
 
 Stored text outlives a rewording, so `retired.yaml` keeps the messages of earlier versions in the catalog.
 """
@@ -26,7 +26,7 @@ LENGTH_MAX = 1000  # characters: what is longer is no note
 DEPTH_MAX = 12  # of notes in notes, or behind each other
 JOINTS_MAX = 40  # that are tried in one text
 WORDS_MIN = 3  # of a message that is known by them alone, whatever its places hold
-VERBATIM = "verbatim"  # the place for any text that is never retold
+VERBATIM = "verbatim"  # the place for any text that is never translated
 WORD = "word"  # the place for a note that may be a single word: anywhere else that is a name
 NAMED = frozenset({"kind", "name", "node", "target"})  # places in which no note is looked for
 NAMES = re.compile(r"([^ ]+, )*[^ ]*")
@@ -44,9 +44,9 @@ def noted_n(one: str, many: str, count: int, /, **values: object) -> str:
     return noted(one if count == 1 else many, count=count, **values)
 
 
-def retold(text: str) -> str:
+def translate_noted(text: str) -> str:
     """What was noted, in the language that is spoken now."""
-    return text if language() == ENGLISH or len(text) > LENGTH_MAX else _retold(text, language(), DEPTH_MAX)
+    return text if language() == ENGLISH or len(text) > LENGTH_MAX else _translate_noted(text, language(), DEPTH_MAX)
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,7 +125,7 @@ def _certain(text: str, code: str, depth: int) -> tuple[Mould, dict[str, str]] |
 
 
 @lru_cache(maxsize=4096)
-def _retold(text: str, code: str, depth: int) -> str:
+def _translate_noted(text: str, code: str, depth: int) -> str:
     if not depth:
         return text
     whole = _certain(text, code, depth)
@@ -134,7 +134,7 @@ def _retold(text: str, code: str, depth: int) -> str:
         # What is behind a colon would take in the next note, too.
         is_apart = not whole or (joint[0] == "; " and _certain(rest, code, depth))
         if is_apart and " " in first and _certain(first, code, depth):
-            return joint[0].join(_retold(part, code, depth - 1) for part in (first, rest))
+            return joint[0].join(_translate_noted(part, code, depth - 1) for part in (first, rest))
     if whole:
         return _cast(*whole, code, depth)
     likely = (_cast(mould, values, code, depth) for mould, values in _fitting(text, code) if mould.is_wordy)
@@ -153,7 +153,7 @@ def _cast(mould: Mould, values: dict[str, str], code: str, depth: int) -> str:
         if place in mould.numbers:
             return decimal(value)
         is_note = place == WORD or (place != VERBATIM and " " in value)
-        return _retold(value, code, depth - 1) if is_note else value
+        return _translate_noted(value, code, depth - 1) if is_note else value
 
     return "".join(
         before + (translated_value(place) if place else "") for before, place, _, _ in Formatter().parse(message)

@@ -4,7 +4,7 @@ from typing import ClassVar
 
 from django.urls import reverse
 
-from core.lib.language import marked, retold
+from core.lib.language import marked, translate_noted
 from core.models import AssignmentWork, ChallengeRun
 from core.teaching.challenges.catalog import challenge_named, challenges
 from core.teaching.challenges.progress import Phase, progress_of
@@ -20,7 +20,7 @@ class ChallengeActivity(Activity):
 
     def choices(self) -> list[Choice]:
         """Return the built-in challenges."""
-        return [Choice(each.name, retold(each.title), 0) for each in challenges().values()]
+        return [Choice(each.name, translate_noted(each.title), 0) for each in challenges().values()]
 
     def start(self, name: str, work: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Create the cluster with the seed of the assignment, in place of the student's."""

@@ -20,7 +20,7 @@ MEMBERS, PROFILE = 3, "classroom"
 
 @dataclass(frozen=True, slots=True)
 class Challenge:
-    """Show `title` and `about` with `retold`.
+    """Show `title` and `about` with `translate_noted`.
 
     service      the `NAMESPACE/NAME` of the Service whose requests count
     experiment   a chaos experiment that still has its selectors

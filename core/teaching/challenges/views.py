@@ -13,7 +13,7 @@ from django.views.decorators.http import require_GET, require_http_methods
 from django_htmx.http import HttpResponseClientRedirect
 
 from core.journal.actors import author
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import ChallengeRun
 from core.models.cluster_ownership import live_drill_state
 from core.models.team_roles import team_roles
@@ -68,7 +68,7 @@ def start_page(request: HtmxHttpRequest) -> HttpResponse:
     except BadRequest as error:
         return _start_page(request, str(error), HTTPStatus.BAD_REQUEST)
     except (BadCluster, JobFailed) as error:
-        return _start_page(request, tr(NOT_STARTED, why=retold(str(error))), HTTPStatus.CONFLICT)
+        return _start_page(request, tr(NOT_STARTED, why=translate_noted(str(error))), HTTPStatus.CONFLICT)
     return redirect("challenge-run", run.cluster.name)
 
 
@@ -145,7 +145,7 @@ def _play_again(request: HttpRequest, run: ChallengeRun, seed: int, by: str) -> 
         with _jobs_of(request):
             starting.start_challenge(run.cluster, challenge_named(run.challenge), seed, by=by)
     except JobFailed as error:
-        raise NotNow(tr(NOT_STARTED, why=retold(str(error)))) from None
+        raise NotNow(tr(NOT_STARTED, why=translate_noted(str(error)))) from None
 
 
 def _panel_context(request: HttpRequest, run: ChallengeRun) -> dict[str, Any]:

@@ -17,7 +17,7 @@ from core.lib.kube import unreadable
 from core.lib.kube.node_pools import NODE_POOLS
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import REGISTRY
-from core.lib.language import retold, speaking, tr
+from core.lib.language import speaking, tr, translate_noted
 from core.models import Cluster, SavedCheckpoint, UserCommand
 from core.models.secret_attempts import record_attempt
 from core.simulator.engine.history.rewind import rewound
@@ -115,9 +115,9 @@ def _with_placeholders(objects: list[Obj], placeholders: Placeholders) -> tuple[
         name = unreadable.name_of(obj)
         if replaced := placeholders.object(obj):
             shown.append(replaced)
-            notes += (retold(NO_CONTENT.format(key=key, name=name)) for key in placeholders.lost_keys(obj))
+            notes += (translate_noted(NO_CONTENT.format(key=key, name=name)) for key in placeholders.lost_keys(obj))
         else:
-            notes.append(retold(NO_UNREADABLE.format(name=name)))
+            notes.append(translate_noted(NO_UNREADABLE.format(name=name)))
     return shown, notes
 
 

@@ -7,7 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_http_methods
 
-from core.lib.language import language, retold, tr
+from core.lib.language import language, tr, translate_noted
 from core.models import UserCommand
 from core.models.secret_attempts import attempts_in
 from core.simulator.engine.lifecycle.checkpoint import take_with_short_lock
@@ -48,7 +48,7 @@ def save(request: HttpRequest, name: str) -> HttpResponse:
     try:
         script = client.file(arguments, publish)
     except JobFailed as error:
-        return HttpResponse(retold(str(error)), TEXT, HTTPStatus.BAD_REQUEST)
+        return HttpResponse(translate_noted(str(error)), TEXT, HTTPStatus.BAD_REQUEST)
     finally:
         publish(0)
     return HttpResponse(script, TEXT, headers={"Content-Disposition": f'attachment; filename="{name}.txt"'})

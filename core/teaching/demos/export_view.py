@@ -8,7 +8,7 @@ from tempfile import TemporaryDirectory
 from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_POST
 
-from core.lib.language import language, retold
+from core.lib.language import language, translate_noted
 from core.simulator.jobs import positions
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed
@@ -28,7 +28,7 @@ def export(request: HttpRequest) -> HttpResponse:
         try:
             page = play_for(request, path, language())
         except JobFailed as error:
-            return HttpResponse(retold(str(error)), "text/plain; charset=utf-8", HTTPStatus.BAD_REQUEST)
+            return HttpResponse(translate_noted(str(error)), "text/plain; charset=utf-8", HTTPStatus.BAD_REQUEST)
     return HttpResponse(page, headers={"Content-Disposition": f'attachment; filename="{script_stem(path)}.html"'})
 
 

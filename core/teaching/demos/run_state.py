@@ -15,7 +15,7 @@ returned, ahead      whether a detour has just ended, and how many scenes a jump
 from typing import Any
 
 from core.journal.events import SERVER_ONLY_KINDS
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Cluster, DemoRun, JournalEntry
 from core.simulator.engine.injection.dispatch import VERBS
 from core.teaching.demos import detours
@@ -103,7 +103,7 @@ class RunState:
     def problem(self) -> str:
         """Why the scene has stopped, for an audience. `row.problem` has the details, which can quote an expression."""
         if not self.row.problem or self.action is None:
-            return retold(self.row.problem)
+            return translate_noted(self.row.problem)
         place = {"scene": self.row.act + 1, "line": self.action.line}
         if self.action.word == "within":
             limit = self.action.argument.split()[0]

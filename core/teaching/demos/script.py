@@ -130,7 +130,7 @@ class Script:
 
     @property
     def installation_advice(self) -> str:
-        """What to install before the demo can start, or an empty string. Show it with `retold`."""
+        """What to install before the demo can start, or an empty string. Show it with `translate_noted`."""
         return installation_advice((), self.name, "demos")
 
     @cached_property

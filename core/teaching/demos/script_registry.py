@@ -16,7 +16,7 @@ from core.teaching.exercise_format.loading.demo_files import has_script_name, sc
 from core.teaching.exercise_format.loading.private_uploads import check_visible
 from core.teaching.exercise_format.loading.registry import added_homes, modified
 from core.teaching.parsing.fields import BadLab, find_file
-from core.teaching.parsing.translations import FILES, Text, read_translations, said_in
+from core.teaching.parsing.translations import FILES, Text, read_translations, translate_in
 from core.teaching.topics.topics import topics
 
 SHIPPED = CATALOG / "demos"
@@ -32,7 +32,10 @@ class UnknownScript(Http404):
 
 def offered() -> list[Script]:
     """Return the built-in scripts, with titles and descriptions in the reader's language."""
-    return [replace(each, title=said_in(each.title, each), about=said_in(each.about, each)) for each in demo_scripts()]
+    return [
+        replace(each, title=translate_in(each.title, each), about=translate_in(each.about, each))
+        for each in demo_scripts()
+    ]
 
 
 def by_topic() -> list[tuple[str, list[Script]]]:

@@ -14,7 +14,7 @@ from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_POST
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Cluster, DemoRun
 from core.models.changes import announce_change
 from core.simulator.engine.lifecycle.shape import BadCluster
@@ -74,7 +74,7 @@ def begin(request: HttpRequest, script: str) -> HttpResponse:
     try:
         cluster = start_demo(script_named(script, request))
     except BadCluster as error:
-        return HttpResponse(retold(str(error)), "text/plain; charset=utf-8", HTTPStatus.CONFLICT)
+        return HttpResponse(translate_noted(str(error)), "text/plain; charset=utf-8", HTTPStatus.CONFLICT)
     return redirect(f"{reverse('showing', args=[cluster.name])}?big=yes")
 
 

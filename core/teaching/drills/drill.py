@@ -57,7 +57,7 @@ class Drill:
 
     @property
     def installation_advice(self) -> str:
-        """What the server must install for this drill, or an empty string. Show it with `retold`."""
+        """What the server must install for this drill, or an empty string. Show it with `translate_noted`."""
         return installation_advice(self.requires, self.name)
 
     @property

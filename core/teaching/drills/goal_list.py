@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.goal_points import CHANGED_GOALS, CheckedGoals, Score
 from core.teaching.drills.goals import Goal
@@ -89,12 +89,12 @@ def _failed(session: DrillSession, goal: Goal, state: GoalState) -> GoalState:
     stage = record.failures[key][0]
     position, reason = record.reasons.get(key, (0, ""))
     if stage == RAILS:
-        return state._replace(status=StepStatus.WRONG, text=tr(EXTRA_CHANGE), reason=retold(reason))
+        return state._replace(status=StepStatus.WRONG, text=tr(EXTRA_CHANGE), reason=translate_noted(reason))
     condition = goal.conditions[position] if position < len(goal.conditions) else goal  # its author can remove one
     state = state._replace(status=StepStatus.WRONG, text=_problem(session, condition, stage), say=condition.say)
     if not _may_explain(session, condition, reason):
         return state
-    return state._replace(reason=retold(reason))
+    return state._replace(reason=translate_noted(reason))
 
 
 def _problem(session: DrillSession, goal: Goal, stage: str) -> str:

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.linux.kernel.encoding import to_text
 from core.models import LabRun
 from core.simulator.engine.clock import WallClock
@@ -141,9 +141,9 @@ def _repair(session: DrillSession) -> dict[str, Any]:
         "has_passed": stage == PASSED,
         "has_met_goals": any(session.record(Repair.kind).met),
         "is_unknown": stage == NOT_EVALUATED,
-        "stage": retold(STAGES.get(stage, "")),
-        "problems": [(html(say(each) if each in own else retold(each)), unmet.get(each)) for each in problems],
-        "notes": [retold(each) for each in session.record(Repair.kind).notes if stage],
+        "stage": translate_noted(STAGES.get(stage, "")),
+        "problems": [(html(say(each) if each in own else translate_noted(each)), unmet.get(each)) for each in problems],
+        "notes": [translate_noted(each) for each in session.record(Repair.kind).notes if stage],
         "has_names": not hides_cause and any(goal.name for goal in session.drill.repair.criteria.wants),
         "goals": [(goal, html(goal.text), score and score.goals[goal.number - 1]) for goal in goals],
     }

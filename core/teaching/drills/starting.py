@@ -8,7 +8,7 @@ from django.contrib.auth.models import User
 from django.db import IntegrityError, transaction
 
 from core.journal.events import Continued
-from core.lib.language import marked, noted, retold, tr
+from core.lib.language import marked, noted, tr, translate_noted
 from core.models import AssignmentWork, Exam, LabRun, maker
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -49,7 +49,7 @@ NOT_SET_UP = marked("cannot set up the drill {name!r}; its author can find the e
 
 def set_up_error(name: str, error: JobFailed) -> str:
     """Return the message for a failed set-up. The job's own message could reveal the solution."""
-    return retold(NO_PROGRESS) if isinstance(error, JobStalled) else tr(NOT_SET_UP, name=name)
+    return translate_noted(NO_PROGRESS) if isinstance(error, JobStalled) else tr(NOT_SET_UP, name=name)
 
 
 class WouldOverwrite(Exception):

@@ -14,7 +14,7 @@ from core.journal.sentences import sentence
 from core.lib.kube.events import about, first_seen
 from core.lib.kube.resources import CHATTER
 from core.lib.kube.times import parse_timestamp
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.models import ClusterObject, DrillEvent, JournalEntry, LabRun, Revision
 from core.simulator.engine.clock import WallClock
 from core.teaching.attribution.authors import OF_CLIENTS
@@ -144,4 +144,4 @@ def _history(run: LabRun, opened: Mark, ended: Mark) -> Iterator[tuple[int, str,
     buttons = JournalEntry.objects.filter(cluster_id=run.cluster_id, kind=Intervened.kind, seq__lte=ended.seq)
     for entry in buttons[:WRITES_MAX]:
         if entry.data.get("by") != Intervened.BY_POOL:
-            yield entry.revision, "button", entry.time, partial(retold, entry.data.get("message", ""))
+            yield entry.revision, "button", entry.time, partial(translate_noted, entry.data.get("message", ""))

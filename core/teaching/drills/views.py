@@ -9,7 +9,7 @@ from django.utils.module_loading import import_string
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_http_methods
 
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import LabRun
 from core.simulator.engine.creation.clusters import BadCluster
 from core.teaching.drills import jobs, practice
@@ -76,7 +76,7 @@ def begin(request: HttpRequest, drill: str) -> HttpResponse:
             status = 409
             return redirect("lab", start_drill(drill, seed).cluster.name)
     except BadCluster as error:
-        problem = retold(str(error))
+        problem = translate_noted(str(error))
     except jobs.JobFailed as error:
         problem = set_up_error(drill, error)
     jobs.prepare()

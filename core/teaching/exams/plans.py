@@ -35,7 +35,7 @@ class Plan:
 
 
 def why_unsuitable(lab: Lab) -> str:
-    """Return why an exam cannot use a drill, or an empty string. Show it with `retold`."""
+    """Return why an exam cannot use a drill, or an empty string. Show it with `translate_noted`."""
     card = DrillLab(lab).card
     if card.scripts.needs_button:
         return NEEDS_BUTTON

@@ -11,7 +11,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Exam, ExamTask
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -55,7 +55,7 @@ def begin(request: HttpRequest, kind: str) -> HttpResponse:
             seen = progress_of(request).seen if seed is None else ()
             return redirect("exam", start_exam(FORMATS[kind], seed, owner=visitor_of(request).user, seen=seen).pk)
     except BadCluster as error:
-        problem = retold(str(error))
+        problem = translate_noted(str(error))
     jobs.prepare()
     counts = Counter(task.domain for task in plans.blueprint_of(FORMATS[kind]))
     weights = WEIGHTS[FORMATS[kind].curriculum]
@@ -165,7 +165,7 @@ def task(request: HttpRequest, exam_id: int, number: int) -> HttpResponse:
     try:
         return redirect("lab", open_task(chosen).cluster.name)
     except BadCluster as error:
-        messages.error(request, retold(str(error)))
+        messages.error(request, translate_noted(str(error)))
         return redirect("exam", exam.pk)
 
 

@@ -6,7 +6,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from core.lib.language import LANGUAGES, retold, speaking, tr
+from core.lib.language import LANGUAGES, speaking, tr, translate_noted
 from core.models import FrozenSubmission, LabRun
 from core.teaching.drills.goal_list import goal_states
 from core.teaching.drills.session import NOT_EVALUATED
@@ -53,7 +53,9 @@ def _lab_report(submission: FrozenSubmission, lab: Lab, findings: Findings) -> J
             continue
         verdict = _step_verdict(submission, lab, step)
         goals = findings.get(step.id) or _stored_findings(step, is_met=verdict["met"])
-        verdict["goals"] = [_goal(say(each.say), each.standing, retold(each.reason or each.output)) for each in goals]
+        verdict["goals"] = [
+            _goal(say(each.say), each.standing, translate_noted(each.reason or each.output)) for each in goals
+        ]
         verdicts.append(verdict | {"text": say(step.text)})
     return {"title": say(lab.title), "verdicts": verdicts}
 
@@ -84,7 +86,7 @@ def _problems(session: FrozenSession) -> list[str]:
     if stage in ("", NOT_EVALUATED):
         return [tr("No check has a result for this work.")]
     of_goals = {goal.say for goal in session.drill.repair.criteria.conditions}
-    return [retold(each) for each in problems if each not in of_goals]
+    return [translate_noted(each) for each in problems if each not in of_goals]
 
 
 def _step_verdict(submission: FrozenSubmission, lab: Lab, step: Step) -> Json:

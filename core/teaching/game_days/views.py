@@ -7,7 +7,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_GET
 
 from core.analysis.resilience.results import Report
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import ExperimentRun, LabRun
 from core.simulator.engine.creation.clusters import BadCluster
 from core.teaching.drills.jobs import JobFailed
@@ -38,7 +38,7 @@ def begin(lab: Lab) -> HttpResponse:
     try:
         return redirect("lab", start_game_day(lab).cluster.name)
     except (BadCluster, JobFailed) as error:
-        message = tr("cannot start the game day {name!r}: {why}", name=lab.name, why=retold(str(error)))
+        message = tr("cannot start the game day {name!r}: {why}", name=lab.name, why=translate_noted(str(error)))
         return HttpResponse(message, "text/plain", 409)
 
 

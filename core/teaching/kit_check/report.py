@@ -6,7 +6,7 @@ from functools import cache, partial
 
 from django.conf import settings
 
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.simulator.engine.files import BadText, decode_text, decode_yaml, normalize_text
 from core.teaching.kit_check.builds import buildable_directories, check_dockerfile, may_build
 from core.teaching.kit_check.classes import missing_classes
@@ -128,7 +128,7 @@ def _read_texts(kit: Kit) -> tuple[dict[str, str], dict[str, list[Finding]]]:
             texts[path] = decode(kit.files[path])
         except BadText as error:
             texts[path] = normalize_text(kit.files[path].decode(errors="replace"))
-            findings[path] = [Finding(path, error.line, Problem(FILE, path, retold(str(error))))]
+            findings[path] = [Finding(path, error.line, Problem(FILE, path, translate_noted(str(error))))]
     return texts, findings
 
 

@@ -19,7 +19,7 @@ from django.views.decorators.http import require_GET, require_POST
 
 from core.journal.events import KINDS
 from core.lib.instance import paths
-from core.lib.language import language, retold, tr
+from core.lib.language import language, tr, translate_noted
 from core.models import Cluster, LabRun
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.history.clusterfile import SUFFIX
@@ -108,7 +108,7 @@ def begin(request: HttpRequest, lab: str) -> HttpResponse:
         return redirect("lab", start_lab(found).cluster.name)
     except clusters.BadCluster as error:
         return HttpResponse(
-            tr("cannot start the lab {lab!r}: {why}", lab=lab, why=retold(str(error))), "text/plain", 409
+            tr("cannot start the lab {lab!r}: {why}", lab=lab, why=translate_noted(str(error))), "text/plain", 409
         )
 
 

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_http_methods
 
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import LabRun
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -54,7 +54,7 @@ def continue_course(request: HtmxHttpRequest) -> HttpResponse:
         try:
             return redirect(open_item(item))
         except BadCluster as error:
-            return _page(request, item, retold(str(error)))
+            return _page(request, item, translate_noted(str(error)))
         except JobFailed as error:
             return _page(request, item, set_up_error(item.name, error))
 

@@ -7,7 +7,7 @@ from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
 from core.analysis.readmodel.known_secrets import confidential_values
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Cluster
 from core.simulator.engine.history.credentials import without_credentials
 from core.simulator.jobs.client import JobClient
@@ -35,7 +35,7 @@ def cluster_link(request: HttpRequest, name: str) -> HttpResponse:
             state = without_credentials(state_for_copy(cluster))
             copy = jobs.call(copy_of, state, view if view in VIEWS else "", confidential_values(cluster.pk).values)
     except JobFailed as error:
-        refusal = tr("Cannot write a link: {reason}", reason=retold(str(error)))
+        refusal = tr("Cannot write a link: {reason}", reason=translate_noted(str(error)))
         return _dialog(request, cluster, "", refusal=refusal, offers_export=True)
     return _dialog(request, cluster, cluster_fragment(copy.text), copy=copy, file=FILE)
 

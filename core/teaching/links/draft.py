@@ -59,7 +59,7 @@ NO_ADMISSION = noted("The admission plugins that you turned on or off")
 
 @dataclass(slots=True)
 class Draft:
-    """`omitted` says what the description lacks. Show each with `retold`."""
+    """`omitted` says what the description lacks. Show each with `translate_noted`."""
 
     settings: dict[str, Any]
     objects: list[Obj]

@@ -10,7 +10,7 @@ from django.urls import resolve, reverse
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_POST
 
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.simulator.engine.creation.clusters import BadCluster
 from core.teaching.drills.starting import WouldOverwrite
 from core.teaching.links import exercises
@@ -73,7 +73,7 @@ def open_cluster(request: HttpRequest) -> HttpResponse:
 
 
 def _refusal(error: BadCluster) -> str:
-    return tr("Cannot open the link: {reason}", reason=retold(str(error)))
+    return tr("Cannot open the link: {reason}", reason=translate_noted(str(error)))
 
 
 def _redirect_to_view(page: str, view: str, **query: str) -> HttpResponse:

@@ -86,8 +86,8 @@ class Translated(Protocol):
 
 
 @register.filter
-def said_in(text: str, work: Translated) -> str:
-    """`{{ step.title|said_in:lab }}`. It is escaped like any other text of a stranger."""
+def translate_in(text: str, work: Translated) -> str:
+    """`{{ step.title|translate_in:lab }}`. It is escaped like any other text of a stranger."""
     return work.translations.say(text)
 
 

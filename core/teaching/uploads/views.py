@@ -13,7 +13,7 @@ from django.shortcuts import redirect, render
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_http_methods
 
-from core.lib.language import phrase, retold, tr
+from core.lib.language import phrase, tr, translate_noted
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.authoring.ownership import install_as, remove_as, role_of
 from core.teaching.authoring.unread_files import unread_in_zip
@@ -105,7 +105,7 @@ def _add_demos(request: HttpRequest, file: IO[bytes], folder: Path) -> None:
     if problems:
         _keep_earlier_demos(folder)
     for problem in problems[:WARNINGS_MAX]:
-        messages.warning(request, tr("A demo was not uploaded: {problem}", problem=retold(problem)))
+        messages.warning(request, tr("A demo was not uploaded: {problem}", problem=translate_noted(problem)))
 
 
 def _keep_earlier_demos(folder: Path) -> None:
@@ -127,7 +127,7 @@ def _check_demo(request: HttpRequest, path: Path) -> str:
     try:
         play_for(request, path)
     except JobFailed as error:
-        return retold(str(error))
+        return translate_noted(str(error))
     return ""
 
 

@@ -16,7 +16,7 @@ from core.kubernetes.runtime.descriptions.parser import dotted, line_of
 from core.kubernetes.runtime.descriptions.values import InvalidValue
 from core.lib.apimachinery.pasting import toml_message
 from core.lib.kube.aliases import Aliases
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.simulator.engine.files import TOO_LARGE, BadText, decode_text
 from core.terminal.kits.addresses import address_of, remote_of
 from core.terminal.kits.aliases import read_aliases
@@ -85,11 +85,11 @@ def read_config(files: Mapping[str, bytes], directories: Collection[str]) -> Con
 def text_of(files: Mapping[str, bytes], path: str) -> str:
     """Return the text of a TOML file, or nothing if it is missing. Raises BadFiles."""
     if len(content := files.get(path, b"")) > SIZE_MAX:
-        raise BadFiles(f"{path}: {retold(TOO_LARGE.format(most=SIZE_MAX >> 10))}")
+        raise BadFiles(f"{path}: {translate_noted(TOO_LARGE.format(most=SIZE_MAX >> 10))}")
     try:
         return decode_text(content)
     except BadText as error:
-        raise BadFiles(f"{path}:{error.line}: {retold(str(error))}") from None
+        raise BadFiles(f"{path}:{error.line}: {translate_noted(str(error))}") from None
 
 
 def toml_value(value: Any) -> str:

@@ -8,7 +8,7 @@ from core.analysis.readmodel.cluster_view import NothingThere
 from core.analysis.why.subjects import UnknownSubject
 from core.kubernetes.apiserver.admission.switching import NotSwitched, UnknownPlugin
 from core.lib.kube.errors import ApiError
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Cluster
 from core.simulator.engine.creation.clusters import BadCluster
 from core.simulator.engine.history.forks import NoCheckpoint
@@ -54,7 +54,7 @@ REFUSALS = (
 
 def refusal(error: Exception) -> tuple[str, int, dict[str, Any]]:
     """Return the message, the HTTP status and the additional JSON fields for one of `REFUSALS`."""
-    text = retold(str(error))
+    text = translate_noted(str(error))
     match error:
         case UnknownCluster():
             return text, 404, {"clusters": error.names}
@@ -71,7 +71,7 @@ def refusal(error: Exception) -> tuple[str, int, dict[str, Any]]:
         case UnknownAction() | UnknownSubject() | NothingThere() | NotKept():
             return text, 404, {}
         case InvalidExperiment():
-            problems = [{"line": line, "error": retold(what)} for line, what in error.problems]
+            problems = [{"line": line, "error": translate_noted(what)} for line, what in error.problems]
             lines = (tr("line {line}: {message}", line=one["line"], message=one["error"]) for one in problems)
             return "; ".join(lines), 400, {"problems": problems}
         case BadSpeed():

@@ -14,7 +14,7 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.models import Cluster
 from core.models.refusals import FULL, READ_ONLY, refusal
 from core.models.turns import turn
@@ -44,7 +44,7 @@ class Unwritable:
         headers = {"Retry-After": str(RETRY_SECONDS)}
         if request.path_info.startswith("/api/"):
             return JsonResponse({"error": why}, status=503, headers=headers)
-        return HttpResponse(retold(why), "text/plain; charset=utf-8", 503, headers=headers)
+        return HttpResponse(translate_noted(why), "text/plain; charset=utf-8", 503, headers=headers)
 
 
 @require_GET

@@ -16,7 +16,7 @@ from core.journal.sentences import RUNS_AT, SKIPPING
 from core.kubernetes.apiserver.admission.switching import switch
 from core.lib.kube.cluster_options import OPTION_HELP, parse_options
 from core.lib.kube.controlplane import CONTROLLER_MANAGER, CONTROLLER_PREFIX
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Cluster
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
@@ -71,7 +71,7 @@ def break_or_heal(cluster: Cluster, body: Mapping[str, Any], *, by: str) -> str:
         raise UnknownTarget(target, targets(cluster))
     if verb == "partition" and not peer:
         raise BadRequest(tr("partition requires both `target` and `peer`"))
-    return retold(dispatch.do(cluster, verb, target, peer, by=author(cluster, by)))
+    return translate_noted(dispatch.do(cluster, verb, target, peer, by=author(cluster, by)))
 
 
 def fault_in(cluster: Cluster, body: Mapping[str, Any]) -> tuple[str, str, str]:
@@ -80,13 +80,13 @@ def fault_in(cluster: Cluster, body: Mapping[str, Any]) -> tuple[str, str, str]:
     peer = " ".join(" ".join(argument).split())
     hidden = hidden_in(cluster.pk)
     if BUTTONS in hidden:
-        raise NothingToDo(retold(hidden[BUTTONS]))
+        raise NothingToDo(translate_noted(hidden[BUTTONS]))
     if INTERNALS in hidden:
         raise NothingToDo(tr("the fault buttons are unavailable until you diagnose the fault"))
     for end in (target, *peer.split()):
         process = CONTROLLER_MANAGER if end.startswith(CONTROLLER_PREFIX) else end
         if why := hidden.get(process):
-            raise NothingToDo(tr("{part} is {under_fog}", part=process, under_fog=retold(why)))
+            raise NothingToDo(tr("{part} is {under_fog}", part=process, under_fog=translate_noted(why)))
     return verb, target, peer
 
 
@@ -95,7 +95,7 @@ def switch_plugin(cluster: Cluster, body: Mapping[str, Any], *, by: str) -> str:
     plugin, on = body.get("plugin"), body.get("on")
     if not isinstance(plugin, str) or not isinstance(on, bool):
         raise BadRequest(tr("`plugin` must be a name, and `on` must be true or false"))
-    return retold(switch(cluster, plugin, on, by=author(cluster, by), now=WallClock().now))
+    return translate_noted(switch(cluster, plugin, on, by=author(cluster, by), now=WallClock().now))
 
 
 def put_back(cluster: Cluster, to: int | None, *, by: str) -> str:
@@ -119,10 +119,10 @@ def control_experiment(cluster: Cluster, body: Mapping[str, Any], *, by: str) ->
     verb, target, text = ExperimentForm.read(body).values()
     by = author(cluster, by)
     if verb == "stop":
-        return retold(chaos.stop(cluster, by=by))
+        return translate_noted(chaos.stop(cluster, by=by))
     if verb == "guess":
-        return retold(chaos.guess(cluster, target))
-    return retold(chaos.start(cluster, text_of(target) if target else text, by=by))
+        return translate_noted(chaos.guess(cluster, target))
+    return translate_noted(chaos.start(cluster, text_of(target) if target else text, by=by))
 
 
 def turn_clock(cluster: Cluster, action: str, body: Mapping[str, Any], *, by: str) -> str:
@@ -148,7 +148,7 @@ def _resume(cluster: Cluster, body: Mapping[str, Any], by: str) -> str:
 def _step(cluster: Cluster, body: Mapping[str, Any], by: str) -> str:
     """Run until the next write. Raises NotNow while the clock runs."""
     try:
-        return retold(control.step(cluster, by=by))
+        return translate_noted(control.step(cluster, by=by))
     except ValueError as error:
         raise NotNow(str(error)) from None
 

@@ -12,7 +12,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
 from core.analysis.resilience.results import Experiment, Options, Report
-from core.lib.language import language, retold, tr
+from core.lib.language import language, tr, translate_noted
 from core.models import Cluster, ResilienceRun
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed
@@ -63,7 +63,7 @@ def start(request: HttpRequest, name: str = "") -> HttpResponse:
         files = {} if name and request.POST.get("source") == "cluster" else forms.files_of(request)
         run = jobs.start(scope, requester_for(visitor_of(request)), files, forms.options_of(request))
     except (forms.BadForm, JobFailed) as error:
-        messages.error(request, retold(str(error)))
+        messages.error(request, translate_noted(str(error)))
         return redirect(_url(scope.cluster))
     return redirect(_url(scope.cluster, run))
 
@@ -117,7 +117,7 @@ def replay(request: HttpRequest, name: str = "") -> HttpResponse:
     try:
         (content,) = client.results(lambda: (baseline, experiment, language()))
     except JobFailed as error:
-        return _no_replay(retold(str(error)), HTTPStatus.CONFLICT)
+        return _no_replay(translate_noted(str(error)), HTTPStatus.CONFLICT)
     return framed(HttpResponse(content), REPLAY_POLICY)
 
 

@@ -8,7 +8,7 @@ from string import Template
 import pytest
 import yaml
 
-from core.lib.language import retold, speaking
+from core.lib.language import speaking, translate_noted
 from core.teaching.drills.baseline import ACCESS
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.setup import set_up
@@ -49,8 +49,8 @@ def test_solution(name, case):
         reason = verdict.failures[0].reason
         assert fnmatchcase(reason or verdict.problems[0], Template(case["reason"]).substitute(values))
         with speaking("de"):
-            english = {"the", "new", "every", "external"} & set(retold(reason).split())
-            assert required_translations(english) == [], retold(reason)
+            english = {"the", "new", "every", "external"} & set(translate_noted(reason).split())
+            assert required_translations(english) == [], translate_noted(reason)
 
 
 def test_a_run_stores_the_snapshot_only_for_access_goals(tmp_path):

@@ -15,7 +15,7 @@ from core.lib.instance.paths import STATIC
 from core.lib.kube.errors import Forbidden, Invalid
 from core.lib.kube.requests import ADMIN
 from core.lib.kube.resources import CRDS
-from core.lib.language import retold, speaking
+from core.lib.language import speaking, translate_noted
 from core.models import ChaosExperiment, Cluster, Fault, LabRun
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle import checkpoint
@@ -285,7 +285,7 @@ def test_the_dashboard_starts_a_pasted_file(world, client):
 def test_the_warnings_of_a_file_are_translated(world):
     message = chaos.start(world.cluster, json.dumps(delay(target=pods_of("client"))), now=world.clock.now)
     with speaking("de"):
-        assert "wie in Chaos Mesh" in retold(message)
+        assert "wie in Chaos Mesh" in translate_noted(message)
 
 
 def test_an_update_cannot_make_a_running_experiment_invalid(world):

@@ -8,14 +8,14 @@ from string import Formatter
 
 import pytest
 
-from core.lib.language import retold, speaking
+from core.lib.language import speaking, translate_noted
 from core.lib.language.notes import NOTED, Mould
 from tools.docs.messages import CALLS, OTHERS, ROOT, files, gathered, updated
 
 pytestmark = pytest.mark.long
 
 PLACE = re.compile(r"\{\w+(?:[!:][^{}]*)?\}|%\(\w+\)s|</?\w+[^<>]*>")
-SAID_NOW = ("tr", "trn", "trc", "retold", "decimal")
+SAID_NOW = ("tr", "trn", "trc", "translate_noted", "decimal")
 messages = cache(gathered)
 
 
@@ -77,7 +77,7 @@ def test_no_note_is_taken_for_another(catalogue):
         for entry in (entry for entry in catalogue if entry.msgctxt == NOTED):
             for count, (english, said) in enumerate(forms(entry), 1):
                 mould = Mould.of(english, "", "")
-                assert retold(filled(english, mould.numbers, count)) == filled(said, mould.numbers, count)
+                assert translate_noted(filled(english, mould.numbers, count)) == filled(said, mould.numbers, count)
 
 
 def calls(node, is_in_function=False):

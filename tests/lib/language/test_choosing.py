@@ -64,4 +64,4 @@ def test_a_place_in_a_drawing_keeps_its_point():
 
 
 def test_what_is_retold_is_escaped():
-    assert answer("lang=de", page="{{ note|retold }}", note="deleted <b>").text == "hat &lt;b&gt; gelöscht"
+    assert answer("lang=de", page="{{ note|translate_noted }}", note="deleted <b>").text == "hat &lt;b&gt; gelöscht"

@@ -11,7 +11,7 @@ from core.journal.sentences import sentence
 from core.kubernetes.apiserver.admission import switching
 from core.kubernetes.apiserver.admission.registry import PLUGINS
 from core.kubernetes.apiserver.processing.trace import zero_stopwatch
-from core.lib.language import retold, speaking
+from core.lib.language import speaking, translate_noted
 from core.models import Cluster, JournalEntry, Revision
 from core.simulator.engine.injection import chaos, dispatch
 from core.simulator.engine.lifecycle.servers import server_of
@@ -107,7 +107,7 @@ def test_the_present_and_the_past_are_told_in_the_language_of_who_asks():
     with speaking("de"):
         now = snapshot(server)
         past = [snapshot_then(server, now["now"]), *replay(server, START, 1.0)["batches"]]
-        texts = [*map(retold, said), *(text for one in (now, *past) for text in words_of(one))]
+        texts = [*map(translate_noted, said), *(text for one in (now, *past) for text in words_of(one))]
     assert required_translations(filter(is_english, texts)) == []
     assert {"etcd-2 wurde von alice gekillt", "hat 1 Pod angelegt"} <= set(texts)
     assert now["status"]["programme"]["title"] == "Wackelkontakt"
@@ -150,4 +150,4 @@ def test_what_is_shown_of_manuals_and_programmes_is_retold():
     plans = [text for plan in shipped().values() for text in (plan.title, plan.about)]
     texts = [*map(purpose, LOOPS), *map(switching.purpose, PLUGINS), *plans]
     with speaking("de"):
-        assert [text for text in texts if retold(text) == text] == []
+        assert [text for text in texts if translate_noted(text) == text] == []

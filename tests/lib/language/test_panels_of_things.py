@@ -7,7 +7,7 @@ from django.test import Client
 
 from core.lib.kube.objects import Key, key_of
 from core.lib.kube.storage import ATTACHMENTS, CLAIMS, CLASSES, VOLUMES
-from core.lib.language import retold, speaking
+from core.lib.language import speaking, translate_noted
 from core.simulator.engine.injection.node_drain import Drain
 from core.simulator.faults import act, wordings
 from core.web.dashboard.feed.scribe import mark_watched
@@ -125,5 +125,5 @@ def test_workers_that_no_test_has_running() -> None:
 def test_a_moment_is_named_by_the_beginning_of_its_fault(message: str) -> None:
     whole = message.format(node="worker-1", service="default/web", requests=20)
     with speaking("de"):
-        assert retold(whole.partition(":")[0]) == retold(whole).partition(":")[0]
-        assert not is_english(retold(whole))
+        assert translate_noted(whole.partition(":")[0]) == translate_noted(whole).partition(":")[0]
+        assert not is_english(translate_noted(whole))

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.lib.language import notes, retold, speaking
+from core.lib.language import notes, speaking, translate_noted
 from tools.docs.messages import ROOT, in_retired
 
 RETIRED = {message.one for message in in_retired((ROOT / "core/lib/language/retired.yaml").read_text())}
@@ -36,9 +36,9 @@ STORED = {
 
 @pytest.mark.parametrize("text", STORED)
 def test_a_message_of_an_earlier_version_is_translated(text):
-    assert retold(text) == text
+    assert translate_noted(text) == text
     with speaking("de"):
-        assert retold(text) == STORED[text]
+        assert translate_noted(text) == STORED[text]
 
 
 @pytest.mark.parametrize("value", ["web-1", "two words"])

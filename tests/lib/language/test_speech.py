@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from core.journal.terms import term
-from core.lib.language import decimal, language, noted, noted_n, retold, speaking, tr, trc, trn
+from core.lib.language import decimal, language, noted, noted_n, speaking, tr, translate_noted, trc, trn
 from core.lib.language.notes import LENGTH_MAX
 from tests.support.work import costing_less_than
 
@@ -83,9 +83,9 @@ RETOLD = {
 
 @pytest.mark.parametrize("note", RETOLD)
 def test_a_note_is_retold(note):
-    assert retold(note) == note
+    assert translate_noted(note) == note
     with speaking("de"):
-        assert retold(note) == RETOLD[note]
+        assert translate_noted(note) == RETOLD[note]
 
 
 @pytest.mark.parametrize(
@@ -105,7 +105,7 @@ def test_a_note_is_retold(note):
 )
 def test_what_only_looks_like_a_note_stays(text):
     with speaking("de"):
-        assert retold(text) == text
+        assert translate_noted(text) == text
 
 
 @pytest.mark.parametrize(
@@ -113,6 +113,6 @@ def test_what_only_looks_like_a_note_stays(text):
 )
 def test_no_text_takes_long(piece):
     with speaking("de"):
-        retold("the catalogue is read")
+        translate_noted("the catalogue is read")
         with costing_less_than(50):  # a regular expression backtracks within one call
-            retold((piece * LENGTH_MAX)[:LENGTH_MAX])
+            translate_noted((piece * LENGTH_MAX)[:LENGTH_MAX])

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from core.lib.language import retold, speaking
+from core.lib.language import speaking, translate_noted
 from core.teaching.exercise_format.model.step import Finding, StepStatus
 from core.teaching.goals.command_tester import page_text
 from core.teaching.labs import step_state
@@ -127,7 +127,7 @@ def test_mistake_gets_a_reason_in_both_languages(tmp_path, goal, commands, expec
         assert before.count(" | ") == 1
         *rest, reason = shown(player, *commands, "run 2s").split(" | ")
         with speaking("de"):  # a request judges the step in its reader's language
-            german = retold(shown(player).split(" | ")[-1])
+            german = translate_noted(shown(player).split(" | ")[-1])
     assert " | ".join(rest) == before
     assert expected in reason
     assert required_translations({"the", "this", "has", "is"} & set(german.lower().split())) == []

@@ -1,4 +1,4 @@
-"""Describes a failure. `retold` translates the clauses on both sides of a comma separately. Pure."""
+"""Describes a failure. `translate_noted` translates the clauses on both sides of a comma separately. Pure."""
 
 from core.analysis.resilience.findings.failures import Failure
 from core.analysis.resilience.results import Impact

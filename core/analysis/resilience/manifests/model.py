@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from core.analysis.resilience.presentation import location
 from core.analysis.resilience.results import Assumption
 from core.lib.kube.objects import Obj
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.terminal.kubectl.manifest.positions import Position
 
 STDIN = "<stdin>"
@@ -23,7 +23,9 @@ class BadInput(ValueError):
         super().__init__(self.problems)
 
     def __str__(self) -> str:
-        return "\n".join(": ".join(filter(None, (location(each), retold(each.text)))) for each in self.problems)
+        return "\n".join(
+            ": ".join(filter(None, (location(each), translate_noted(each.text)))) for each in self.problems
+        )
 
 
 def bad_input(text: str, file: str = "", line: int = 0) -> BadInput:

@@ -21,7 +21,7 @@ from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import labels_of
 from core.lib.kube.requests import ADMIN, PatchType, Request
 from core.lib.kube.wellknown import ZONE
-from core.lib.language import noted, retold
+from core.lib.language import noted, translate_noted
 from core.models import ChaosExperiment, Cluster, ClusterObject, Component, EtcdMember, TimedFault
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -122,7 +122,7 @@ def experiment_status(cluster_id: int) -> Status | None:
     plan = parse(row.text)
     upcoming = steps_of(row.agenda)[:NEXT_MAX] if plan.shows_next_steps else []
     steps = [(step.at, str(step)) for step in upcoming]
-    return {"title": retold(row.title), "next": steps, "is_blind": plan.is_blind, "guesses": row.guesses}
+    return {"title": translate_noted(row.title), "next": steps, "is_blind": plan.is_blind, "guesses": row.guesses}
 
 
 class ExperimentRunner:

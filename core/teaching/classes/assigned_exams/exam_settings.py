@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping
 
 from django.db import transaction
 
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Assignment, GradeChange
 from core.models.turns import turn
 from core.teaching.classes.assigning import pinning
@@ -107,4 +107,4 @@ def _check_tasks(names: list[str], labs: Mapping[str, Lab]) -> None:
         if name not in labs:
             raise BadRequest(tr("choose the tasks from the list"))
         if why := plans.why_unsuitable(labs[name]):
-            raise BadRequest(f"{name}: {retold(why)}")
+            raise BadRequest(f"{name}: {translate_noted(why)}")

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 
 from django.db.models import F
 
-from core.lib.language import marked, noted, retold, tr
+from core.lib.language import marked, noted, tr, translate_noted
 from core.models import Assignment, AssignmentWork, Course, LiveDrill
 from core.simulator.engine.clock import WallClock
 from core.teaching.classes.assigning import assignments
@@ -130,7 +130,7 @@ def stale_page(course: Course) -> StalePage:
 
 def last_action(course: Course) -> str:
     """Describe the last action in the reader's language. A step is stored by its id and displayed by its title."""
-    message, assignment = retold(course.said), course.current
+    message, assignment = translate_noted(course.said), course.current
     if assignment is None:
         return message
     for step_id in assignment.told:

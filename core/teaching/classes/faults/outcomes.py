@@ -3,7 +3,7 @@
 from collections import Counter
 from dataclasses import dataclass, field
 
-from core.lib.language import noted, retold, tr, trn
+from core.lib.language import noted, tr, translate_noted, trn
 
 APPLIED_TO_NONE = noted("{who} could not apply “{verb} {target}” to any cluster")
 APPLIED_TO_ONE = noted("{who} applied “{verb} {target}” to 1 cluster")
@@ -29,7 +29,7 @@ class Outcome:
     def message(self) -> str:
         """Return the result in the reader's language."""
         done = trn("applied to {count} cluster", "applied to {count} clusters", self.applied)
-        others = (tr(SKIPPED, number=number, why=retold(why)) for why, number in self.skipped.most_common())
+        others = (tr(SKIPPED, number=number, why=translate_noted(why)) for why, number in self.skipped.most_common())
         return "; ".join([done, *others])
 
     def log_entry(self, who: str, verb: str, target: str, length_max: int) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from django.db import transaction
 
 from core.journal.events import Continued
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.models import Cluster, LiveDrill, Team
 from core.models.live_drills import DOING_NOTHING
 from core.models.turns import turn
@@ -47,7 +47,7 @@ def _set_up(live: LiveDrill) -> tuple[Lab, BrokenCluster]:
         check_installed(lab.requires, lab.name)
         return lab, run_set_up(with_class_configmaps(lab, live.course))
     except (BadCluster, UnknownLab) as error:
-        raise BadRequest(retold(str(error))) from None
+        raise BadRequest(translate_noted(str(error))) from None
     except jobs.JobFailed as error:
         raise BadRequest(set_up_error(live.exercise, error)) from None
 

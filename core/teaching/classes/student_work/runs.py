@@ -9,7 +9,7 @@ from django.db.models import Q, QuerySet
 from django.http import Http404
 from django.utils.crypto import salted_hmac
 
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Assignment, AssignmentWork, Cluster, Enrollment, Exam
 from core.models.refusals import NotWritable
 from core.models.turns import turn
@@ -138,7 +138,7 @@ def _start(work: AssignmentWork) -> None:
     except (clusters.BadCluster, Http404, JobFailed) as error:
         _delete_clusters(work)
         raise NotStarted(
-            tr("the assignment could not start; tell your instructor: {why}", why=retold(str(error)))
+            tr("the assignment could not start; tell your instructor: {why}", why=translate_noted(str(error)))
         ) from None
     work.joined, work.seen = work.joined or now, now
     with turn():

@@ -10,7 +10,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
 from core.analysis.readmodel.secret_filter import SecretFilter
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.linux.kernel.inodes import Tree
 from core.models import Cluster, Course, FrozenSubmission, latest_submission
 from core.simulator.engine.history import forks
@@ -85,7 +85,7 @@ def open_copy(request: HttpRequest, code: str, number: int) -> HttpResponse:
             try:
                 copy = forks.unpack(io.BytesIO(submission.cluster or b""), free_name(name), restrict=restrict)
             except BadFile as error:
-                messages.error(request, retold(str(error)))
+                messages.error(request, translate_noted(str(error)))
                 return redirect("submission", code, number)
     return redirect("stage", copy.name)
 
@@ -147,7 +147,7 @@ def _cluster_context(submission: FrozenSubmission, uid: str, rule: SecretFilter 
     try:
         objects = contents.objects_of(submission) if submission.cluster else []
     except BadFile as error:
-        return {"problem": retold(str(error))}
+        return {"problem": translate_noted(str(error))}
     selected = next((obj for obj in objects if obj["metadata"].get("uid") == uid), None)
     shown = rule.api_object(veiled(selected)) if rule and selected else selected
     return {"objects": objects, "selected": selected, "yaml": shown and print_yaml(shown)}

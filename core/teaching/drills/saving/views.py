@@ -20,7 +20,7 @@ from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_http_methods
 
 from core.analysis.readmodel.hidden_components import hidden_in
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import TAKEN_OVER, Cluster, Fault
 from core.simulator.jobs.protocol import JobStalled
 from core.teaching.authoring.ownership import install_as
@@ -91,7 +91,7 @@ def _captured(request: HttpRequest, cluster: Cluster) -> Capture | str:
     except signing.BadSignature:
         return tr("This form is no longer valid. Open it again from the cluster's menu.")
     except jobs.JobFailed as error:
-        return retold(str(error))
+        return translate_noted(str(error))
     if found.has_node_aliases:
         return tr("A drill cannot have the node names of a course kit. Use a cluster without them.")
     return found if found.workers <= WORKERS_MAX else tr("A drill can have at most {most} workers.", most=WORKERS_MAX)
@@ -118,7 +118,7 @@ def _install(request: HttpRequest, found: Capture, form: DrillForm) -> bool:
     except BadPack as error:
         form.add_error(None, str(error))
     except JobStalled as error:
-        form.add_error(None, retold(str(error)))
+        form.add_error(None, translate_noted(str(error)))
     except OSError as error:
         form.add_error(None, NOT_WRITTEN.format(why=error.strerror).translated())
     return not form.errors
@@ -145,7 +145,7 @@ def _in_form(problem: str) -> str:
     _, failed, verdict = problem.partition(" must pass. ")
     if not failed:
         return problem
-    sentences = " ".join(map(retold, re.split(r"(?<=[.:]) (?=[A-Z])", verdict)))
+    sentences = " ".join(map(translate_noted, re.split(r"(?<=[.:]) (?=[A-Z])", verdict)))
     return tr(
         "This repair does not pass the check. {verdict} Change the repair, or what must be healthy.", verdict=sentences
     )

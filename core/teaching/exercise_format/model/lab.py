@@ -73,7 +73,7 @@ class Lab:
 
     @property
     def installation_advice(self) -> str:
-        """What the server must install before the lab can start, or an empty string. Show it with `retold`."""
+        """What the server must install before the lab can start, or an empty string. Show it with `translate_noted`."""
         return installation_advice(self.requires, self.name)
 
     @property

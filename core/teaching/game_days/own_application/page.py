@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from core.analysis.resilience import presentation
 from core.analysis.resilience.results import Report, Row
 from core.lib.kube.quantities import write_size
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.models import ExperimentRun
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.game_days.application_result import ApplicationResult
@@ -51,7 +51,7 @@ def table_of(lab: Lab, limits: Mapping[str, int], runs: Sequence[ExperimentRun])
     """Return a side for each run, and a row for each fault."""
     sides = [_side(lab, run.number, result) for run in runs if isinstance(result := outcome_of(run), ApplicationResult)]
     rows = [
-        (retold(TITLES[fault]), seconds, [side["cells"].get(fault) for side in sides])
+        (translate_noted(TITLES[fault]), seconds, [side["cells"].get(fault) for side in sides])
         for fault, seconds in limits.items()
     ]
     return {"sides": sides, "rows": rows}
@@ -75,7 +75,7 @@ def _with_extra_losses(row: Row, report: Report) -> Row:
 
 
 def _cell(row: Row, result: ApplicationResult) -> Cell:
-    text = retold(row.unjudged[0]) if row.is_judged and row.unjudged else presentation.cell(row).text
+    text = translate_noted(row.unjudged[0]) if row.is_judged and row.unjudged else presentation.cell(row).text
     return Cell(result.outages.get(row.fault), row.fault not in result.missed, text)
 
 

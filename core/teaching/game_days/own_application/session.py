@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from core.lib.language import noted, retold
+from core.lib.language import noted, translate_noted
 from core.models import ExperimentRun, SavedCheckpoint
 from core.simulator.engine.history import checkpoints
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
@@ -47,7 +47,7 @@ class ApplicationSession:
         try:
             check_admission("report", requester_of(self.cluster))  # a run that has started is never refused
         except JobRefused as error:
-            raise BadAnswer(retold(str(error))) from None
+            raise BadAnswer(translate_noted(str(error))) from None
         saved = checkpoints.keep(self.cluster, SavedCheckpoint.Why.ASKED, self.step.id)
         began = self.session.cluster_view.now
         self._queue(add_run(self.session.run, self.runs, began=began, checkpoint=saved.pk, is_over=True))

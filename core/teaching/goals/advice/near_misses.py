@@ -8,7 +8,7 @@ from typing import NamedTuple
 from core.analysis.references.model import Address
 from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of
 from core.lib.kube.resources import WORKLOADS
-from core.lib.language import noted, retold
+from core.lib.language import noted, translate_noted
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.inodes import FILE, Tree
 from core.teaching.expressions.cel_context import CelContext
@@ -71,7 +71,9 @@ def joined(parts: Sequence[Advice]) -> Advice | None:
     if len(parts) < 2:
         return next(iter(parts), None)
     reveals = tuple(word for each in parts for word in each.reveals)
-    return Advice(" ".join(retold(each.text) for each in parts), reveals, any(each.is_mistake for each in parts))
+    return Advice(
+        " ".join(translate_noted(each.text) for each in parts), reveals, any(each.is_mistake for each in parts)
+    )
 
 
 def is_stated(value: str, text: str) -> bool:

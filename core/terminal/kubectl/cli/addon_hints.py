@@ -6,7 +6,7 @@ from functools import partial
 from core.lib.chaos_mesh.kinds import GROUP, LITMUS_GROUP
 from core.lib.kube.errors import ApiError
 from core.lib.kube.missing_kinds import MISSING, notice_for_name
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.terminal.kubectl.cli.arguments import Command
 from core.terminal.kubectl.client import Client
 from core.terminal.kubectl.manifest.documents import parse
@@ -27,7 +27,7 @@ async def print_hints(process: Process, command: Command) -> None:
         with suppress(ApiError):
             hints |= await in_thread(partial(_hints, process, texts))
     for hint in sorted(hints - {""}):
-        await process.write_error(f"cluster-viz: {retold(hint)}\n".encode(errors="replace"))
+        await process.write_error(f"cluster-viz: {translate_noted(hint)}\n".encode(errors="replace"))
 
 
 def _named_types(command: Command) -> list[str]:

@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator
 from http import HTTPStatus
 from http.client import responses
 
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.simulator.engine.files import BadText, decode_yaml
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.line import Refused
@@ -126,7 +126,7 @@ def as_text(path: str, content: bytes) -> str:
     try:
         return decode_yaml(content)
     except BadText as error:
-        raise Refused(f"{path}: {retold(str(error))}") from None
+        raise Refused(f"{path}: {translate_noted(str(error))}") from None
 
 
 def refuse_url(path: str) -> None:

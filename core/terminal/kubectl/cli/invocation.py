@@ -13,7 +13,7 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.registry import Registry
 from core.lib.kube.resources import Resource
 from core.lib.kube.streams import Open
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.terminal.kubectl.cli.grammar import Command
 from core.terminal.kubectl.cli.line import Refused
 from core.terminal.kubectl.client import Client
@@ -272,7 +272,7 @@ def _unmapped(path: str, parsed: Parsed) -> Failed:
     namespace, name = _namespace_and_name(parsed.obj)
     message = NO_MAPPING.format(name=name, namespace=namespace, path=path, why=parsed.unknown_kind.message)
     hint = hint_for(*parsed.kind)
-    return Failed(f"{message}\ncluster-viz: {retold(hint)}" if hint else message)
+    return Failed(f"{message}\ncluster-viz: {translate_noted(hint)}" if hint else message)
 
 
 def kinds_of(word: str, registry: Registry) -> list[Resource]:
@@ -289,7 +289,7 @@ def kind_of(word: str, registry: Registry) -> Resource:
         if is_named and tail in ("", row.group, row.group.partition(".")[0], f"{row.version}.{row.group}"):
             return row
     message, notice = NO_KIND.format(word=word), notice_for_name(word)
-    raise Failed(f"{message}\ncluster-viz: {retold(notice)}" if notice else message)
+    raise Failed(f"{message}\ncluster-viz: {translate_noted(notice)}" if notice else message)
 
 
 def raise_all(errors: Sequence[Exception]) -> None:

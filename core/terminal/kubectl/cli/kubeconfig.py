@@ -14,7 +14,7 @@ from core.lib.kube.controlplane import API_ADDRESS
 from core.lib.kube.nesting import DEPTH_MAX
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import API_SERVER_ADDRESS, API_SERVER_PORT
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.models import Cluster
 from core.simulator.engine.files import TOO_LARGE
 from core.simulator.engine.nodes.client_certificates import instance_authority
@@ -152,7 +152,7 @@ async def _load(files: Files, shown: str, *, is_optional: bool) -> Kubeconfig:
 
 def _check_size(path: str, size: int) -> None:
     if size > BYTES_MAX:
-        raise Failed(BAD_FILE.format(path=path, why=retold(TOO_LARGE.format(most=BYTES_MAX // 1024))))
+        raise Failed(BAD_FILE.format(path=path, why=translate_noted(TOO_LARGE.format(most=BYTES_MAX // 1024))))
 
 
 def parse_kubeconfig(path: str, text: str) -> Kubeconfig:

@@ -29,7 +29,7 @@ from core.kubernetes.apiserver.access.kubeconfig import kubeconfig_with
 from core.kubernetes.apiserver.http.authority import authority_pem
 from core.lib.instance.usage import SharedCounts
 from core.lib.kube.requests import User
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.models import Cluster
 from core.models.refusals import refusal
 from core.simulator.engine.clock import WallClock
@@ -245,7 +245,7 @@ async def close_when_open(opening: asyncio.Future[Sandbox]) -> None:
 def explain(error: OSError | DatabaseError) -> str:
     """Describe a failure of the server without naming its files."""
     if why := refusal(error):  # a full disk
-        return retold(why)
+        return translate_noted(why)
     if not isinstance(error, OSError):
         raise error
     return tr(TOO_LONG) if error.errno == errno.E2BIG else tr(CANNOT_RUN, reason=os.strerror(error.errno or 0))

@@ -17,7 +17,7 @@ from core.lib.kube.errors import ApiError, TooLarge
 from core.lib.kube.objects import Obj
 from core.lib.kube.registry import BUILT_IN, Registry
 from core.lib.kube.resources import Resource, find_by_kind
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.simulator.engine.files import normalize_text
 from core.terminal.kubectl.manifest.kind_hints import hint_for
 from core.terminal.kubectl.manifest.positions import Position, positions_of
@@ -96,7 +96,7 @@ def read(text: str, registry: Registry = BUILT_IN) -> list[Document]:
         else:
             line, message = each.unknown_kind
             hint = hint_for(*each.kind)
-            faults.append(LineError(line, f"{message}; {retold(hint)}" if hint else message))
+            faults.append(LineError(line, f"{message}; {translate_noted(hint)}" if hint else message))
     if faults:
         raise InvalidManifest(sorted(faults))
     return found

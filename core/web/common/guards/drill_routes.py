@@ -6,7 +6,7 @@ from django.urls import ResolverMatch
 from django_htmx.http import reswap
 
 from core.analysis.readmodel.secrecy import BUTTONS, CLOSED, EXPLANATIONS, TERMINAL_ONLY
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.models import LabRun
 from core.web.common.notifications import with_notification
 from core.web.common.policies import route_policy
@@ -24,7 +24,7 @@ def refusal(request: HtmxHttpRequest, found: ResolverMatch | None) -> HttpRespon
     hidden = LabRun.objects.filter(cluster__name=found.kwargs["name"]).values_list("fog", flat=True).first()
     if key not in (hidden or ()):
         return None
-    why = retold(reason)
+    why = translate_noted(reason)
     if request.path_info.startswith("/api/"):
         return JsonResponse({"error": why, "changed": False}, status=CONFLICT)
     if request.htmx:

@@ -3,7 +3,7 @@
 from django.http import HttpRequest, JsonResponse
 
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.web.common.found import cluster_named
 from core.web.dashboard.api.answers import problem
 
@@ -16,5 +16,5 @@ def trace(request: HttpRequest, name: str, revision: int) -> JsonResponse:
     try:
         found = facts.read(ClusterView.of(cluster), str(revision))
     except NothingThere as error:
-        return problem(retold(str(error)), 404)
+        return problem(translate_noted(str(error)), 404)
     return JsonResponse(otlp.export(cluster, found))

@@ -6,7 +6,7 @@ from core.analysis.readmodel.hidden_components import hidden_in, is_hidden, is_v
 from core.analysis.readmodel.secrecy import INTERNALS
 from core.journal.events import Intervened
 from core.journal.reading import newest
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.models import Fault
 from core.simulator.engine.injection.dispatch import VERBS
 from core.simulator.engine.lifecycle.status import faults_status
@@ -35,7 +35,7 @@ def every(request: HttpRequest, name: str) -> JsonResponse:
             "verbs": list(VERBS),
             "targets": targets(cluster),
         }
-        | ({"hidden": retold(hidden[INTERNALS])} if INTERNALS in hidden else {})
+        | ({"hidden": translate_noted(hidden[INTERNALS])} if INTERNALS in hidden else {})
     )
 
 

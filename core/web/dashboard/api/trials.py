@@ -5,7 +5,7 @@ from django.http import HttpRequest, JsonResponse
 from core.analysis.incidents.fault_records import visible_report
 from core.analysis.incidents.predictions import prediction_client
 from core.analysis.incidents.predictions.forecast import PlannedFault
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.injection import chaos
 from core.simulator.faults.experiments import shipped
@@ -30,7 +30,10 @@ def predict(request: HttpRequest, name: str) -> JsonResponse:
 
 def every(request: HttpRequest, name: str) -> JsonResponse:
     """Return the running chaos experiment and the built-in ones."""
-    offers = {slug: {"title": retold(plan.title), "about": retold(plan.about)} for slug, plan in shipped().items()}
+    offers = {
+        slug: {"title": translate_noted(plan.title), "about": translate_noted(plan.about)}
+        for slug, plan in shipped().items()
+    }
     return JsonResponse({"running": chaos.experiment_status(cluster_named(name).pk), "shipped": offers})
 
 

@@ -9,7 +9,7 @@ from core.analysis.readmodel.packets import Sent
 from core.analysis.readmodel.secrecy import CLOSED, EXPLANATIONS
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_finished, node_of
-from core.lib.language import retold, tr, trn
+from core.lib.language import tr, translate_noted, trn
 from core.linux.network.chains import ways
 from core.linux.network.objects import POLICIES
 from core.linux.network.policy import EGRESS
@@ -31,7 +31,7 @@ HOME, PATH = "home", "path"  # the group of the sender's node, and the id of the
 def request_document(view: ClusterView, request: str) -> Document:
     """Return the path of `FROM,TO,PORT,NUMBER`, as in the subject of a packet's panel, or a note on why there is none."""
     if EXPLANATIONS in view.hidden:
-        return Document(notes=[retold(CLOSED)])
+        return Document(notes=[translate_noted(CLOSED)])
     try:
         sent = packets.read(view, *packets.parts_of(request))
     except NothingThere as error:
@@ -138,7 +138,7 @@ def _add_path(document: Document, start: tuple[str, str], cards: list[Card]) -> 
 def _mark_failure(document: Document, walk: Walk) -> None:
     edge = next(each for each in reversed(document.edges) if each.state == "active")
     edge.state, edge.label = "broken", tr(walk.verdict.value)
-    edge.message = retold(walk.hops[-1].text) if walk.hops else ""
+    edge.message = translate_noted(walk.hops[-1].text) if walk.hops else ""
     next(card for card in document.cards if card.id == edge.target).rows[0].tone = "bad"
 
 

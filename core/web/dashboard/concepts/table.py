@@ -13,7 +13,7 @@ from core.journal.actors import OWN_CLIENTS
 from core.kubernetes.cloud import REGISTRY as CLOUD
 from core.kubernetes.controllers import REGISTRY as CONTROLLERS
 from core.lib.glossary import Term, find_term
-from core.lib.language import ENGLISH, LANGUAGES, language, retold, speaking, tr
+from core.lib.language import ENGLISH, LANGUAGES, language, speaking, tr, translate_noted
 from core.web.dashboard.feed.last_work import USERS, shared_account
 from core.web.dashboard.inspect.controller.facts import purpose
 from core.web.dashboard.manual.pages import page_at
@@ -98,5 +98,5 @@ def _controller_names(name: str, key: str, code: str) -> tuple[str, ...]:
     """Return a controller's title, its name in `--controllers`, its name in its panel, and its ServiceAccount."""
     account = "" if shared_account(name) else USERS[name].partition(OWN_CLIENTS)[2]
     with speaking(code):
-        _, _, described = retold(purpose(name)).partition(":")[0].partition(" ")  # without the article
+        _, _, described = translate_noted(purpose(name)).partition(":")[0].partition(" ")  # without the article
         return tuple(filter(None, (tr("{name} controller", name=name), f"{key} controller", described, account)))

@@ -16,7 +16,7 @@ from core.kubernetes.client.transport import WatchEvent
 from core.lib.kube.cluster_options import parse_options
 from core.lib.kube.resources import CHATTER
 from core.lib.kube.unreadable import ControlFlow
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.models import Cluster, Revision
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.injection.chaos import experiment_status
@@ -107,7 +107,9 @@ def parts_of(status: Status) -> Status:
     """Return the parts of a status that the diagram shows. A past status has no chaos experiment."""
     pace = {name: status["clock"][name] for name in ("speed", "paused", "asleep")}
     more = {"etcd": drawn(status["etcd"]), "programme": status.get("programme"), "clock": pace}
-    more["components"] = [row | {"fog": retold(row["fog"])} if "fog" in row else row for row in status["components"]]
+    more["components"] = [
+        row | {"fog": translate_noted(row["fog"])} if "fog" in row else row for row in status["components"]
+    ]
     more["is_drill"] = status.get("is_drill", False)
     more["manual_roles"] = status.get("manual_roles", [])  # a batch cannot remove a part
     if options := status.get("options"):

@@ -12,7 +12,7 @@ from core.journal.events import ClockSet, Dropped, Reconciled, RequestAnswered, 
 from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry, RawEntry
 from core.journal.sentences import reason, sentence
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.web.dashboard.feed.lineage import Lineage
 
 NOTES: dict[type[JournalEvent], tuple[str, ...]] = {
@@ -43,7 +43,7 @@ def _fields(seq: int, time: float, kind: type[JournalEvent], data: dict[str, Any
     if kind in NOTES and made.get("loop") != "kube-proxy":  # the diagram reads a number from kube-proxy's note
         for name in NOTES[kind]:
             if made.get(name):
-                made[name] = retold(made[name])
+                made[name] = translate_noted(made[name])
     return made
 
 

@@ -7,7 +7,7 @@ from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.why.formatting import capitalized
 from core.lib.impairments import APISERVER, ETCD, IMPAIRMENTS, NODES, Impairment, Peer
 from core.lib.impairments.impairment import MEMBER, NODE, POD, SERVICE
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.web.dashboard.inspect.panel import Act, ActiveFault, Degradable, Panel, well
 
 PEERS_MAX = 50
@@ -82,8 +82,8 @@ def active_faults(view: ClusterView, target: str = "") -> Iterator[ActiveFault]:
     for row in view.status["faults"]:
         is_affected = target in ("", row["target"], row["peer"]) or (target == ETCD and row["target"].startswith(ETCD))
         if is_affected and (impairment := IMPAIRMENTS.get(row["kind"])):
-            fault = retold(impairment.describe(row["amount"]))
-            place = retold(impairment.place(row["target"], row["peer"]))
+            fault = translate_noted(impairment.describe(row["amount"]))
+            place = translate_noted(impairment.place(row["target"], row["peer"]))
             text = tr("{fault} on {place}", fault=fault, place=place)
             cure = Act("clear", row["target"], f"{row['kind']} {row['peer']}".strip(), tr("Clear"))
             yield ActiveFault(capitalized(text), cure)

@@ -6,7 +6,7 @@ from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.kubernetes.runtime.records import Container
 from core.kubernetes.runtime.tasks import observe
 from core.lib.kube.objects import Obj
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.errors import SystemCallError
 from core.linux.kernel.filesystem import FileSystem
@@ -51,7 +51,7 @@ def observed(view: ClusterView, namespace: str, pod_name: str, name: str) -> Obs
     for part in view.parts.values():
         # The processes would reveal whether a hidden machine has power.
         if part.node == node and part.kind == "node" and part.hidden_reason:
-            raise NothingThere(tr("this component is {hidden}", hidden=retold(part.hidden_reason)))
+            raise NothingThere(tr("this component is {hidden}", hidden=translate_noted(part.hidden_reason)))
     if node:
         disk = view.disk(node)
         tasks, copy = observe(disk, view.volumes(disk), key, view.now)

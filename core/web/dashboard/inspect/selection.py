@@ -6,7 +6,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import BUTTONS, CLOSED, EXPLANATIONS, INTERNALS
 from core.lib.kube import unreadable
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.web.dashboard.inspect import unmet_references
 from core.web.dashboard.inspect.drill_panels import COMPONENTS, EDITORS, OBJECTS, drill_panel
 from core.web.dashboard.inspect.explaining import explained
@@ -35,14 +35,14 @@ def select_panel(view: ClusterView, kind: str, subject: str) -> tuple[str, Panel
 def _select(view: ClusterView, kind: str, subject: str) -> tuple[str, Panel] | str:
     if EXPLANATIONS in view.hidden:
         if kind in EDITORS and BUTTONS in view.hidden:
-            return retold(view.hidden[BUTTONS])
+            return translate_noted(view.hidden[BUTTONS])
         if found := drill_panel(view, kind, subject):
             return found
         if kind not in COMPONENTS:
             return CLOSED
-        return tr("this component is {hidden}", hidden=retold(view.hidden[INTERNALS]))
+        return tr("this component is {hidden}", hidden=translate_noted(view.hidden[INTERNALS]))
     if why := hidden_reason(view, kind, subject):
-        return tr("this component is {hidden}", hidden=retold(why))
+        return tr("this component is {hidden}", hidden=translate_noted(why))
     panel = explained(view, f"{kind}/{subject}", PANELS[kind](view, subject))
     if kind in OBJECTS:
         unmet = unmet_references.of_object(view, OBJECTS[kind] + subject)

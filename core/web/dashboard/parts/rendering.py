@@ -12,7 +12,7 @@ from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.readmodel.isolation import isolating
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import node_of
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.web.dashboard.inspect.workload.facts import every
 from core.web.dashboard.parts.model import Card, Detail
 from core.web.dashboard.parts.names import DETAIL
@@ -50,7 +50,7 @@ def detail_of(view: ClusterView, name: str, selection: Selection = NO_SELECTION)
         tones = dict.fromkeys(pods_with_failures(view, problems), BAD) | tones_of(view, problems)
         return _colored(node(view, key, tones, selection) if kind == "node" else workload(view, key), tones)
     except NothingThere as error:
-        return Detail([], [], note=retold(str(error)))
+        return Detail([], [], note=translate_noted(str(error)))
 
 
 def _colored(detail: Detail, tones: Mapping[str, str]) -> Detail:

@@ -13,7 +13,7 @@ from core.journal.reading import Entry, newest
 from core.kubernetes.apiserver.store.retained import RetainedObjects
 from core.kubernetes.apiserver.store.watchcache import place_of
 from core.lib.kube.resources import CHATTER
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Cluster, Revision
 from core.simulator.engine.history.past import Forgotten, Then, position_at
 from core.simulator.engine.lifecycle.servers import server_of
@@ -39,7 +39,7 @@ def of_step(view: ClusterView, step: Entry[ClockSet]) -> Shown:
     then = view if is_newest else _with_objects(view, RetainedObjects(server_of(view.cluster.pk).cache, revision or 0))
     description = describe(then, one)
     if not one.changes and not view.is_shared:  # the request was rejected, changed nothing, or waits for etcd
-        description = replace(description, wrote=replace(description.wrote, detail=retold(step.event.did)))
+        description = replace(description, wrote=replace(description.wrote, detail=translate_noted(step.event.did)))
     return asdict(description)
 
 
@@ -48,7 +48,7 @@ def of_newest_step(view: ClusterView) -> Shown | None:
     for entry in newest(view.cluster.pk, [ClockSet], 1, until=view.cluster.journal_seq):
         if entry.event.stepped:
             with suppress(NothingThere):
-                return of_step(view, entry) | {"next": retold(entry.event.then)}
+                return of_step(view, entry) | {"next": translate_noted(entry.event.then)}
     return None
 
 
@@ -93,7 +93,7 @@ def _position_of(view: ClusterView, present: Cluster, chain: Sequence[Reconcilia
 
 def _check_is_open(view: ClusterView) -> None:
     if EXPLANATIONS in view.hidden:
-        raise NothingThere(retold(CLOSED))
+        raise NothingThere(translate_noted(CLOSED))
 
 
 def _latest_write(view: ClusterView) -> str:

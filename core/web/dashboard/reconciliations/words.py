@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from core.journal.events import Compared, Decided
 from core.lib.kube.grouping import group_by
 from core.lib.kube.requests import NODE
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.web.dashboard.inspect.controller.words import note
 from core.web.dashboard.inspect.follow.words import decided, short
 from core.web.dashboard.reconciliations.facts import Reconciliation
@@ -94,7 +94,7 @@ def compared(one: Reconciliation) -> Part | None:
 
 
 def _count(found: Compared) -> str:
-    what = capitalized(retold(found.what))
+    what = capitalized(translate_noted(found.what))
     return tr("{what}: wants {desired}, has {observed}", what=what, desired=found.desired, observed=found.observed)
 
 

@@ -8,7 +8,7 @@ from core.lib import language
 
 register = template.Library()
 register.filter("tr", stringfilter(language.tr))
-register.filter("retold", stringfilter(language.retold))
+register.filter("translate_noted", stringfilter(language.translate_noted))
 register.filter("decimal", stringfilter(language.decimal))
 register.filter("term", stringfilter(term))
 register.simple_tag(language.language, name="spoken_language")

@@ -11,7 +11,7 @@ from typing import Any
 
 from core.lib.kube.errors import ApiError
 from core.lib.kube.streams import End, Exec, connect_options
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.models import Cluster
 from core.simulator.processes.streams.attributed import open_stream_as
 from core.terminal.kubectl.cli.verbs.pods import admit_client
@@ -56,7 +56,7 @@ class ContainerShellConsumer(SessionConsumer):
             return
         except ApiError as error:
             end = End(None, error.message)
-        await self.send_json(t="end", code=end.code, error=printable(retold(end.error)))
+        await self.send_json(t="end", code=end.code, error=printable(translate_noted(end.error)))
         await self.close()
 
     async def relay(self, cluster: Cluster, login: str, command: Exec) -> End:

@@ -4,7 +4,7 @@ import orjson
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.views.decorators.http import conditional_page, require_GET
 
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.found import cluster_named
 from core.web.dashboard.application.model import Document
@@ -33,6 +33,6 @@ def application(request: HttpRequest, name: str) -> HttpResponse:
         query = Query(focus, set(opened), namespace, workload=workload, hides_fields="hide_fields" in request.GET)
         content = document_json(view, query, is_traffic_map=request.GET.get("level") == "traffic")
     except Forgotten as forgotten:
-        content = orjson.dumps(Document(notes=[retold(str(forgotten))]))
+        content = orjson.dumps(Document(notes=[translate_noted(str(forgotten))]))
     headers = {"Cache-Control": "private, no-cache"}
     return HttpResponse(content, content_type="application/json", headers=headers)

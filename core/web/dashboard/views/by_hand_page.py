@@ -9,7 +9,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Cluster
 from core.models.team_roles import team_roles
 from core.web.common.access.visitor import visitor_of
@@ -33,7 +33,7 @@ def page(request: HttpRequest, name: str) -> HttpResponse:
     cluster = cluster_named(name)
     try:
         if request.method == "POST":
-            messages.info(request, retold(_perform(request, cluster)))
+            messages.info(request, translate_noted(_perform(request, cluster)))
             return redirect("by-hand", name)
         context, status = _requested(request, cluster), 200
     except REFUSALS as error:

@@ -16,7 +16,7 @@ from django.urls import reverse
 from django.views.decorators.http import require_POST
 from django_htmx.http import HttpResponseClientRedirect, reswap
 
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Cluster
 from core.simulator.engine.history import checkpoints, forks
 from core.terminal.kubectl.client import Client
@@ -58,7 +58,7 @@ def command(view: Callable[..., HttpResponse]) -> ViewFunction:
             if isinstance(error, Http404) and not request.htmx:
                 raise  # a form that was sent without JavaScript gets the 404 page
             problem, status, _ = refusal(error)
-            refused = reswap(HttpResponse(retold(problem), "text/plain; charset=utf-8", status), "none")
+            refused = reswap(HttpResponse(translate_noted(problem), "text/plain; charset=utf-8", status), "none")
             return with_notification(refused, problem, "wait" if status == 409 else "bad")
 
     return commanded

@@ -6,7 +6,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET
 
 from core.lib.kube import unreadable
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.found import cluster_named
 from core.web.dashboard.views.inspector import requested_view
@@ -22,5 +22,5 @@ def find(request: HttpRequest, name: str) -> HttpResponse:
         with unreadable.collecting() as met:
             results = search(requested_view(request, cluster_named(name)), request.GET.get("q", ""))
     except Forgotten as error:
-        results = Results(error=retold(str(error)))
+        results = Results(error=translate_noted(str(error)))
     return render(request, "dashboard/find_results.html", {"results": results, "unreadable": unreadable.notices(met)})

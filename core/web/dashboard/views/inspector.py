@@ -8,7 +8,7 @@ from django.views.decorators.http import require_GET
 
 from core.analysis.readmodel.cluster_view import HIDDEN, ClusterView, NothingThere
 from core.analysis.readmodel.secrecy import EXPLANATIONS
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Cluster
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.access.rights import Permission
@@ -95,5 +95,5 @@ def misspelt(request: HttpRequest, rest: str) -> HttpResponse:
 
 def gone(request: HttpRequest, message: str, subject: str, status: int = 200, kick: str = "") -> HttpResponse:
     """A panel that only shows that there is nothing, and why. `kick`: where it is, if it is not gone."""
-    context = {"message": retold(message), "subject": subject, "kick": kick}
+    context = {"message": translate_noted(message), "subject": subject, "kick": kick}
     return render(request, f"{TEMPLATES}/gone.html", context, status=status)

@@ -5,7 +5,7 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.utils.cache import get_conditional_response
 from django.views.decorators.http import require_GET
 
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.found import cluster_named
 from core.web.dashboard.views.inspector import requested_view
@@ -24,7 +24,7 @@ def matrix(request: HttpRequest, name: str) -> HttpResponse:
     try:
         view = requested_view(request, cluster)
     except Forgotten as error:
-        return _json(Matrix(note=retold(str(error))))
+        return _json(Matrix(note=translate_noted(str(error))))
     version = version_of(view, selected)
     response = get_conditional_response(request, etag=version) or _json(matrix_of(view, selected, filters))
     response.headers["ETag"] = version

@@ -4,7 +4,7 @@ from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_GET
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.models.team_roles import team_roles
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.access.visitor import visitor_of
@@ -36,7 +36,7 @@ def part(request: HttpRequest, name: str) -> HttpResponse:
         else:
             html = changed_html(view, part_name, selection, version)
     except Forgotten as error:
-        html = html_of(Detail([], [], note=retold(str(error))))
+        html = html_of(Detail([], [], note=translate_noted(str(error))))
     return HttpResponse(html, headers={"Cache-Control": "no-store"})
 
 

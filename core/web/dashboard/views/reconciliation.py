@@ -9,7 +9,7 @@ from django.views.decorators.http import require_GET
 
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.lib.kube.numbers import is_number
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.found import cluster_named
 from core.web.dashboard.views.inspector import requested_view
@@ -27,7 +27,7 @@ def reconciliation(request: HttpRequest, name: str) -> HttpResponse:
         view = requested_view(request, cluster)
         shown, status = requested_reconciliation(request, view, has_snapshot="snapshot" in request.GET), HTTPStatus.OK
     except (Forgotten, NothingThere) as error:
-        shown = {"error": retold(str(error))}
+        shown = {"error": translate_noted(str(error))}
         status = HTTPStatus.BAD_REQUEST if isinstance(error, BadParameter) else HTTPStatus.NOT_FOUND
     return HttpResponse(orjson.dumps(shown), "application/json", status, headers={"Cache-Control": "no-store"})
 

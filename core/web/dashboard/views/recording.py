@@ -7,7 +7,7 @@ from django.shortcuts import render
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET
 
-from core.lib.language import language, retold
+from core.lib.language import language, translate_noted
 from core.simulator.engine.history.past import Forgotten
 from core.simulator.jobs import positions
 from core.simulator.jobs.client import JobClient
@@ -48,7 +48,7 @@ def download(request: HttpRequest, name: str) -> HttpResponse:
         period = period_of(cluster_named(name), request.GET.get("from", ""), request.GET.get("to", ""))
         content = record(client, period, language(), publish)
     except (BadPeriod, Forgotten, JobFailed) as error:
-        return HttpResponse(retold(str(error)), "text/plain; charset=utf-8", 400)
+        return HttpResponse(translate_noted(str(error)), "text/plain; charset=utf-8", 400)
     finally:
         publish(0)
     headers = {"Content-Disposition": f'attachment; filename="{name}.html"', "Cache-Control": "no-store"}

@@ -9,7 +9,7 @@ from django.views.decorators.http import require_GET
 
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.lib.kube import unreadable
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.models import Cluster
 from core.models.team_roles import team_roles
 from core.simulator.engine.history.past import Forgotten
@@ -57,7 +57,7 @@ def followed_in(request: HttpRequest, view: ClusterView) -> dict[str, Any]:
     try:
         return {"followed": requested_reconciliation(request, view, has_snapshot=False)}
     except (Forgotten, NothingThere) as error:
-        return {"not_followed": retold(str(error))}
+        return {"not_followed": translate_noted(str(error))}
 
 
 def parts_in(request: HttpRequest, view: ClusterView) -> dict[str, Any]:

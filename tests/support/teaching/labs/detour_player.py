@@ -6,7 +6,7 @@ from dataclasses import replace
 from pathlib import Path
 from unittest.mock import patch
 
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.linux.kernel.encoding import from_text
 from core.linux.kernel.inodes import FILE, Inode
 from core.teaching.authoring.solutions.player import Player, create_cluster
@@ -60,7 +60,7 @@ class DetourPlayer(Player):
         lines = [state.verdict.standing]
         for finding in state.verdict.findings:
             lines.append(f"  {MARKS[finding.standing]} {finding.say}")
-            lines += [f"        -> {retold(text)}" for text in (finding.output, finding.reason) if text]
+            lines += [f"        -> {translate_noted(text)}" for text in (finding.output, finding.reason) if text]
             lines += [f"        -> {finding.deviation}"] if finding.deviation else []
         lines += [f"  {each.service}: {each.percent}% of {each.rate} requests/s succeed" for each in state.measurements]
         return "\n".join(lines)

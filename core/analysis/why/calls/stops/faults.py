@@ -8,7 +8,7 @@ from core.analysis.why.calls.stops.stopped_call import StoppedCall
 from core.analysis.why.last_fault import last_fault
 from core.analysis.why.request_paths import dead_endpoints
 from core.lib.impairments import IMPAIRMENTS
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.linux.network.stops import impairments_in
 from core.models import State
 
@@ -51,7 +51,10 @@ def impairment(stopped: StoppedCall) -> Answer:
         return answer(UNCONNECTED, *clauses)
     for fault in (each for each in met if each not in active):
         kind = IMPAIRMENTS[fault.kind]
-        place, name = retold(kind.place(fault.target, fault.peer)), retold(kind.describe(fault.amount))
+        place, name = (
+            translate_noted(kind.place(fault.target, fault.peer)),
+            translate_noted(kind.describe(fault.amount)),
+        )
         clauses.append(holds(tr("This fault on {place} has ended since: {fault}", place=place, fault=name), ""))
     return stopped.explained(*clauses)
 

@@ -1,6 +1,6 @@
 """Simulates a challenge once, and gives each team a paused copy of its first state."""
 
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.models import Cluster, LiveDrill
 from core.models.turns import turn
 from core.simulator.engine.history.credentials import put_with_own_credentials
@@ -18,7 +18,7 @@ def create_challenge_clusters(live: LiveDrill) -> None:
     try:
         simulation = run_simulation(challenge, live.seed)
     except JobFailed as error:
-        raise BadRequest(tr(NOT_STARTED, why=retold(str(error)))) from None
+        raise BadRequest(tr(NOT_STARTED, why=translate_noted(str(error)))) from None
     counts = dict(simulation.kubernetes.by_outcome)
     with turn():
         scenario = Scenario(challenge.service, challenge.seconds, simulation.experiment, counts, simulation.writes)

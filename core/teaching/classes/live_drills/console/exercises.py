@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from core.lib.kube.users import users_of
-from core.lib.language import retold
+from core.lib.language import translate_noted
 from core.models import Course, LiveDrill
 from core.teaching.challenges.catalog import challenge_named, challenges
 from core.teaching.classes import dates
@@ -43,8 +43,8 @@ def offered_challenges() -> list[Exercise]:
     return [
         Exercise(
             CHALLENGE_PREFIX + each.name,
-            retold(each.title),
-            retold(each.about),
+            translate_noted(each.title),
+            translate_noted(each.about),
             each.seconds // 60,
             is_outage=False,
             has_users=True,
@@ -71,7 +71,7 @@ def _describe(lab: Lab) -> Exercise:
 def title_of(live: LiveDrill) -> str:
     """Return the title of the exercise, or its name if it cannot be read."""
     if live.kind == LiveDrill.Kind.CHALLENGE:
-        return retold(challenge_named(live.exercise).title)
+        return translate_noted(challenge_named(live.exercise).title)
     try:
         lab = lab_named(live.exercise, edition=live.edition)
     except UnknownLab:

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere, Past
 from core.journal.events import Decided
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.simulator.engine.analysis.whatif import decide_again
 from core.simulator.engine.history.past import Forgotten
 from core.web.dashboard.inspect.attempt.changes import NotSo, Thought, think
@@ -49,7 +49,7 @@ def read(view: ClusterView, subject: str) -> Attempt:
     try:
         other = decided(view, past, supposed)
     except (NotSo, Forgotten) as error:
-        return Attempt(past, tries, supposed, problem=retold(str(error)))
+        return Attempt(past, tries, supposed, problem=translate_noted(str(error)))
     return Attempt(
         past, tries, supposed, other, "" if other else tr("at that time the Pod did not exist or was already scheduled")
     )

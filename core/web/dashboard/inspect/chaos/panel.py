@@ -1,7 +1,7 @@
 """The chaos panel: the running experiment and its next steps, the built-in ones, and the guess in a blind drill."""
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.models import ChaosExperiment
 from core.simulator.faults.experiments import parse, shipped, text_of
 from core.simulator.faults.experiments.steps import steps_of
@@ -22,7 +22,7 @@ def chaos(view: ClusterView, subject: str) -> Panel:
     is_blind = experiment is not None and parse(experiment.text).is_blind
     return Panel(
         kick=tr("fault injection"),
-        title=retold(experiment.title) if experiment else tr("Chaos experiments"),
+        title=translate_noted(experiment.title) if experiment else tr("Chaos experiments"),
         tone="api",
         why=why(experiment),
         facts=experiment,
@@ -47,11 +47,11 @@ def why(experiment: ChaosExperiment | None) -> Why:
     plan = parse(experiment.text)
     if plan.is_blind:
         return wrong(tr(BLIND, guesses=experiment.guesses))
-    return well(tr("What does this experiment do? {about}", about=retold(plan.about)))
+    return well(tr("What does this experiment do? {about}", about=translate_noted(plan.about)))
 
 
 def steps(experiment: ChaosExperiment, now: float) -> list[tuple[str, str]]:
     """What it does next, and in how many seconds."""
     if not parse(experiment.text).shows_next_steps:
         return []
-    return [(retold(str(step)), span(step.at - now)) for step in steps_of(experiment.agenda)]
+    return [(translate_noted(str(step)), span(step.at - now)) for step in steps_of(experiment.agenda)]

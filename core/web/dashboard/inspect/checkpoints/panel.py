@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.language import Quote, marked, phrase, retold, tr, trc, trn
+from core.lib.language import Quote, marked, phrase, tr, translate_noted, trc, trn
 from core.models import SavedCheckpoint
 from core.web.dashboard.inspect.panel import Panel, Why, well
 from core.web.dashboard.templatetags.formatting import clock
@@ -71,5 +71,9 @@ def row_of(kept: SavedCheckpoint, started: float) -> Kept:
     seconds = kept.time - started
     if kept.about and kept.why == SavedCheckpoint.Why.ASKED:
         return Kept(kept.pk, seconds, clock(seconds), phrase("before {step}", step=Quote(kept.about)))
-    reason = trc("a fault", "before {what}", what=retold(kept.about)) if kept.about else retold(kept.get_why_display())
+    reason = (
+        trc("a fault", "before {what}", what=translate_noted(kept.about))
+        if kept.about
+        else translate_noted(kept.get_why_display())
+    )
     return Kept(kept.pk, seconds, clock(seconds), reason)

@@ -9,7 +9,7 @@ from core.kubernetes.runtime.cgroups import Limits
 from core.kubernetes.runtime.oci import SECCOMP_DEFAULT
 from core.kubernetes.runtime.syscalls import ABOUT
 from core.lib.kube.objects import Obj
-from core.lib.language import decimal, retold, tr
+from core.lib.language import decimal, tr, translate_noted
 from core.web.dashboard.inspect.container import facts, words
 from core.web.dashboard.inspect.panel import Panel
 from core.web.dashboard.inspect.running import activity
@@ -68,7 +68,7 @@ def container(view: ClusterView, subject: str) -> Panel:
             "profiles": security_profiles(inside.config),
             "config": highlighted(inside.config),
             "steps": [
-                (who, retold(ABOUT[who]), list(calls))
+                (who, translate_noted(ABOUT[who]), list(calls))
                 for who, calls in groupby(inside.calls, key=lambda call: call.who)
             ],
         },

@@ -8,7 +8,7 @@ from core.analysis.why.availability import panel_of
 from core.analysis.why.formatting import quoted
 from core.journal.events import Compared
 from core.lib.kube.addons import CLOUD
-from core.lib.language import marked, retold, tr, trc, trn
+from core.lib.language import marked, tr, translate_noted, trc, trn
 from core.web.dashboard.inspect.controller.facts import Controller, Manager, Reconciliation, Run, purpose
 from core.web.dashboard.inspect.controller.queue import Queue
 from core.web.dashboard.inspect.failing import why_failed
@@ -122,7 +122,7 @@ def manager_link(view: ClusterView, name: str) -> ManagerLink | None:
 
 def why(controller: Controller) -> Why:
     """The sentence on top of one loop's panel."""
-    about = retold(purpose(controller.name))
+    about = translate_noted(purpose(controller.name))
     if controller.silence and controller.silence.failure_point == FailurePoint.MANUAL_ROLE:
         return well(tr("Who does its work? {silence}. {purpose}", silence=controller.silence.sentence, purpose=about))
     if controller.silence:
@@ -180,7 +180,7 @@ class Counted(NamedTuple):
 def counted_of(found: Compared) -> Counted:
     """One row of what it found."""
     what, observed, desired = found
-    return Counted(retold(what), observed, desired, pips(observed, desired), difference(desired - observed))
+    return Counted(translate_noted(what), observed, desired, pips(observed, desired), difference(desired - observed))
 
 
 def difference(lacking: int) -> str:
@@ -212,7 +212,7 @@ def depth(queue: Queue | None) -> str:
 
 def note(text: str) -> str:
     """What a loop noted: our words are translated, and those of a real controller quoted."""
-    translated = retold(text)
+    translated = translate_noted(text)
     return quoted(text) if text and translated == text else translated
 
 

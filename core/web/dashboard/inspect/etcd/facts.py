@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.controlplane import ETCD, is_control_plane, target_on
-from core.lib.language import retold
+from core.lib.language import translate_noted
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +47,7 @@ def read(view: ClusterView) -> Group:
         needed=etcd["needed"],
         has_quorum=etcd["quorum"],
         leader=etcd["leader"],
-        summary=retold(etcd["say"]),
+        summary=translate_noted(etcd["say"]),
         members=members,
         newcomer=vacancy(view, members) if view.cluster.is_kubeadm else next_name(members),
     )

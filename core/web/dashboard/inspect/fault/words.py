@@ -4,7 +4,7 @@ from core.analysis.incidents.impact.serialization import ImpactReport
 from core.analysis.incidents.impact.summary import caveat
 from core.analysis.incidents.predictions.forecast import AHEAD_MAX, PlannedFault
 from core.journal.fault_verbs import fault_verb
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.lib.language.durations import duration
 from core.web.dashboard.inspect.fault.facts import Case
 from core.web.dashboard.inspect.panel import Act, Why, well, wrong
@@ -63,7 +63,7 @@ def describe_impact(report: ImpactReport, age: float) -> Why:
 def done(report: ImpactReport, age: float) -> str:
     """When and by whom, and when it was healed."""
     if who := report["fault"].get("by"):
-        injected = tr("The fault was injected {ago} by {who}", ago=ago(age), who=retold(who))
+        injected = tr("The fault was injected {ago} by {who}", ago=ago(age), who=translate_noted(who))
     else:
         injected = tr("The fault was injected {ago}", ago=ago(age))
     if report["healed"] is None:

@@ -13,7 +13,7 @@ from core.journal.terms import term
 from core.kubernetes.client import LoopId
 from core.lib.kube.requests import APISERVER, NODE
 from core.lib.kube.resources import REGISTRY
-from core.lib.language import marked, retold, tr, trn
+from core.lib.language import marked, tr, translate_noted, trn
 from core.simulator.engine.components import CONTROL_LOOPS, NODE_LOCAL
 from core.web.dashboard.inspect.controller.words import note
 from core.web.dashboard.inspect.follow.facts import State
@@ -36,7 +36,7 @@ class Author(NamedTuple):
         """As the reader calls it; a user's name is written as it is."""
         if self.place == CLIENT:
             return self.title or tr("an unknown client")
-        return tr(self.title) if self.title in TITLES else retold(self.title)
+        return tr(self.title) if self.title in TITLES else translate_noted(self.title)
 
 
 @cache

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from core.analysis.why.leader import LEADS
 from core.journal.terms import term
-from core.lib.language import marked, retold, tr, trc, trn
+from core.lib.language import marked, tr, translate_noted, trc, trn
 from core.models import State
 from core.web.dashboard.inspect.member.facts import Entry, Member
 from core.web.dashboard.inspect.panel import Why, well, wrong
@@ -33,8 +33,8 @@ def is_deposed(member: Member) -> bool:
 def payload(entry: Entry) -> str:
     """What an entry writes."""
     if entry.voters:
-        vote = tr("membership change, voters: {members}", members=", ".join(map(retold, entry.voters)))
-        learners = ", ".join(map(retold, entry.learners))
+        vote = tr("membership change, voters: {members}", members=", ".join(map(translate_noted, entry.voters)))
+        learners = ", ".join(map(translate_noted, entry.learners))
         learn = trn("learner: {members}", "learners: {members}", len(entry.learners), members=learners)
         return f"{vote}; {learn}" if entry.learners else vote
     if entry.key is None:

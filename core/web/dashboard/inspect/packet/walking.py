@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from core.journal.terms import term
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.linux.network.packet import PROXY
 from core.linux.network.rules import Die
 from core.linux.network.topology import Hop
@@ -32,7 +32,9 @@ def walk(hops: Iterable[Hop]) -> Iterator[Stop]:
         dice = thrown(hop.dice)
         yield Stop(
             hop,
-            animation_data(f"{term(hop.place)}: {retold(hop.text)}", [Keyframe(dice or hop.packet, rooms, moves)]),
+            animation_data(
+                f"{term(hop.place)}: {translate_noted(hop.text)}", [Keyframe(dice or hop.packet, rooms, moves)]
+            ),
             dice,
         )
         before, last = here, hop.node

@@ -1,6 +1,6 @@
 """Why a pod runs where it does, and what comes next."""
 
-from core.lib.language import marked, retold, tr
+from core.lib.language import marked, tr, translate_noted
 from core.web.dashboard.inspect.panel import Why, well
 from core.web.dashboard.inspect.pod.facts import Next, Pod
 from core.web.dashboard.templatetags.formatting import span
@@ -20,10 +20,10 @@ def upcoming(after: Next | None) -> str:
     if after is None:
         return ""
     if after.what:
-        return tr("next: {what}, because {why}", what=retold(after.what), why=retold(after.why))
+        return tr("next: {what}, because {why}", what=translate_noted(after.what), why=translate_noted(after.why))
     if after.seconds is None:
-        return tr("waiting: {why}", why=retold(after.why))
-    return tr("waiting another {span}: {why}", span=span(after.seconds), why=retold(after.why))
+        return tr("waiting: {why}", why=translate_noted(after.why))
+    return tr("waiting another {span}: {why}", span=span(after.seconds), why=translate_noted(after.why))
 
 
 def why(pod: Pod) -> Why:

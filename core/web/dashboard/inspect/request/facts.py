@@ -9,7 +9,7 @@ from core.analysis.why.requests import each_once
 from core.journal.events import Line, RequestAnswered
 from core.kubernetes.apiserver.admission.verdicts import is_policy_line
 from core.kubernetes.apiserver.processing import trace
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 
 LOOKED_AT = 4  # times as many entries as requests: one that waited has two
 
@@ -51,12 +51,12 @@ def stages(request: RequestAnswered) -> list[Stage]:
     begun, total = 0, max(1, request.micros)
     for name, run in groupby(request.stages, key=lambda line: line.stage):
         lines = list(run)
-        render = quoted if name == trace.Stage.AUTHORIZATION else retold  # the reason is in RBAC's own words
+        render = quoted if name == trace.Stage.AUTHORIZATION else translate_noted  # the reason is in RBAC's own words
         micros = sum(line.micros for line in lines)
         found.append(
             Stage(
                 name=name,
-                verdict="; ".join(retold(line.verdict) for line in lines),
+                verdict="; ".join(translate_noted(line.verdict) for line in lines),
                 who="; ".join(render(line.who) for line in lines if line.who),
                 is_refusal=name == request.refused,
                 micros=micros,
@@ -72,4 +72,6 @@ def stages(request: RequestAnswered) -> list[Stage]:
 def _verdict(line: Line, request: RequestAnswered) -> PolicyVerdict:
     """The request's row already shows the message of a refusal."""
     is_refusal = line.stage == request.refused and line is request.stages[-1]
-    return PolicyVerdict(line.who, tr("rejected the request") if is_refusal else retold(line.verdict), is_refusal)
+    return PolicyVerdict(
+        line.who, tr("rejected the request") if is_refusal else translate_noted(line.verdict), is_refusal
+    )

@@ -2,7 +2,7 @@
 
 from core.journal.terms import term
 from core.kubernetes.apiserver.processing import trace
-from core.lib.language import retold, tr
+from core.lib.language import tr, translate_noted
 from core.simulator.engine.lifecycle.status import Status
 from core.web.dashboard.inspect.request.facts import Request, Stage
 
@@ -34,7 +34,7 @@ def took(request: Request, clock: Status) -> str:
             if event.waited is None
             else tr("answered after {seconds:.1f} s", seconds=event.waited)
         )
-    whom = retold(event.waits)
+    whom = translate_noted(event.waits)
     so_far = tr("waiting for {whom}, {passed:.1f} s so far", whom=whom, passed=passed)
     if not event.patience:
         return tr("{so_far}; the client keeps retrying", so_far=so_far)

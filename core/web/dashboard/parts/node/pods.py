@@ -10,7 +10,7 @@ from core.kubernetes.runtime.cri import STATIC_UID_LENGTH
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, is_ready, node_of, runtime_uid
 from core.lib.kube.podsummary import summary
-from core.lib.language import retold, tr, trn
+from core.lib.language import tr, translate_noted, trn
 from core.web.dashboard.inspect.pod.brief import brief
 from core.web.dashboard.inspect.pod.facts import upcoming
 from core.web.dashboard.inspect.silence import unreachable_nodes
@@ -112,4 +112,4 @@ def _marks(view: ClusterView, pod: Obj) -> Iterator[Cell]:
     yield from (Cell(mark, now=view.now) for mark in marks)
     if is_ready(pod) or marks or (step := upcoming(view, pod)) is None:
         return
-    yield Cell(Caption(text=retold(step.what or step.why), tone="wait"))
+    yield Cell(Caption(text=translate_noted(step.what or step.why), tone="wait"))
