@@ -216,18 +216,15 @@ def test_only_the_students_own_visit_stores_a_pass():
 
 
 def test_assigned_lab_does_not_show_the_expected_answer(home):
-    write_lab(
-        home,
-        GOAL.replace(
-            "parts.scheduler == 'stopped'", "objects.namespaces.exists(n, n.metadata.name == 'default-walrus')"
-        ),
-    )
+    goal = "objects.configmaps.exists(c, c.metadata.name == 'walrus' && c.data.a == 'b')"
+    write_lab(home, GOAL.replace("parts.scheduler == 'stopped'", goal))
     work = Assigned()
     practice = work.teacher.post(reverse("begin-lab", args=["mine"]), follow=True).request["PATH_INFO"]
     assigned = work.open()
     work.browser.get(assigned)
     for cluster in Cluster.objects.all():  # a reason appears only after an action
-        Client.of(cluster, STUDENT).send(Request("create", "namespaces", body={"metadata": {"name": "default-walru"}}))
+        body = {"metadata": {"name": "walrus"}, "data": {"a": "c"}}
+        Client.of(cluster, STUDENT).send(Request("create", "configmaps", "default", body=body))
     assert "walrus" in work.teacher.get(practice).text
     page = work.browser.get(assigned).text
     assert "It is down." in page
