@@ -114,6 +114,7 @@ def programs(settings):
 def test_a_page_in_another_encoding_has_a_finding(encoding):
     ((path, line, problem),) = check_kit(kit_of({"README.md": "# Übung\n".encode(encoding)})).findings
     assert (path, line, problem.kind) == ("README.md", 1, "file")
+    assert (problem.verdict == "no-obstacle") == (encoding == "cp1252")
 
 
 @pytest.mark.parametrize(("newline", "encoding"), [("\n", "utf-8"), ("\r\n", "utf-8-sig"), ("\r\n", "utf-16")])
