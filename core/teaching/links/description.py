@@ -47,6 +47,8 @@ DEFAULTS: dict[str, Any] = {
 }
 """Each setting has the type of its default."""
 
+DISCARDED_SETTING = "leniencies"  # in links of 0.6.0, which are stored data
+
 UNKNOWN_SETTING = noted("unknown setting {name!r}; remove it, or use a version that has it. Choose from: {names}")
 WRONG_TYPE = {
     int: noted("the setting {name!r} must be an integer, without quotation marks"),
@@ -75,7 +77,7 @@ class Description:
 def parse_description(text: str) -> Description:
     """Raises BadCluster."""
     given, positions, manifests = _split(normalize_text(text))
-    _check_settings(given, positions)
+    _check_settings({name: value for name, value in given.items() if name != DISCARDED_SETTING}, positions)
     options = parse_options(given)
     values: dict[str, Any] = DEFAULTS | {"workers": options.default_workers()} | given
     check_shape(values["members"], values["workers"], values["profile"], values["seed"], values["layout"])

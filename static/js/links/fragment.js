@@ -19,8 +19,6 @@ const SLICE_BYTES = 256; // deflate expands by at most about 1,000 times, so a s
 const NAME = /^[\w-]+$/;
 const NUMBER = /^\d{1,18}$/;
 const NUMBER_FIELDS = { drill: 'seed', demo: 'scene' };
-// Links of earlier releases can have this setting, which the server refuses. The text that you agree to is without it.
-const LENIENCIES = /^leniencies:.*\r?\n?(?:(?: |- ).*\r?\n?)*/m;
 
 /** The `message` is fit to show. `text` is as much of the link's text as could be read. */
 export class LinkError extends Error {
@@ -93,7 +91,7 @@ async function clusterText(value) {
     throw new LinkError(tr('It needs a newer version of cluster-viz than this one.'), readable(bytes));
   }
   if (data.length > DATA_KIB * 1024 || bytes.length > TEXT_KIB * 1024) throw oversized(readable(bytes));
-  return wholeText(bytes, isWhole && Number(version) === VERSION).replace(LENIENCIES, '');
+  return wholeText(bytes, isWhole && Number(version) === VERSION);
 }
 
 /** @typedef {{ bytes: Uint8Array<ArrayBuffer>, isWhole: boolean }} Decoded */

@@ -30,3 +30,12 @@ def test_a_link_keeps_its_view_placement_and_faults(client):
     places = [(pod["metadata"]["name"].split("-")[0], pod["spec"]["nodeName"]) for pod in world.all("pods", "default")]
     assert sorted(places) == [("typo", "worker-2"), ("web", "worker-1"), ("web", "worker-2")]
     assert world.get("configmaps", "default", "menu")["data"] == {"tea": "Grüner Tee"}
+
+
+@pytest.mark.parametrize("setting", [None, "leniencies:\n- ping\n\n# Why\n- sysctls\n", '"leniencies": [\n  ping\n]\n'])
+def test_a_link_that_names_leniencies_opens(client, setting):
+    copied = description_in("7cd8a73a-link-leniencies.txt")
+    assert "leniencies:\n- ping\n" in copied
+    text = f"members: 1\n{setting}view: components\n" if setting else copied
+    assert client.post("/link/cluster", {"text": text}).url == "/clusters/link/?level=components"
+    assert resume("link").cluster.members.count() == 1

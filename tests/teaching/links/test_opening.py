@@ -136,7 +136,7 @@ def test_a_script_runs_in_a_new_cluster_and_changes_nothing_else(client):
         ("workers: 100000", "a cluster must have"),
         ("view: </textarea><b>", "unknown view"),
         ("without: [nothing]", "unknown add-on"),
-        (f"{SMALL}leniencies: [ping]", "line 3: unknown setting 'leniencies'; remove it"),
+        (f"{SMALL}color: red", "line 3: unknown setting 'color'; remove it"),
         ("script: |\n  > run 1s\n  > run forever", "cluster.yaml:3"),
         pytest.param("script: |\n" + "  > ls\n" * 201, "too many commands", id="long"),
         (f"{SMALL}---\napiVersion: v1\nkind: Pod", "line 4: each object needs metadata"),

@@ -40,15 +40,6 @@ test('manifests and clusters have a text to agree to', async () => {
   assert.deepEqual(cluster, { kind: 'cluster', path: '/link/cluster', form, text: TEXT });
 });
 
-for (const setting of ['leniencies: [ping]\n', 'leniencies:\n- ping\n- sysctls\n', 'leniencies:\r\n  - ping\r\n']) {
-  test(`a link loses ${JSON.stringify(setting)} and nothing else`, async () => {
-    const manifests = '---\nkind: ConfigMap\ndata:\n  leniencies: ping\n';
-    const { text, form } = await parseFragment(`cluster=1.${packed(`workers: 2\n${setting}${manifests}`)}`);
-    assert.equal(text, `workers: 2\n${manifests}`);
-    assert.equal(form.text, text);
-  });
-}
-
 for (const fragment of ['&', 'x', 'lab=', 'lab=a/b', 'drill=a&seed=-1', '/../x', 'cluster=abc', 'manifests=_w']) {
   test(`${fragment} is malformed`, async () => assert.match((await errorOf(fragment)).message, /malformed/));
 }
