@@ -17,6 +17,7 @@ from core.teaching.authoring.solutions.proofs import SOLUTION
 from core.teaching.catalog import CATALOG
 from core.teaching.drills.reading import DrillFormat
 from core.teaching.drills.script import SCRIPTS
+from core.teaching.exercise_format.loading.demo_files import SCRIPT_FILES
 from core.teaching.exercise_format.loading.format import formats
 from core.teaching.exercise_format.loading.loader import CARD, LESSON, read_leniently
 from core.teaching.exercise_format.model.lab import Lab
@@ -35,7 +36,7 @@ OBSOLETE_FILE = "guessed-leniencies.txt"
 TEXT_SUFFIXES = (".yaml", ".md", ".txt", ".po", ".toml")
 RELEASE_FIELD = re.compile(r"""^["']?release["']? *: *["']?([\d.]+)""", re.MULTILINE)
 UNREAD_FIELD = re.compile(r"^sentences:.*\n?(?:[ -](?!--).*\n?)*", re.MULTILINE)
-MAP_IN_PARENTHESES = re.compile(r"(?<![\w.])\((objects|parts|roles|answers)\)(?=\.(?:filter|map)\()")
+MAP_IN_PARENTHESES = re.compile(r"(?<![\w.])\(\s*(objects|parts|roles|answers)\s*\)(?=[\s)]*\.\s*(?:filter|map)\s*\()")
 EARLIER_ENCODINGS = (
     (codecs.BOM_UTF32_LE, "utf-32"),  # begins like the mark of UTF-16, so it comes first
     (codecs.BOM_UTF32_BE, "utf-32"),
@@ -57,7 +58,8 @@ def convert_exercise(folder_name: str, files: Files) -> Files:
     is_drill = re.search(rf"^{DrillFormat.marker}:", card, re.MULTILINE)
     formats()  # registers the kinds of step
     exercise.rewrite(CARD, lambda text: UNREAD_FIELD.sub("", text) if UNREAD_FIELD.search(card) else text)
-    exercise.rewrite(LESSON, lambda text: MAP_IN_PARENTHESES.sub(r"dyn(\1)", text))
+    for name in (LESSON, *SCRIPT_FILES):
+        exercise.rewrite(name, lambda text: MAP_IN_PARENTHESES.sub(r"dyn(\1)", text))
     try:
         if not is_at_least(release, FIRST_WITH_TODAYS_SCRIPTS):
             (_convert_drill if is_drill else _convert_lab)(exercise)

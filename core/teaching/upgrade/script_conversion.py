@@ -29,15 +29,18 @@ HEADING = re.compile(r"^(==.*\n?)", re.MULTILINE)
 
 
 class Edges(NamedTuple):
-    """The first and the last characters with which an expected line can start and end inside a word."""
+    """Each pattern matches the expected lines that can start, or end, inside a word."""
 
-    first: re.Pattern[str]
-    last: re.Pattern[str]
+    start: re.Pattern[str]
+    end: re.Pattern[str]
 
 
-WORD_EDGES = Edges(re.compile(r"[\w{<]"), re.compile(r"[\w}>]"))  # brackets belong to a variable
-SYMPTOM_EDGES = Edges(re.compile(r"[A-Z]"), WORD_EDGES.last)
-"""A check fails while the symptom remains. So `BackOff` can end a word, but `10/10` is not the symptom `0/1`."""
+WORD_EDGES = Edges(re.compile(r"[\w{<]"), re.compile(r".*[\w}>]$"))  # brackets belong to a variable
+SYMPTOM_EDGES = Edges(re.compile(r"[A-Z][a-z]+[A-Z]"), re.compile(r".{7,}\w$"))
+"""A check fails while the symptom remains, so a short line such as `no`, `Ready` or `0/1` stays a whole word.
+
+`BackOff` can end a longer name, and `CrashLoop` or `error: 50` can start one.
+"""
 
 
 def convert_script(text: str) -> str:
@@ -60,8 +63,8 @@ def convert_expected(line: str, edges: Edges = WORD_EDGES) -> str:
     text = line.strip()
     if not text or text.startswith(ABSENT):
         return line
-    before = ANY_TEXT if edges.first.match(text[0]) else ""
-    after = ANY_TEXT if edges.last.match(text[-1]) else ""
+    before = ANY_TEXT if edges.start.match(text) else ""
+    after = ANY_TEXT if edges.end.match(text) else ""
     return line.replace(text, f"{before}{text}{after}", 1)
 
 

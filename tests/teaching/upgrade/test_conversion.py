@@ -86,7 +86,14 @@ def test_sections_and_commands_without_output_stay_as_they_are():
 
 @pytest.mark.parametrize(
     ("symptom", "before", "after"),
-    [("0/1", "web 0/1", "web 10/10"), ("closed", "closed", "disclosed"), ("BackOff", "ImagePullBackOff", "Running")],
+    [
+        ("0/1", "web 0/1", "web 10/10"),
+        ("closed", "closed", "disclosed"),
+        ("no", "no", "Warning: resource 'nodes' is not namespace scoped\nyes"),
+        ("Error", "Error", "CreateContainerConfigError"),
+        ("BackOff", "ImagePullBackOff", "Running"),
+        ("error: 50", "error: 502", "error: 404"),
+    ],
 )
 def test_symptom_does_not_match_the_output_after_a_repair(symptom, before, after):
     expected = convert_script(f"== symptom\n> kubectl get pods\n{symptom}").splitlines()[-1]
@@ -155,6 +162,11 @@ def test_field_and_expression_that_only_an_earlier_release_accepted(tmp_path):
         read_lab(tmp_path)
     lab = read_lab(converted(tmp_path))
     assert (lab.beginning.workers, lab.steps[0].wants[0].that.text) == (2, "dyn(roles).filter(name, true).size() == 1")
+
+
+def test_map_in_parentheses_is_converted_in_a_script_too():
+    files = {"lab.yaml": b"release: 0.6.0", "solution.txt": b"> let names = ( objects ) .map(name, name)"}
+    assert convert_exercise("own", files)["solution.txt"] == b"> let names = dyn(objects) .map(name, name)"
 
 
 def test_lesson_without_steps_cannot_be_converted():
