@@ -8,7 +8,6 @@ plus 3 s. Forty clusters should fit on a laptop beside a browser.
 import sys
 from collections.abc import Mapping
 from dataclasses import dataclass
-from pathlib import Path
 
 from core.lib.releases import COMMITS
 

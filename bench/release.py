@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 
 from bench import api, classroom, figures, job_servers, lesson, neighbors, pods, resilience, shop, sizing, start
-from bench.budgets import LAST_RELEASE, LAST_RELEASE_BUDGETS, Budget, missed_budgets, require_budgets
+from bench.budgets import LAST_RELEASE, LAST_RELEASE_BUDGETS, missed_budgets, require_budgets
 from bench.instance import Instance, SharedInstance, instructor_of
 from bench.rounds import ROUNDS, Figures, Samples, alternate, new_samples, print_table, ratios
 from bench.usage import rss_mib, usage

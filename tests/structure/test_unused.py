@@ -10,6 +10,7 @@ import pytest
 from core.linux.programs.registry import PROGRAMS
 from core.simulator.engine.host_calls.registry import HANDLERS
 from core.teaching.kinds import kinds, paths_of
+from core.teaching.upgrade.steps import ORDER as UPGRADE_STEPS
 from tests.support.structure.code import statements
 
 pytestmark = pytest.mark.long
@@ -46,6 +47,7 @@ ENTRIES = {
     "core/web/dashboard/urls.py",
     "core/teaching/classes/urls.py",
     "core/teaching/classes/live_drills/upkeep.py",  # named in the table of periodic jobs
+    "core/teaching/classes/waivers/job.py",
     "core/teaching/campus/urls.py",
     "core/teaching/campus/tasks.py",  # Celery discovers it
     "core/teaching/campus/templatetags.py",  # named in the settings
@@ -175,6 +177,7 @@ def test_every_module_is_imported_by_the_program():
     known |= {target.partition(":")[0] for target in (*PROGRAMS.values(), *HANDLERS.values())}
     lazy = (path for file in LAZY for path in LAZY_IMPORT.findall(file.read_text()))
     known |= {path.rpartition(".")[0] for path in lazy}
+    known |= {f"core.teaching.upgrade.{name}" for name in UPGRADE_STEPS}
     parts = {path for kind in kinds().values() for path in astuple(kind)}
     known |= parts | {path.rpartition(".")[0] for path in parts}
     modules = [path.relative_to(ROOT) for path in PROGRAM if path.stem != "__init__" and path.parent.name != "commands"]

@@ -129,7 +129,9 @@ def _read_texts(kit: Kit) -> tuple[dict[str, str], dict[str, list[Finding]]]:
         except BadText as error:
             texts[path] = normalize_text(kit.files[path].decode(errors="replace"))
             is_unusable = path.lower().endswith(MANIFESTS) or "\0" in texts[path]  # only people read a page
-            problem = Problem(FILE, path, translate_noted(str(error)), effect=Effect.ALWAYS if is_unusable else Effect.NONE)
+            problem = Problem(
+                FILE, path, translate_noted(str(error)), effect=Effect.ALWAYS if is_unusable else Effect.NONE
+            )
             findings[path] = [Finding(path, error.line, problem)]
     return texts, findings
 

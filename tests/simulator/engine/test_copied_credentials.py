@@ -4,7 +4,6 @@ import base64
 import gzip
 import io
 import textwrap
-from importlib import import_module
 from itertools import product
 
 import jwt
@@ -13,8 +12,6 @@ from cryptography import x509
 from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
-from django.apps import apps
-from django.db import connection
 
 from core.kubernetes.apiserver.access.kubeconfig import issue_token
 from core.kubernetes.apiserver.http.signing import ClusterAuthority

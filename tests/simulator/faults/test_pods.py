@@ -1,13 +1,10 @@
 """Stress, Pod failure and container kills, and the effect of Pod faults on steady load and incidents."""
 
-import gzip
-
 import pytest
 
 from core.analysis.incidents.grouping import incidents
 from core.kubernetes.runtime.processor import cpu_stat
 from core.lib.kube.quantities import whole
-from core.simulator.engine.history import forks
 from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.faults import pods
 from tests.support.builders import make_service

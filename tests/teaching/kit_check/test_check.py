@@ -5,6 +5,7 @@ import io
 import pytest
 from django.core.management import call_command
 
+from core.teaching.kit_check.findings import Effect
 from core.teaching.kit_check.report import check_kit
 from tests.support.terminal.kits.course import CHARTS, COURSE, RAW, REMOTE, chart, kit_of
 
@@ -114,7 +115,7 @@ def programs(settings):
 def test_a_page_in_another_encoding_has_a_finding(encoding):
     ((path, line, problem),) = check_kit(kit_of({"README.md": "# Übung\n".encode(encoding)})).findings
     assert (path, line, problem.kind) == ("README.md", 1, "file")
-    assert (problem.verdict == "no-obstacle") == (encoding == "cp1252")
+    assert problem.effect == (Effect.NONE if encoding == "cp1252" else Effect.ALWAYS)
 
 
 @pytest.mark.parametrize(("newline", "encoding"), [("\n", "utf-8"), ("\r\n", "utf-8-sig"), ("\r\n", "utf-16")])
