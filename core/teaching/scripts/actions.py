@@ -22,7 +22,7 @@ from core.simulator.engine.injection.dispatch import VERBS
 from core.teaching.expressions.cel_context import CelContext, Mark
 from core.teaching.expressions.compiling import Expression, NotYet
 from core.teaching.scripts.cluster_driver import ClusterDriver, Declined
-from core.teaching.scripts.comparison import mismatch
+from core.teaching.scripts.comparison import matches_inside_word, mismatch
 from core.teaching.scripts.placeholders import with_names
 from core.teaching.scripts.scenario import Exchange
 from core.terminal.workstation.script_shell import ScriptShell
@@ -187,6 +187,8 @@ def unexpected(exchange: Exchange, result: ShellResult, known: dict[str, Any], w
         lines += [f"Did you mean `{each}`?" for each in get_close_matches(word, {*words, "kubectl"} - {word}, 1, 0.7)]
     elif not is_own_word and problem.startswith("exited") and word not in ("within", "let"):
         lines.append(f"If you expect this failure, write `exit status {result.status}` below the command.")
+    elif not is_own_word and matches_inside_word(result.output, expected):
+        lines.append("An expected line must match whole words. To start or end it inside a word, add `...` there.")
     return "\n    ".join(lines)
 
 

@@ -35,6 +35,11 @@ def mismatch(result: ShellResult, expected: list[str], *, is_shell_output: bool)
     return f"exited with status {result.status}:" if result.status and not may_fail else ""
 
 
+def matches_inside_word(output: str, expected: list[str]) -> bool:
+    """Return whether an expected line is missing only because it starts or ends inside a word."""
+    return any(_contains(output, line) and not has_words(output, line) for line in expected)
+
+
 def _is_failure(line: str, result: ShellResult) -> bool:
     """Whether an expected line states the exit status, or quotes an error or the last line of the output."""
     rows = result.output.strip().split("\n")

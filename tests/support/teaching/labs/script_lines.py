@@ -55,7 +55,7 @@ FAILING = {
     "a failure with only absent text": ("> false\n! error", "write `exit status 1` below"),
     "an expected failure that succeeds": ("> true\nexit status 1", "did not print"),
     "a duration outside a table": ("> echo timeout: 5s\ntimeout: 30s", "did not print"),
-    "a part of a word": ("> echo inactive; false\nactive", "did not print"),
+    "a part of a word": ("> echo inactive; false\nactive", "must match whole words"),
     "a part of a number": ("> echo replicas: 10\nreplicas: 1", "did not print"),
     "wrong output after a blank line": ("> echo a\na\n\nb", "did not print 'b'"),
     "wrong output after a comment": ("> echo a\n# hosts\nb", "did not print 'b'"),
