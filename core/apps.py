@@ -7,7 +7,7 @@ from django.apps import AppConfig
 from django.conf import settings
 from django.db import transaction
 from django.db.models import Model
-from django.db.models.signals import post_delete, pre_delete, pre_save
+from django.db.models.signals import post_delete, pre_delete, pre_migrate, pre_save
 
 from core.lib.kube.unreadable import guard
 from core.lib.kubeadm import keys
@@ -30,6 +30,7 @@ class CoreConfig(AppConfig):
         pre_save.connect(_revoke_on_leaving, sender="core.TeamMember")
         pre_delete.connect(_revoke_on_leaving, sender="core.TeamMember")
         post_delete.connect(_delete_outputs, sender="core.Enrollment")
+        pre_migrate.connect(_record_in_transaction, sender=self)
         connect_signals()
         keys.use(settings.KEYS)
         guard.is_strict = settings.STRICT
@@ -46,6 +47,12 @@ def _revoke_on_leaving(instance: Any, signal: object, raw: bool = False, **argum
 
     if instance.pk is not None and not raw:
         revoke_on_leaving(instance, is_deleted=signal is pre_delete)
+
+
+def _record_in_transaction(plan: Any = (), **arguments: object) -> None:
+    from core.models.migration_records import record_in_transaction
+
+    record_in_transaction(plan)
 
 
 def _delete_outputs(instance: Model, **arguments: object) -> None:

@@ -44,6 +44,23 @@ print("start", flush=True)
 upgrade_data(Progress(print))
 print("done", UpgradeStep.objects.count(), flush=True)
 """
+KILLED_MIGRATION = """
+from contextlib import suppress
+from unittest.mock import patch
+from django.core.management import call_command
+from django.db import connection
+from django.db.migrations.executor import MigrationExecutor
+from core.models import schema
+
+schema.update_schema()
+call_command("migrate", "core", "0105", verbosity=0)
+with patch.object(MigrationExecutor, "record_migration", side_effect=KeyboardInterrupt), suppress(KeyboardInterrupt):
+    schema.update_schema()
+print(not schema.is_migrated())
+schema.update_schema()
+constraints = connection.introspection.get_constraints(connection.cursor(), "core_totalchange").values()
+print(schema.is_migrated(), any(each["foreign_key"] for each in constraints))
+"""
 WAIT_SECONDS = 3  # in which a process that took no lock would reach the step
 
 
@@ -81,6 +98,12 @@ def test_one_process_runs_a_step_and_another_continues_after_a_kill(environment:
         third = start(b"\n")
         second.stdin.write(b"\n")
         assert [each.stdout.readline() for each in (second, third)] == [b"done 0\n"] * 2
+
+
+@pytest.mark.slow
+def test_a_migration_that_is_killed_before_its_record_can_run_again(environment: dict[str, str]) -> None:
+    command = [sys.executable, "manage.py", "shell", "--no-imports", "-c", KILLED_MIGRATION]
+    assert subprocess.check_output(command, cwd=ROOT, env=environment).split() == [b"True"] * 3
 
 
 @pytest.fixture
