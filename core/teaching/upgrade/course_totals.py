@@ -10,7 +10,6 @@ The migration marks each such class with `has_unconfirmed_totals`, and this step
 a class sends no scores before the step has run, or if the step cannot read it.
 """
 
-import logging
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -25,8 +24,7 @@ from core.teaching.classes.grading.gradebook import Row
 from core.teaching.classes.grading.grades import without_noise
 from core.teaching.classes.grading.total_changes import is_different
 from core.teaching.classes.grading.week_grades import Total, Unit, UnitGrade
-
-logger = logging.getLogger(__name__)
+from core.teaching.upgrade.items import convert_each
 
 Cause = TotalChange.Cause
 
@@ -57,12 +55,7 @@ def run(step: UpgradeStep, progress: Progress) -> None:
     compared = TotalChange.objects.values("enrollment__course")
     courses = list(Course.objects.filter(has_unconfirmed_totals=True).exclude(pk__in=compared))
     progress.step("comparing the totals of existing classes", len(courses))
-    for course in courses:
-        try:
-            _store(course, _changes_in(course, WallClock().wall()))
-        except Exception:  # one class must not stop the upgrade
-            logger.exception("cannot compare the totals of class %s", course.code)
-        progress.advance(1)
+    convert_each(courses, lambda course: _store(course, _changes_in(course, WallClock().wall())), progress)
 
 
 def _store(course: Course, changes: list[TotalChange]) -> None:

@@ -4,15 +4,12 @@ Releases before 0.3.0 drew tasks of two points each for every student. Today, on
 such an assignment gets chosen tasks. Its maximum stays, and with it the class's totals.
 """
 
-import logging
 import secrets
-from collections.abc import Callable, Iterable
 from dataclasses import replace
-
-from django.db.models import Model
 
 from core.lib.instance.progress import Progress
 from core.models import Assignment, Exam, ExamTask, UpgradeStep
+from core.models.unreadable import skipping_unreadable
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.starting import drill_named
 from core.teaching.exams import class_draws, plans, weighted
@@ -20,8 +17,7 @@ from core.teaching.exams.formats import FORMATS, TASK_SEED_MAX
 from core.teaching.exams.homes import move_to_own_home
 from core.teaching.exams.taught import taught_before
 from core.teaching.runs.result import hidden_parts, lab_of
-
-logger = logging.getLogger(__name__)
+from core.teaching.upgrade.items import convert_each
 
 SIZES = {"cka": 12, "ckad": 12, "cka-short": 6, "ckad-short": 6}
 
@@ -35,19 +31,10 @@ def run(step: UpgradeStep, progress: Progress) -> None:
     without_home = Exam.objects.filter(home=None, tasks__outcome=ExamTask.Outcome.OPEN).distinct()
     open_tasks = ExamTask.objects.filter(pk__in=step.data["open_tasks"]).select_related("exam", "run")
     progress.step("Converting exams", len(without_tasks) + len(without_subjects) + len(without_home) + len(open_tasks))
-    _convert_each(without_tasks, _choose_tasks, progress)
-    _convert_each(without_subjects, _store_subjects, progress)
-    _convert_each(without_home, move_to_own_home, progress)
-    _convert_each(open_tasks, _require_terminal, progress)
-
-
-def _convert_each[Row: Model](rows: Iterable[Row], convert: Callable[[Row], None], progress: Progress) -> None:
-    for row in rows:
-        try:
-            convert(row)
-        except Exception:  # the other rows must still be converted
-            logger.exception("Cannot convert the %s %s", type(row).__name__, row.pk)
-        progress.advance(1)
+    convert_each(without_tasks, _choose_tasks, progress)
+    convert_each(without_subjects, _store_subjects, progress)
+    convert_each(without_home, move_to_own_home, progress)
+    convert_each(open_tasks, _require_terminal, progress)
 
 
 def _choose_tasks(assignment: Assignment) -> None:
@@ -55,11 +42,9 @@ def _choose_tasks(assignment: Assignment) -> None:
     first = plans.first_exam(assignment)
     of_first = list(first.tasks.values_list("drill", flat=True)) if first else []
     size = len(of_first) or SIZES[assignment.lab]
-    try:
+    drawn: list[str] = []
+    with skipping_unreadable(f"the draw of the assignment {assignment.pk}"):
         drawn = _draw(assignment, size, is_size_fixed=first is not None)
-    except Exception:
-        logger.exception("Cannot draw the tasks of the assignment %s", assignment.pk)
-        drawn = []
     assignment.exam_tasks = list(dict.fromkeys([*drawn, *of_first]))[:size]
     assignment.save(update_fields=["exam_tasks"])
 

@@ -9,6 +9,7 @@ from core.lib.instance.progress import Progress
 from core.lib.releases import is_at_least
 from core.models import Assignment, ExerciseProof, FormerVersion, UpgradeStep
 from core.models.turns import turn
+from core.models.unreadable import skipping_unreadable
 from core.simulator.engine.clock import WallClock
 from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.loader import CARD, lab_name
@@ -20,6 +21,7 @@ from core.teaching.exercise_format.loading.registry import (
 from core.teaching.parsing.fields import find_file
 from core.teaching.runs.activities import assigned_folders
 from core.teaching.upgrade.conversion import RELEASE_FIELD
+from core.teaching.upgrade.items import convert_each
 
 FIRST_WITHOUT_LENIENCIES = "0.6.0"
 
@@ -29,14 +31,19 @@ def run(step: UpgradeStep, progress: Progress) -> None:
     assignments = sorted(Assignment.objects.exclude(edition=""), key=lambda each: (each.kind == "exam", -each.pk))
     if assignments:
         progress.step("selecting the exercises to check", len(assignments))
-    for assignment in assignments:
-        for folder in assigned_folders(assignment).values():
+    convert_each(assignments, _request_assigned, progress)
+    for upload in sorted(uploads_folder().glob("[!.]*")):
+        with skipping_unreadable(str(upload)):
+            for folder in list_exercises(upload, ""):
+                with skipping_unreadable(str(folder)):
+                    _request(folder, "")
+
+
+def _request_assigned(assignment: Assignment) -> None:
+    for folder in assigned_folders(assignment).values():
+        with skipping_unreadable(str(folder)):
             if not is_unchanged_built_in(folder):
                 _request(folder, assignment.edition)
-        progress.advance(1)
-    for upload in sorted(uploads_folder().glob("[!.]*")):
-        for folder in list_exercises(upload, ""):
-            _request(folder, "")
 
 
 def _request(folder: Path, edition: str) -> None:

@@ -1,21 +1,13 @@
 """Stores the score of each run from a release that stored none. The gradebook reads only stored scores."""
 
-import logging
-
 from core.lib.instance.progress import Progress
 from core.models import AssignmentWork, UpgradeStep
 from core.teaching.classes.grading import scores
-
-logger = logging.getLogger(__name__)
+from core.teaching.upgrade.items import convert_each
 
 
 def run(step: UpgradeStep, progress: Progress) -> None:
     """Score the runs that have no score. A run that cannot be read gets one with the student's next action."""
     works = list(AssignmentWork.objects.filter(maximum=None).exclude(cluster=None).select_related("classroom"))
     progress.step("storing the scores of existing runs", len(works))
-    for work in works:
-        try:
-            scores.record(work)
-        except Exception:  # one run must not stop the upgrade
-            logger.exception("cannot score the run of work record %s", work.pk)
-        progress.advance(1)
+    convert_each(works, scores.record, progress)

@@ -3,7 +3,6 @@
 It runs after `stored_exercises`, so every source except a folder that `--labs` names is already converted.
 """
 
-import logging
 import tempfile
 from pathlib import Path
 
@@ -16,22 +15,15 @@ from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.loader import lab_name
 from core.teaching.exercise_format.loading.registry import folders
 from core.teaching.runs.activities import activities, assigned_folders
+from core.teaching.upgrade.items import convert_each
 from core.teaching.upgrade.stored_folders import convert_folders
-from core.web.common.errors import BadRequest
-
-logger = logging.getLogger(__name__)
 
 
 def run(step: UpgradeStep, progress: Progress) -> None:
     """Pin the exercises that an assignment uses and its edition lacks."""
     assignments = Assignment.objects.filter(pk__in=step.data["assignments"])
     progress.step("copying the exercises of the oldest assignments", len(assignments))
-    for assignment in assignments:
-        try:
-            _pin_missing(assignment)
-        except (BadRequest, OSError) as error:
-            logger.warning("Cannot pin assignment %s: %s", assignment.pk, error)
-        progress.advance(1)
+    convert_each(assignments, _pin_missing, progress)
 
 
 def _pin_missing(assignment: Assignment) -> None:

@@ -1,20 +1,18 @@
 """Converts a temporary copy of stored exercises in place, and records the hashes that they had."""
 
-import logging
 import re
 from hashlib import sha256
 from pathlib import Path
 
 from core.models import FormerVersion
 from core.models.turns import turn
+from core.models.unreadable import skipping_unreadable
 from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.images import description_files
 from core.teaching.exercise_format.loading.loader import CARD, LESSON, lab_name
 from core.teaching.exercise_format.loading.registry import list_exercises
 from core.teaching.parsing.fields import BadLab, text_of
 from core.teaching.upgrade.conversion import TEXT_SUFFIXES, convert_exercise, to_utf8
-
-logger = logging.getLogger(__name__)
 
 RELEASE_LINE = re.compile(r"^release:.*\n?", re.MULTILINE)
 
@@ -36,11 +34,9 @@ def _convert_folder(folder: Path) -> bool:
     former_files = editions.name_of([folder])
     original = {path.as_posix(): content for path, content in editions.files_of(folder).items()}
     encoded = {path: to_utf8(each) if path.lower().endswith(TEXT_SUFFIXES) else each for path, each in original.items()}
-    try:
+    converted = encoded
+    with skipping_unreadable(f"the exercise {folder.name}"):
         converted = convert_exercise(folder.name, original)
-    except Exception as error:  # no file may stop the upgrade
-        logger.warning("Cannot convert the exercise %s: %s", folder.name, error)
-        converted = encoded
     if converted == original:
         return False
     _replace_files(folder, original, encoded)

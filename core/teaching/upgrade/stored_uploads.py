@@ -5,20 +5,19 @@ interrupted conversion leaves one whole version, and `ORIGINAL` shows which one 
 """
 
 import io
-import logging
 import shutil
 import tempfile
 from pathlib import Path
 
 from core.lib.instance.progress import Progress
+from core.models.unreadable import skipping_unreadable
 from core.simulator.engine.files import normalize_text
 from core.teaching.exercise_format.loading.demo_files import has_script_name, looks_like_script
 from core.teaching.exercise_format.loading.registry import uploads_folder
 from core.teaching.upgrade.conversion import TEXT_SUFFIXES, to_utf8
 from core.teaching.upgrade.demo_conversion import convert_demo
+from core.teaching.upgrade.items import convert_each
 from core.teaching.upgrade.stored_folders import convert_folders, pack_folder
-
-logger = logging.getLogger(__name__)
 
 ORIGINAL = ".before-upgrade.zip"
 READY = ".converted-"
@@ -27,24 +26,20 @@ READY = ".converted-"
 def convert_uploads(progress: Progress) -> None:
     """Convert the uploads that are left."""
     for ready in uploads_folder().glob(f"{READY}*"):
-        _install(ready)
+        with skipping_unreadable(str(ready)):
+            _install(ready)
     uploads = [each for each in sorted(uploads_folder().glob("[!.]*")) if each.is_dir()]
     if uploads:
         progress.step("converting the uploaded exercises", len(uploads))
-    for upload in uploads:
-        if not (upload / ORIGINAL).exists():
-            _convert_upload(upload)
-        progress.advance(1)
+    convert_each(uploads, _convert_upload, progress)
 
 
 def _convert_upload(upload: Path) -> None:
+    if (upload / ORIGINAL).exists():
+        return
     ready = upload.with_name(f"{READY}{upload.name}")
     with tempfile.TemporaryDirectory(prefix=".new-", dir=upload.parent) as temporary:
-        try:
-            copy = shutil.copytree(upload, Path(temporary, upload.name))
-        except shutil.Error as error:
-            logger.warning("Cannot read the upload %s: %s", upload.name, error)
-            return
+        copy = shutil.copytree(upload, Path(temporary, upload.name))
         changes = [convert_folders(copy), *map(_convert_file, sorted(copy.iterdir()))]
         if not any(changes):
             return
@@ -68,10 +63,8 @@ def _convert_file(path: Path) -> bool:
     original = path.read_bytes()
     content = to_utf8(original)
     if has_script_name(path) and looks_like_script(io.BytesIO(content)):
-        try:
+        with skipping_unreadable(f"the demo {path.name}"):
             text = normalize_text(content.decode())
             content = content if (converted := convert_demo(text)) == text else converted.encode()
-        except Exception as error:  # no file may stop the upgrade
-            logger.warning("Cannot convert the demo %s: %s", path.name, error)
     path.write_bytes(content)
     return content != original

@@ -121,7 +121,7 @@ def test_a_step_that_is_killed_after_it_commits_keeps_its_entries(release, caplo
     stop_wall_clock().advance(30 * 86_400)
     upgrade()
     assert history() == CHANGED[release]
-    assert "cannot compare" not in caplog.text
+    assert "Skipping" not in caplog.text
 
 
 @pytest.mark.parametrize("release", ["6d0b96d3"])

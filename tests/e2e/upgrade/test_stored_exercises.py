@@ -1,10 +1,12 @@
 """The upgrade converts each stored exercise once, and the conversion alone is no reason for a regrade."""
 
+import errno
 import io
 import zipfile
 from pathlib import Path
 
 import pytest
+from django.db import OperationalError
 from django.urls import reverse
 
 from core.lib.instance.progress import Progress
@@ -169,6 +171,42 @@ def test_what_cannot_be_converted_stops_nothing_else(data):
     assert files_in(upload) == convert_exercise("mine", FILES)
     assert (invalid / "lab.yaml").read_text() == "title: ["
     assert work.exported() == ("5", "8", "handed in")
+
+
+def fail_to_read(monkeypatch, name, error):
+    real = Path.read_bytes
+
+    def read_bytes(path):
+        if name in path.parts:
+            raise error
+        return real(path)
+
+    monkeypatch.setattr(Path, "read_bytes", read_bytes)
+
+
+@pytest.mark.django_db
+def test_an_unreadable_file_stops_no_step(data, monkeypatch, caplog):
+    editions.pin([write_upload(FILES, "first", "locked")])
+    editions.write({Path("locked/lab.yaml"): CARD.encode()}, editions.editions_folder() / OLD_NAME)
+    upload = write_upload(FILES)
+    fail_to_read(monkeypatch, "locked", PermissionError("no access"))
+    upgrade()
+    assert files_in(upload) == convert_exercise("mine", FILES)
+    assert ExerciseProof.objects.get().exercise == "mine"
+    assert (editions.editions_folder() / OLD_NAME / "locked/lab.yaml").exists()
+    assert "no access" in caplog.text
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("error", [OperationalError(), OSError(errno.ENOSPC, "full")], ids=["database", "disk"])
+def test_an_error_of_the_host_leaves_the_step_for_the_next_start(data, monkeypatch, error):
+    upload = write_upload(FILES)
+    with monkeypatch.context() as patch:
+        fail_to_read(patch, "mine", error)
+        with pytest.raises(type(error)):
+            upgrade()
+    run_pending_steps(Progress(print))
+    assert files_in(upload) == convert_exercise("mine", FILES)
 
 
 @pytest.mark.long
