@@ -34,8 +34,12 @@ def run(step: UpgradeStep, progress: Progress) -> None:
 
 
 def _store_unpacked_editions(step: UpgradeStep) -> None:
-    """Delete the unpacked copies. Up to 0.3.0, such a folder was the only copy, so it becomes a row first."""
-    for folder in sorted(editions.editions_folder().glob("*")):
+    """Delete the unpacked copies. Up to 0.3.0, such a folder was the only copy, so it becomes a row first.
+
+    Earlier releases unpacked into the parent of today's folder, which a command can have filled since the migrations.
+    """
+    unpacked = editions.editions_folder()
+    for folder in [*sorted(unpacked.parent.glob("*")), *sorted(unpacked.glob("*"))]:
         if folder.is_dir() and (editions.NAME.fullmatch(folder.name) or folder.name in ARCHIVED):
             with skipping_unreadable(str(folder)):
                 _store_unpacked_edition(step, folder)

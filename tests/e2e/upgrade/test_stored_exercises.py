@@ -44,6 +44,10 @@ def data(settings, tmp_path_factory):
     settings.DATA_DIR = tmp_path_factory.mktemp("data")
 
 
+def earlier_copy():
+    return editions.editions_folder().parent / OLD_NAME
+
+
 def files_in(folder):
     return {str(path): content for path, content in editions.files_of(folder).items()}
 
@@ -136,7 +140,7 @@ def test_an_upgrade_that_is_killed_converts_each_exercise_once(settings, tmp_pat
         Edition.objects.all().delete()
         upload = write_upload(FILES)
         stored = editions.pin([upload])
-        editions.write(editions.stored_files(stored), editions.editions_folder() / OLD_NAME)  # it has no row
+        editions.write(editions.stored_files(stored), earlier_copy())  # it has no row
         request_steps()
         calls = iter(range(allowed))
 
@@ -173,6 +177,15 @@ def test_what_cannot_be_converted_stops_nothing_else(data):
     assert work.exported() == ("5", "8", "handed in")
 
 
+@pytest.mark.django_db
+def test_another_machine_does_not_read_its_unconverted_copy(data, settings, tmp_path):
+    name = editions.pin([write_upload(FILES)])
+    editions.write(editions.stored_files(name), tmp_path / "editions" / name)
+    upgrade()
+    settings.DATA_DIR = tmp_path
+    assert files_in(pinned_folders(name)["mine"]) == convert_exercise("mine", FILES)
+
+
 def fail_to_read(monkeypatch, name, error):
     real = Path.read_bytes
 
@@ -187,13 +200,13 @@ def fail_to_read(monkeypatch, name, error):
 @pytest.mark.django_db
 def test_an_unreadable_file_stops_no_step(data, monkeypatch, caplog):
     editions.pin([write_upload(FILES, "first", "locked")])
-    editions.write({Path("locked/lab.yaml"): CARD.encode()}, editions.editions_folder() / OLD_NAME)
+    editions.write({Path("locked/lab.yaml"): CARD.encode()}, earlier_copy())
     upload = write_upload(FILES)
     fail_to_read(monkeypatch, "locked", PermissionError("no access"))
     upgrade()
     assert files_in(upload) == convert_exercise("mine", FILES)
     assert ExerciseProof.objects.get().exercise == "mine"
-    assert (editions.editions_folder() / OLD_NAME / "locked/lab.yaml").exists()
+    assert (earlier_copy() / "locked/lab.yaml").exists()
     assert "no access" in caplog.text
 
 

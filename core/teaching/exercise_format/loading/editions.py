@@ -35,8 +35,11 @@ GRACE = 3600.0  # wall seconds for which a new edition is kept without an assign
 
 
 def editions_folder() -> Path:
-    """Return the folder that has a subfolder for each unpacked edition."""
-    return Path(settings.DATA_DIR) / "editions"
+    """Return the folder that has a subfolder for each unpacked edition. It is hidden, so backups leave it out.
+
+    Its parent can still have the unconverted copies of an earlier release, under the same names.
+    """
+    return Path(settings.DATA_DIR) / "editions" / ".unpacked"
 
 
 def name_of(folders: Iterable[Path]) -> str:
