@@ -1,20 +1,17 @@
 """Converts a temporary copy of stored exercises in place, and records the hashes that they had."""
 
-import re
-from hashlib import sha256
 from pathlib import Path
 
 from core.models import FormerVersion
 from core.models.turns import turn
 from core.models.unreadable import skipping_unreadable
 from core.teaching.exercise_format.loading import editions
-from core.teaching.exercise_format.loading.images import description_files
-from core.teaching.exercise_format.loading.loader import CARD, LESSON, lab_name
+from core.teaching.exercise_format.loading.images import read_descriptions
+from core.teaching.exercise_format.loading.loader import CARD, LESSON, lab_name, text_digest
 from core.teaching.exercise_format.loading.registry import list_exercises
 from core.teaching.parsing.fields import BadLab, text_of
+from core.teaching.parsing.problems import Problems
 from core.teaching.upgrade.conversion import TEXT_SUFFIXES, convert_exercise, to_utf8
-
-RELEASE_LINE = re.compile(r"^release:.*\n?", re.MULTILINE)
 
 
 def convert_folders(home: Path) -> bool:
@@ -58,7 +55,6 @@ def _replace_files(folder: Path, before: dict[str, bytes], after: dict[str, byte
 def _digest(folder: Path) -> str:
     """Return `Lab.edition` without loading the exercise, which may fail before its conversion."""
     try:
-        card, *others = map(text_of, (folder / CARD, folder / LESSON, *description_files(folder)))
+        return text_digest(text_of(folder / CARD), text_of(folder / LESSON), read_descriptions(folder, Problems()))
     except BadLab:
         return ""
-    return sha256("".join([RELEASE_LINE.sub("", card, count=1), *others]).encode()).hexdigest()[:12]

@@ -60,6 +60,7 @@ __all__ = [
     "read_objects",
     "read_steps",
     "source_texts",
+    "text_digest",
 ]
 
 CARD = "lab.yaml"
@@ -77,6 +78,11 @@ def folder_slug(name: str) -> str:
 def lab_name(folder: Path) -> str:
     """Return the name of the lab in a folder: `my-lab` for `01 My Lab`."""
     return PLACE.sub("", folder_slug(folder.name))
+
+
+def text_digest(card_text: str, lesson: str, images: dict[str, str]) -> str:
+    """Return the `Lab.edition` of these texts."""
+    return sha256("".join([without_release(card_text), lesson, *images.values()]).encode()).hexdigest()[:12]
 
 
 def read_lab(folder: Path, *, is_strict: bool = True, seed: int = 0) -> Lab:
@@ -128,7 +134,7 @@ def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, 
         fog=card.texts("fog", []),
         beginning=_beginning(card, (*shared_configmaps(LAB, images), *objects)),
         steps=steps,
-        edition=sha256("".join([without_release(card_text), lesson, *images.values()]).encode()).hexdigest()[:12],
+        edition=text_digest(card_text, lesson, images),
         kind=kind_of(steps),
         pictures=reader.pictures,
         release=release,
