@@ -16,7 +16,17 @@ class Migration(migrations.Migration):
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
                 ("exercise", models.CharField(db_index=True, max_length=63)),
-                ("files", models.CharField(help_text="a hash of the exercise's files", max_length=32, unique=True)),
+                ("files", models.CharField(help_text="a hash of the exercise's files", max_length=32)),
+                (
+                    "course",
+                    models.ForeignKey(
+                        help_text="whose images and kit it uses; null for an upload",
+                        null=True,
+                        on_delete=models.CASCADE,
+                        related_name="+",
+                        to="core.course",
+                    ),
+                ),
                 (
                     "edition",
                     models.CharField(
@@ -47,6 +57,9 @@ class Migration(migrations.Migration):
                     models.BooleanField(default=True, help_text="whether the exercise's first cluster can be created"),
                 ),
             ],
+            options={
+                "constraints": [models.UniqueConstraint(fields=("files", "course"), name="one_proof_for_each_class")]
+            },
         ),
         migrations.CreateModel(
             name="FormerVersion",

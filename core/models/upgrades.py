@@ -29,7 +29,7 @@ class FormerVersion(models.Model):
 
 
 class ExerciseProof(models.Model):
-    """The proof of a stored exercise after an upgrade. One that finds nothing is deleted."""
+    """The proof of a stored exercise after an upgrade, for one class. One that finds nothing is deleted."""
 
     class State(models.TextChoices):
         WAITING = "waiting", "the proof has yet to run"
@@ -37,12 +37,22 @@ class ExerciseProof(models.Model):
         DONE = "done", "those students have their points"
 
     exercise = models.CharField(max_length=63, db_index=True)
-    files = models.CharField(max_length=32, unique=True, help_text="a hash of the exercise's files")
+    files = models.CharField(max_length=32, help_text="a hash of the exercise's files")
+    course = models.ForeignKey(
+        "Course",
+        models.CASCADE,
+        null=True,
+        related_name="+",
+        help_text="whose images and kit it uses; null for an upload",
+    )
     edition = models.CharField(max_length=48, blank=True, help_text="one that has the files; empty for an upload")
     upgraded = models.FloatField(help_text="wall-clock time of the upgrade")
     state = models.CharField(max_length=8, choices=State, default=State.WAITING)
     failures = JSONField(default=list, blank=True, help_text="the step, its title, the problem, and if it is waived")
     can_start = models.BooleanField(default=True, help_text="whether the exercise's first cluster can be created")
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["files", "course"], name="one_proof_for_each_class")]
 
     def __str__(self) -> str:
         return f"proof of {self.exercise}"

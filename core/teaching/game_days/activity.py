@@ -29,7 +29,7 @@ class GameDayActivity(LabActivity):
         edition = work.classroom.edition
         if (lab := lab_named(name, edition=edition)).experiment is None:
             raise UnknownLab(name)
-        if not can_start(name, edition):
+        if not can_start(name, work.classroom):
             super().start(name, work, seed, cluster_name)
             return
         run = start_game_day(with_class_images(lab, work), work.classroom_id, cluster_name, edition)

@@ -23,12 +23,16 @@ def with_class_images(lab: Lab, work: AssignmentWork | None) -> Lab:
     """
     if work is None:
         return lab
-    if not can_start(lab.name, work.classroom.edition):
+    if not can_start(lab.name, work.classroom):
         lab = with_empty_cluster(lab)
     return with_class_configmaps(lab, work.classroom.course)
 
 
 def with_class_configmaps(lab: Lab, course: Course) -> Lab:
     """Return the exercise with the class's ConfigMaps as its first objects."""
-    images = class_configmaps(course, is_exercise=True)
-    return replace(lab, beginning=replace(lab.beginning, objects=(*images, *lab.beginning.objects)))
+    return with_first_objects(lab, class_configmaps(course, is_exercise=True))
+
+
+def with_first_objects(lab: Lab, objects: list[Obj]) -> Lab:
+    """Return the exercise with these objects before its own."""
+    return replace(lab, beginning=replace(lab.beginning, objects=(*objects, *lab.beginning.objects)))

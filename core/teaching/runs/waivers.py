@@ -10,8 +10,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 from django.db import transaction
+from django.db.models import QuerySet
 
-from core.models import ExamTask, ExerciseProof, LabRun
+from core.models import Assignment, Course, ExamTask, ExerciseProof, LabRun
+from core.models.cluster_ownership import ownership_of
 from core.models.turns import turn
 from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.registry import pinned_folders
@@ -28,25 +30,29 @@ class Proofs(NamedTuple):
     failed: list[ExerciseProof]
 
 
-def proofs_of(folders: Mapping[str, Path]) -> Proofs:
-    """Return the proofs of these exercises, which are given by name."""
-    named = ExerciseProof.objects.filter(exercise__in=list(folders)).order_by("exercise")
+def proofs_of(folders: Mapping[str, Path], course: Course | None = None) -> Proofs:
+    """Return the proofs of these exercises, which are given by name. Without a class, they are those of the uploads."""
+    named = ExerciseProof.objects.filter(exercise__in=list(folders), course=course).order_by("exercise")
     proofs = [proof for proof in named if proof.files == editions.name_of([folders[proof.exercise]])]
     return Proofs([each.exercise for each in proofs if not each.failures], [each for each in proofs if each.failures])
 
 
-def failed_proof(name: str, edition: str) -> ExerciseProof | None:
-    """Return the proof of a pinned exercise, if it has failed."""
-    failed = ExerciseProof.objects.filter(exercise=name).exclude(state=ExerciseProof.State.WAITING)
+def failed_proof(name: str, edition: str, course_id: int) -> ExerciseProof | None:
+    """Return a class's proof of a pinned exercise, if it has failed."""
+    failed = _failed_proofs(name).filter(course=course_id)
     if not edition or not failed.exists():
         return None
     folder = pinned_folders(edition, name).get(name)
     return failed.filter(files=editions.name_of([folder])).first() if folder else None
 
 
-def can_start(name: str, edition: str) -> bool:
-    """Return False if a proof has shown that the first cluster of a pinned exercise cannot be created."""
-    proof = failed_proof(name, edition)
+def _failed_proofs(name: str) -> QuerySet[ExerciseProof]:
+    return ExerciseProof.objects.filter(exercise=name).exclude(state=ExerciseProof.State.WAITING)
+
+
+def can_start(name: str, assignment: Assignment) -> bool:
+    """Return False if a proof has shown that the first cluster of an assigned exercise cannot be created."""
+    proof = failed_proof(name, assignment.edition, assignment.course_id)
     return proof is None or proof.can_start
 
 
@@ -64,7 +70,11 @@ def waive_steps(run: LabRun, now: float) -> None:
 
     A task of an exam counts as a whole, so it is dropped. The caller updates the score of an exam that has ended.
     """
-    if not run.cluster.guest or (proof := failed_proof(run.lab, run.edition)) is None:
+    if not run.cluster.guest or not _failed_proofs(run.lab).exists():
+        return
+    ownership = ownership_of(run.cluster_id)
+    work = ownership.work if ownership else None
+    if work is None or (proof := failed_proof(run.lab, run.edition, work.classroom.course_id)) is None:
         return
     with turn(), transaction.atomic():
         row = LabRun.objects.select_for_update().get(pk=run.pk)

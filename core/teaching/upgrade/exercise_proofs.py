@@ -36,21 +36,21 @@ def run(step: UpgradeStep, progress: Progress) -> None:
         with skipping_unreadable(str(upload)):
             for folder in list_exercises(upload, ""):
                 with skipping_unreadable(str(folder)):
-                    _request(folder, "")
+                    _request(folder)
 
 
 def _request_assigned(assignment: Assignment) -> None:
     for folder in assigned_folders(assignment).values():
         with skipping_unreadable(str(folder)):
             if not is_unchanged_built_in(folder):
-                _request(folder, assignment.edition)
+                _request(folder, assignment.edition, assignment.course_id)
 
 
-def _request(folder: Path, edition: str) -> None:
+def _request(folder: Path, edition: str = "", course_id: int | None = None) -> None:
     files = editions.name_of([folder])
     release = RELEASE_FIELD.search(find_file(folder, CARD).read_text(errors="replace"))
     could_be_lenient = not is_at_least(release[1] if release else "", FIRST_WITHOUT_LENIENCIES)
     if could_be_lenient or FormerVersion.objects.filter(files=files).exists():
         fields = {"exercise": lab_name(folder), "edition": edition, "upgraded": WallClock().wall()}
         with turn():
-            ExerciseProof.objects.get_or_create(fields, files=files)
+            ExerciseProof.objects.get_or_create(fields, files=files, course_id=course_id)

@@ -230,7 +230,7 @@ def test_a_released_data_folder_offers_no_regrade_of_its_upload(database):
     assert (uploads_folder() / "own" / ORIGINAL).exists()
     assert edition_preview.preview_of(assignment) is None
     assert drill_regrading.outdated(assignment, lab_named("own-webhook", edition=assignment.edition)) == []
-    assert ExerciseProof.objects.get(exercise="own-webhook").edition == assignment.edition
+    assert ExerciseProof.objects.get(exercise="own-webhook", course=assignment.course).edition == assignment.edition
 
 
 @pytest.mark.long

@@ -5,9 +5,11 @@ import re
 import shutil
 
 import pytest
+from django.contrib.auth.models import User
 from django.urls import reverse
 
-from core.models import Assignment, AssignmentWork, Exam, ExamTask, ExerciseProof, GradeChange, LabRun
+from core.models import Assignment, AssignmentWork, Course, Exam, ExamTask, ExerciseProof, GradeChange, LabRun
+from core.teaching.classes.class_settings import courses
 from core.teaching.classes.waivers import job
 from core.teaching.classes.waivers.drill_proofs import prove_game_day, prove_variant
 from core.teaching.classes.waivers.failures import Outcome
@@ -23,8 +25,10 @@ from core.teaching.exercise_format.loading.registry import (
 )
 from core.teaching.runs.grading import grade
 from core.teaching.scripts import checks
+from core.terminal.kits.storage import store
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned
 from tests.support.teaching.labs.custom_lab import CARD
+from tests.support.terminal.kits.course import COURSE, kit_of
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.upgrade.stored_exercises import upgrade, write_upload
 
@@ -131,7 +135,7 @@ def test_a_lab_without_a_solution_is_reported_and_one_that_passes_is_not():
     upgrade()
     prove_all()
     assert "mine could not be checked after the upgrade, so try it yourself. It has no solution" in teachers_page(work)
-    assert [(each.exercise, each.waived_steps) for each in ExerciseProof.objects.all()] == [("mine", set())]
+    assert [(each.exercise, each.waived_steps) for each in ExerciseProof.objects.all()] == [("mine", set())] * 2
 
 
 def test_a_corrected_upload_has_no_waiver():
@@ -226,3 +230,34 @@ def test_a_game_day_whose_objects_are_refused_opens_and_gives_its_points():
         work.do("on")
     points, maximum, _ = work.exported()
     assert points == maximum != "0"
+
+
+SUCCEEDS = "> kubectl run once --restart=Never --image={} --command -- sh -c '{}'\n> run 20s\n> next\n"
+
+
+def test_each_class_is_proven_with_its_own_images():
+    upload_lab(SLOW + QUESTION, SUCCEEDS.format("example.com/shop:v1", 'test -n "$GREETING"') + "> answer etcd\n")
+    work = Assigned()
+    Course.objects.update(images={"shop": 'tags = ["v1"]\nports = [8080]\nenv = { GREETING = "Welcome" }\n'})
+    other = courses.create("Other", "UTC", User.objects.get())
+    copy = Assignment.objects.get()
+    copy.pk, copy.course = None, other
+    copy.save()
+    upgrade()
+    prove_all()
+    assert {each.course: each.waived_steps for each in ExerciseProof.objects.all()} == {
+        other: {"Never"},
+        None: {"Never"},
+    }
+    assert "fails in the step" not in teachers_page(work)
+    assert STEP_NOTICE not in work.browser.get(work.open()).text
+    assert "without the images and the kit of a class" in work.teacher.get(reverse("own-labs")).text
+
+
+def test_a_pod_downloads_from_the_kit_of_the_class():
+    upload_lab(SLOW + QUESTION, SUCCEEDS.format("busybox", "wget -O- https://example.com/one.yaml") + "> answer etcd\n")
+    Assigned()
+    Course.objects.update(kit=store(kit_of(COURSE)))
+    upgrade()
+    prove_all()
+    assert ExerciseProof.objects.get().course is None

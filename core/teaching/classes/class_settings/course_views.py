@@ -244,7 +244,7 @@ def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpRes
         "has_public_tasks": assignment.kind == "exam" and exam_settings.has_public_tasks(assignment),
         "has_manual_grades": assignment.students.exclude(override=None).exists(),
         "is_held": holds_debriefs(assignment, WallClock().wall()),
-        "proofs": proofs_of(assigned_folders(assignment)),
+        "proofs": proofs_of(assigned_folders(assignment), course),
         "regrade_refusal": (refusal := pinning.regrade_refusal(assignment)),
         "preview": None if refusal else edition_preview.preview_of(assignment),
         "history": grade_views.history(assignment.changes.all(), course.time_zone),

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from core.lib.language import noted
 from core.simulator.jobs.protocol import JobDied, JobFailed, JobStalled
+from core.teaching.classes.waivers.class_content import NO_CLASS, ClassContent
 from core.teaching.classes.waivers.failures import Failure, Outcome, impossible, unproven
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.proofs import cached_expectations, seeds_to_prove
@@ -26,21 +27,22 @@ SEED = 1
 NO_REPAIR = noted("It has no repair that can be played without a running server.")
 
 
-def prove_drill(folder: Path) -> Outcome:
+def prove_drill(folder: Path, content: ClassContent = NO_CLASS) -> Outcome:
     """Prove one variant of each cause. A failed one waives the step for all variants. Raises JobFailed."""
-    outcomes = [jobs.call(prove_variant, folder, seed) for seed in seeds_to_prove(folder, [SEED])]
+    outcomes = [jobs.call(prove_variant, folder, seed, content) for seed in seeds_to_prove(folder, [SEED])]
     failures = sorted((each for outcome in outcomes for each in outcome.failures), key=lambda each: each.is_waived)
     by_step = {failure.step: failure for failure in failures}
     return Outcome(tuple(by_step.values()), all(outcome.can_start for outcome in outcomes))
 
 
-def prove_variant(folder: Path, seed: int) -> Outcome:
+def prove_variant(folder: Path, seed: int, content: ClassContent = NO_CLASS) -> Outcome:
     """In a job: run the set-up and the symptom, and then the repairs until one passes."""
-    drill = DrillLab(lab := read_lab(folder, seed=seed))
+    drill = DrillLab(lab := content.add_to(read_lab(folder, seed=seed)))
     try:
         broken = set_up(lab.beginning, drill.scripts.setup, seed, START)
     except ScriptFailed as error:
         return impossible(lab.steps, error, can_start=False)
+    content.store_kit()  # a student's set-up runs without it too
     try:
         with broken.restore() as cluster:
             cluster.play(drill.scripts.symptom)
@@ -80,9 +82,9 @@ def _check_problem(check: Check, repair: Script) -> str:
     return problems and f"{repair.place}:{repair.line}: the repair “{repair.name}” does not pass. {problems}"
 
 
-def prove_game_day(folder: Path) -> Outcome:
+def prove_game_day(folder: Path, content: ClassContent = NO_CLASS) -> Outcome:
     """Play the designs that must meet the objective, until one does. Raises BadLab or JobFailed."""
-    lab = read_lab(folder)
+    lab = content.add_to(read_lab(folder))
     try:
         state = first_state(lab, lab.experiment, SEED, START)
     except JobDied, JobStalled:

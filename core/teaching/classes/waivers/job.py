@@ -14,6 +14,7 @@ from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobCanceled, JobStalled
 from core.teaching.classes.assigned_exams import exam_scores
 from core.teaching.classes.grading.grade_history import Reason, locked, logging_regrade
+from core.teaching.classes.waivers.class_content import ClassContent
 from core.teaching.classes.waivers.failures import Outcome, unproven
 from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.loader import lab_name, read_lab
@@ -39,10 +40,19 @@ def prove_next() -> None:
             outcome = _outcome_of(proof)
         except JobStalled, JobCanceled:  # the server is busy, so the next period tries again
             return
+        for twin in _twins_of(proof):
+            _store(twin, outcome)
         _store(proof, outcome)
     if proof.state == State.FAILED:
         _waive_since_upgrade(proof)
     periodic.wake(JOB)
+
+
+def _twins_of(proof: ExerciseProof) -> list[ExerciseProof]:
+    """Return the other waiting proofs of the same files, whose classes have the same images and kit."""
+    waiting = ExerciseProof.objects.filter(files=proof.files, state=State.WAITING).exclude(pk=proof.pk)
+    content = ClassContent.of(proof.course)
+    return [each for each in waiting if ClassContent.of(each.course) == content]
 
 
 def _outcome_of(proof: ExerciseProof) -> Outcome:
@@ -51,7 +61,7 @@ def _outcome_of(proof: ExerciseProof) -> Outcome:
     folder = next((each for each in named if editions.name_of([each]) == proof.files), None)
     try:
         with jobs.using(JobClient("background-proof")):
-            return _prove(folder.resolve()) if folder else Outcome()
+            return _prove(folder.resolve(), ClassContent.of(proof.course)) if folder else Outcome()
     except JobStalled, JobCanceled:
         raise
     except BadLab as error:
@@ -61,13 +71,15 @@ def _outcome_of(proof: ExerciseProof) -> Outcome:
         return unproven(CRASHED)
 
 
-def _prove(folder: Path) -> Outcome:
+def _prove(folder: Path, content: ClassContent) -> Outcome:
     from core.teaching.classes.waivers import drill_proofs, lab_proof  # they import the shell, which delays the start
 
     lab = read_lab(folder, is_strict=False)
     if lab.drill:
-        return drill_proofs.prove_drill(folder)
-    return drill_proofs.prove_game_day(folder) if lab.experiment else jobs.call(lab_proof.prove_lab, folder)
+        return drill_proofs.prove_drill(folder, content)
+    if lab.experiment:
+        return drill_proofs.prove_game_day(folder, content)
+    return jobs.call(lab_proof.prove_lab, folder, content)
 
 
 def _store(proof: ExerciseProof, outcome: Outcome) -> None:
@@ -82,8 +94,10 @@ def _store(proof: ExerciseProof, outcome: Outcome) -> None:
 
 def _waive_since_upgrade(proof: ExerciseProof) -> None:
     """Give the points to the students who have worked since the upgrade. The others get them when they return."""
-    assignments = Assignment.objects.filter(Q(lab=proof.exercise) | Q(kind="exam")) if proof.waived_steps else ()
-    for assignment in (each for each in assignments if failed_proof(proof.exercise, each.edition) == proof):
+    assignments = Assignment.objects.filter(Q(lab=proof.exercise) | Q(kind="exam"), course=proof.course_id)
+    for assignment in assignments if proof.waived_steps else ():
+        if failed_proof(proof.exercise, assignment.edition, assignment.course_id) != proof:
+            continue
         for work in assignment.students.exclude(joined=None):
             if assignment.kind == "exam":
                 _waive_in_exams(work, proof)

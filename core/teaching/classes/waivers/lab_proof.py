@@ -11,6 +11,7 @@ from pathlib import Path
 from core.lib.language import noted
 from core.teaching.authoring.solutions.player import WORDS, Player, create_cluster
 from core.teaching.authoring.solutions.proofs import has_solution, read_solution
+from core.teaching.classes.waivers.class_content import NO_CLASS, ClassContent
 from core.teaching.classes.waivers.failures import Failure, Outcome, impossible
 from core.teaching.exercise_format.loading.loader import LESSON, read_lab
 from core.teaching.exercise_format.model.lab import Lab
@@ -38,9 +39,10 @@ class SetUpFailed(Exception):
         self.place = place
 
 
-def prove_lab(folder: Path) -> Outcome:
+def prove_lab(folder: Path, content: ClassContent = NO_CLASS) -> Outcome:
     """Return the first failure of each step."""
-    lab = read_lab(folder, is_strict=False)
+    content.store_kit()
+    lab = content.add_to(read_lab(folder, is_strict=False))
     solution, failures = _solution_of(folder, lab)
     failures += [Failure.of(step, step.problem, is_waived=False) for step in lab.steps if isinstance(step, Broken)]
     while True:
