@@ -261,3 +261,17 @@ def test_a_pod_downloads_from_the_kit_of_the_class():
     upgrade()
     prove_all()
     assert ExerciseProof.objects.get().course is None
+
+
+def test_an_unreadable_run_blocks_no_proof():
+    upload_lab()
+    write_upload({"lab.yaml": CARD, "lesson.md": QUESTION}, folder="other")
+    work = Assigned()
+    work.open()
+    upgrade()
+    work.do("on")
+    steps = LabRun.objects.get().steps
+    steps["Never"]["gains"] = 5
+    LabRun.objects.update(steps=steps)
+    prove_all()
+    assert set(ExerciseProof.objects.values_list("exercise", "state")) == {("mine", "done"), ("other", "done")}

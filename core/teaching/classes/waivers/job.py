@@ -3,12 +3,13 @@
 import logging
 from pathlib import Path
 
-from django.db import transaction
+from django.db import InterfaceError, OperationalError, transaction
 from django.db.models import Q
 
 from core.lib.language import marked, noted, tr
 from core.models import Assignment, AssignmentWork, ExamTask, ExerciseProof, LabRun
 from core.models.turns import turn
+from core.models.unreadable import skipping_unreadable
 from core.simulator import periodic
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobCanceled, JobStalled
@@ -57,12 +58,12 @@ def _twins_of(proof: ExerciseProof) -> list[ExerciseProof]:
 
 def _outcome_of(proof: ExerciseProof) -> Outcome:
     """An exercise whose files are gone has nothing to prove. Raises JobStalled or JobCanceled."""
-    named = (each for each in folders(proof.exercise, proof.edition) if lab_name(each) == proof.exercise)
-    folder = next((each for each in named if editions.name_of([each]) == proof.files), None)
     try:
+        named = (each for each in folders(proof.exercise, proof.edition) if lab_name(each) == proof.exercise)
+        folder = next((each for each in named if editions.name_of([each]) == proof.files), None)
         with jobs.using(JobClient("background-proof")):
             return _prove(folder.resolve(), ClassContent.of(proof.course)) if folder else Outcome()
-    except JobStalled, JobCanceled:
+    except JobStalled, JobCanceled, OperationalError, InterfaceError:
         raise
     except BadLab as error:
         return unproven(error.problems[0])
@@ -96,15 +97,18 @@ def _waive_since_upgrade(proof: ExerciseProof) -> None:
     """Give the points to the students who have worked since the upgrade. The others get them when they return."""
     assignments = Assignment.objects.filter(Q(lab=proof.exercise) | Q(kind="exam"), course=proof.course_id)
     for assignment in assignments if proof.waived_steps else ():
-        if failed_proof(proof.exercise, assignment.edition, assignment.course_id) != proof:
-            continue
-        for work in assignment.students.exclude(joined=None):
-            if assignment.kind == "exam":
-                _waive_in_exams(work, proof)
-            else:
-                _waive_in_run(work, proof)
+        with skipping_unreadable(f"the waivers of the assignment {assignment.pk}"):
+            if failed_proof(proof.exercise, assignment.edition, assignment.course_id) == proof:
+                _waive_in_assignment(assignment, proof)
     with turn():
         ExerciseProof.objects.filter(pk=proof.pk).update(state=State.DONE)
+
+
+def _waive_in_assignment(assignment: Assignment, proof: ExerciseProof) -> None:
+    waive = _waive_in_exams if assignment.kind == "exam" else _waive_in_run
+    for work in assignment.students.exclude(joined=None):
+        with skipping_unreadable(f"the waiver of the work record {work.pk}"):
+            waive(work, proof)
 
 
 def _waive_in_run(work: AssignmentWork, proof: ExerciseProof) -> None:
