@@ -11,16 +11,20 @@ from typing import NamedTuple
 
 from django.db import transaction
 from django.db.models import QuerySet
+from django.dispatch import Signal
 
-from core.models import Assignment, Course, ExamTask, ExerciseProof, LabRun
+from core.models import Assignment, AssignmentWork, Course, ExamTask, ExerciseProof, LabRun
 from core.models.cluster_ownership import ownership_of
 from core.models.turns import turn
 from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.registry import pinned_folders
 from core.teaching.exercise_format.model.lab import Lab
-from core.teaching.runs.policy import policy_of_cluster
+from core.teaching.runs.policy import MINUTE, policy_of
 from core.teaching.runs.records import gains_of, has_passed
 from core.teaching.runs.result import is_finished, lab_of
+
+steps_waived = Signal()
+"""Sent in the transaction of a waiver. `student` is the `AssignmentWork` as it was before."""
 
 
 class Proofs(NamedTuple):
@@ -80,17 +84,26 @@ def waive_steps(run: LabRun, now: float) -> None:
         row = LabRun.objects.select_for_update().get(pk=run.pk)
         records = [record for step_id, record in row.steps.items() if step_id in proof.waived_steps]
         unpassed = [record for record in records if not has_passed(record)]
-        if not unpassed or not _is_open(row, now, proof.upgraded):
+        if not unpassed or not _is_open(row, work, now, proof.upgraded):
             return
+        work = AssignmentWork.objects.get(pk=work.pk)  # its score before the waiver
         for record in unpassed:
             record |= {"is_waived": True, "gains": [*gains_of(record), [now, 1.0]], "has_earlier_pass": True}
         ExamTask.objects.filter(run=row).update(is_dropped=True)
         row.save(update_fields=["steps"])
+        steps_waived.send(LabRun, student=work)
     run.steps = row.steps
 
 
-def _is_open(run: LabRun, now: float, upgraded: float) -> bool:
+def _is_open(run: LabRun, work: AssignmentWork, now: float, upgraded: float) -> bool:
     if task := ExamTask.objects.filter(run=run).select_related("exam").defer("state").first():
         return task.exam.ended is None or task.exam.ended > now
     has_ended = run.moved < upgraded and is_finished(run, lab_of(run))
-    return not has_ended and not policy_of_cluster(run.cluster).is_closed(now)
+    return not (has_ended or _was_over(work, upgraded) or policy_of(work).is_closed(now))
+
+
+def _was_over(work: AssignmentWork, upgraded: float) -> bool:
+    """Return whether the work was handed in or collected, and due, before the upgrade."""
+    due = work.classroom.due
+    was_due = due is not None and max(due, work.extension or due) + MINUTE * (1 + work.waited_minutes) <= upgraded
+    return was_due and any(each["time"] < upgraded for each in work.submissions)

@@ -114,6 +114,21 @@ def test_earlier_work_gets_the_points_only_if_it_continues_after_the_upgrade(has
     assert [each.detail for each in GradeChange.objects.exclude(student=None)] == ["0/10 → 3/10"] * has_worked
     work.browser.get(url)
     assert AssignmentWork.objects.get().points == (0 if is_closed else 3)
+    assert [each.detail for each in GradeChange.objects.exclude(student=None)] == ["0/10 → 3/10"] * (not is_closed)
+
+
+@pytest.mark.parametrize(("extension", "points"), [(None, 0), (4e9, 3)])
+def test_work_that_was_collected_and_due_before_the_upgrade_keeps_its_points(extension, points):
+    upload_lab()
+    work = Assigned()
+    url = work.open()
+    work.configure("collect")
+    Assignment.objects.update(due=1e9)
+    AssignmentWork.objects.update(extension=extension)
+    upgrade()
+    prove_all()
+    work.browser.get(url)
+    assert AssignmentWork.objects.get().points == points
 
 
 def test_a_lab_whose_objects_are_refused_opens_and_gives_its_points():

@@ -6,10 +6,13 @@ from typing import NamedTuple
 
 from django.db import transaction
 
+from core.lib.language import marked
 from core.models import Assignment, AssignmentWork, GradeChange, Week
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classes import dates
+
+WAIVED = marked("A step no longer works after an upgrade.")
 
 
 class Reason(NamedTuple):

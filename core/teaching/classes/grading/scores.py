@@ -18,6 +18,7 @@ from core.models import Assignment, AssignmentWork, Exam, LabRun
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classes.assigned_exams import exam_scores
+from core.teaching.classes.grading import grade_history
 from core.teaching.classes.grading.grades import (
     Attempt,
     Submission,
@@ -38,6 +39,7 @@ from core.teaching.exercise_format.loading.registry import UnknownLab
 from core.teaching.runs.activities import Score, activities, score_changed
 from core.teaching.runs.points import point_history, points_on_scale
 from core.teaching.runs.policy import policy_of
+from core.teaching.runs.waivers import steps_waived
 
 FIELDS = (
     "points",
@@ -242,3 +244,10 @@ def _on_changed_score(sender: object, student: AssignmentWork, exam_id: int | No
         exam_scores.record_result(student, exam_id)
     else:
         record(student)
+
+
+@receiver(steps_waived)
+def _on_waiver(student: AssignmentWork, **_: Any) -> None:
+    """`_on_saved_run` has stored the new score."""
+    with grade_history.logging_regrade(student, grade_history.Reason("", grade_history.WAIVED)):
+        student.refresh_from_db()

@@ -3,10 +3,10 @@
 import logging
 from pathlib import Path
 
-from django.db import InterfaceError, OperationalError, transaction
+from django.db import InterfaceError, OperationalError
 from django.db.models import Q
 
-from core.lib.language import marked, noted, tr
+from core.lib.language import noted
 from core.models import Assignment, AssignmentWork, ExamTask, ExerciseProof, LabRun
 from core.models.turns import turn
 from core.models.unreadable import skipping_unreadable
@@ -14,7 +14,8 @@ from core.simulator import periodic
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobCanceled, JobStalled
 from core.teaching.classes.assigned_exams import exam_scores
-from core.teaching.classes.grading.grade_history import Reason, locked, logging_regrade
+from core.teaching.classes.grading import scores  # noqa: F401 - its receivers store and log the new score
+from core.teaching.classes.grading.grade_history import WAIVED, Reason, locked, logging_regrade
 from core.teaching.classes.waivers.class_content import ClassContent
 from core.teaching.classes.waivers.failures import Outcome, unproven
 from core.teaching.exercise_format.loading import editions
@@ -29,7 +30,6 @@ logger = logging.getLogger(__name__)
 JOB = "exercise-proofs"
 State = ExerciseProof.State
 CRASHED = noted("Its solution crashed, or took too much processor time.")
-WAIVED = marked("A step no longer works after an upgrade.")
 
 
 def prove_next() -> None:
@@ -113,11 +113,8 @@ def _waive_in_assignment(assignment: Assignment, proof: ExerciseProof) -> None:
 
 def _waive_in_run(work: AssignmentWork, proof: ExerciseProof) -> None:
     run = LabRun.objects.filter(cluster__student=work).select_related("cluster").first()
-    if run is None or max(work.seen, run.moved) < proof.upgraded:
-        return
-    with turn(), transaction.atomic(), logging_regrade(work, Reason("", tr(WAIVED))):
+    if run and max(work.seen, run.moved) >= proof.upgraded:
         waive_steps(run, proof.upgraded)
-        work.refresh_from_db()
 
 
 def _waive_in_exams(work: AssignmentWork, proof: ExerciseProof) -> None:
@@ -125,7 +122,7 @@ def _waive_in_exams(work: AssignmentWork, proof: ExerciseProof) -> None:
     tasks = ExamTask.objects.filter(exam__student=work, drill=proof.exercise).exclude(exam__ended__lte=proof.upgraded)
     if not tasks.exists():
         return
-    with locked(work.classroom), logging_regrade(work, Reason("", tr(WAIVED))):
+    with locked(work.classroom), logging_regrade(work, Reason("", WAIVED)):
         for run in LabRun.objects.filter(exam_task__in=tasks).select_related("cluster"):
             waive_steps(run, proof.upgraded)
         tasks.filter(has_failed_set_up=True).update(is_dropped=True)
