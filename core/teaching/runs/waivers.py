@@ -7,7 +7,7 @@ stores them as an earlier pass, which every score, submission and regrade alread
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from django.db import transaction
 from django.db.models import QuerySet
@@ -19,6 +19,7 @@ from core.models.turns import turn
 from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.registry import pinned_folders
 from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.exercise_format.steps import Broken
 from core.teaching.runs.policy import MINUTE, policy_of
 from core.teaching.runs.records import gains_of, has_passed
 from core.teaching.runs.result import is_finished, lab_of
@@ -83,6 +84,7 @@ def waive_steps(run: LabRun, now: float) -> None:
     with turn(), transaction.atomic():
         row = LabRun.objects.select_for_update().get(pk=run.pk)
         records = [record for step_id, record in row.steps.items() if step_id in proof.waived_steps]
+        records += _records_of_broken_steps(row, work.classroom.scale)
         unpassed = [record for record in records if not has_passed(record)]
         if not unpassed or not _is_open(row, work, now, proof.upgraded):
             return
@@ -93,6 +95,18 @@ def waive_steps(run: LabRun, now: float) -> None:
         row.save(update_fields=["steps"])
         steps_waived.send(LabRun, student=work)
     run.steps = row.steps
+
+
+def _records_of_broken_steps(run: LabRun, scale: Mapping[str, float]) -> list[dict[str, Any]]:
+    """A step that no longer loads has another id and no points, but a pinned scale still counts it under its former id.
+
+    Return the records of those ids, once the student has reached such a step. Missing ones are added to `run`.
+    """
+    steps = lab_of(run).steps if scale else ()
+    reached = next((run.steps[step.id] for step in steps if isinstance(step, Broken) and step.id in run.steps), None)
+    if reached is None:
+        return []
+    return [run.steps.setdefault(step_id, dict(reached)) for step_id in scale.keys() - {step.id for step in steps}]
 
 
 def _is_open(run: LabRun, work: AssignmentWork, now: float, upgraded: float) -> bool:

@@ -290,3 +290,19 @@ def test_an_unreadable_run_blocks_no_proof():
     LabRun.objects.update(steps=steps)
     prove_all()
     assert set(ExerciseProof.objects.values_list("exercise", "state")) == {("mine", "done"), ("other", "done")}
+
+
+@pytest.mark.parametrize(("scale", "points"), [({}, "5"), ({"Never": 3, "Name it": 5}, "8")], ids=["own", "pinned"])
+def test_a_step_that_no_longer_loads_costs_no_points(scale, points):
+    upload_lab(NEVER.replace("'false'", "'('") + QUESTION, "> next\n> answer etcd\n")
+    work = Assigned()
+    Assignment.objects.update(scale=scale)
+    upgrade()
+    prove_all()
+    page = teachers_page(work)
+    assert "A step of mine cannot be loaded. Students skip it" in page
+    assert "must still pass" not in page
+    work.browser.get(work.open())
+    work.do("on")
+    work.do("answer", "etcd")
+    assert work.exported() == (points, points, "handed in")

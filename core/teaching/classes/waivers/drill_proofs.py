@@ -84,7 +84,7 @@ def _check_problem(check: Check, repair: Script) -> str:
 
 def prove_game_day(folder: Path, content: ClassContent = NO_CLASS) -> Outcome:
     """Play the designs that must meet the objective, until one does. Raises BadLab or JobFailed."""
-    lab = content.add_to(read_lab(folder))
+    lab = content.add_to(read_lab(folder, is_strict=False))
     try:
         state = first_state(lab, lab.experiment, SEED, START)
     except JobDied, JobStalled:

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from core.teaching.exercise_format.model.step import Step
+from core.teaching.exercise_format.steps import Broken
 
 PROBLEM_MAX = 1000  # characters; a problem can quote the output of a command
 
@@ -15,6 +16,7 @@ class Failure(NamedTuple):
     step: str = ""
     title: str = ""
     is_waived: bool = False
+    is_broken: bool = False  # the step no longer loads
 
     @classmethod
     def of(cls, step: Step, problem: object, *, is_waived: bool) -> Failure:
@@ -27,6 +29,17 @@ class Outcome(NamedTuple):
 
     failures: tuple[Failure, ...] = ()
     can_start: bool = True
+
+
+def with_broken_steps(outcome: Outcome, steps: Iterable[Step]) -> Outcome:
+    """Return the outcome with each step that no longer loads, in place of its other failures."""
+    broken = {
+        step.id: Failure.of(step, step.problem, is_waived=False)._replace(is_broken=True)
+        for step in steps
+        if isinstance(step, Broken)
+    }
+    others = (failure for failure in outcome.failures if failure.step not in broken)
+    return outcome._replace(failures=(*broken.values(), *others))
 
 
 def unproven(reason: object) -> Outcome:

@@ -17,7 +17,7 @@ from core.teaching.classes.assigned_exams import exam_scores
 from core.teaching.classes.grading import scores  # noqa: F401 - its receivers store and log the new score
 from core.teaching.classes.grading.grade_history import WAIVED, Reason, locked, logging_regrade
 from core.teaching.classes.waivers.class_content import ClassContent
-from core.teaching.classes.waivers.failures import Outcome, unproven
+from core.teaching.classes.waivers.failures import Outcome, unproven, with_broken_steps
 from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.loader import lab_name, read_lab
 from core.teaching.exercise_format.loading.registry import folders
@@ -77,10 +77,12 @@ def _prove(folder: Path, content: ClassContent) -> Outcome:
 
     lab = read_lab(folder, is_strict=False)
     if lab.drill:
-        return drill_proofs.prove_drill(folder, content)
-    if lab.experiment:
-        return drill_proofs.prove_game_day(folder, content)
-    return jobs.call(lab_proof.prove_lab, folder, content)
+        outcome = drill_proofs.prove_drill(folder, content)
+    elif lab.experiment:
+        outcome = drill_proofs.prove_game_day(folder, content)
+    else:
+        outcome = jobs.call(lab_proof.prove_lab, folder, content)
+    return with_broken_steps(outcome, lab.steps)
 
 
 def _store(proof: ExerciseProof, outcome: Outcome) -> None:
@@ -96,7 +98,7 @@ def _store(proof: ExerciseProof, outcome: Outcome) -> None:
 def _waive_since_upgrade(proof: ExerciseProof) -> None:
     """Give the points to the students who have worked since the upgrade. The others get them when they return."""
     assignments = Assignment.objects.filter(Q(lab=proof.exercise) | Q(kind="exam"), course=proof.course_id)
-    for assignment in assignments if proof.waived_steps else ():
+    for assignment in assignments:
         with skipping_unreadable(f"the waivers of the assignment {assignment.pk}"):
             if failed_proof(proof.exercise, assignment.edition, assignment.course_id) == proof:
                 _waive_in_assignment(assignment, proof)

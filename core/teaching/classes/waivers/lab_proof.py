@@ -17,7 +17,7 @@ from core.teaching.exercise_format.loading.loader import LESSON, read_lab
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.model.requirements import needs_server
 from core.teaching.exercise_format.model.step import Step, StepStatus
-from core.teaching.exercise_format.steps import ActStep, Broken, Observe
+from core.teaching.exercise_format.steps import ActStep, Observe
 from core.teaching.exercise_format.steps.build import Build
 from core.teaching.parsing.problems import BadLab
 from core.teaching.runs.records import has_passed
@@ -44,7 +44,6 @@ def prove_lab(folder: Path, content: ClassContent = NO_CLASS) -> Outcome:
     content.store_kit()
     lab = content.add_to(read_lab(folder, is_strict=False))
     solution, failures = _solution_of(folder, lab)
-    failures += [Failure.of(step, step.problem, is_waived=False) for step in lab.steps if isinstance(step, Broken)]
     while True:
         try:
             with create_cluster(lab) as cluster:
