@@ -18,7 +18,7 @@ from core.teaching.demos.script_registry import load_script
 from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.registry import lab_named, pinned_folders, uploads_folder
 from core.teaching.runs.grading import grade
-from core.teaching.upgrade import pinned_exercises
+from core.teaching.upgrade import pinned_exercises, stored_folders
 from core.teaching.upgrade.conversion import convert_exercise
 from core.teaching.upgrade.steps import run_pending_steps
 from core.teaching.upgrade.stored_uploads import ORIGINAL
@@ -133,8 +133,12 @@ def test_an_upload_in_todays_language_is_left_alone(data):
 @pytest.mark.django_db
 @pytest.mark.parametrize(("owner", "method"), [(Path, "rename"), (UpgradeStep, "save"), (UpgradeStep, "delete")])
 def test_an_upgrade_that_is_killed_converts_each_exercise_once(settings, tmp_path, monkeypatch, owner, method):
-    real, converted = getattr(owner, method), convert_exercise("mine", FILES)
-    assert convert_exercise("mine", converted) != converted
+    def convert_and_count(name, files):
+        return convert_exercise(name, files) | {"scripts.txt": files["scripts.txt"] + b"# converted\n"}
+
+    monkeypatch.setattr(stored_folders, "convert_exercise", convert_and_count)
+    real, converted = getattr(owner, method), convert_and_count("mine", FILES)
+    assert convert_and_count("mine", converted) != converted
     for allowed in range(20):
         settings.DATA_DIR = tmp_path / str(allowed)
         Edition.objects.all().delete()
