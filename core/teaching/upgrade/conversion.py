@@ -47,11 +47,8 @@ EARLIER_ENCODINGS = (
 
 def convert_exercise(folder_name: str, files: Files) -> Files:
     """Return the files in UTF-8 and in today's language. Raises ValueError."""
-    converted = {
-        path: to_utf8(content) if path.lower().endswith(TEXT_SUFFIXES) else content
-        for path, content in files.items()
-        if path != OBSOLETE_FILE
-    }
+    converted = files_in_utf8(files)
+    converted.pop(OBSOLETE_FILE, None)
     exercise = _Exercise(folder_name, converted)
     card = split_card(exercise.text(CARD))[0]
     release = found[1] if (found := RELEASE_FIELD.search(card)) else ""
@@ -68,6 +65,11 @@ def convert_exercise(folder_name: str, files: Files) -> Files:
     except (BadLab, IndexError) as error:  # a lesson can have more steps than the loader reads
         raise ValueError(str(error)) from None
     return converted
+
+
+def files_in_utf8(files: Files) -> Files:
+    """Return the files with each text file in UTF-8."""
+    return {path: to_utf8(each) if path.lower().endswith(TEXT_SUFFIXES) else each for path, each in files.items()}
 
 
 def to_utf8(content: bytes) -> bytes:

@@ -11,7 +11,7 @@ from core.teaching.exercise_format.loading.loader import CARD, LESSON, lab_name,
 from core.teaching.exercise_format.loading.registry import list_exercises
 from core.teaching.parsing.fields import BadLab, text_of
 from core.teaching.parsing.problems import Problems
-from core.teaching.upgrade.conversion import TEXT_SUFFIXES, convert_exercise, to_utf8
+from core.teaching.upgrade.conversion import convert_exercise, files_in_utf8
 
 
 def convert_folders(home: Path) -> bool:
@@ -30,7 +30,7 @@ def _convert_folder(folder: Path) -> bool:
     """An exercise that cannot be converted is only re-encoded. Its proof then shows the teacher what fails."""
     former_files = editions.name_of([folder])
     original = {path.as_posix(): content for path, content in editions.files_of(folder).items()}
-    encoded = {path: to_utf8(each) if path.lower().endswith(TEXT_SUFFIXES) else each for path, each in original.items()}
+    encoded = files_in_utf8(original)
     converted = encoded
     with skipping_unreadable(f"the exercise {folder.name}"):
         converted = convert_exercise(folder.name, original)
