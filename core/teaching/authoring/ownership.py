@@ -1,5 +1,6 @@
 """Installs and removes uploads on behalf of an instructor. `user` is None on a private server without a login."""
 
+from pathlib import Path
 from typing import IO
 
 from django.contrib.auth.models import User
@@ -8,8 +9,10 @@ from core.lib.language import phrase
 from core.models import Upload
 from core.models.turns import turn
 from core.teaching.authoring import uploads
+from core.teaching.exercise_format.loading.loader import lab_name
 from core.teaching.exercise_format.loading.registry import uploads_folder
 from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.runs.waivers import request_again, stored_proofs
 from core.web.common.access.staff import StaffRole, role_in
 
 NOT_YOURS = phrase("the upload {name!r} belongs to another instructor; give your file another name")
@@ -27,10 +30,17 @@ def install_as(user: User | None, file: IO[bytes], file_name: str, add_demos: up
         with turn():
             Upload.objects.get_or_create(name=name, defaults={"teacher": user, "is_private": True})
     _check_role(user, name)
+    proofs = stored_proofs(_folders_of(name))
     try:
-        return uploads.install(file, file_name, add_demos=add_demos)
+        labs = uploads.install(file, file_name, add_demos=add_demos)
     finally:
         _release_if_gone(name)
+    request_again(proofs, _folders_of(name))
+    return labs
+
+
+def _folders_of(name: str) -> dict[str, Path]:
+    return {lab_name(folder): folder for folder in (uploads_folder() / name).glob("[!.]*") if folder.is_dir()}
 
 
 def remove_as(user: User | None, name: str) -> None:

@@ -4,7 +4,7 @@ A student gets the points on reaching the step while the work is still open, so 
 stores them as an earlier pass, which every score, submission and regrade already counts.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -17,7 +17,7 @@ from core.models import Assignment, AssignmentWork, Course, ExamTask, ExercisePr
 from core.models.cluster_ownership import ownership_of
 from core.models.turns import turn
 from core.teaching.exercise_format.loading import editions
-from core.teaching.exercise_format.loading.registry import pinned_folders
+from core.teaching.exercise_format.loading.registry import is_unchanged_built_in, pinned_folders
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.steps import Broken
 from core.teaching.runs.policy import MINUTE, policy_of
@@ -36,10 +36,27 @@ class Proofs(NamedTuple):
 
 
 def proofs_of(folders: Mapping[str, Path], course: Course | None = None) -> Proofs:
+    """Like `stored_proofs`, for a page."""
+    proofs = stored_proofs(folders, course)
+    return Proofs([each.exercise for each in proofs if not each.failures], [each for each in proofs if each.failures])
+
+
+def stored_proofs(folders: Mapping[str, Path], course: Course | None = None) -> list[ExerciseProof]:
     """Return the proofs of these exercises, which are given by name. Without a class, they are those of the uploads."""
     named = ExerciseProof.objects.filter(exercise__in=list(folders), course=course).order_by("exercise")
-    proofs = [proof for proof in named if proof.files == editions.name_of([folders[proof.exercise]])]
-    return Proofs([each.exercise for each in proofs if not each.failures], [each for each in proofs if each.failures])
+    return [proof for proof in named if proof.files == editions.name_of([folders[proof.exercise]])]
+
+
+def request_again(proofs: Iterable[ExerciseProof], folders: Mapping[str, Path], edition: str = "") -> None:
+    """Request these proofs for the new files of their exercises, because an edit can leave a step impossible."""
+    for proof in proofs:
+        folder = folders.get(proof.exercise)
+        if folder is None or is_unchanged_built_in(folder):
+            continue
+        fields = {"exercise": proof.exercise, "edition": edition, "upgraded": proof.upgraded}
+        files = editions.name_of([folder])
+        with turn():
+            ExerciseProof.objects.get_or_create(fields, files=files, course_id=proof.course_id)
 
 
 def failed_proof(name: str, edition: str, course_id: int) -> ExerciseProof | None:

@@ -6,9 +6,11 @@ import shutil
 
 import pytest
 from django.contrib.auth.models import User
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from core.models import Assignment, AssignmentWork, Course, Exam, ExamTask, ExerciseProof, GradeChange, LabRun
+from core.teaching.authoring.uploads import zipped
 from core.teaching.classes.class_settings import courses
 from core.teaching.classes.waivers import job
 from core.teaching.classes.waivers.drill_proofs import prove_game_day, prove_variant
@@ -161,6 +163,25 @@ def test_a_corrected_upload_has_no_waiver():
     work = Assigned()
     assert "fails in the step" not in teachers_page(work)
     assert STEP_NOTICE not in work.browser.get(work.open()).text
+
+
+@pytest.mark.parametrize(("old", "new", "is_broken"), [("Which?", "Which one?", True), ("== 99", "< 99", False)])
+def test_an_edited_lab_is_proven_again(old, new, is_broken):
+    lesson = LESSON.replace("'false'", "'objects.pods.size() == 99'")
+    upload_lab(lesson)
+    work = Assigned()
+    upgrade()
+    prove_all()
+    files = {"lab.yaml": CARD, "lesson.md": lesson.replace(old, new), "solution.txt": SOLUTION}
+    archive = zipped({f"mine/{name}": text.encode() for name, text in files.items()})
+    response = work.teacher.post(reverse("own-labs"), {"labs": SimpleUploadedFile("own.zip", archive)})
+    assert response.status_code == 302, response.context["problems"]
+    work.configure("regrade")
+    assert "still being checked after the upgrade: mine" in teachers_page(work)
+    prove_all()
+    for page in (teachers_page(work), work.teacher.get(reverse("own-labs")).text):
+        assert ("fails in the step “Never”" in page) == is_broken
+    assert (STEP_NOTICE in work.browser.get(work.open()).text) == is_broken
 
 
 SLOW = NEVER.replace("'false'", "\"objects.pods.exists(p, p.status.phase == 'Succeeded')\"")

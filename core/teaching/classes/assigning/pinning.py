@@ -23,6 +23,7 @@ from core.teaching.exercise_format.loading.registry import (
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.runs.activities import activities
 from core.teaching.runs.points import scale_of
+from core.teaching.runs.waivers import request_again, stored_proofs
 from core.web.common.errors import BadRequest
 
 
@@ -120,7 +121,9 @@ def move(assignment: Assignment, sources: list[Path]) -> None:
     is_same = editions.name_of(sources) == editions.name_of(pinned_folders(assignment.edition).values())
     edition = assignment.edition if is_same else _pin(sources)
     assignment.first_release = first_release_of(assignment)
+    proofs = stored_proofs(pinned_folders(assignment.edition), assignment.course)
     with turn(), transaction.atomic():
+        request_again(proofs, pinned_folders(edition), edition)
         assignment.edition, assignment.scale = edition, {}
         assignment.save(update_fields=["edition", "scale", "first_release"])
         LabRun.objects.filter(cluster__student__classroom=assignment).update(edition=edition)
