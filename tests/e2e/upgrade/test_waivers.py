@@ -13,8 +13,9 @@ from core.models import Assignment, AssignmentWork, Course, Exam, ExamTask, Exer
 from core.teaching.authoring.uploads import zipped
 from core.teaching.classes.class_settings import courses
 from core.teaching.classes.waivers import job
+from core.teaching.classes.waivers.class_content import NEEDS_KIT, ClassContent
 from core.teaching.classes.waivers.drill_proofs import prove_game_day, prove_variant
-from core.teaching.classes.waivers.failures import Outcome
+from core.teaching.classes.waivers.failures import Outcome, unproven
 from core.teaching.classes.waivers.lab_proof import prove_lab
 from core.teaching.exams import ending
 from core.teaching.exercise_format.loading.registry import (
@@ -297,6 +298,35 @@ def test_a_pod_downloads_from_the_kit_of_the_class():
     upgrade()
     prove_all()
     assert ExerciseProof.objects.get().course is None
+
+
+DOWNLOAD = "> kubectl apply -f https://example.com/one.yaml\n"
+
+
+@pytest.fixture
+def with_kit():
+    course = courses.create("Other", "UTC", None)
+    Course.objects.update(kit=store(kit_of(COURSE)))
+    course.refresh_from_db()
+    return ClassContent.of(course)
+
+
+def test_a_solution_that_needs_the_kit_waives_nothing(with_kit):
+    assert prove_lab(upload_lab(NEVER, DOWNLOAD), with_kit) == unproven(NEEDS_KIT)
+    without_kit = prove_lab(upload_lab(NEVER, DOWNLOAD.replace("example.com", "other.test")), with_kit)
+    assert summary(without_kit) == [("Never", "solution.txt:1", True)]
+
+
+def test_a_repair_that_needs_the_kit_waives_nothing(with_kit):
+    scripts = upload_drill() / "scripts.txt"
+    scripts.write_text(re.sub(r"(?m)^== *repair.*\n", rf"\g<0>{DOWNLOAD}", scripts.read_text()))
+    assert prove_variant(scripts.parent, 1, with_kit) == unproven(NEEDS_KIT)
+
+
+def test_a_design_that_needs_the_kit_waives_nothing(with_kit):
+    folder = shutil.copytree(list_exercises(GAME_DAYS, "")[0], uploads_folder() / "own" / "mine")
+    (folder / "designs.txt").write_text(f"== meets: from the kit\n{DOWNLOAD}")
+    assert prove_game_day(folder, with_kit) == unproven(NEEDS_KIT)
 
 
 def test_an_unreadable_run_blocks_no_proof():

@@ -1,11 +1,19 @@
 """What a class adds to the cluster of each student, in a form that a job can take."""
 
+import re
 from typing import NamedTuple
 
 from core.lib.kube.objects import Obj
+from core.lib.language import noted
 from core.models import Course, StoredKit
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.runs.class_images import class_configmaps, with_first_objects
+from core.teaching.scripts.script import Script
+from core.terminal.kits.kit import MOUNT
+from core.terminal.kits.storage import load
+
+NEEDS_KIT = noted("Its solution uses files of the class’s kit, which the check cannot download.")
+BEFORE_HOST = r"(?:://|@|-k[ =]+|kustomize +)"  # in a URL, a Git remote or a remote kustomization
 
 
 class ClassContent(NamedTuple):
@@ -27,6 +35,18 @@ class ClassContent(NamedTuple):
         """In a job: copy the kit to the job's own database, so that Pods can download its files."""
         if self.kit:
             StoredKit.objects.bulk_create([self.kit], ignore_conflicts=True)
+
+    def is_needed_by(self, *scripts: Script) -> bool:
+        """Return whether a script names a host or the folder of the stored kit.
+
+        A script's shell lacks the kit, but a student's has it. So the failure of such a script proves nothing.
+        """
+        if self.kit is None:
+            return False
+        hosts = load(self.kit.pk).hosts - {""}
+        addresses = [re.escape(MOUNT), *(BEFORE_HOST + re.escape(host) for host in hosts)]
+        texts = ("\n".join([each.command, *each.given]) for script in scripts for each in script.commands)
+        return any(re.search(rf"(?:{'|'.join(addresses)})\b", text) for text in texts)
 
 
 NO_CLASS = ClassContent([])

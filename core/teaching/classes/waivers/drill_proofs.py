@@ -7,7 +7,7 @@ from pathlib import Path
 
 from core.lib.language import noted
 from core.simulator.jobs.protocol import JobDied, JobFailed, JobStalled
-from core.teaching.classes.waivers.class_content import NO_CLASS, ClassContent
+from core.teaching.classes.waivers.class_content import NEEDS_KIT, NO_CLASS, ClassContent
 from core.teaching.classes.waivers.failures import Failure, Outcome, impossible, unproven
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.proofs import cached_expectations, seeds_to_prove
@@ -47,7 +47,7 @@ def prove_variant(folder: Path, seed: int, content: ClassContent = NO_CLASS) -> 
         with broken.restore() as cluster:
             cluster.play(drill.scripts.symptom)
     except ScriptFailed as error:
-        return impossible(lab.steps, error)
+        return unproven(NEEDS_KIT) if content.is_needed_by(drill.scripts.symptom) else impossible(lab.steps, error)
     expectations = cached_expectations(drill, broken)
     broken = broken._replace(files=drill.files_for_learner(broken.files or {}))
     failures: list[Failure] = []
@@ -57,6 +57,8 @@ def prove_variant(folder: Path, seed: int, content: ClassContent = NO_CLASS) -> 
             failures.append(Failure.of(drill.repair, problem, is_waived=False))
         if has_passed:
             return Outcome(tuple(failures[:1]))
+    if content.is_needed_by(*drill.scripts.repairs):
+        return unproven(NEEDS_KIT)
     return impossible([drill.repair], failures[0].problem) if failures else unproven(NO_REPAIR)
 
 
@@ -92,9 +94,12 @@ def prove_game_day(folder: Path, content: ClassContent = NO_CLASS) -> Outcome:
     except JobFailed as error:
         return impossible(lab.steps, error, can_start=False)
     problems: list[str] = []
-    for claim in (each for each in read_claims(text_of(folder / DESIGNS)) if each.is_met):
+    claims = [each for each in read_claims(text_of(folder / DESIGNS)) if each.is_met]
+    for claim in claims:
         notes = check_claim(claim._replace(spends=ANY), state, lab)
         if not (found := [note.text for note in notes if note.is_problem]):
             return Outcome(tuple(Failure.of(lab.experiment, each, is_waived=False) for each in problems[:1]))
         problems += found
+    if content.is_needed_by(*(claim.script for claim in claims)):
+        return unproven(NEEDS_KIT)
     return impossible([lab.experiment], problems[0])

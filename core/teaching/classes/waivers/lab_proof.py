@@ -11,7 +11,7 @@ from pathlib import Path
 from core.lib.language import noted
 from core.teaching.authoring.solutions.player import WORDS, Player, create_cluster
 from core.teaching.authoring.solutions.proofs import has_solution, read_solution
-from core.teaching.classes.waivers.class_content import NO_CLASS, ClassContent
+from core.teaching.classes.waivers.class_content import NEEDS_KIT, NO_CLASS, ClassContent
 from core.teaching.classes.waivers.failures import Failure, Outcome, impossible
 from core.teaching.exercise_format.loading.loader import LESSON, read_lab
 from core.teaching.exercise_format.model.lab import Lab
@@ -57,6 +57,8 @@ def prove_lab(folder: Path, content: ClassContent = NO_CLASS) -> Outcome:
             )
             lab = replace(lab, steps=tuple(steps))
         else:
+            if found and solution is not None and content.is_needed_by(solution):
+                found = [Failure(NEEDS_KIT)]
             known = {failure.step for failure in failures}
             return Outcome((*failures, *(failure for failure in found if failure.step not in known)))
 
