@@ -24,11 +24,12 @@ class DrillResult:
     earned: int = 0
     maximum: int = 0
     is_abandoned: bool = False
+    is_repair_waived: bool = False
 
     @property
     def is_repair_decided(self) -> bool:
-        """Whether the repair has passed, or the learner has given it up."""
-        return self.is_repaired or self.is_abandoned
+        """Whether the repair has passed or is waived, or the learner has given it up."""
+        return self.is_repaired or self.is_abandoned or self.is_repair_waived
 
     @property
     def is_task(self) -> bool:
@@ -64,6 +65,7 @@ def result_of(run: LabRun) -> DrillResult:
         earned=repair.get("earned", 0),
         maximum=repair.get("maximum", 0),
         is_abandoned=repair.get("is_abandoned", False),
+        is_repair_waived=repair.get("is_waived", False),
     )
 
 

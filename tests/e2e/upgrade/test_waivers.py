@@ -220,6 +220,12 @@ def test_a_drill_that_no_longer_works_gives_its_points(old, new):
     waived = {step for step, record in LabRun.objects.get().steps.items() if record["is_waived"]}
     assert waived == ({"cause", "repair"} if old else {"repair"})
     assert work.exported()[0] == ("2" if old else "1")
+    assert ("The repair no longer works" in page) == (not old)
+    assert "Submit diagnosis" in page
+    assert "I cannot repair it" not in page
+    offered = LabRun.objects.get().steps["cause"]["offered"]
+    assert 'id="open-debrief"' in work.do("answer", offered[0], "0")
+    assert work.exported()[2] == "handed in"
 
 
 def test_a_drill_without_its_symptom_is_waived_as_a_whole():
