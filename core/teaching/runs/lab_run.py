@@ -217,6 +217,8 @@ class LabSession:
         if record.is_ahead and not is_passed and self._lacks_previous_task():
             return StepResult.over((Finding(WENT_BACK, StepStatus.OPEN),))
         if self.step.setup and record.setup_error:
+            if record.is_waived:
+                return StepResult(StepStatus.OPEN)
             details = [] if self.step.setup.is_hidden else [SETUP_ERROR.format(problem=record.setup_error)]
             return StepResult(StepStatus.OPEN, tuple(Finding(say, StepStatus.WRONG) for say in (NOT_SET_UP, *details)))
         later = self.lab.steps[self.run.step + 1 :]

@@ -206,6 +206,17 @@ def test_only_an_impossible_step_is_waived(lesson, solution, failures):
     assert summary(prove_lab(upload_lab(lesson, solution))) == failures
 
 
+def test_a_waived_step_does_not_ask_for_its_failed_set_up():
+    upload_lab(QUESTION + BAD_SETUP, "> answer etcd\n> next\n> kill scheduler\n")
+    work = Assigned()
+    upgrade()
+    prove_all()
+    url = work.open()
+    for page in (work.do("on"), work.browser.get(url).text):
+        assert STEP_NOTICE in page
+        assert "Undo your faults" not in page
+
+
 @pytest.mark.parametrize(
     ("old", "new"), [("", ""), ("> run 10s", "> kubectl get pod missing")], ids=["leniency", "set-up"]
 )
