@@ -61,3 +61,8 @@ class ExerciseProof(models.Model):
     def waived_steps(self) -> set[str]:
         """The ids of the steps whose points a student gets without passing them."""
         return {failure["step"] for failure in self.failures if failure["is_waived"]}
+
+    @property
+    def failed_titles(self) -> list[str]:
+        """The titles of the steps that fail."""
+        return [failure["title"] for failure in self.failures if failure["step"]]

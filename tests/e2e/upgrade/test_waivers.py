@@ -139,7 +139,8 @@ def test_a_lab_whose_objects_are_refused_opens_and_gives_its_points():
     work = Assigned()
     upgrade()
     prove_all()
-    assert "the API server rejected an object" in teachers_page(work)
+    assert "the first cluster of mine cannot be created" in teachers_page(work)
+    assert teachers_page(work).count("the API server rejected an object") == 1
     assert STEP_NOTICE in work.browser.get(work.open()).text
     work.do("on")
     work.do("on")
@@ -152,7 +153,8 @@ def test_a_lab_without_a_solution_is_reported_and_one_that_passes_is_not():
     work = Assigned()
     upgrade()
     prove_all()
-    assert "mine could not be checked after the upgrade, so try it yourself. It has no solution" in teachers_page(work)
+    assert "mine could not be checked after the upgrade, so try it yourself." in teachers_page(work)
+    assert "It has no solution" in teachers_page(work)
     assert [(each.exercise, each.waived_steps) for each in ExerciseProof.objects.all()] == [("mine", set())] * 2
 
 
@@ -211,6 +213,8 @@ def test_a_waived_step_does_not_ask_for_its_failed_set_up():
     work = Assigned()
     upgrade()
     prove_all()
+    assert "kubectl get pod missing" in teachers_page(work)
+    assert "If you expect this failure" not in teachers_page(work)
     url = work.open()
     for page in (work.do("on"), work.browser.get(url).text):
         assert STEP_NOTICE in page

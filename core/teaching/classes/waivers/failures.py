@@ -1,5 +1,6 @@
 """What the proof of a stored exercise finds."""
 
+import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
@@ -7,6 +8,7 @@ from core.teaching.exercise_format.model.step import Step
 from core.teaching.exercise_format.steps import Broken
 
 PROBLEM_MAX = 1000  # characters; a problem can quote the output of a command
+EXIT_STATUS_HINT = re.compile(r"\n *If you expect this failure, .*")  # following it would only hide the failure
 
 
 class Failure(NamedTuple):
@@ -21,7 +23,7 @@ class Failure(NamedTuple):
     @classmethod
     def of(cls, step: Step, problem: object, *, is_waived: bool) -> Failure:
         """Return the failure of a step."""
-        return cls(str(problem)[:PROBLEM_MAX], step.id, step.title, is_waived)
+        return cls(EXIT_STATUS_HINT.sub("", str(problem))[:PROBLEM_MAX], step.id, step.title, is_waived)
 
 
 class Outcome(NamedTuple):
@@ -44,7 +46,7 @@ def with_broken_steps(outcome: Outcome, steps: Iterable[Step]) -> Outcome:
 
 def unproven(reason: object) -> Outcome:
     """Return the outcome for an exercise that cannot be played."""
-    return Outcome((Failure(str(reason)[:PROBLEM_MAX]),))
+    return Outcome((Failure(EXIT_STATUS_HINT.sub("", str(reason))[:PROBLEM_MAX]),))
 
 
 def impossible(steps: Iterable[Step], problem: object, *, can_start: bool = True) -> Outcome:
