@@ -59,6 +59,18 @@ def request_again(proofs: Iterable[ExerciseProof], folders: Mapping[str, Path], 
             ExerciseProof.objects.get_or_create(fields, files=files, course_id=proof.course_id)
 
 
+def failed_editions(course: Course, names: Iterable[str]) -> set[str]:
+    """Return those of the named editions that have an exercise whose proof for the class has failed."""
+    proofs = ExerciseProof.objects.filter(course=course).exclude(state=ExerciseProof.State.WAITING)
+    failed = list(proofs.values_list("exercise", "files"))
+
+    def has_failed(edition: str) -> bool:
+        folders = pinned_folders(edition)
+        return any(name in folders and editions.name_of([folders[name]]) == files for name, files in failed)
+
+    return set(filter(has_failed, set(names))) if failed else set()
+
+
 def failed_proof(name: str, edition: str, course_id: int) -> ExerciseProof | None:
     """Return a class's proof of a pinned exercise, if it has failed."""
     failed = _failed_proofs(name).filter(course=course_id)

@@ -185,6 +185,7 @@ def test_an_edited_lab_is_proven_again(old, new, is_broken):
     for page in (teachers_page(work), work.teacher.get(reverse("own-labs")).text):
         assert ("fails in the step “Never”" in page) == is_broken
     assert (STEP_NOTICE in work.browser.get(work.open()).text) == is_broken
+    assert ("needs attention after the upgrade" in work.teacher.get(f"{work.base}assignments/").text) == is_broken
 
 
 SLOW = NEVER.replace("'false'", "\"objects.pods.exists(p, p.status.phase == 'Succeeded')\"")

@@ -26,7 +26,7 @@ from core.teaching.exercise_format.loading.private_uploads import check_visible,
 from core.teaching.exercise_format.loading.registry import lab_catalog, lab_named
 from core.teaching.runs.activities import Activity, Choice, activities, assigned_folders
 from core.teaching.runs.policy import holds_debriefs
-from core.teaching.runs.waivers import proofs_of
+from core.teaching.runs.waivers import failed_editions, proofs_of
 from core.teaching.topics.topics import topics
 from core.web.common.access import staff
 from core.web.common.access.visitor import visitor_of
@@ -193,6 +193,8 @@ def choices_for(request: HtmxHttpRequest) -> list[tuple[Activity, list[Choice]]]
 def rows_of(book: gradebook.Gradebook, units: list[week_grades.Unit]) -> list[dict[str, Any]]:
     """Return the rows of `classroom/assignment-table.html`."""
     now, zone = WallClock().wall(), book.course.time_zone
+    edition_names = (column.assignment.edition for unit in units for column in unit.columns.values())
+    failed = failed_editions(book.course, edition_names)
     rows = []
     for unit in units:
         students = [[row.grades[index] for index in unit.columns] for row in book.rows if unit.columns]
@@ -205,6 +207,7 @@ def rows_of(book: gradebook.Gradebook, units: list[week_grades.Unit]) -> list[di
             "is_near": unit.source.due is None or abs(unit.source.due - now) < WEEK,
             "is_current": any(each.pk == book.course.current_id for each in members),
             "has_newer_edition": any(map(pinning.changed_folders, members)),
+            "has_failed_proof": any(each.edition in failed for each in members),
             "is_paused": any(each.frozen for each in members),
             "started": sum(any(each.work.joined is not None for each in grades) for grades in students),
             "handed_in": sum(all(each.is_handed_in for each in grades) for grades in students),
