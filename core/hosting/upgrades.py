@@ -25,7 +25,7 @@ def upgrade_data(progress: Progress) -> None:
     from core.teaching.upgrade.steps import run_pending_steps  # only an upgrade loads this package
 
     with _lock():
-        update_schema(progress.step)
+        update_schema(progress)
         run_pending_steps(progress)
 
 

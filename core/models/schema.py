@@ -1,14 +1,15 @@
 """Brings a database to the schema of this version, and compares the migrations that it has applied with ours."""
 
-from collections.abc import Callable
 from typing import Any
 
 from django.apps import apps
-from django.core.management import call_command
+from django.core.management import call_command, load_command_class
 from django.core.management.sql import emit_post_migrate_signal
 from django.db import DEFAULT_DB_ALIAS, connection, connections, transaction
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
+
+from core.lib.instance.progress import Progress
 
 
 def newer_migrations(alias: str = DEFAULT_DB_ALIAS) -> list[str]:
@@ -23,8 +24,7 @@ def newer_migrations(alias: str = DEFAULT_DB_ALIAS) -> list[str]:
 
 def is_migrated() -> bool:
     """Whether `migrate` has nothing to do. It takes two seconds to find that out, because it rebuilds every model."""
-    loader = MigrationLoader(connections[DEFAULT_DB_ALIAS])
-    if loader.disk_migrations.keys() - loader.applied_migrations.keys():
+    if _pending_count():
         return False
     # `migrate` creates the permissions last, so an interrupted run can lack them.
     permissions = apps.get_model("auth", "Permission").objects
@@ -32,13 +32,29 @@ def is_migrated() -> bool:
     return all((model._meta.app_label, model._meta.model_name) in known for model in apps.get_models())
 
 
-def update_schema(report: Callable[[str], object] = str) -> None:
+def update_schema(progress: Progress | None = None) -> None:
     """Apply the pending migrations, or create the schema directly if the database is a new SQLite file."""
     if connection.vendor == "sqlite" and not connection.introspection.table_names():
         create_schema()
     elif not is_migrated():
-        report("applying migrations")
-        call_command("migrate", verbosity=0, interactive=False)
+        _migrate(progress or Progress(str))
+
+
+def _migrate(progress: Progress) -> None:
+    def count(action: str, *_: object) -> None:
+        if action == "apply_success":
+            progress.advance(1)
+
+    if pending := _pending_count():
+        progress.step("applying migrations", pending)
+    command: Any = load_command_class("django.core", "migrate")
+    command.migration_progress_callback = count
+    call_command(command, verbosity=0, interactive=False)
+
+
+def _pending_count() -> int:
+    loader = MigrationLoader(connections[DEFAULT_DB_ALIAS])
+    return len(loader.disk_migrations.keys() - loader.applied_migrations.keys())
 
 
 def create_schema() -> None:

@@ -7,11 +7,13 @@ import tempfile
 from collections.abc import Iterator
 from contextlib import ExitStack
 from io import StringIO
+from itertools import count
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 from django.core.management import CommandError, call_command
+from django.db.migrations import Migration
 from django.db.migrations.recorder import MigrationRecorder
 
 from core.hosting.upgrades import upgrade_data
@@ -19,7 +21,7 @@ from core.lib.instance import programs
 from core.lib.instance.progress import Progress
 from core.management import checks
 from core.management.commands import up
-from core.models import UpgradeStep, schema
+from core.models import UpgradeStep
 from core.teaching.upgrade.steps import ORDER
 from tests.support.machine import ROOT, Machine
 from tests.support.scaleout import migrate, postgres
@@ -151,7 +153,8 @@ def test_only_pending_migrations_are_reported(own_database: Path, monkeypatch: p
     lines: list[str] = []
     upgrade_data(Progress(lines.append))
     assert lines == []
-    MigrationRecorder.Migration.objects.filter(app="core").latest("name").delete()
-    monkeypatch.setattr(schema, "call_command", lambda name, **_: lines.append(name))
-    upgrade_data(Progress(lines.append))
-    assert lines == ["applying migrations", "migrate"]
+    for _ in range(2):
+        MigrationRecorder.Migration.objects.filter(app="core").latest("name").delete()
+    monkeypatch.setattr(Migration, "apply", lambda _, state, editor: state)  # the tables are already there
+    upgrade_data(Progress(lines.append, count().__next__))
+    assert lines == ["applying migrations", "applying migrations: 50%", "applying migrations: 100%"]
