@@ -21,10 +21,13 @@ from core.teaching.upgrade.stored_folders import convert_folders, pack_folder
 
 ORIGINAL = ".before-upgrade.zip"
 READY = ".converted-"
+TEMPORARY = ".upgrade-"  # not `.new-`, in which an interrupted upload can have the only copy of its earlier files
 
 
 def convert_uploads(progress: Progress) -> None:
-    """Convert the uploads that are left."""
+    """Convert the uploads that are left, and delete the temporary folders of a run that was killed."""
+    for leftover in uploads_folder().glob(f"{TEMPORARY}*"):
+        shutil.rmtree(leftover, ignore_errors=True)
     for ready in uploads_folder().glob(f"{READY}*"):
         with skipping_unreadable(str(ready)):
             _install(ready)
@@ -38,7 +41,7 @@ def _convert_upload(upload: Path) -> None:
     if (upload / ORIGINAL).exists():
         return
     ready = upload.with_name(f"{READY}{upload.name}")
-    with tempfile.TemporaryDirectory(prefix=".new-", dir=upload.parent) as temporary:
+    with tempfile.TemporaryDirectory(prefix=TEMPORARY, dir=upload.parent) as temporary:
         copy = shutil.copytree(upload, Path(temporary, upload.name))
         changes = [convert_folders(copy), *map(_convert_file, sorted(copy.iterdir()))]
         if not any(changes):
@@ -51,7 +54,7 @@ def _convert_upload(upload: Path) -> None:
 def _install(ready: Path) -> None:
     upload = ready.with_name(ready.name.removeprefix(READY))
     if upload.exists():
-        with tempfile.TemporaryDirectory(prefix=".old-", dir=upload.parent) as trash:
+        with tempfile.TemporaryDirectory(prefix=TEMPORARY, dir=upload.parent) as trash:
             upload.rename(Path(trash, upload.name))
     ready.rename(upload)
 

@@ -2,6 +2,7 @@
 
 import errno
 import io
+import tempfile
 import zipfile
 from pathlib import Path
 
@@ -21,7 +22,7 @@ from core.teaching.runs.grading import grade
 from core.teaching.upgrade import pinned_exercises, stored_folders
 from core.teaching.upgrade.conversion import convert_exercise
 from core.teaching.upgrade.steps import run_pending_steps
-from core.teaching.upgrade.stored_uploads import ORIGINAL
+from core.teaching.upgrade.stored_uploads import ORIGINAL, convert_uploads
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned
 from tests.support.teaching.labs.custom_lab import CARD, home, write_lab
 from tests.support.upgrade.clusters import FIXTURES
@@ -242,3 +243,15 @@ def test_a_released_data_folder_offers_no_regrade_of_its_upload(database):
 def test_each_frozen_submission_has_the_digest_of_its_edition(database):
     for each in FrozenSubmission.objects.exclude(exercise_digest=""):
         assert each.exercise_digest == lab_named(each.exercise, edition=each.edition).edition
+
+
+@transactional
+def test_the_next_run_removes_the_folders_of_a_killed_one(data, monkeypatch):
+    write_upload(FILES)
+    (uploads_folder() / ".new-upload").mkdir()
+    with monkeypatch.context() as patch:
+        patch.setattr(tempfile.TemporaryDirectory, "_rmtree", lambda *_, **__: None)  # a kill skips the cleanup
+        convert_uploads(Progress(print))
+    assert len(list(uploads_folder().iterdir())) > 2
+    convert_uploads(Progress(print))
+    assert sorted(each.name for each in uploads_folder().iterdir()) == [".new-upload", "own"]
