@@ -71,6 +71,16 @@ def failed_editions(course: Course, names: Iterable[str]) -> set[str]:
     return set(filter(has_failed, set(names))) if failed else set()
 
 
+def request_for_class(course: Course, edition: str) -> None:
+    """Request a class's own proof of each newly assigned exercise whose upload has a waiting or failed proof."""
+    if not edition or not ExerciseProof.objects.exists():
+        return
+    folders = pinned_folders(edition)
+    for proof in stored_proofs(folders):
+        proof.course = course
+        request_again([proof], folders, edition)
+
+
 def failed_proof(name: str, edition: str, course_id: int) -> ExerciseProof | None:
     """Return a class's proof of a pinned exercise, if it has failed."""
     failed = _failed_proofs(name).filter(course=course_id)

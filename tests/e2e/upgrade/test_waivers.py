@@ -168,6 +168,16 @@ def test_a_corrected_upload_has_no_waiver():
     assert STEP_NOTICE not in work.browser.get(work.open()).text
 
 
+def test_a_broken_upload_that_is_assigned_after_the_upgrade_is_waived():
+    upload_lab(LESSON)
+    upgrade()
+    prove_all()
+    work = Assigned()
+    assert "still being checked after the upgrade: mine" in teachers_page(work)
+    prove_all()
+    assert ExerciseProof.objects.get(course=Course.objects.get()).waived_steps == {"Never"}
+
+
 @pytest.mark.parametrize(("old", "new", "is_broken"), [("Which?", "Which one?", True), ("== 99", "< 99", False)])
 def test_an_edited_lab_is_proven_again(old, new, is_broken):
     lesson = LESSON.replace("'false'", "'objects.pods.size() == 99'")

@@ -18,6 +18,7 @@ from core.teaching.exams import timing
 from core.teaching.exercise_format.loading.registry import UnknownLab
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.runs.activities import Choice, activities
+from core.teaching.runs.waivers import request_for_class
 from core.web.common.errors import BadRequest
 
 ASSIGNMENTS_MAX = 200
@@ -84,6 +85,7 @@ def add(course: Course, kind: str, name: str, schedule: Schedule) -> Assignment:
             holds_debriefs=is_exam,
             is_practice=is_exam,
         )
+        request_for_class(row, edition)
         if row.current_id is None:
             row.current = assignment
             row.save(update_fields=["current"])

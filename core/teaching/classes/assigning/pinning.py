@@ -23,7 +23,7 @@ from core.teaching.exercise_format.loading.registry import (
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.runs.activities import activities
 from core.teaching.runs.points import scale_of
-from core.teaching.runs.waivers import request_again, stored_proofs
+from core.teaching.runs.waivers import request_again, request_for_class, stored_proofs
 from core.web.common.errors import BadRequest
 
 
@@ -124,6 +124,7 @@ def move(assignment: Assignment, sources: list[Path]) -> None:
     proofs = stored_proofs(pinned_folders(assignment.edition), assignment.course)
     with turn(), transaction.atomic():
         request_again(proofs, pinned_folders(edition), edition)
+        request_for_class(assignment.course, edition)
         assignment.edition, assignment.scale = edition, {}
         assignment.save(update_fields=["edition", "scale", "first_release"])
         LabRun.objects.filter(cluster__student__classroom=assignment).update(edition=edition)
