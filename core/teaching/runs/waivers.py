@@ -56,7 +56,7 @@ def request_again(proofs: Iterable[ExerciseProof], folders: Mapping[str, Path], 
         fields = {"exercise": proof.exercise, "edition": edition, "upgraded": proof.upgraded}
         files = editions.name_of([folder])
         with turn():
-            ExerciseProof.objects.get_or_create(fields, files=files, course_id=proof.course_id)
+            ExerciseProof.objects.get_or_create(fields, files=files, course=proof.course)
 
 
 def failed_editions(course: Course, names: Iterable[str]) -> set[str]:

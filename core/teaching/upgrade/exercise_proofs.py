@@ -7,7 +7,7 @@ from pathlib import Path
 
 from core.lib.instance.progress import Progress
 from core.lib.releases import is_at_least
-from core.models import Assignment, ExerciseProof, FormerVersion, UpgradeStep
+from core.models import Assignment, Course, ExerciseProof, FormerVersion, UpgradeStep
 from core.models.turns import turn
 from core.models.unreadable import skipping_unreadable
 from core.simulator.engine.clock import WallClock
@@ -43,14 +43,14 @@ def _request_assigned(assignment: Assignment) -> None:
     for folder in assigned_folders(assignment).values():
         with skipping_unreadable(str(folder)):
             if not is_unchanged_built_in(folder):
-                _request(folder, assignment.edition, assignment.course_id)
+                _request(folder, assignment.edition, assignment.course)
 
 
-def _request(folder: Path, edition: str = "", course_id: int | None = None) -> None:
+def _request(folder: Path, edition: str = "", course: Course | None = None) -> None:
     files = editions.name_of([folder])
     release = RELEASE_FIELD.search(find_file(folder, CARD).read_text(errors="replace"))
     could_be_lenient = not is_at_least(release[1] if release else "", FIRST_WITHOUT_LENIENCIES)
     if could_be_lenient or FormerVersion.objects.filter(files=files).exists():
         fields = {"exercise": lab_name(folder), "edition": edition, "upgraded": WallClock().wall()}
         with turn():
-            ExerciseProof.objects.get_or_create(fields, files=files, course_id=course_id)
+            ExerciseProof.objects.get_or_create(fields, files=files, course=course)
