@@ -111,7 +111,7 @@ def test_a_dropped_task_earns_its_points_in_every_draw_that_has_it():
     exam_without_clusters("Ed", 1)
     assert [each.points for each in grades()] == [None, task.maximum, 0, None, None]
     assert sum(map(points_of_task, running.tasks.all())) == 0
-    assert "dropped this task" in work.teacher.get(f"/exams/{running.pk}/").text
+    assert "This task was dropped" in work.teacher.get(f"/exams/{running.pk}/").text
     ending.end_all(Exam.objects.all())
     rows = csv.DictReader(io.StringIO(work.teacher.get(f"{work.base}gradebook.csv?format=plain").text))
     points = str(task.maximum)

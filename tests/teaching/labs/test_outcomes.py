@@ -36,7 +36,7 @@ def test_outcomes_are_translated(tmp_path: Path) -> None:
     ],
 )
 def test_invalid_outcomes_are_reported_with_their_line(tmp_path: Path, value: str, error: str) -> None:
-    with pytest.raises(BadLab, match=f"lab.yaml:7: .*{error}"):
+    with pytest.raises(BadLab, match=f"lab.yaml:6: .*{error}"):
         lab_with(tmp_path, f"outcomes: {value}\n")
 
 

@@ -24,7 +24,7 @@ from core.teaching.runs.grading import grade
 from core.teaching.runs.lab_run import LabSession
 from core.teaching.scripts import checks, jobs
 from core.teaching.scripts.scenario import Exchange
-from core.terminal.workstation import supplied_files
+from core.terminal.workstation import backups
 from core.terminal.workstation.home import OWN_DIRECTORY
 from core.terminal.workstation.task_files import learner_files, learner_home
 from core.web.dashboard.actions import put_back
@@ -334,7 +334,7 @@ def test_credentials_belong_to_the_learners_cluster(start):
     [
         (None, "nothing has changed"),
         ((prepared_state, "asdict", None), "nothing has changed"),
-        ((supplied_files, "HOME_BYTES", 1), "is full"),
+        ((backups, "HOME_BYTES", 1), "is full"),
     ],
     ids=["solution", "crash", "quota"],
 )
@@ -474,7 +474,7 @@ def test_reset_does_not_pass_a_task_that_undoes_another(start, is_supplied, way_
 
 
 def test_task_that_was_reset_can_be_repeated_without_preparation(start):
-    learner = start(PAUSE, RESUME, card=f"{CARD}release: 0.5.0\n")
+    learner = start(PAUSE, RESUME, card=CARD)
     pass_pause(learner)
     call_command("cluster", "reset", "mine")
     assert "Go back and pass" in learner.do("on")
@@ -482,14 +482,6 @@ def test_task_that_was_reset_can_be_repeated_without_preparation(start):
     pass_pause(learner)
     learner.do("on")
     learner.fault("resume", "scheduler")
-    assert graded(learner)[0] == [1, 1]
-
-
-def test_released_lab_keeps_the_meaning_of_after(start):
-    learner = start(PAUSE, RESUME, card=CARD)
-    pass_pause(learner)
-    learner.do("on")
-    restore()
     assert graded(learner)[0] == [1, 1]
 
 
