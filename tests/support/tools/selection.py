@@ -15,7 +15,7 @@ from pathlib import PurePosixPath
 from tests.support.tools import durations, repository
 from tests.support.tools.durations import ROOT, Durations
 
-BUDGET_SECONDS = 3240
+BUDGET_SECONDS = 3320
 """The total cost of the selected files."""
 
 CHEAP_SECONDS = 2
