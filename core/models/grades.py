@@ -65,7 +65,7 @@ class TotalChange(models.Model):
 
     class Cause(models.TextChoices):
         NOT_DUE = "not-due", marked("Work that is neither due nor finished no longer counts.")
-        FINISHED = "finished", marked("Finished work counts even before it opens.")
+        EARLY = "finished", marked("Finished work counts even before it opens.")
         MINUTES = "minutes", marked("The exercises of a week count by their minutes instead of their points.")
         MISSED = "missed", marked("Missing work gets 0 instead of no grade.")
         UNOPENED = "unopened", marked("A learning platform gets no grade for unfinished work that has not opened.")

@@ -138,6 +138,6 @@ def _causes_of_total(grades: Sequence[Comparison]) -> Iterator[Cause]:
         if not grade.unit.weight_with(after.maximum):
             continue
         if before.counts != after.counts:
-            yield Cause.NOT_DUE if before.counts else Cause.FINISHED
+            yield Cause.NOT_DUE if before.counts else Cause.EARLY
         elif after.counts and (before.points or 0, before.points_on_time) != (after.points or 0, after.points_on_time):
             yield Cause.MINUTES
