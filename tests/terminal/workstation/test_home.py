@@ -4,7 +4,7 @@ import pytest
 from django.db import OperationalError
 
 from core.linux.kernel.inodes import FILE, Inode
-from core.models import DemoRun, Exam, Home, HomeFile, StudentHome
+from core.models import DemoRun, Exam, Home, HomeFile
 from core.teaching.classes.assigning import assignments
 from core.teaching.classes.class_settings import courses
 from core.teaching.classes.enrollment import roster
@@ -94,7 +94,7 @@ def test_no_terminal_changes_files_while_an_exam_is_paused_or_not_copied_yet(sta
     exam = Exam.objects.create(name="cka", seed=1, student=student, started=0, deadline=1e12)
     exam.tasks.create(number=1, seed=1)
     with learner_at(World(workers=0)) as shell:
-        StudentHome.objects.create(student=student.enrollment, home=Home.objects.get())
+        Home.objects.update(exam=exam)
         shell.run("echo early > answer")
         Exam.objects.update(**state)
         assert "read-only" in shell.loop.run(shell.terminal.save("answer", "late"))
