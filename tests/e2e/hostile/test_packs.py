@@ -48,10 +48,10 @@ HOSTILE: dict[str, tuple[io.BytesIO, str]] = {
     "a large zip": (io.BytesIO(b"PK" * 2_100_000), "can be at most 4096 KiB"),
     "many files": (packed({**SOUND, **{f"01-mine/{n}.txt": "" for n in range(300)}}), "at most 200 files"),
     "nothing": (packed({}), "contains no lab"),
-    "an alias": (packed(with_card(f"{LAUGHS}\n")), "01-mine/lab.yaml:9: invalid or unsupported YAML"),
+    "an alias": (packed(with_card(f"{LAUGHS}\n")), "01-mine/lab.yaml:8: invalid or unsupported YAML"),
     "a tag": (
         packed(with_card("x: !!python/object/apply:os.system [ls]\n")),
-        "01-mine/lab.yaml:9: invalid or unsupported YAML",
+        "01-mine/lab.yaml:8: invalid or unsupported YAML",
     ),
     "a bottomless list": (packed(with_card(f"x: {'[' * 50_000}")), "01-mine/lab.yaml:"),
     "HTML": (packed(with_lesson(f"{LESSON}\n<img src=x onerror=alert(1)>\n")), "01-mine/lesson.md:7: HTML is not"),
@@ -76,10 +76,10 @@ HOSTILE: dict[str, tuple[io.BytesIO, str]] = {
         packed({**SOUND, "01-mine/lesson.md": "Grüße".encode("cp1252")}),
         "01-mine/lesson.md:1: the file is not UTF-8 text",
     ),
-    "an object of no kind": (packed(with_card("---\nkind: Pot\napiVersion: v1\n")), "01-mine/lab.yaml:10: no matches"),
+    "an object of no kind": (packed(with_card("---\nkind: Pot\napiVersion: v1\n")), "01-mine/lab.yaml:9: no matches"),
     "an object that is refused": (
         packed(with_card("---\nkind: ConfigMap\napiVersion: v1\nmetadata: {name: Not_A_Name}\n")),
-        "01-mine/lab.yaml:10: the API server rejects this object",
+        "01-mine/lab.yaml:9: the API server rejects this object",
     ),
 }
 
